@@ -10,14 +10,14 @@ use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::listings::Listings;
 use gpustack_ha::cluster::snapshot::{Scope, Snapshot};
 use gpustack_ha::kubernetes::drain::DrainFlags;
-use gpustack_ha::kubernetes::scheduling::{Incoming, Placement, decide};
-use gpustack_ha::simulation::assume::Assume;
-use gpustack_ha::simulation::before::Before;
+use gpustack_ha::kubernetes::scheduling::{IncomingPod, Placement, decide_per_node};
+use gpustack_ha::simulation::assumptions::Assumptions;
+use gpustack_ha::simulation::baseline::Baseline;
 use gpustack_ha::simulation::model::PodTemplates;
 use gpustack_ha::simulation::trace;
-use gpustack_ha::values::lint::{Chart, Nodes, lint};
+use gpustack_ha::values::lint::{ConfiguredChart, NodeInfo, lint};
 use gpustack_ha::values::reader::Values;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::source::SourceFile;
 use serde_json::{Value, json};
 
 fn main() {
@@ -28,7 +28,7 @@ fn main() {
 fn cluster(nodes: usize) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for kind in Kind::ALL {
-        snapshot.objects.cover(*kind, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(*kind, Scope::Cluster, Ok(()));
     }
     let mut add = |kind: Kind, object: Value| snapshot.objects.insert(kind, object).unwrap();
     for index in 0..nodes {
@@ -49,7 +49,7 @@ fn cluster(nodes: usize) -> Snapshot {
     for index in 0..30 {
         add(Kind::Pod, pod(index, "node-0000"));
     }
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
     snapshot
 }
 
@@ -75,35 +75,41 @@ fn pod(index: usize, node: &str) -> Value {
 
 /// Simulates a drain of 30 pods to completion.
 #[divan::bench(args = [500, 5000], sample_count = 10)]
-fn fixpoint(bencher: Bencher<'_, '_>, nodes: usize) {
+fn simulate_drain(bencher: Bencher<'_, '_>, nodes: usize) {
     let snapshot = cluster(nodes);
     let drained = ["node-0000".to_owned()];
-    let before = Before::new(&snapshot);
+    let before = Baseline::new(&snapshot);
     bencher.bench_local(|| {
         let pod_templates = PodTemplates::new(&snapshot, &drained, &BTreeSet::new());
-        trace::play(&before, &pod_templates, &drained, &DrainFlags::default(), Assume::default())
-            .final_states
-            .len()
+        trace::simulate(
+            &before,
+            &pod_templates,
+            &drained,
+            &DrainFlags::default(),
+            Assumptions::default(),
+        )
+        .final_states
+        .len()
     });
 }
 
 /// Filters the nodes for one pod with a `DoNotSchedule` spread constraint.
 #[divan::bench(args = [500, 5000])]
-fn spread(bencher: Bencher<'_, '_>, nodes: usize) {
+fn filter_topology_spread(bencher: Bencher<'_, '_>, nodes: usize) {
     let snapshot = cluster(nodes);
     let placement = Placement::new(&snapshot);
-    let set = &snapshot.replica_sets.seen()[0];
-    let incoming = Incoming {
+    let set = &snapshot.replica_sets.loaded()[0];
+    let incoming = IncomingPod {
         namespace: "app",
         labels: &set.spec.template.metadata.labels,
         spec: &set.spec.template.spec,
     };
-    bencher.bench_local(|| decide(black_box(&placement), &incoming).len());
+    bencher.bench_local(|| decide_per_node(black_box(&placement), &incoming).len());
 }
 
 /// Decodes 1,000 pods from the JSON that an API server sends.
 #[divan::bench]
-fn decoding(bencher: Bencher<'_, '_>) {
+fn decode_pods(bencher: Bencher<'_, '_>) {
     let texts: Vec<String> =
         (0..1000).map(|index| pod(index, &format!("node-{index}")).to_string()).collect();
     bencher
@@ -119,11 +125,11 @@ fn decoding(bencher: Bencher<'_, '_>) {
 
 /// Reads and lints a values file with `lines` lines.
 #[divan::bench(args = [1000, 10_000])]
-fn values(bencher: Bencher<'_, '_>, lines: usize) {
+fn lint_values(bencher: Bencher<'_, '_>, lines: usize) {
     let flags: String = (2..lines).map(|line| format!("    - --flag-{line}=value\n")).collect();
     let text = format!("worker:\n  extraArgs:\n{flags}");
     bencher.bench_local(|| {
-        let values = Values::read(vec![Source::text("values.yaml", &text)]).unwrap();
-        lint(&Chart { values: &values, nodes: Nodes::Unknown }).len()
+        let values = Values::read(vec![SourceFile::from_text("values.yaml", &text)]).unwrap();
+        lint(&ConfiguredChart { values: &values, nodes: NodeInfo::Unknown }).len()
     });
 }

@@ -25,7 +25,7 @@ const LAYERS: &[&[&str]] = &[
     &["text"],
 ];
 
-fn depth(folder: &str) -> Option<usize> {
+fn layer_index(folder: &str) -> Option<usize> {
     LAYERS.iter().position(|layer| layer.contains(&folder))
 }
 
@@ -33,7 +33,7 @@ fn may_import(from: &str, to: &str) -> bool {
     match from {
         // Renderers format finished documents and must not run any analysis.
         "render" => matches!(to, "render" | "document" | "text"),
-        _ => depth(from) <= depth(to),
+        _ => layer_index(from) <= layer_index(to),
     }
 }
 
@@ -105,13 +105,13 @@ fn folders_import_only_lower_layers() {
     let mut violations = Vec::new();
     for folder in folders.filter(|path| path.is_dir()) {
         let from = folder.file_name().unwrap().to_str().unwrap();
-        assert!(depth(from).is_some(), "add src/{from}/ to LAYERS");
+        assert!(layer_index(from).is_some(), "add src/{from}/ to LAYERS");
         for file in source_files(&folder) {
             let code = production_code(&fs::read_to_string(&file).unwrap());
             let file = file.strip_prefix(&root).unwrap().display();
             for to in imported_names(&code) {
                 // Names that are not layers are macros exported at the crate root.
-                if depth(to).is_some() && !may_import(from, to) {
+                if layer_index(to).is_some() && !may_import(from, to) {
                     violations.push(format!("src/{file} imports {to}"));
                 }
             }

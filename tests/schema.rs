@@ -10,18 +10,18 @@ mod schema;
 
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
-use gpustack_ha::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
+use gpustack_ha::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 use gpustack_ha::document::codes::Code;
 use gpustack_ha::document::drained_by::DrainedBy;
-use gpustack_ha::gpustack::install::{self, Found};
+use gpustack_ha::gpustack::install::{self, Installations};
 // The sample documents name these from the crate's root.
 use gpustack_ha::{checks, document, render, text};
 use serde_json::{Value, json};
 
 const PREFLIGHT: &str = "drain-preflight";
 
-fn sample() -> Value {
-    serde_json::to_value(documents::at_risk()).unwrap()
+fn sample_document() -> Value {
+    serde_json::to_value(documents::at_risk_drain()).unwrap()
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn documents_are_valid() {
         render::yaml::write(&document, &mut yaml).unwrap();
         assert_eq!(serde_yaml::from_slice::<Value>(&yaml).unwrap(), parsed);
     }
-    let mut bare = documents::safe();
+    let mut bare = documents::safe_drain();
     bare.header.cluster = Default::default();
     bare.header.source = "files";
     bare.header.observed_at = None;
@@ -44,7 +44,7 @@ fn documents_are_valid() {
     schema::assert_valid(PREFLIGHT, &serde_json::to_value(&bare).unwrap());
 }
 
-fn example() -> Snapshot {
+fn example_snapshot() -> Snapshot {
     let file = std::path::PathBuf::from(concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/examples/high-availability.yaml"
@@ -53,13 +53,15 @@ fn example() -> Snapshot {
 }
 
 /// Returns the documents of the views for the examples, each with the name of its schema.
-fn views() -> Vec<(&'static str, Value)> {
-    let cluster = example();
-    let Found::One(install) = install::find(&cluster, None, None) else { panic!("no install") };
-    let request = checks::assessed::Request {
+fn view_documents() -> Vec<(&'static str, Value)> {
+    let cluster = example_snapshot();
+    let Installations::One(install) = install::find(&cluster, None, None) else {
+        panic!("no install")
+    };
+    let request = checks::results::ViewOptions {
         accept: Vec::new(),
-        kubectl: gpustack_ha::document::kubectl::Kubectl::default(),
-        all: false,
+        kubectl: gpustack_ha::document::kubectl::CommandBuilder::default(),
+        whole_cluster: false,
         namespace: None,
         only: None,
     };
@@ -68,32 +70,32 @@ fn views() -> Vec<(&'static str, Value)> {
         ("placement", json!(checks::placement::assess(&cluster, install, &request))),
         ("leases", json!(checks::leases::assess(&cluster, install, &request))),
         ("pdb", json!(checks::pdb::assess(&cluster, install, &request))),
-        ("drain-preflights", each(&["examples/high-availability.yaml"])),
-        ("drain-preflights", each(&["examples/two-kueue-replicas.yaml"])),
+        ("drain-preflights", each_document(&["examples/high-availability.yaml"])),
+        ("drain-preflights", each_document(&["examples/two-kueue-replicas.yaml"])),
     ]
 }
 
 /// Returns the `--each` document for `files`, read without `--complete`.
-fn each(files: &[&str]) -> Value {
+fn each_document(files: &[&str]) -> Value {
     let files: Vec<_> = files
         .iter()
         .map(|file| std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(file))
         .collect();
     let cluster = gpustack_ha::cluster::files::read(&files, false).unwrap();
-    let request = checks::drain::preflight::Request {
-        nodes: cluster.nodes.seen().iter().map(|node| node.metadata.name.clone()).collect(),
+    let request = checks::drain::preflight::DrainRequest {
+        nodes: cluster.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect(),
         flags: gpustack_ha::kubernetes::drain::DrainFlags {
             ignore_daemonsets: true,
             delete_emptydir_data: true,
             ..Default::default()
         },
-        flag_words: vec!["--ignore-daemonsets".to_owned()],
+        flag_args: vec!["--ignore-daemonsets".to_owned()],
         max_downtime: None,
         one_by_one: false,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         accept: Vec::new(),
-        kubectl: gpustack_ha::document::kubectl::Kubectl::default(),
+        kubectl: gpustack_ha::document::kubectl::CommandBuilder::default(),
         release: None,
         namespace: None,
     };
@@ -106,23 +108,23 @@ fn each(files: &[&str]) -> Value {
 
 #[test]
 fn views_are_valid() {
-    for (name, document) in views() {
+    for (name, document) in view_documents() {
         schema::assert_valid(name, &document);
     }
 }
 
 #[test]
 fn snapshots_are_valid() {
-    let mut cluster = example();
+    let mut cluster = example_snapshot();
     let gap = |kind, reason| NotRead { kind, scope: Scope::Cluster, reason };
     cluster.observed_at = Some("2026-01-01T00:00:04Z".parse().unwrap());
     for (kind, reason) in [
-        (Kind::Node, Reason::Forbidden),
-        (Kind::Pod, Reason::Failed("no answer".to_owned())),
-        (Kind::Lease, Reason::NotAsked),
+        (Kind::Node, NotReadReason::Forbidden),
+        (Kind::Pod, NotReadReason::Failed("no answer".to_owned())),
+        (Kind::Lease, NotReadReason::NotRequested),
     ] {
         let namespace = Scope::Namespace("other".to_owned());
-        cluster.objects.cover(kind, namespace, Err(gap(kind, reason)));
+        cluster.objects.record_coverage(kind, namespace, Err(gap(kind, reason)));
     }
     let mut json = Vec::new();
     files::write(&cluster, &mut json).unwrap();
@@ -143,31 +145,31 @@ fn snapshots_are_valid() {
             Value::Null => drop(wrong["items"][0].as_object_mut().unwrap().remove("metadata")),
             value => *wrong.pointer_mut(pointer).unwrap() = value,
         }
-        assert!(!schema::errors("snapshot", &wrong).is_empty(), "{pointer}");
+        assert!(!schema::validation_errors("snapshot", &wrong).is_empty(), "{pointer}");
     }
     for field in ["read", "notRead", "observedAt"] {
         let mut without = document.clone();
         without.as_object_mut().unwrap().remove(field);
-        assert!(!schema::errors("snapshot", &without).is_empty(), "without {field}");
+        assert!(!schema::validation_errors("snapshot", &without).is_empty(), "without {field}");
     }
 }
 
 #[test]
 fn explanations_are_valid() {
     let explanation =
-        serde_json::to_value(document::explanation::Explanation::of(Code::ALL)).unwrap();
+        serde_json::to_value(document::explanation::Explanation::for_codes(Code::ALL)).unwrap();
     schema::assert_valid("explanation", &explanation);
     let mut wrong = explanation;
     wrong["codes"][0]["severities"] = json!(["fatal"]);
-    assert!(!schema::errors("explanation", &wrong).is_empty());
+    assert!(!schema::validation_errors("explanation", &wrong).is_empty());
 }
 
 #[test]
 fn invalid_values_are_rejected() {
     let wrong = |pointer: &str, value: Value| {
-        let mut document = sample();
+        let mut document = sample_document();
         *document.pointer_mut(pointer).unwrap_or_else(|| panic!("no {pointer}")) = value;
-        assert!(!schema::errors(PREFLIGHT, &document).is_empty(), "{pointer}");
+        assert!(!schema::validation_errors(PREFLIGHT, &document).is_empty(), "{pointer}");
     };
     wrong("/apiVersion", json!("v1"));
     wrong("/verdict", json!("fine"));
@@ -182,7 +184,7 @@ fn invalid_values_are_rejected() {
     wrong("/unserved/0/what", json!("crd"));
     wrong("/unserved/0/until", json!("later"));
     wrong("/after/nextNodeMayFollow", json!("no"));
-    let mut leader = serde_json::to_value(documents::safe()).unwrap();
+    let mut leader = serde_json::to_value(documents::safe_drain()).unwrap();
     leader["leaders"][0]["gapSeconds"] = json!([1]);
-    assert!(!schema::errors(PREFLIGHT, &leader).is_empty());
+    assert!(!schema::validation_errors(PREFLIGHT, &leader).is_empty());
 }

@@ -8,7 +8,7 @@ use gpustack_ha::document::drained_by::DrainedBy;
 use gpustack_ha::checks::{assessed, leases, pdb, placement};
 use gpustack_ha::checks::drain::preflight::{Request, assess};
 use gpustack_ha::cluster::files;
-use gpustack_ha::document::kubectl::Kubectl;
+use gpustack_ha::document::kubectl::CommandBuilder;
 use gpustack_ha::gpustack::install::{Found, self};
 use gpustack_ha::kubernetes::drain::DrainFlags;
 use libfuzzer_sys::fuzz_target;
@@ -21,13 +21,13 @@ fuzz_target!(|bytes: &[u8]| {
     let file = scratch("fuzz");
     std::fs::write(&file, bytes).expect("a file");
     let complete = bytes.len() % 2 == 0;
-    let Ok(snapshot) = files::read(&[file], complete) else { return };
+    let Ok(snapshot) = files::read_limited(&[file], complete) else { return };
     // Writing, reading and writing the snapshot again must give the same bytes.
     let mut written = Vec::new();
     files::write(&snapshot, &mut written).expect("memory");
     let again = scratch("again");
     std::fs::write(&again, &written).expect("a file");
-    let read = files::read(&[again], false).expect("what was written");
+    let read = files::read_limited(&[again], false).expect("what was written");
     let mut twice = Vec::new();
     files::write(&read, &mut twice).expect("memory");
     assert_eq!(String::from_utf8(written), String::from_utf8(twice));
@@ -41,27 +41,27 @@ fuzz_target!(|bytes: &[u8]| {
         delete_emptydir_data: true,
         ..DrainFlags::default()
     };
-    let nodes = snapshot.nodes.seen().iter().take(3).map(|node| node.metadata.name.clone()).collect();
+    let nodes = snapshot.nodes.loaded().iter().take(3).map(|node| node.metadata.name.clone()).collect();
     let request = Request {
         nodes,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         flags,
-        flag_words: Vec::new(),
+        flag_args: Vec::new(),
         one_by_one: bytes.len() % 3 == 0,
         max_downtime: None,
         accept: Vec::new(),
-        kubectl: Kubectl::default(),
+        kubectl: CommandBuilder::default(),
         release: None,
         namespace: None,
     };
     if !request.nodes.is_empty() {
         serde_json::to_string(&assess(&snapshot, &found, &request)).expect("a document");
     }
-    let about = assessed::Request {
+    let about = assessed::ViewOptions {
         accept: Vec::new(),
-        kubectl: Kubectl::default(),
-        all: true,
+        kubectl: CommandBuilder::default(),
+        whole_cluster: true,
         namespace: None,
     };
     let install = match &found {

@@ -4,7 +4,7 @@
 
 use gpustack_ha::kubernetes::{leases, selectors};
 use gpustack_ha::kubernetes::quantity::Quantity;
-use gpustack_ha::text::harmless;
+use gpustack_ha::text::escape;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {
@@ -14,7 +14,7 @@ fuzz_target!(|text: &str| {
     if let Ok(selector) = selectors::parse(text) {
         let _ = selectors::matches(&selector, &[("app".to_owned(), text.to_owned())].into());
     }
-    let _ = leases::sanitized(text);
-    let shown = harmless(text, false);
+    let _ = leases::sanitize_name(text);
+    let shown = escape(text, false);
     assert!(!shown.chars().any(char::is_control), "{text:?}");
 });

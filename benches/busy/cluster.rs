@@ -8,29 +8,29 @@ use std::io::{self, Write};
 use fastrand::Rng;
 use serde_json::{Value, json};
 
-const ZONES: usize = 3;
+const ZONE_COUNT: usize = 3;
 /// CPU of each node, in millicores.
-const CORES: u32 = 16_000;
+const NODE_MILLI_CPU: u32 = 16_000;
 /// CPU request of each DaemonSet pod, in millicores.
-const AGENT: u32 = 100;
+const AGENT_MILLI_CPU: u32 = 100;
 const AGENTS: [&str; 4] = ["network", "proxy", "logs", "disks"];
 /// The cluster counts as full once this many workloads in a row do not fit.
-const MISSES: usize = 300;
+const MAX_CONSECUTIVE_MISFITS: usize = 300;
 
 /// The parameters of a generated cluster.
 #[derive(Clone, Copy, Debug)]
-pub struct Busy {
+pub struct BusyCluster {
     /// Number of nodes, named from `node-0000` up.
     pub nodes: usize,
     /// Percentage of the total CPU that pods request.
-    pub full: u32,
+    pub percent_full: u32,
     /// Seed of the random generator.
     pub seed: u64,
 }
 
 /// The constraint that keeps the pods of a workload apart.
 #[derive(Clone, Copy)]
-enum Apart {
+enum Separation {
     Nothing,
     Spread { key: &'static str, unless: &'static str },
     Required,
@@ -41,22 +41,22 @@ struct Workload {
     name: String,
     team: String,
     stateful: bool,
-    cores: u32,
-    apart: Apart,
+    milli_cpu: u32,
+    separation: Separation,
     /// The PDB, as its field (`minAvailable` or `maxUnavailable`) and value.
     budget: Option<(&'static str, usize)>,
     /// The node of each pod.
-    on: Vec<usize>,
+    nodes: Vec<usize>,
 }
 
-impl Busy {
+impl BusyCluster {
     /// Writes the cluster in the format of `kubectl get … -A -o json`.
     pub fn write(self, out: impl Write) -> io::Result<()> {
         let classes = ["system-node-critical", "system-cluster-critical"].map(|class| {
             let body = json!({"value": 2_000_000_000});
             object("scheduling.k8s.io/v1", "PriorityClass", "", class, body)
         });
-        let teams = (0..self.teams()).map(team).chain(["kube-system".to_owned()]);
+        let teams = (0..self.team_count()).map(team_name).chain(["kube-system".to_owned()]);
         let objects = classes
             .into_iter()
             .chain(teams.flat_map(|team| namespace(&team)))
@@ -66,36 +66,36 @@ impl Busy {
         write_list(objects, out)
     }
 
-    fn teams(self) -> usize {
+    fn team_count(self) -> usize {
         (self.nodes / 6).max(4)
     }
 
     fn workloads(self) -> Vec<Workload> {
         let mut rng = Rng::with_seed(self.seed);
-        let agents = AGENT * u32::try_from(AGENTS.len()).unwrap();
-        let mut free = vec![CORES - agents; self.nodes];
-        let share = |full: u32| u64::from(CORES) * self.nodes as u64 * u64::from(full) / 100;
+        let agents = AGENT_MILLI_CPU * u32::try_from(AGENTS.len()).unwrap();
+        let mut free = vec![NODE_MILLI_CPU - agents; self.nodes];
+        let share =
+            |full: u32| u64::from(NODE_MILLI_CPU) * self.nodes as u64 * u64::from(full) / 100;
         let mut used = u64::from(agents) * self.nodes as u64;
         let (mut all, mut misses): (Vec<Workload>, usize) = (Vec::new(), 0);
-        while used < share((self.full + 10).min(100)) && misses < MISSES {
-            let mut next = Workload::any(all.len() + misses, self.teams(), &mut rng);
+        while used < share((self.percent_full + 10).min(100)) && misses < MAX_CONSECUTIVE_MISFITS {
+            let mut next = Workload::random(all.len() + misses, self.team_count(), &mut rng);
             if next.place(&mut free, &mut rng) {
-                used += next.asks();
+                used += next.total_milli_cpu();
                 all.push(next);
                 misses = 0;
             } else {
                 misses += 1;
             }
         }
-        while used > share(self.full) {
-            used -= all.swap_remove(rng.usize(..all.len())).asks();
+        while used > share(self.percent_full) {
+            used -= all.swap_remove(rng.usize(..all.len())).total_milli_cpu();
         }
         all
     }
 
     fn daemon_set(self, name: &str) -> Vec<Value> {
-        let spec =
-            json!({"containers": containers(AGENT), "tolerations": [{"operator": "Exists"}]});
+        let spec = json!({"containers": containers(AGENT_MILLI_CPU), "tolerations": [{"operator": "Exists"}]});
         let labels = json!({"app": name});
         let mut objects = vec![object(
             "apps/v1",
@@ -109,7 +109,14 @@ impl Busy {
         )];
         for node in 0..self.nodes {
             let pod = format!("{name}-{node:05}");
-            objects.push(running("kube-system", &pod, &labels, &spec, node, ("DaemonSet", name)));
+            objects.push(running_pod(
+                "kube-system",
+                &pod,
+                &labels,
+                &spec,
+                node,
+                ("DaemonSet", name),
+            ));
         }
         objects
     }
@@ -117,18 +124,18 @@ impl Busy {
 
 /// A cluster with one namespace of single-replica Deployments that request no resources.
 #[derive(Clone, Copy, Debug)]
-pub struct Singles {
+pub struct SingleReplicaCluster {
     pub nodes: usize,
     /// Number of pods on each node. A node holds at most 110.
-    pub on_each: usize,
+    pub pods_per_node: usize,
     pub pending: usize,
     /// Number of additional nodes, which are empty and cordoned.
     pub cordoned: usize,
 }
 
-impl Singles {
+impl SingleReplicaCluster {
     /// Full nodes, with almost as many Pending pods as running ones.
-    pub const CROWDED: Self = Self { nodes: 4, on_each: 110, pending: 400, cordoned: 3 };
+    pub const CROWDED: Self = Self { nodes: 4, pods_per_node: 110, pending: 400, cordoned: 3 };
 
     /// Writes the cluster in the format of `kubectl get … -A -o json`.
     pub fn write(self, out: impl Write) -> io::Result<()> {
@@ -136,22 +143,22 @@ impl Singles {
         for node in &mut nodes[self.nodes..] {
             node["spec"]["unschedulable"] = true.into();
         }
-        let workloads =
-            (0..self.nodes * self.on_each + self.pending).flat_map(|index| self.workload(index));
-        write_list(nodes.into_iter().chain(namespace(&team(0))).chain(workloads), out)
+        let workloads = (0..self.nodes * self.pods_per_node + self.pending)
+            .flat_map(|index| self.workload(index));
+        write_list(nodes.into_iter().chain(namespace(&team_name(0))).chain(workloads), out)
     }
 
     fn workload(self, index: usize) -> Vec<Value> {
-        let node = index / self.on_each;
-        let (name, team, on) = (format!("app-{index}"), team(0), vec![node]);
+        let node = index / self.pods_per_node;
+        let (name, team, on) = (format!("app-{index}"), team_name(0), vec![node]);
         let workload = Workload {
             name,
             team,
             stateful: false,
-            cores: 0,
-            apart: Apart::Nothing,
+            milli_cpu: 0,
+            separation: Separation::Nothing,
             budget: None,
-            on,
+            nodes: on,
         };
         let mut objects = workload.objects();
         for waiting in objects.iter_mut().filter(|_| node >= self.nodes) {
@@ -182,18 +189,18 @@ fn namespace(name: &str) -> [Value; 2] {
 }
 
 impl Workload {
-    fn any(index: usize, teams: usize, rng: &mut Rng) -> Self {
+    fn random(index: usize, teams: usize, rng: &mut Rng) -> Self {
         let mut one_of = |sizes: &[usize]| sizes[rng.usize(..sizes.len())];
         let pods = one_of(&[1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 10]);
         let cores = one_of(&[50, 100, 100, 200, 250, 250, 500, 500, 1000, 2000]);
-        let spread = |key, unless| Apart::Spread { key, unless };
+        let spread = |key, unless| Separation::Spread { key, unless };
         let apart = match rng.u32(..100) {
             0..12 => spread("kubernetes.io/hostname", "DoNotSchedule"),
             12..17 => spread("topology.kubernetes.io/zone", "DoNotSchedule"),
             17..22 => spread("topology.kubernetes.io/zone", "ScheduleAnyway"),
-            22..30 => Apart::Required,
-            30..50 => Apart::Preferred,
-            _ => Apart::Nothing,
+            22..30 => Separation::Required,
+            30..50 => Separation::Preferred,
+            _ => Separation::Nothing,
         };
         let budget = match rng.u32(..100) {
             _ if pods == 1 => None,
@@ -204,41 +211,42 @@ impl Workload {
         let role = ["api", "web", "worker", "cache", "queue", "auth", "search"][rng.usize(..7)];
         Self {
             name: format!("{role}-{index}"),
-            team: team(rng.usize(..teams)),
+            team: team_name(rng.usize(..teams)),
             stateful: rng.u32(..10) == 0,
-            cores: u32::try_from(cores).unwrap(),
-            apart,
+            milli_cpu: u32::try_from(cores).unwrap(),
+            separation: apart,
             budget,
-            on: vec![0; pods],
+            nodes: vec![0; pods],
         }
     }
 
-    fn asks(&self) -> u64 {
-        u64::from(self.cores) * self.on.len() as u64
+    fn total_milli_cpu(&self) -> u64 {
+        u64::from(self.milli_cpu) * self.nodes.len() as u64
     }
 
     /// Places each pod on a different node, rotating through the zones and choosing the emptiest of
     /// a few random nodes. Returns false if a pod does not fit.
     fn place(&mut self, free: &mut [u32], rng: &mut Rng) -> bool {
-        let first = rng.usize(..ZONES);
+        let first = rng.usize(..ZONE_COUNT);
         let mut on = Vec::new();
-        for pod in 0..self.on.len().min(free.len()) {
-            let zone = (first + pod) % ZONES;
-            let some = (0..8).map(|_| rng.usize(..free.len())).filter(|node| node % ZONES == zone);
-            let fits = some.filter(|node| free[*node] >= self.cores && !on.contains(node));
+        for pod in 0..self.nodes.len().min(free.len()) {
+            let zone = (first + pod) % ZONE_COUNT;
+            let some =
+                (0..8).map(|_| rng.usize(..free.len())).filter(|node| node % ZONE_COUNT == zone);
+            let fits = some.filter(|node| free[*node] >= self.milli_cpu && !on.contains(node));
             let Some(node) = fits.max_by_key(|node| free[*node]) else {
                 return false;
             };
             on.push(node);
         }
-        on.iter().for_each(|node| free[*node] -= self.cores);
-        self.on = on;
+        on.iter().for_each(|node| free[*node] -= self.milli_cpu);
+        self.nodes = on;
         true
     }
 
     fn objects(&self) -> Vec<Value> {
         let Self { name, team, .. } = self;
-        let pods = self.on.len();
+        let pods = self.nodes.len();
         let selector = json!({"matchLabels": {"app": name}});
         let spec = self.pod_spec(&selector);
         let template = json!({"metadata": {"labels": {"app": name}}, "spec": spec});
@@ -256,15 +264,15 @@ impl Workload {
             let template = json!({"metadata": {"labels": labels}, "spec": spec});
             let body = json!({"spec": {"replicas": pods, "selector": {"matchLabels": labels}, "template": template}, "status": status});
             let mut replica_set = object("apps/v1", "ReplicaSet", team, &set, body);
-            replica_set["metadata"]["ownerReferences"] = owned(team, "Deployment", name);
+            replica_set["metadata"]["ownerReferences"] = owner_references(team, "Deployment", name);
             replica_set["metadata"]["labels"] = labels.clone();
             objects.push(replica_set);
             (labels, ("ReplicaSet", set))
         };
-        for (index, node) in self.on.iter().enumerate() {
+        for (index, node) in self.nodes.iter().enumerate() {
             let mut pod = owner.1.clone();
             let _ = write!(pod, "-{index}");
-            objects.push(running(team, &pod, &labels, &spec, *node, (owner.0, &owner.1)));
+            objects.push(running_pod(team, &pod, &labels, &spec, *node, (owner.0, &owner.1)));
         }
         if let Some((field, number)) = self.budget {
             let wanted = if field == "minAvailable" { number } else { pods - number };
@@ -276,17 +284,17 @@ impl Workload {
     }
 
     fn pod_spec(&self, selector: &Value) -> Value {
-        let mut spec = json!({"containers": containers(self.cores)});
+        let mut spec = json!({"containers": containers(self.milli_cpu)});
         let term = json!({"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"});
-        match self.apart {
-            Apart::Nothing => {}
-            Apart::Spread { key, unless } => {
+        match self.separation {
+            Separation::Nothing => {}
+            Separation::Spread { key, unless } => {
                 spec["topologySpreadConstraints"] = json!([{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": unless, "labelSelector": selector}]);
             }
-            Apart::Required => {
+            Separation::Required => {
                 spec["affinity"] = json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
             }
-            Apart::Preferred => {
+            Separation::Preferred => {
                 let preferred = json!([{"weight": 100, "podAffinityTerm": term}]);
                 spec["affinity"] = json!({"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": preferred}});
             }
@@ -299,7 +307,7 @@ pub fn node_name(index: usize) -> String {
     format!("node-{index:04}")
 }
 
-fn team(index: usize) -> String {
+fn team_name(index: usize) -> String {
     format!("team-{index:03}")
 }
 
@@ -317,7 +325,7 @@ fn object(api: &str, kind: &str, namespace: &str, name: &str, mut body: Value) -
     body
 }
 
-fn owned(namespace: &str, kind: &str, name: &str) -> Value {
+fn owner_references(namespace: &str, kind: &str, name: &str) -> Value {
     json!([{"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": uid(namespace, kind, name), "controller": true}])
 }
 
@@ -328,7 +336,7 @@ fn containers(cores: u32) -> Value {
 
 fn node(index: usize) -> Value {
     let name = node_name(index);
-    let room = json!({"cpu": format!("{CORES}m"), "memory": "64Gi", "pods": "110"});
+    let room = json!({"cpu": format!("{NODE_MILLI_CPU}m"), "memory": "64Gi", "pods": "110"});
     let info =
         json!({"operatingSystem": "linux", "architecture": "amd64", "kubeletVersion": "v1.36.3"});
     let ready = json!([{"type": "Ready", "status": "True"}]);
@@ -339,12 +347,12 @@ fn node(index: usize) -> Value {
         &name,
         json!({"spec": {}, "status": {"allocatable": room, "capacity": room, "nodeInfo": info, "conditions": ready}}),
     );
-    let zone = format!("zone-{}", index % ZONES);
+    let zone = format!("zone-{}", index % ZONE_COUNT);
     node["metadata"]["labels"] = json!({"kubernetes.io/hostname": name, "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": zone});
     node
 }
 
-fn running(
+fn running_pod(
     namespace: &str,
     name: &str,
     labels: &Value,
@@ -358,7 +366,7 @@ fn running(
     let status = json!({"phase": "Running", "startTime": "2026-01-01T00:00:00Z", "conditions": ready, "containerStatuses": [container]});
     let mut pod = object("v1", "Pod", namespace, name, json!({"spec": spec, "status": status}));
     pod["metadata"]["labels"] = labels.clone();
-    pod["metadata"]["ownerReferences"] = owned(namespace, kind, owner);
+    pod["metadata"]["ownerReferences"] = owner_references(namespace, kind, owner);
     pod["spec"]["nodeName"] = node_name(node).into();
     pod["spec"]["serviceAccountName"] = "default".into();
     pod["spec"]["priority"] = if kind == "DaemonSet" { 2_000_001_000 } else { 0 }.into();

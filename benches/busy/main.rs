@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use cluster::{Busy, Singles, node_name};
+use cluster::{BusyCluster, SingleReplicaCluster, node_name};
 use serde_json::Value;
 use tempfile::TempDir;
 use wait4::Wait4;
@@ -24,13 +24,13 @@ const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
 
 /// Number of clusters in the single-node drain benchmark. Each has its own seed.
-const DRAINS: usize = 100;
-const NODES: [usize; 7] = [10, 20, 30, 50, 100, 200, 300];
-const FULL: [u32; 6] = [50, 60, 70, 80, 90, 95];
+const CLUSTER_COUNT: usize = 100;
+const NODE_COUNTS: [usize; 7] = [10, 20, 30, 50, 100, 200, 300];
+const FULL_PERCENTS: [u32; 6] = [50, 60, 70, 80, 90, 95];
 
 /// A command is not repeated once its runs add up to this time.
-const ENOUGH: Duration = Duration::from_secs(2);
-const TURNS: usize = 5;
+const TIME_BUDGET: Duration = Duration::from_secs(2);
+const MAX_REPETITIONS: usize = 5;
 
 fn main() {
     let words: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
@@ -39,35 +39,49 @@ fn main() {
     {
         let (nodes, full, seed) =
             (nodes.parse().unwrap(), full.parse().unwrap(), seed.parse().unwrap());
-        Busy { nodes, full, seed }.write(BufWriter::new(std::io::stdout().lock())).unwrap();
+        BusyCluster { nodes, percent_full: full, seed }
+            .write(BufWriter::new(std::io::stdout().lock()))
+            .unwrap();
         return;
     }
     let asked = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
     let folder = TempDir::new().unwrap();
-    let ordinary = |nodes| file(&folder, Busy { nodes, full: 80, seed: 1 });
+    let ordinary = |nodes| write_cluster(&folder, BusyCluster { nodes, percent_full: 80, seed: 1 });
     println!(
         "| row | question | processor time | at most | `-o name` | `unknown` |\n|---|---|---|---|---|---|"
     );
     if asked("drain") {
-        drains(&folder);
+        bench_single_node_drains(&folder);
     }
     if asked("each") {
         for (nodes, most) in [(100, 0.5), (300, 1.0)] {
-            row("each", &format!("`--each` of {nodes} nodes"), &["--each"], &ordinary(nodes), most);
+            bench_preflight(
+                "each",
+                &format!("`--each` of {nodes} nodes"),
+                &["--each"],
+                &ordinary(nodes),
+                most,
+            );
         }
     }
     if asked("one-by-one") {
-        let ten = first(10);
-        row(
+        let ten = first_node_names(10);
+        bench_preflight(
             "one-by-one",
             "`--one-by-one` over ten nodes of ten",
-            &with(&["--one-by-one"], &ten),
+            &args_with_nodes(&["--one-by-one"], &ten),
             &ordinary(10),
             1.0,
         );
-        row("one-by-one", "the same of 100", &with(&["--one-by-one"], &ten), &ordinary(100), 1.0);
+        bench_preflight(
+            "one-by-one",
+            "the same of 100",
+            &args_with_nodes(&["--one-by-one"], &ten),
+            &ordinary(100),
+            1.0,
+        );
         let three = ["--one-by-one", "cp-1", "cp-2", "cp-3"];
-        row(
+        bench_preflight(
             "one-by-one",
             "`--one-by-one` over the high-availability example",
             &three,
@@ -78,17 +92,25 @@ fn main() {
     if asked("at-once") {
         for (nodes, most) in [(20, 1.0), (100, 5.0)] {
             let what = format!("a drain of {nodes} of 300 nodes at once");
-            row("at-once", &what, &with(&[], &first(nodes)), &ordinary(300), most);
+            bench_preflight(
+                "at-once",
+                &what,
+                &args_with_nodes(&[], &first_node_names(nodes)),
+                &ordinary(300),
+                most,
+            );
         }
     }
     if asked("plan") {
         let crowded = folder.path().join("crowded.json");
-        Singles::CROWDED.write(BufWriter::new(File::create(&crowded).unwrap())).unwrap();
+        SingleReplicaCluster::CROWDED
+            .write(BufWriter::new(File::create(&crowded).unwrap()))
+            .unwrap();
         for (what, file) in [("300 nodes", ordinary(300)), ("7 crowded nodes", crowded)] {
             print_row(
                 "plan",
                 &format!("`drain-plan` of {what}"),
-                times(&["drain-plan"], &file),
+                median_times(&["drain-plan"], &file),
                 3.0,
                 "",
             );
@@ -96,63 +118,70 @@ fn main() {
     }
     for view in ["placement", "pdb"].into_iter().filter(|view| asked(view)) {
         for (nodes, most) in [(300, 0.2), (3000, 2.0)] {
-            let took = times(&[view, "-A"], &ordinary(nodes));
+            let took = median_times(&[view, "-A"], &ordinary(nodes));
             print_row(view, &format!("`{view} -A`, {nodes} nodes"), took, most, "");
         }
     }
 }
 
-fn first(nodes: usize) -> Vec<String> {
+fn first_node_names(nodes: usize) -> Vec<String> {
     (0..nodes).map(node_name).collect()
 }
 
-fn with<'w>(words: &[&'w str], nodes: &'w [String]) -> Vec<&'w str> {
+fn args_with_nodes<'w>(words: &[&'w str], nodes: &'w [String]) -> Vec<&'w str> {
     words.iter().copied().chain(nodes.iter().map(String::as_str)).collect()
 }
 
-fn file(folder: &TempDir, busy: Busy) -> PathBuf {
-    let path = folder.path().join(format!("{}-{}-{}.json", busy.nodes, busy.full, busy.seed));
+fn write_cluster(folder: &TempDir, busy: BusyCluster) -> PathBuf {
+    let path =
+        folder.path().join(format!("{}-{}-{}.json", busy.nodes, busy.percent_full, busy.seed));
     if !path.exists() {
         busy.write(BufWriter::new(File::create(&path).unwrap())).unwrap();
     }
     path
 }
 
-/// Measures a single-node preflight in each of `DRAINS` clusters.
-fn drains(folder: &TempDir) {
+/// Measures a single-node preflight in each of `CLUSTER_COUNT` clusters.
+fn bench_single_node_drains(folder: &TempDir) {
     let (mut times, mut bare, mut unanswered) = (Vec::new(), Vec::new(), 0);
-    for seed in 0..DRAINS {
-        let busy = Busy {
-            nodes: NODES[seed % NODES.len()],
-            full: FULL[seed % FULL.len()],
+    for seed in 0..CLUSTER_COUNT {
+        let busy = BusyCluster {
+            nodes: NODE_COUNTS[seed % NODE_COUNTS.len()],
+            percent_full: FULL_PERCENTS[seed % FULL_PERCENTS.len()],
             seed: seed as u64,
         };
-        let path = file(folder, busy);
+        let path = write_cluster(folder, busy);
         let node = node_name(seed % busy.nodes);
-        let (took, document) = preflight(&[&node], &path);
-        bare.push(ask(&["drain-preflight", &node, "-o", "name"], &path).0);
+        let (took, document) = timed_preflight(&[&node], &path);
+        bare.push(timed_run(&["drain-preflight", &node, "-o", "name"], &path).0);
         std::fs::remove_file(path).unwrap();
         times.push(took);
         unanswered += usize::from(document["verdict"] == "unknown");
     }
     times.sort();
     bare.sort();
-    let unanswered = format!("{unanswered} of {DRAINS} (at most 1)");
+    let unanswered = format!("{unanswered} of {CLUSTER_COUNT} (at most 1)");
     print_row(
         "drain",
-        &format!("one drain in {DRAINS} clusters: median"),
-        [times[DRAINS / 2], bare[DRAINS / 2]],
+        &format!("one drain in {CLUSTER_COUNT} clusters: median"),
+        [times[CLUSTER_COUNT / 2], bare[CLUSTER_COUNT / 2]],
         0.1,
         &unanswered,
     );
-    print_row("drain", "the longest of them", [times[DRAINS - 1], bare[DRAINS - 1]], 0.5, "");
+    print_row(
+        "drain",
+        "the longest of them",
+        [times[CLUSTER_COUNT - 1], bare[CLUSTER_COUNT - 1]],
+        0.5,
+        "",
+    );
 }
 
 /// Measures a preflight and prints its row.
-fn row(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
+fn bench_preflight(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
     let mut document = Value::Null;
-    let took = median(&mut || {
-        let (took, answer) = preflight(words, file);
+    let took = median_time(&mut || {
+        let (took, answer) = timed_preflight(words, file);
         document = answer;
         took
     });
@@ -161,17 +190,17 @@ fn row(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
         Some(nodes) => format!("{} of {}", nodes.iter().filter(unknown).count(), nodes.len()),
         None => format!("{} of 1", usize::from(unknown(&&document))),
     };
-    let bare = without_ways(&[&["drain-preflight"], words].concat(), file);
+    let bare = time_without_plans(&[&["drain-preflight"], words].concat(), file);
     print_row(name, what, [took, bare], most, &unanswered);
 }
 
 /// Returns the median CPU time of a command with and without the search for a fix.
-fn times(words: &[&str], file: &Path) -> [Duration; 2] {
-    [median(&mut || ask(words, file).0), without_ways(words, file)]
+fn median_times(words: &[&str], file: &Path) -> [Duration; 2] {
+    [median_time(&mut || timed_run(words, file).0), time_without_plans(words, file)]
 }
 
-fn without_ways(words: &[&str], file: &Path) -> Duration {
-    median(&mut || ask(&[words, &["-o", "name"]].concat(), file).0)
+fn time_without_plans(words: &[&str], file: &Path) -> Duration {
+    median_time(&mut || timed_run(&[words, &["-o", "name"]].concat(), file).0)
 }
 
 fn print_row(name: &str, what: &str, times: [Duration; 2], most: f64, unanswered: &str) {
@@ -179,22 +208,22 @@ fn print_row(name: &str, what: &str, times: [Duration; 2], most: f64, unanswered
     println!("| {name} | {what} | {took:.2} s | {most} s | {bare:.2} s | {unanswered} |");
 }
 
-fn median(ask: &mut dyn FnMut() -> Duration) -> Duration {
+fn median_time(ask: &mut dyn FnMut() -> Duration) -> Duration {
     let mut times = Vec::new();
-    while times.len() < TURNS && times.iter().sum::<Duration>() < ENOUGH {
+    while times.len() < MAX_REPETITIONS && times.iter().sum::<Duration>() < TIME_BUDGET {
         times.push(ask());
     }
     times.sort();
     times[times.len() / 2]
 }
 
-fn preflight(words: &[&str], file: &Path) -> (Duration, Value) {
-    let (took, answer) = ask(&[&["drain-preflight", "-o", "json"], words].concat(), file);
+fn timed_preflight(words: &[&str], file: &Path) -> (Duration, Value) {
+    let (took, answer) = timed_run(&[&["drain-preflight", "-o", "json"], words].concat(), file);
     (took, serde_json::from_str(&answer).unwrap())
 }
 
 /// Runs a command and returns its CPU time and output.
-fn ask(words: &[&str], file: &Path) -> (Duration, String) {
+fn timed_run(words: &[&str], file: &Path) -> (Duration, String) {
     let mut command = Command::new(TOOL);
     command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::piped());
     let mut child = command.spawn().unwrap();

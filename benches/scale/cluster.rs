@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 /// The size and shape of a generated cluster.
 #[derive(Clone, Copy, Debug)]
-pub struct Size {
+pub struct ClusterSize {
     pub nodes: usize,
     pub pods: usize,
     /// Whether only the last three nodes accept replacements, because the others are tainted.
@@ -39,10 +39,10 @@ impl List {
 }
 
 /// Replica counts, which the Deployments cycle through.
-const REPLICAS: [usize; 4] = [10, 3, 25, 2];
+const REPLICA_COUNTS: [usize; 4] = [10, 3, 25, 2];
 
 /// The node that is drained. Its pods include the ones that are hard to schedule.
-pub const DRAINED: &str = "node-00000";
+pub const DRAINED_NODE: &str = "node-00000";
 
 fn item(object: &Value) -> Item {
     let text = |pointer: &str| {
@@ -135,21 +135,21 @@ impl App {
         spec
     }
 
-    fn owned(kind: &str, name: &str) -> Value {
+    fn owner_references(kind: &str, name: &str) -> Value {
         json!([{"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": "", "controller": true, "blockOwnerDeletion": true}])
     }
 
-    fn owners(&self) -> [Value; 2] {
+    fn controller_objects(&self) -> [Value; 2] {
         let body = json!({"replicas": self.replicas, "selector": self.selector(), "template": {"metadata": {"labels": self.labels()}, "spec": self.spec()}});
         let set = format!("{}-7c9d8b6f5", self.name);
         [
             json!({"metadata": {"name": self.name, "namespace": self.namespace}, "spec": body, "status": {"replicas": self.replicas}}),
-            json!({"metadata": {"name": set, "namespace": self.namespace, "ownerReferences": Self::owned("Deployment", &self.name)}, "spec": body}),
+            json!({"metadata": {"name": set, "namespace": self.namespace, "ownerReferences": Self::owner_references("Deployment", &self.name)}, "spec": body}),
         ]
     }
 
     /// Returns the JSON of a pod, with the placeholders `@@INDEX@@`, `@@NODE@@` and `@@IP@@`.
-    fn pod(&self) -> String {
+    fn pod_json_template(&self) -> String {
         let set = format!("{}-7c9d8b6f5", self.name);
         let mut spec = self.spec();
         spec["nodeName"] = json!("@@NODE@@");
@@ -179,7 +179,7 @@ impl App {
             "metadata": {"name": format!("{set}-@@INDEX@@"), "generateName": format!("{set}-"), "namespace": self.namespace,
                 "uid": "0a1b2c3d-0000-4000-8000-0000@@INDEX@@", "resourceVersion": "12@@INDEX@@", "creationTimestamp": "2026-01-01T10:00:00Z",
                 "labels": self.labels(), "annotations": {"checksum/config": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"},
-                "ownerReferences": Self::owned("ReplicaSet", &set), "managedFields": managed_fields()},
+                "ownerReferences": Self::owner_references("ReplicaSet", &set), "managedFields": managed_fields()},
             "spec": spec,
             "status": {"phase": "Running", "conditions": conditions, "hostIP": "10.0.0.1", "hostIPs": [{"ip": "10.0.0.1"}], "podIP": "10.@@IP@@",
                 "podIPs": [{"ip": "10.@@IP@@"}], "startTime": "2026-01-01T10:00:00Z", "qosClass": "Burstable",
@@ -198,7 +198,7 @@ fn node_name(index: usize) -> String {
     format!("node-{index:05}")
 }
 
-fn node(index: usize, size: Size) -> Value {
+fn node(index: usize, size: ClusterSize) -> Value {
     let name = node_name(index);
     let images: Vec<Value> = (0..50)
         .map(|image| {
@@ -232,7 +232,7 @@ fn node(index: usize, size: Size) -> Value {
 }
 
 /// Turns one of the first three Deployments into a hard case with a pod on the drained node.
-fn hard(index: usize, app: App) -> App {
+fn make_hard_case(index: usize, app: App) -> App {
     let selector = app.selector();
     let extra = match index {
         0 => {
@@ -249,7 +249,7 @@ fn hard(index: usize, app: App) -> App {
 }
 
 /// Generates all objects of the cluster, by kind.
-pub fn lists(size: Size) -> Vec<List> {
+pub fn generate_lists(size: ClusterSize) -> Vec<List> {
     let (mut pods, mut deployments, mut sets, mut slices) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     let mut count = 0;
@@ -258,11 +258,11 @@ pub fn lists(size: Size) -> Vec<List> {
         let app = App {
             namespace: format!("ns-{:03}", number % 200),
             name: format!("app-{number:05}"),
-            replicas: REPLICAS[number % REPLICAS.len()].min(size.pods - count),
+            replicas: REPLICA_COUNTS[number % REPLICA_COUNTS.len()].min(size.pods - count),
             extra: json!({}),
         };
-        let app = if number < 3 { hard(number, app) } else { app };
-        let template = app.pod();
+        let app = if number < 3 { make_hard_case(number, app) } else { app };
+        let template = app.pod_json_template();
         for replica in 0..app.replicas {
             // Pods are assigned round-robin, but each of the first three Deployments starts on the
             // drained node.
@@ -279,7 +279,7 @@ pub fn lists(size: Size) -> Vec<List> {
             });
             count += 1;
         }
-        let [deployment, set] = app.owners();
+        let [deployment, set] = app.controller_objects();
         deployments.push(item(&deployment));
         sets.push(item(&set));
         slices.push(item(

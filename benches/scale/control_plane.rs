@@ -13,11 +13,11 @@ use rcgen::KeyPair;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::cluster::{self, Size};
-use crate::myself;
+use crate::cluster::{self, ClusterSize};
+use crate::self_command;
 
 /// Objects written in one transaction.
-const BATCH: usize = 500;
+const OBJECTS_PER_TRANSACTION: usize = 500;
 
 pub struct ControlPlane {
     programs: PathBuf,
@@ -38,7 +38,7 @@ impl Drop for ControlPlane {
 
 impl ControlPlane {
     /// Starts etcd and the API server, and waits until the server has loaded all objects.
-    pub fn start(programs: &Path, size: Size) -> Self {
+    pub fn start(programs: &Path, size: ClusterSize) -> Self {
         let [storage, peers] = [(); 2].map(|()| format!("http://127.0.0.1:{}", free_port()));
         let port = free_port();
         let mut started = Self {
@@ -61,7 +61,7 @@ impl ControlPlane {
             format!("--initial-advertise-peer-urls={peers}"),
             format!("--initial-cluster=default={peers}"),
             format!("--quota-backend-bytes={}", 8_u64 << 30),
-            format!("--max-txn-ops={BATCH}"),
+            format!("--max-txn-ops={OBJECTS_PER_TRANSACTION}"),
             format!("--max-request-bytes={}", 64 << 20),
         ];
         let server = [
@@ -93,10 +93,10 @@ impl ControlPlane {
             std::fs::write(started.folder.path().join(name), text).unwrap();
         }
         started.spawn("server", &etcd);
-        started.wait(&format!("{}/health", started.storage));
-        started.write(size, "");
+        started.wait_for_url(&format!("{}/health", started.storage));
+        started.write_objects(size, "");
         started.spawn("kube-apiserver", &server);
-        started.wait(&format!("{}/readyz", started.address));
+        started.wait_for_url(&format!("{}/readyz", started.address));
         started
     }
 
@@ -106,15 +106,15 @@ impl ControlPlane {
         self.processes.push(command.spawn().unwrap());
     }
 
-    fn wait(&self, url: &str) {
+    fn wait_for_url(&self, url: &str) {
         let start = Instant::now();
-        while !self.request().arg(url).stdout(Stdio::null()).status().unwrap().success() {
+        while !self.curl_command().arg(url).stdout(Stdio::null()).status().unwrap().success() {
             assert!(start.elapsed() < Duration::from_secs(300), "no answer from {url}");
             std::thread::sleep(Duration::from_millis(200));
         }
     }
 
-    fn request(&self) -> Command {
+    fn curl_command(&self) -> Command {
         let mut command = Command::new("curl");
         command.args([
             "--silent",
@@ -128,9 +128,10 @@ impl ControlPlane {
 
     /// Writes the objects of `kind` to etcd, or all objects if `kind` is empty. This runs in a
     /// subprocess, because the peak memory of later children includes that of this process.
-    pub fn write(&self, size: Size, kind: &str) {
+    pub fn write_objects(&self, size: ClusterSize, kind: &str) {
         let place = if size.narrow { "narrow" } else { "wide" };
-        let mut command = myself(&["fill", &size.nodes.to_string(), &size.pods.to_string(), place]);
+        let mut command =
+            self_command(&["fill", &size.nodes.to_string(), &size.pods.to_string(), place]);
         assert!(command.arg(&self.storage).arg(kind).status().unwrap().success());
     }
 
@@ -153,8 +154,8 @@ impl ControlPlane {
     }
 
     /// Builds one curl command that downloads these lists without paging or compression.
-    pub fn curl(&self, paths: &[String]) -> Command {
-        let mut command = self.request();
+    pub fn download_command(&self, paths: &[String]) -> Command {
+        let mut command = self.curl_command();
         for path in paths {
             command.arg(self.url(path)).args(["--output", "/dev/null"]);
         }
@@ -166,9 +167,9 @@ impl ControlPlane {
         let folder = TempDir::new().unwrap();
         for kind in Kind::ALL {
             let file = folder.path().join(format!("{}.json", kind.info().plural));
-            let mut request = self.request();
+            let mut request = self.curl_command();
             // Ignore failures: the server may not serve every kind.
-            request.arg(self.url(&kind.path(None))).arg("--output").arg(file);
+            request.arg(self.url(&kind.list_path(None))).arg("--output").arg(file);
             request.status().unwrap();
         }
         folder
@@ -183,8 +184,8 @@ fn free_port() -> u16 {
 /// are stored as JSON, which the server also accepts
 /// (`k8s.io/kubernetes/pkg/kubeapiserver/default_storage_factory_builder.go`,
 /// SpecialDefaultResourcePrefixes).
-pub fn fill(storage: &str, size: Size, kind: &str) {
-    let lists = cluster::lists(size);
+pub fn fill_etcd(storage: &str, size: ClusterSize, kind: &str) {
+    let lists = cluster::generate_lists(size);
     for list in lists.iter().filter(|list| kind.is_empty() || list.kind == kind) {
         let folder = match list.plural {
             "nodes" => "minions",
@@ -195,7 +196,7 @@ pub fn fill(storage: &str, size: Size, kind: &str) {
         // All objects of a batch share one revision, and the API server may have seen only some of
         // them. Writing the last object again gives a final revision that implies all others.
         let last = list.items.last().map(std::slice::from_ref);
-        for batch in list.items.chunks(BATCH).chain(last) {
+        for batch in list.items.chunks(OBJECTS_PER_TRANSACTION).chain(last) {
             let puts: Vec<Value> = batch
                 .iter()
                 .map(|item| {

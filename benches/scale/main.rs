@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use cluster::{DRAINED, Size};
+use cluster::{ClusterSize, DRAINED_NODE};
 use control_plane::ControlPlane;
 use gpustack_ha::cluster::files;
 use serde::de::IgnoredAny;
@@ -31,7 +31,7 @@ use wait4::Wait4;
 const TOOL: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 /// Number of runs of each command.
-const TURNS: usize = 5;
+const REPETITIONS: usize = 5;
 
 fn main() {
     let words: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
@@ -40,20 +40,21 @@ fn main() {
         // These steps run as subprocesses, because the peak memory of a child includes that of its
         // parent.
         Some("fill") => {
-            let size = Size {
+            let size = ClusterSize {
                 nodes: number(1).unwrap(),
                 pods: number(2).unwrap(),
                 narrow: words[3] == "narrow",
             };
-            control_plane::fill(&words[4], size, &words[5]);
+            control_plane::fill_etcd(&words[4], size, &words[5]);
         }
         Some("serve") => {
-            let size = Size { nodes: number(1).unwrap(), pods: number(2).unwrap(), narrow: false };
-            let served = ControlPlane::start(&components::built().unwrap(), size);
+            let size =
+                ClusterSize { nodes: number(1).unwrap(), pods: number(2).unwrap(), narrow: false };
+            let served = ControlPlane::start(&components::ensure_built().unwrap(), size);
             println!("{}\nEnter ends it", served.kubeconfig().display());
             let _ = std::io::stdin().read_line(&mut String::new());
         }
-        Some("compare") => same_as_files(Path::new(&words[1]), Path::new(&words[2])),
+        Some("compare") => assert_same_as_files(Path::new(&words[1]), Path::new(&words[2])),
         Some("write-yaml") => write_yaml(Path::new(&words[1]), number(2).unwrap()),
         // Reading a file, and the baselines that only skip over its content.
         Some("read") => {
@@ -72,14 +73,14 @@ fn main() {
     }
 }
 
-fn tool(words: &[&str], kubeconfig: &Path) -> Command {
+fn plugin_command(words: &[&str], kubeconfig: &Path) -> Command {
     let mut command = Command::new(TOOL);
     command.args(words).arg("--kubeconfig").arg(kubeconfig);
     command.args(["--request-timeout", "0"]);
     command
 }
 
-fn myself(words: &[&str]) -> Command {
+fn self_command(words: &[&str]) -> Command {
     let mut command = Command::new(std::env::current_exe().unwrap());
     command.args(words);
     command
@@ -87,41 +88,41 @@ fn myself(words: &[&str]) -> Command {
 
 /// The time and memory that a command used.
 #[derive(Clone, Copy)]
-struct Took {
+struct Measurement {
     time: Duration,
     /// Peak resident memory, in KiB.
     memory: u64,
 }
 
-fn run(command: &mut Command) -> Took {
+fn measure(command: &mut Command) -> Measurement {
     let start = Instant::now();
     let child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     let usage = child.wait4().unwrap();
     assert!(usage.status.code().is_some_and(|code| code < 2), "{command:?}");
-    Took { time: start.elapsed(), memory: usage.rusage.maxrss / 1024 }
+    Measurement { time: start.elapsed(), memory: usage.rusage.maxrss / 1024 }
 }
 
 /// Returns the medians of a command and its baseline. They run alternately, so that other load on
 /// the machine affects both.
-fn beside(
+fn measure_with_baseline(
     command: &mut dyn FnMut() -> Command,
     yardstick: &mut dyn FnMut() -> Command,
     turns: usize,
-) -> (Took, Took) {
+) -> (Measurement, Measurement) {
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
     for _ in 0..turns {
-        ours.push(run(&mut command()));
-        theirs.push(run(&mut yardstick()));
+        ours.push(measure(&mut command()));
+        theirs.push(measure(&mut yardstick()));
     }
     (median(ours), median(theirs))
 }
 
-fn median(mut all: Vec<Took>) -> Took {
+fn median(mut all: Vec<Measurement>) -> Measurement {
     let middle = all.len() / 2;
     all.sort_by_key(|took| took.memory);
     let memory = all[middle].memory;
     all.sort_by_key(|took| took.time);
-    Took { memory, ..all[middle] }
+    Measurement { memory, ..all[middle] }
 }
 
 /// The result table, printed row by row.
@@ -136,10 +137,10 @@ impl Table {
         Self
     }
 
-    fn row(
+    fn print_row(
         &self,
         what: &str,
-        (took, of): (Took, Took),
+        (took, of): (Measurement, Measurement),
         beside: &str,
         most: f64,
         memory: Option<u64>,
@@ -155,7 +156,7 @@ impl Table {
 }
 
 /// Runs a preflight and returns its document, without the fields that depend on the source.
-fn document(command: &mut Command) -> Value {
+fn preflight_document(command: &mut Command) -> Value {
     let output = command.args(["-o", "json"]).output().unwrap();
     let mut document: Value = serde_json::from_slice(&output.stdout)
         .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
@@ -166,7 +167,7 @@ fn document(command: &mut Command) -> Value {
 }
 
 /// Runs a command and returns the paths of its non-empty lists and the total bytes received.
-fn asked(command: &mut Command) -> (Vec<String>, u64) {
+fn requested_lists(command: &mut Command) -> (Vec<String>, u64) {
     let output = command.arg("--verbose").output().unwrap();
     let text = String::from_utf8(output.stderr).unwrap();
     let rows = text.lines().skip_while(|line| !line.starts_with("REQUEST")).skip(1);
@@ -185,11 +186,12 @@ fn asked(command: &mut Command) -> (Vec<String>, u64) {
 }
 
 /// Asserts that the live result matches the result on files with every object.
-fn same_as_files(kubeconfig: &Path, lists: &Path) {
-    let live = document(&mut tool(&["drain-preflight", DRAINED], kubeconfig));
+fn assert_same_as_files(kubeconfig: &Path, lists: &Path) {
+    let live =
+        preflight_document(&mut plugin_command(&["drain-preflight", DRAINED_NODE], kubeconfig));
     let mut offline = Command::new(TOOL);
-    offline.args(["drain-preflight", DRAINED, "--complete", "-f"]).arg(lists);
-    let offline = document(&mut offline);
+    offline.args(["drain-preflight", DRAINED_NODE, "--complete", "-f"]).arg(lists);
+    let offline = preflight_document(&mut offline);
     assert_eq!(live["verdict"], offline["verdict"]);
     assert_eq!(live["evictions"], offline["evictions"]);
     assert!(live["evictions"].as_array().unwrap().len() >= 30, "30 pods are on it");
@@ -199,72 +201,97 @@ fn same_as_files(kubeconfig: &Path, lists: &Path) {
     );
 }
 
-/// Runs `same_as_files` in a subprocess, because the peak memory of later children includes that of
+/// Runs `assert_same_as_files` in a subprocess, because the peak memory of later children includes that of
 /// this process.
-fn compare(served: &ControlPlane, lists: &TempDir) {
-    let mut command = myself(&["compare"]);
+fn compare_in_subprocess(served: &ControlPlane, lists: &TempDir) {
+    let mut command = self_command(&["compare"]);
     assert!(command.arg(served.kubeconfig()).arg(lists.path()).status().unwrap().success());
 }
 
 fn bench(nodes: usize, pods: usize) {
-    let programs = components::built().unwrap();
+    let programs = components::ensure_built().unwrap();
     let table = Table::begin();
-    let size = |nodes, pods, narrow| Size { nodes, pods, narrow };
-    let preflight =
-        |served: &ControlPlane| tool(&["drain-preflight", DRAINED], &served.kubeconfig());
+    let size = |nodes, pods, narrow| ClusterSize { nodes, pods, narrow };
+    let preflight = |served: &ControlPlane| {
+        plugin_command(&["drain-preflight", DRAINED_NODE], &served.kubeconfig())
+    };
 
-    let both = beside(&mut || help(TOOL), &mut || help(programs.join("kubectl")), 2 * TURNS);
-    table.row("`--help`", both, "kubectl --help", 0.1, None, "");
+    let both = measure_with_baseline(
+        &mut || help_command(TOOL),
+        &mut || help_command(programs.join("kubectl")),
+        2 * REPETITIONS,
+    );
+    table.print_row("`--help`", both, "kubectl --help", 0.1, None, "");
     let served = ControlPlane::start(&programs, size(3, 60, false));
-    let both =
-        beside(&mut || preflight(&served), &mut || served.kubectl(&["get", "pods", "-A"]), TURNS);
+    let both = measure_with_baseline(
+        &mut || preflight(&served),
+        &mut || served.kubectl(&["get", "pods", "-A"]),
+        REPETITIONS,
+    );
     let what = "live preflight of a node, 3 nodes, 60 pods";
-    table.row(what, both, "kubectl get pods -A", 0.5, None, "");
+    table.print_row(what, both, "kubectl get pods -A", 0.5, None, "");
     drop(served);
-    yaml(&table, pods / 10);
+    bench_yaml(&table, pods / 10);
 
     let fewer = ControlPlane::start(&programs, size(nodes / 10, pods / 10, false)).capture();
     let served = ControlPlane::start(&programs, size(nodes, pods, false));
     let lists = served.capture();
-    compare(&served, &lists);
+    compare_in_subprocess(&served, &lists);
     let file = lists.path().join("pods.json").display().to_string();
-    let both =
-        beside(&mut || myself(&["read", &file]), &mut || myself(&["skip-json", &file]), TURNS);
-    table.row(&format!("JSON of {pods} pods"), both, "serde_json skipping it", 1.5, Some(128), "");
-    of_each_node(
+    let both = measure_with_baseline(
+        &mut || self_command(&["read", &file]),
+        &mut || self_command(&["skip-json", &file]),
+        REPETITIONS,
+    );
+    table.print_row(
+        &format!("JSON of {pods} pods"),
+        both,
+        "serde_json skipping it",
+        1.5,
+        Some(128),
+        "",
+    );
+    bench_all_nodes(
         &table,
         nodes,
         [lists.path(), fewer.path()],
         &["drain-preflight", "--each"],
         (3.0, 1.5),
     );
-    of_each_node(&table, nodes, [lists.path(), fewer.path()], &["drain-plan"], (10.0, 2.5));
+    bench_all_nodes(&table, nodes, [lists.path(), fewer.path()], &["drain-plan"], (10.0, 2.5));
 
     let live = |what: &str| {
-        let (_, bytes) = asked(&mut preflight(&served));
+        let (_, bytes) = requested_lists(&mut preflight(&served));
         let all = ["/api/v1/pods".to_owned()];
-        let both = beside(&mut || preflight(&served), &mut || served.curl(&all), TURNS);
+        let both = measure_with_baseline(
+            &mut || preflight(&served),
+            &mut || served.download_command(&all),
+            REPETITIONS,
+        );
         let note = format!("asks for {} MB, unpacked", bytes / 1_000_000);
-        table.row(what, both, "curl of all pods", 1.0, Some(64), &note);
+        table.print_row(what, both, "curl of all pods", 1.0, Some(64), &note);
     };
     live(&format!("live preflight of a node, {nodes} nodes, {pods} pods"));
-    served.write(size(nodes, pods, true), "Node");
-    compare(&served, &served.capture());
+    served.write_objects(size(nodes, pods, true), "Node");
+    compare_in_subprocess(&served, &served.capture());
     live("the same with only three nodes that take pods, the last ones");
     for words in [["placement", "-A"], ["pdb", "-A"], ["leases", "-A"]] {
-        let (paths, bytes) = asked(&mut tool(&words, &served.kubeconfig()));
-        let both =
-            beside(&mut || tool(&words, &served.kubeconfig()), &mut || served.curl(&paths), TURNS);
+        let (paths, bytes) = requested_lists(&mut plugin_command(&words, &served.kubeconfig()));
+        let both = measure_with_baseline(
+            &mut || plugin_command(&words, &served.kubeconfig()),
+            &mut || served.download_command(&paths),
+            REPETITIONS,
+        );
         let note = format!("{} lists, {} MB", paths.len(), bytes / 1_000_000);
         let what = format!("`{}`", words.join(" "));
-        table.row(&what, both, "curl of the lists it needs", 1.0, None, &note);
+        table.print_row(&what, both, "curl of the lists it needs", 1.0, None, &note);
     }
 }
 
 /// Measures a command that covers every node of a snapshot, and again on a tenth of the nodes.
 /// `most` is the time limit as a multiple of reading the files. `growth_at_most` is the limit for
 /// the cost per node, relative to the smaller cluster.
-fn of_each_node(
+fn bench_all_nodes(
     table: &Table,
     nodes: usize,
     [lists, fewer]: [&Path; 2],
@@ -278,10 +305,10 @@ fn of_each_node(
             command
         };
         let folder = lists.display().to_string();
-        beside(&mut || all(), &mut || myself(&["read", &folder]), TURNS)
+        measure_with_baseline(&mut || all(), &mut || self_command(&["read", &folder]), REPETITIONS)
     };
     let (both, few) = (measured(lists), measured(fewer));
-    let cost = |(whole, read): (Took, Took), nodes: usize| {
+    let cost = |(whole, read): (Measurement, Measurement), nodes: usize| {
         whole.time.saturating_sub(read.time).as_secs_f64() / nodes as f64
     };
     let growth = cost(both, nodes) / cost(few, nodes / 10);
@@ -290,15 +317,15 @@ fn of_each_node(
         nodes / 10
     );
     let what = format!("`{}` of {nodes} nodes", words.join(" "));
-    table.row(&what, both, "reading the snapshot", most, None, &note);
+    table.print_row(&what, both, "reading the snapshot", most, None, &note);
 }
 
 /// Writes pods as `kubectl get -o yaml` prints them.
 fn write_yaml(file: &Path, pods: usize) {
-    let size = Size { nodes: pods / 30 + 1, pods, narrow: false };
+    let size = ClusterSize { nodes: pods / 30 + 1, pods, narrow: false };
     let mut out = BufWriter::new(File::create(file).unwrap());
     writeln!(out, "apiVersion: v1\nkind: List\nitems:").unwrap();
-    for item in cluster::lists(size).swap_remove(0).items {
+    for item in cluster::generate_lists(size).swap_remove(0).items {
         let mut object: Value = serde_json::from_str(&item.text).unwrap();
         object["apiVersion"] = "v1".into();
         object["kind"] = "Pod".into();
@@ -309,19 +336,29 @@ fn write_yaml(file: &Path, pods: usize) {
     out.into_inner().unwrap().sync_all().unwrap();
 }
 
-fn yaml(table: &Table, pods: usize) {
+fn bench_yaml(table: &Table, pods: usize) {
     let folder = TempDir::new().unwrap();
     let file = folder.path().join("pods.yaml");
     let name = file.display().to_string();
-    assert!(myself(&["write-yaml", &name, &pods.to_string()]).status().unwrap().success());
+    assert!(self_command(&["write-yaml", &name, &pods.to_string()]).status().unwrap().success());
     let megabytes = std::fs::metadata(&file).unwrap().len() as f64 / 1e6;
-    let both =
-        beside(&mut || myself(&["read", &name]), &mut || myself(&["skip-yaml", &name]), TURNS);
+    let both = measure_with_baseline(
+        &mut || self_command(&["read", &name]),
+        &mut || self_command(&["skip-yaml", &name]),
+        REPETITIONS,
+    );
     let note = format!("{:.1} ms per MB", both.0.time.as_secs_f64() * 1e3 / megabytes);
-    table.row(&format!("YAML of {pods} pods"), both, "serde-saphyr skipping it", 1.5, None, &note);
+    table.print_row(
+        &format!("YAML of {pods} pods"),
+        both,
+        "serde-saphyr skipping it",
+        1.5,
+        None,
+        &note,
+    );
 }
 
-fn help(program: impl AsRef<OsStr>) -> Command {
+fn help_command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.arg("--help");
     command

@@ -46,7 +46,7 @@ const DATA_DIRECTORIES: &[&str] = &[
 
 /// The kind of content in the emptyDir volumes of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EmptyDirs<'a> {
+pub enum EmptyDirSummary<'a> {
     /// There are none, or they hold only scratch data.
     Scratch,
     /// One of them is mounted at a well-known data directory.
@@ -66,7 +66,7 @@ const DATA_FLAGS: [&str; 5] =
 
 /// What one emptyDir volume holds, in ascending order of value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Content {
+pub enum EmptyDirContent {
     Scratch,
     /// The mount path is in neither table, or was not read.
     Unknown,
@@ -77,13 +77,13 @@ pub enum Content {
 
 /// An emptyDir volume, with its most valuable mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EmptyDir<'a> {
+pub struct ClassifiedEmptyDir<'a> {
     pub name: &'a str,
     pub path: Option<&'a str>,
-    pub content: Content,
+    pub content: EmptyDirContent,
 }
 
-impl fmt::Display for EmptyDir<'_> {
+impl fmt::Display for ClassifiedEmptyDir<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.name)?;
         self.path.map_or(Ok(()), |path| write!(formatter, " ({path})"))
@@ -91,20 +91,24 @@ impl fmt::Display for EmptyDir<'_> {
 }
 
 /// Classifies each emptyDir volume of a pod.
-pub fn classify(spec: &PodSpec) -> Vec<EmptyDir<'_>> {
+pub fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
     let volumes = spec.volumes.iter().filter(|volume| volume.empty_dir.is_some());
     volumes.map(|volume| classify_volume(spec, &volume.name)).collect()
 }
 
-fn classify_volume<'a>(spec: &'a PodSpec, name: &'a str) -> EmptyDir<'a> {
+fn classify_volume<'a>(spec: &'a PodSpec, name: &'a str) -> ClassifiedEmptyDir<'a> {
     let mounts = spec.containers.iter().flat_map(|container| {
         let mounts = container.volume_mounts.iter().filter(|mount| mount.name == name);
-        mounts.map(|mount| (content(spec, container, &mount.mount_path), mount.mount_path.as_str()))
+        mounts.map(|mount| {
+            (classify_mount(spec, container, &mount.mount_path), mount.mount_path.as_str())
+        })
     });
     match mounts.rev().max_by_key(|(content, _)| *content) {
-        Some((content, path)) => EmptyDir { name, path: Some(path), content },
-        None if mounts_were_read(spec) => EmptyDir { name, path: None, content: Content::Scratch },
-        None => EmptyDir { name, path: None, content: Content::Unknown },
+        Some((content, path)) => ClassifiedEmptyDir { name, path: Some(path), content },
+        None if mounts_were_read(spec) => {
+            ClassifiedEmptyDir { name, path: None, content: EmptyDirContent::Scratch }
+        }
+        None => ClassifiedEmptyDir { name, path: None, content: EmptyDirContent::Unknown },
     }
 }
 
@@ -113,31 +117,33 @@ fn mounts_were_read(spec: &PodSpec) -> bool {
 }
 
 /// Summarizes the emptyDir volumes of a pod.
-pub fn empty_dirs(spec: &PodSpec) -> EmptyDirs<'_> {
-    let found = classify(spec).into_iter().find_map(|it| match (it.content, it.path) {
-        (Content::Data | Content::ReplicatedData, Some(path)) => {
-            Some(EmptyDirs::Data { volume: it.name, path })
+pub fn summarize_empty_dirs(spec: &PodSpec) -> EmptyDirSummary<'_> {
+    let found = classify_empty_dirs(spec).into_iter().find_map(|it| match (it.content, it.path) {
+        (EmptyDirContent::Data | EmptyDirContent::ReplicatedData, Some(path)) => {
+            Some(EmptyDirSummary::Data { volume: it.name, path })
         }
-        (Content::Unknown, None) => Some(EmptyDirs::MountsNotRead { volume: it.name }),
+        (EmptyDirContent::Unknown, None) => {
+            Some(EmptyDirSummary::MountsNotRead { volume: it.name })
+        }
         _ => None,
     });
-    found.unwrap_or(EmptyDirs::Scratch)
+    found.unwrap_or(EmptyDirSummary::Scratch)
 }
 
-fn content(spec: &PodSpec, container: &Container, mount: &str) -> Content {
+fn classify_mount(spec: &PodSpec, container: &Container, mount: &str) -> EmptyDirContent {
     let path = Path::new(mount);
     let within = |directories: &[&str]| directories.iter().any(|it| path.starts_with(it));
     // Charts with a read-only root file system mount these inside the data directory.
     let scratch = ["cache", "log", "logs", "run", "tmp"].iter().any(|name| path.ends_with(name));
     if scratch || within(SCRATCH_DIRECTORIES) {
-        Content::Scratch
+        EmptyDirContent::Scratch
     } else if !within(DATA_DIRECTORIES) && !holds_configured_directory(container, path) {
         let is_generated = ["conf", "config", "etc"].iter().any(|name| path.ends_with(name));
-        if is_generated { Content::Scratch } else { Content::Unknown }
+        if is_generated { EmptyDirContent::Scratch } else { EmptyDirContent::Unknown }
     } else if is_replicated(spec, path) {
-        Content::ReplicatedData
+        EmptyDirContent::ReplicatedData
     } else {
-        Content::Data
+        EmptyDirContent::Data
     }
 }
 

@@ -21,6 +21,6 @@ pub fn harm_of_second_pod(deployment: &Deployment) -> Option<&'static str> {
     if deployment.spec.replicas.unwrap_or(1) > 1 {
         return None;
     }
-    let name = deployment.spec.template.metadata.labels.text("app.kubernetes.io/name")?;
+    let name = deployment.spec.template.metadata.labels.get_str("app.kubernetes.io/name")?;
     SINGLETONS.iter().find(|(known, _)| *known == name).map(|(_, harm)| *harm)
 }

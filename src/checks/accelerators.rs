@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{APPLIED, HorizontalPodAutoscaler, Node, Pod, SETS_REPLICAS};
+use crate::cluster::objects::{
+    HorizontalPodAutoscaler, LAST_APPLIED_ANNOTATION, Node, Pod, SETS_REPLICAS,
+};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accelerators::{
     AcceleratorCount, AcceleratorNode, AcceleratorStatus, AcceleratorWorkload, Accelerators,
@@ -15,26 +17,26 @@ use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, ReplacementOutcome};
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{
-    Decision, Incoming, NodeState, Placement, decide_on, requests,
+    Decision, IncomingPod, NodeState, Placement, decide_on_node, requests,
 };
 use crate::kubernetes::workloads;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
-use super::assessed::{Request, header, view};
 use super::drain::preflight;
-use super::{finding, listed, object};
+use super::results::{ViewOptions, build_header, build_view};
+use super::{join_names, new_finding, object_ref};
 
 /// HPA metric for GPU utilization, as served by the DCGM exporter through prometheus-adapter.
-const SERVED: &str = r#"{"type":"Pods","pods":{"metric":{"name":"DCGM_FI_DEV_GPU_UTIL"},"target":{"type":"AverageValue","averageValue":"80"}}}"#;
+const GPU_UTILIZATION_METRIC: &str = r#"{"type":"Pods","pods":{"metric":{"name":"DCGM_FI_DEV_GPU_UTIL"},"target":{"type":"AverageValue","averageValue":"80"}}}"#;
 
 /// Reports the accelerators on `nodes` (all nodes if empty) and the workloads that depend on them.
-pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> AcceleratorStatus {
+pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> AcceleratorStatus {
     let mut gaps = BTreeSet::new();
     let offers = |node: &Node| node.status.allocatable.keys().any(|name| is_accelerator(name));
     // If no node has accelerators, no pod uses one, so an unread pod list does not matter.
@@ -49,7 +51,7 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Accel
         );
     }
     let placement = Placement::new(snapshot);
-    let before = Before::new(snapshot);
+    let before = Baseline::new(snapshot);
     let wanted =
         |node: &&NodeState<'_>| nodes.is_empty() || nodes.iter().any(|name| name == node.name());
     let mut found = Vec::new();
@@ -63,54 +65,60 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Accel
                 (name.to_string(), AcceleratorCount { allocatable, free })
             })
             .collect();
-        let workloads = users(snapshot, &before, node.name(), &mut found, &request.kubectl);
+        let workloads = workloads_using_accelerators(
+            snapshot,
+            &before,
+            node.name(),
+            &mut found,
+            &request.kubectl,
+        );
         if !resources.is_empty() || !workloads.is_empty() {
             rows.push(AcceleratorNode {
                 node: node.name().to_owned(),
-                cordoned: node.cordoned(),
+                cordoned: node.is_cordoned(),
                 resources,
                 workloads,
             });
         }
     }
-    found.extend(autoscalers(snapshot, &request.kubectl));
-    let about = object("Namespace", "", "default");
+    found.extend(check_autoscalers(snapshot, &request.kubectl));
+    let about = object_ref("Namespace", "", "default");
     let rows = Accelerators { nodes: rows };
-    let header = header("AcceleratorStatus", snapshot, None);
-    view(header, rows, found, &gaps, &about, request)
+    let header = build_header("AcceleratorStatus", snapshot, None);
+    build_view(header, rows, found, &gaps, &about, request)
 }
 
 /// Returns the pod's accelerator requests.
-fn asks(pod: &Pod) -> BTreeMap<String, i64> {
+fn accelerator_requests(pod: &Pod) -> BTreeMap<String, i64> {
     let all = requests(&pod.spec);
     all.into_iter().filter(|(name, count)| *count > 0 && is_accelerator(name)).collect()
 }
 
 /// Returns the workloads that use accelerators on `node`, and whether they fit elsewhere according
 /// to a simulated drain. Adds a finding to `found` for each one that does not.
-fn users(
+fn workloads_using_accelerators(
     snapshot: &Snapshot,
-    before: &Before<'_>,
+    before: &Baseline<'_>,
     node: &str,
     found: &mut Vec<Finding>,
-    kubectl: &Kubectl,
+    kubectl: &CommandBuilder,
 ) -> Vec<AcceleratorWorkload> {
-    let pods = snapshot.pods.seen_on(node).filter(|pod| !pod.finished());
+    let pods = snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished());
     let users: Vec<(&Pod, BTreeMap<String, i64>)> = pods
-        .map(|pod| (pod, asks(pod)))
+        .map(|pod| (pod, accelerator_requests(pod)))
         // Newer GPUStack releases assign accelerators to models without Kubernetes seeing it.
-        .filter(|(pod, asks)| !asks.is_empty() || models::of(pod).is_some())
+        .filter(|(pod, asks)| !asks.is_empty() || models::parse_model_pod(pod).is_some())
         .collect();
     if users.is_empty() {
         return Vec::new();
     }
-    let question = preflight::Request {
+    let question = preflight::DrainRequest {
         nodes: vec![node.to_owned()],
         flags: DrainFlags { force: true, ..DrainFlags::default() },
-        flag_words: Vec::new(),
+        flag_args: Vec::new(),
         one_by_one: false,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         max_downtime: None,
         kubectl: kubectl.clone(),
@@ -125,18 +133,20 @@ fn users(
         BTreeMap::new();
     for (pod, asks) in users {
         let (namespace, name) = pod.key();
-        let key = workloads::key(snapshot, pod);
+        let key = workloads::workload_key(snapshot, pod);
         let (kind, owner) =
             key.map_or_else(|| ("Pod".to_owned(), name.to_owned()), |key| (key.kind, key.name));
         let fate = fates.iter().find(|row| row.pod == name && row.namespace == namespace);
         let room = match fate.map(|row| row.replacement.outcome) {
-            _ if models::of(pod).is_some() => room_for_model(snapshot, pod, &asks),
+            _ if models::parse_model_pod(pod).is_some() => {
+                model_fits_elsewhere(snapshot, pod, &asks)
+            }
             Some(ReplacementOutcome::Lands) => "yes",
             Some(ReplacementOutcome::None) => "never",
             Some(ReplacementOutcome::Pending | ReplacementOutcome::NotCreated) => "no",
             _ => "perhaps",
         };
-        if let Some(why) = fate.and_then(|row| other_obstacle(before, (pod, row), &asks)) {
+        if let Some(why) = fate.and_then(|row| describe_other_obstacle(before, (pod, row), &asks)) {
             obstacles.insert((namespace.to_owned(), owner.clone()), why);
         }
         let (row, short) =
@@ -148,10 +158,11 @@ fn users(
                     pods: 0,
                     asks: asks.clone(),
                     room_elsewhere: room,
-                    ends: ends(snapshot, pod),
-                    model: models::of(pod).map(|pod| pod.model.to_owned()),
-                    replicas_on: models::of(pod)
-                        .and_then(|_| models::elsewhere(snapshot, pod, &[node]).ok()),
+                    ends: describe_interruption(snapshot, pod),
+                    model: models::parse_model_pod(pod).map(|pod| pod.model.to_owned()),
+                    replicas_on: models::parse_model_pod(pod).and_then(|_| {
+                        models::nodes_with_other_instances(snapshot, pod, &[node]).ok()
+                    }),
                 };
                 (row, 0)
             });
@@ -180,28 +191,33 @@ fn users(
                 "keep that many free on another node, or plan for the outage",
             ),
         };
-        let object = object(&row.kind, &row.namespace, &row.name);
-        let item =
-            finding(Code::GpuCapacityShort, Severity::AtRisk, Certainty::Certain, object, message)
-                .on(node)
-                .shown_by(elsewhere(snapshot, node, &row.asks))
-                .so(row.ends.clone())
-                .fix(Remedy::new(remedy).command(kubectl.line([
-                    "get",
-                    "pods",
-                    "-n",
-                    &row.namespace,
-                    "-o",
-                    "wide",
-                ])));
+        let object = object_ref(&row.kind, &row.namespace, &row.name);
+        let item = new_finding(
+            Code::GpuCapacityShort,
+            Severity::AtRisk,
+            Certainty::Certain,
+            object,
+            message,
+        )
+        .on_node(node)
+        .with_evidence(describe_free_elsewhere(snapshot, node, &row.asks))
+        .with_consequence(row.ends.clone())
+        .with_remedy(Remedy::new(remedy).with_command(kubectl.command_line([
+            "get",
+            "pods",
+            "-n",
+            &row.namespace,
+            "-o",
+            "wide",
+        ])));
         found.push(item);
     }
     rows.into_values().map(|(row, _)| row).collect()
 }
 
 /// Names a node that has the accelerators free, with the scheduler's reason for rejecting it.
-fn other_obstacle(
-    before: &Before<'_>,
+fn describe_other_obstacle(
+    before: &Baseline<'_>,
     (pod, row): (&Pod, &EvictionRow),
     asks: &BTreeMap<String, i64>,
 ) -> Option<String> {
@@ -220,9 +236,9 @@ fn rejects_despite_room(
     pod: &Pod,
     asks: &BTreeMap<String, i64>,
 ) -> bool {
-    let Some(id) = placement.index(node) else { return false };
+    let Some(id) = placement.node_id(node) else { return false };
     let node = placement.node(id);
-    matches!(decide_on(placement, &Incoming::of(pod), id), Decision::Refused(_))
+    matches!(decide_on_node(placement, &IncomingPod::from_pod(pod), id), Decision::Refused(_))
         && !asks.is_empty()
         && asks.iter().all(|(name, count)| {
             let (used, allocatable) = node.usage(name);
@@ -232,7 +248,11 @@ fn rejects_despite_room(
 
 /// Describes the free accelerators on other nodes, most first. They are not summed, because a pod
 /// has to fit on one node.
-fn elsewhere(snapshot: &Snapshot, node: &str, asks: &BTreeMap<String, i64>) -> Vec<String> {
+fn describe_free_elsewhere(
+    snapshot: &Snapshot,
+    node: &str,
+    asks: &BTreeMap<String, i64>,
+) -> Vec<String> {
     let placement = Placement::new(snapshot);
     let others = placement.nodes().filter(|other| other.name() != node);
     let mut free: Vec<(i64, String)> = others
@@ -240,7 +260,7 @@ fn elsewhere(snapshot: &Snapshot, node: &str, asks: &BTreeMap<String, i64>) -> V
             asks.keys().filter_map(move |name| {
                 let (used, all) = other.usage(name);
                 let free = all - used;
-                let cordoned = if other.cordoned() { ", but it is cordoned" } else { "" };
+                let cordoned = if other.is_cordoned() { ", but it is cordoned" } else { "" };
                 (all > 0).then(|| {
                     (
                         free,
@@ -259,10 +279,14 @@ fn elsewhere(snapshot: &Snapshot, node: &str, asks: &BTreeMap<String, i64>) -> V
 
 /// Returns whether the model fits on another node. The GPUStack server moves models after their
 /// node has been away for 5 minutes, to any node with a worker, even a cordoned one.
-fn room_for_model(snapshot: &Snapshot, pod: &Pod, asks: &BTreeMap<String, i64>) -> &'static str {
+fn model_fits_elsewhere(
+    snapshot: &Snapshot,
+    pod: &Pod,
+    asks: &BTreeMap<String, i64>,
+) -> &'static str {
     let placement = Placement::new(snapshot);
     let mut others = placement.nodes().filter(|node| {
-        Some(node.name()) != pod.node() && models::worker(snapshot, node.name()).is_some()
+        Some(node.name()) != pod.node() && models::worker_on_node(snapshot, node.name()).is_some()
     });
     let fits = |node: &NodeState<'_>| {
         asks.iter().all(|(name, count)| {
@@ -270,7 +294,7 @@ fn room_for_model(snapshot: &Snapshot, pod: &Pod, asks: &BTreeMap<String, i64>) 
             all - used >= *count
         })
     };
-    let spread = !models::members(snapshot, pod).is_empty();
+    let spread = !models::instance_peers(snapshot, pod).is_empty();
     match others.any(fits) {
         true if asks.is_empty() || spread => "perhaps",
         true => "yes",
@@ -279,24 +303,25 @@ fn room_for_model(snapshot: &Snapshot, pod: &Pod, asks: &BTreeMap<String, i64>) 
 }
 
 /// Describes what is interrupted when the pod is lost.
-fn ends(snapshot: &Snapshot, pod: &Pod) -> String {
-    if models::of(pod).is_some() {
-        let elsewhere = models::elsewhere(snapshot, pod, &[pod.node().unwrap_or_default()]);
+fn describe_interruption(snapshot: &Snapshot, pod: &Pod) -> String {
+    if models::parse_model_pod(pod).is_some() {
+        let elsewhere =
+            models::nodes_with_other_instances(snapshot, pod, &[pod.node().unwrap_or_default()]);
         return match elsewhere.as_deref() {
             Ok([]) => "all answers of the model, until GPUStack has loaded it again".to_owned(),
-            Ok(nodes) => format!("one replica ({} keeps answering)", listed(nodes)),
+            Ok(nodes) => format!("one replica ({} keeps answering)", join_names(nodes)),
             Err(_) => "a replica, until GPUStack has loaded it again".to_owned(),
         };
     }
-    if let Ok(members) = crate::gpustack::tenants::members(snapshot, pod)
+    if let Ok(members) = crate::gpustack::tenants::replica_peers(snapshot, pod)
         && !members.is_empty()
     {
         let names: Vec<String> =
             members.iter().map(|member| member.metadata.name.clone()).collect();
-        return format!("its whole replica: {} too", listed(&names));
+        return format!("its whole replica: {} too", join_names(&names));
     }
-    if let Some(info) = operators::of_pod(snapshot, pod) {
-        return info.loss();
+    if let Some(info) = operators::identify_operator(snapshot, pod) {
+        return info.describe_loss();
     }
     match pod.spec.restart_policy.as_deref() {
         Some("Never" | "OnFailure") => {
@@ -307,23 +332,23 @@ fn ends(snapshot: &Snapshot, pod: &Pod) -> String {
 }
 
 /// Checks every HorizontalPodAutoscaler.
-pub(super) fn autoscalers(snapshot: &Snapshot, kubectl: &Kubectl) -> Vec<Finding> {
-    let found = snapshot.autoscalers.seen().iter();
-    found.flat_map(|scaler| autoscaler(snapshot, scaler, kubectl)).collect()
+pub(super) fn check_autoscalers(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Vec<Finding> {
+    let found = snapshot.autoscalers.loaded().iter();
+    found.flat_map(|scaler| check_autoscaler(snapshot, scaler, kubectl)).collect()
 }
 
 /// JSON patch operations that fix an autoscaler.
-struct Corrections<'a> {
+struct AutoscalerPatch<'a> {
     /// The first resource metric other than CPU and memory, which the metrics API does not serve.
-    unserved: Option<&'a str>,
+    unserved_metric: Option<&'a str>,
     /// Operations that replace the unserved metrics with one that is served.
     metrics: Vec<String>,
     /// Operation that raises `minReplicas` to 2, if the target uses accelerators.
     replicas: Vec<String>,
 }
 
-impl<'a> Corrections<'a> {
-    fn of(snapshot: &Snapshot, scaler: &'a HorizontalPodAutoscaler) -> Self {
+impl<'a> AutoscalerPatch<'a> {
+    fn for_autoscaler(snapshot: &Snapshot, scaler: &'a HorizontalPodAutoscaler) -> Self {
         let metrics = scaler.spec.metrics.iter().map(|metric| match metric.kind.as_str() {
             "Resource" => metric.resource.name.as_str(),
             "ContainerResource" => metric.container_resource.name.as_str(),
@@ -335,19 +360,20 @@ impl<'a> Corrections<'a> {
             .collect();
         // Patch in reverse order, so that a removal does not shift the remaining indexes.
         let changed = unserved.iter().enumerate().rev().map(|(index, (place, _))| match index {
-            0 => format!(r#"{{"op":"replace","path":"/spec/metrics/{place}","value":{SERVED}}}"#),
+            0 => format!(r#"{{"op":"replace","path":"/spec/metrics/{place}","value":{GPU_UTILIZATION_METRIC}}}"#),
             _ => format!(r#"{{"op":"remove","path":"/spec/metrics/{place}"}}"#),
         });
         let target = &scaler.spec.scale_target_ref;
-        let mut pods = snapshot.pods.seen_in(&scaler.metadata.namespace).iter().filter(|pod| {
-            let key = workloads::key(snapshot, pod);
-            key.is_some_and(|key| key.kind == target.kind && key.name == target.name)
-        });
+        let mut pods =
+            snapshot.pods.loaded_in_namespace(&scaler.metadata.namespace).iter().filter(|pod| {
+                let key = workloads::workload_key(snapshot, pod);
+                key.is_some_and(|key| key.kind == target.kind && key.name == target.name)
+            });
         let on_accelerators = unserved.iter().any(|(_, name)| is_accelerator(name))
-            || pods.next().is_some_and(|pod| !asks(pod).is_empty());
+            || pods.next().is_some_and(|pod| !accelerator_requests(pod).is_empty());
         let single = on_accelerators && scaler.spec.min_replicas.unwrap_or(1) < 2;
         Self {
-            unserved: unserved.first().map(|(_, name)| *name),
+            unserved_metric: unserved.first().map(|(_, name)| *name),
             metrics: changed.collect(),
             replicas: single
                 .then(|| r#"{"op":"add","path":"/spec/minReplicas","value":2}"#.to_owned())
@@ -357,10 +383,10 @@ impl<'a> Corrections<'a> {
     }
 }
 
-fn autoscaler(
+fn check_autoscaler(
     snapshot: &Snapshot,
     scaler: &HorizontalPodAutoscaler,
-    kubectl: &Kubectl,
+    kubectl: &CommandBuilder,
 ) -> Vec<Finding> {
     let (meta, target) = (&scaler.metadata, &scaler.spec.scale_target_ref);
     let (name, namespace) = (meta.name.as_str(), meta.namespace.as_str());
@@ -376,11 +402,11 @@ fn autoscaler(
     let mut found = Vec::new();
     let mut add =
         |code, message: String, consequence: &str, text: &str, command: Option<String>| {
-            let mut item = finding(
+            let mut item = new_finding(
                 code,
                 Severity::AtRisk,
                 Certainty::Certain,
-                object("HorizontalPodAutoscaler", namespace, name),
+                object_ref("HorizontalPodAutoscaler", namespace, name),
                 message,
             );
             if code == Code::HpaMetricUnsupported {
@@ -391,13 +417,13 @@ fn autoscaler(
             item.remedy.command = command;
             found.push(item);
         };
-    let corrections = Corrections::of(snapshot, scaler);
+    let corrections = AutoscalerPatch::for_autoscaler(snapshot, scaler);
     let patch = |changes: &[String], more: &[&str]| {
         let changes = format!("[{}]", changes.join(","));
         let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", changes.as_str()];
-        Some(kubectl.line(words.iter().chain(more)))
+        Some(kubectl.command_line(words.iter().chain(more)))
     };
-    if let Some(metric) = corrections.unserved {
+    if let Some(metric) = corrections.unserved_metric {
         add(
             Code::HpaMetricUnsupported,
             format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
@@ -406,8 +432,9 @@ fn autoscaler(
             patch(&corrections.metrics, &[]),
         );
     }
-    let applied = meta.annotations.text(APPLIED).filter(|part| *part != SETS_REPLICAS);
-    if let Some(version) = applied.or(meta.managed_fields.removed()) {
+    let applied =
+        meta.annotations.get_str(LAST_APPLIED_ANNOTATION).filter(|part| *part != SETS_REPLICAS);
+    if let Some(version) = applied.or(meta.managed_fields.removed_api_version()) {
         let all = [corrections.metrics.as_slice(), &corrections.replicas].concat();
         add(
             Code::HpaVersionRemoved,
@@ -415,7 +442,9 @@ fn autoscaler(
             "the next kubectl apply or helm upgrade with its manifest fails",
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match all.is_empty() {
-                true => Some(kubectl.line(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
+                true => {
+                    Some(kubectl.command_line(["get", "hpa", name, "-n", namespace, "-o", "yaml"]))
+                }
                 false => patch(&all, &["--dry-run=client", "-o", "yaml"]),
             },
         );
@@ -443,7 +472,7 @@ fn autoscaler(
             ),
             "it does nothing",
             "correct its scaleTargetRef, or delete it:",
-            Some(kubectl.line(["delete", "hpa", name, "-n", namespace])),
+            Some(kubectl.command_line(["delete", "hpa", name, "-n", namespace])),
         );
     }
     if !corrections.replicas.is_empty() {

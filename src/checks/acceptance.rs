@@ -1,44 +1,44 @@
 //! Decides which findings are accepted, by `--accept` or by the annotation `gpustack-ha/accept`.
 
 use crate::cluster::listing::Object;
-use crate::cluster::objects::{ACCEPT, Meta, Pod};
+use crate::cluster::objects::{ACCEPT_ANNOTATION, Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::{Accepted, Target};
+use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef};
 use crate::kubernetes::{selectors, workloads};
 
-use super::object;
+use super::object_ref;
 
 /// Marks the findings that any entry of `accept` covers.
-pub fn mark(accept: &[Accepted], findings: &mut [Finding]) {
+pub fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
     for finding in findings {
-        finding.accepted = accept.iter().any(|accepted| accepted.covers(finding));
+        finding.accepted = accept.iter().any(|accepted| accepted.matches(finding));
     }
 }
 
 /// Returns the entries of `--accept`, followed by those that the cluster's annotations stand for.
-pub fn with_annotations(flags: &[Accepted], snapshot: &Snapshot) -> Vec<Accepted> {
+pub fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
     let mut all = flags.to_vec();
-    for namespace in snapshot.namespaces.seen() {
+    for namespace in snapshot.namespaces.loaded() {
         let target = Target::Namespace(namespace.metadata.name.clone());
         all.extend(
-            codes(&namespace.metadata).map(|code| Accepted { code, target: target.clone() }),
+            codes(&namespace.metadata).map(|code| AcceptRule { code, target: target.clone() }),
         );
     }
-    let holders = annotated("Deployment", snapshot.deployments.seen())
-        .chain(annotated("StatefulSet", snapshot.stateful_sets.seen()))
-        .chain(annotated("DaemonSet", snapshot.daemon_sets.seen()))
-        .chain(annotated("ReplicaSet", snapshot.replica_sets.seen()))
-        .chain(annotated("ReplicationController", snapshot.replication_controllers.seen()))
-        .chain(annotated("Job", snapshot.jobs.seen()))
-        .chain(annotated("PodDisruptionBudget", snapshot.budgets.seen()))
-        .chain(annotated("Pod", snapshot.pods.seen()));
+    let holders = annotated("Deployment", snapshot.deployments.loaded())
+        .chain(annotated("StatefulSet", snapshot.stateful_sets.loaded()))
+        .chain(annotated("DaemonSet", snapshot.daemon_sets.loaded()))
+        .chain(annotated("ReplicaSet", snapshot.replica_sets.loaded()))
+        .chain(annotated("ReplicationController", snapshot.replication_controllers.loaded()))
+        .chain(annotated("Job", snapshot.jobs.loaded()))
+        .chain(annotated("PodDisruptionBudget", snapshot.budgets.loaded()))
+        .chain(annotated("Pod", snapshot.pods.loaded()));
     for (kind, metadata) in holders {
-        let own = object(kind, &metadata.namespace, &metadata.name);
+        let own = object_ref(kind, &metadata.namespace, &metadata.name);
         for covered in belongings(snapshot, kind, metadata).into_iter().chain([own]) {
             let target = Target::Object(covered);
-            all.extend(codes(metadata).map(|code| Accepted { code, target: target.clone() }));
+            all.extend(codes(metadata).map(|code| AcceptRule { code, target: target.clone() }));
         }
     }
     all
@@ -49,13 +49,17 @@ fn annotated<'a, T: Object + 'a>(
     objects: impl IntoIterator<Item = &'a T>,
 ) -> impl Iterator<Item = (&'static str, &'a Meta)> {
     let all = objects.into_iter().map(move |object| (kind, object.meta()));
-    all.filter(|(_, metadata)| metadata.annotations.contains_key(ACCEPT))
+    all.filter(|(_, metadata)| metadata.annotations.contains_key(ACCEPT_ANNOTATION))
 }
 
 /// Returns the codes in an object's annotation. An unknown code accepts nothing, and as with
 /// `--accept`, missing data cannot be accepted.
 fn codes(metadata: &Meta) -> impl Iterator<Item = Code> {
-    let words = metadata.annotations.text(ACCEPT).into_iter().flat_map(|text| text.split(','));
+    let words = metadata
+        .annotations
+        .get_str(ACCEPT_ANNOTATION)
+        .into_iter()
+        .flat_map(|text| text.split(','));
     words.filter_map(|word| word.trim().parse().ok()).filter(|code| *code != Code::NotAssessed)
 }
 
@@ -66,23 +70,24 @@ fn belongings(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef
         return Vec::new();
     }
     let namespace = workload.namespace.as_str();
-    let (own, others): (Vec<&Pod>, Vec<&Pod>) = snapshot.pods.seen_in(namespace).partition(|pod| {
-        workloads::key(snapshot, pod)
-            .is_some_and(|key| key.kind == kind && key.name == workload.name)
-    });
+    let (own, others): (Vec<&Pod>, Vec<&Pod>) =
+        snapshot.pods.loaded_in_namespace(namespace).partition(|pod| {
+            workloads::workload_key(snapshot, pod)
+                .is_some_and(|key| key.kind == kind && key.name == workload.name)
+        });
     let only_own =
         |selects: &dyn Fn(&&Pod) -> bool| own.iter().any(selects) && !others.iter().any(selects);
-    let services = snapshot.services.seen_in(namespace).iter().filter(|service| {
+    let services = snapshot.services.loaded_in_namespace(namespace).iter().filter(|service| {
         let selector = &service.spec.selector;
         !selector.is_empty()
             && only_own(&|pod| selectors::contains_labels(selector, &pod.metadata.labels))
     });
-    let budgets = snapshot.budgets.seen_in(namespace).iter().filter(|budget| {
+    let budgets = snapshot.budgets.loaded_in_namespace(namespace).iter().filter(|budget| {
         let selector = budget.spec.selector.as_ref();
         selector.is_some_and(|it| only_own(&|pod| selectors::matches(it, &pod.metadata.labels)))
     });
-    let pods = own.iter().map(|pod| object("Pod", namespace, &pod.metadata.name));
-    pods.chain(services.map(|it| object("Service", namespace, &it.metadata.name)))
-        .chain(budgets.map(|it| object("PodDisruptionBudget", namespace, &it.metadata.name)))
+    let pods = own.iter().map(|pod| object_ref("Pod", namespace, &pod.metadata.name));
+    pods.chain(services.map(|it| object_ref("Service", namespace, &it.metadata.name)))
+        .chain(budgets.map(|it| object_ref("PodDisruptionBudget", namespace, &it.metadata.name)))
         .collect()
 }

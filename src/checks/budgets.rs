@@ -9,15 +9,15 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::kubectl::Kubectl;
-use crate::document::words::{NAMED, counted, some_in_words};
-use crate::kubernetes::allowance::{self, Review};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
 use crate::kubernetes::eviction;
+use crate::kubernetes::pdb_analysis::{self, PdbAnalysis};
 
-use super::{finding, listed, object};
+use super::{join_names, new_finding, object_ref};
 
 /// Formats the PDB's `minAvailable` or `maxUnavailable` as written in its spec.
-pub fn demand(budget: &PodDisruptionBudget) -> String {
+pub fn format_threshold(budget: &PodDisruptionBudget) -> String {
     match (&budget.spec.max_unavailable, &budget.spec.min_available) {
         (Some(share), _) => format!("maxUnavailable {share}"),
         (None, Some(share)) => format!("minAvailable {share}"),
@@ -26,7 +26,7 @@ pub fn demand(budget: &PodDisruptionBudget) -> String {
 }
 
 /// Builds a finding about a PDB.
-pub fn about(
+pub fn budget_finding(
     budget: &PodDisruptionBudget,
     code: Code,
     severity: Severity,
@@ -34,109 +34,129 @@ pub fn about(
     message: impl Into<String>,
 ) -> Finding {
     let meta = &budget.metadata;
-    let object = object("PodDisruptionBudget", &meta.namespace, &meta.name);
-    finding(code, severity, certainty, object, message)
+    let object = object_ref("PodDisruptionBudget", &meta.namespace, &meta.name);
+    new_finding(code, severity, certainty, object, message)
 }
 
 /// Builds the command `kubectl VERB pdb NAME -n NAMESPACE`, followed by `rest`.
-pub fn line(kubectl: &Kubectl, verb: &str, budget: &PodDisruptionBudget, rest: &[&str]) -> String {
+pub fn pdb_command(
+    kubectl: &CommandBuilder,
+    verb: &str,
+    budget: &PodDisruptionBudget,
+    rest: &[&str],
+) -> String {
     let meta = &budget.metadata;
     let words = [verb, "pdb", &meta.name, "-n", &meta.namespace];
-    kubectl.line(words.into_iter().chain(rest.iter().copied()))
+    kubectl.command_line(words.into_iter().chain(rest.iter().copied()))
 }
 
 /// The severity and certainty of a finding.
-pub type Grade = (Severity, Certainty);
+pub type SeverityAndCertainty = (Severity, Certainty);
 
 /// Builds a `pdb-status-uncomputable` finding. `keep` is the `minAvailable` to suggest so that the
 /// PDB allows an eviction, and `pod` is one that it blocks.
-pub fn uncomputable(
+pub fn uncomputable_finding(
     snapshot: &Snapshot,
-    kubectl: &Kubectl,
+    kubectl: &CommandBuilder,
     (budget, pod): (&PodDisruptionBudget, Option<&Pod>),
-    (severity, certainty): Grade,
+    (severity, certainty): SeverityAndCertainty,
     why: &str,
     keep: i64,
 ) -> Finding {
     let name = &budget.metadata.name;
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let patch = format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#);
-    let guard = operators::of_budget(snapshot, budget).filter(operators::Guard::guards_work);
-    let remedy = match guard.zip(pod).and_then(|(guard, pod)| guard.steps(pod).into_iter().next()) {
-        Some(step) => super::drain::operators::remedy(kubectl, step),
-        None => Remedy::new(format!("give PDB {name} an integer minAvailable:")).command(line(
-            kubectl,
-            "patch",
-            budget,
-            &["--type=merge", "-p", &patch],
-        )),
-    };
-    about(budget, Code::PdbStatusUncomputable, severity, certainty, message)
-        .shown_by(vec![demand(budget), why.to_owned()])
-        .so("a drain hangs on any node that runs one of its pods")
-        .fix(remedy)
+    let guard = operators::identify_manager(snapshot, budget)
+        .filter(operators::ManagedBudget::protects_running_work);
+    let remedy =
+        match guard.zip(pod).and_then(|(guard, pod)| guard.remedy_steps(pod).into_iter().next()) {
+            Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
+            None => Remedy::new(format!("give PDB {name} an integer minAvailable:")).with_command(
+                pdb_command(kubectl, "patch", budget, &["--type=merge", "-p", &patch]),
+            ),
+        };
+    budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
+        .with_evidence(vec![format_threshold(budget), why.to_owned()])
+        .with_consequence("a drain hangs on any node that runs one of its pods")
+        .with_remedy(remedy)
 }
 
 /// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.
-pub fn overlap(
+pub fn overlap_finding(
     snapshot: &Snapshot,
-    kubectl: &Kubectl,
+    kubectl: &CommandBuilder,
     by: DrainedBy,
     namespace: &str,
     names: &[String],
-    (severity, certainty): Grade,
+    (severity, certainty): SeverityAndCertainty,
     pods: &[String],
 ) -> Finding {
-    let all = some_in_words(names, NAMED);
+    let all = abbreviated_sentence_list(names, MAX_LISTED_NAMES);
     let message = format!("PDBs {all} select the same pods, whose evictions always fail");
 
-    finding(
+    new_finding(
         Code::PdbOverlap,
         severity,
         certainty,
-        object("PodDisruptionBudget", namespace, &names[0]),
+        object_ref("PodDisruptionBudget", namespace, &names[0]),
         message,
     )
-    .fact(format!("each selects {}", listed(pods)))
-    .so(format!("the eviction API answers 500, whatever the PDBs allow, and {} fails", by.title))
-    .fix(keep_one(snapshot, kubectl, namespace, names))
+    .with_fact(format!("each selects {}", join_names(pods)))
+    .with_consequence(format!(
+        "the eviction API answers 500, whatever the PDBs allow, and {} fails",
+        by.title
+    ))
+    .with_remedy(keep_one_budget_remedy(snapshot, kubectl, namespace, names))
 }
 
 /// Suggests deleting all but one PDB. Prefers to keep one that can allow an eviction, then the one
 /// that protects the most pods.
-fn keep_one(snapshot: &Snapshot, kubectl: &Kubectl, namespace: &str, names: &[String]) -> Remedy {
+fn keep_one_budget_remedy(
+    snapshot: &Snapshot,
+    kubectl: &CommandBuilder,
+    namespace: &str,
+    names: &[String],
+) -> Remedy {
     let budgets =
         Vec::from_iter(names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)));
-    let (reviews, _) = allowance::reviews(snapshot, &budgets);
+    let (reviews, _) = pdb_analysis::analyze_all(snapshot, &budgets);
     let best = reviews.iter().min_by_key(|review| {
         (review.can_ever_allow() == Some(false), Reverse(review.pods().count()))
     });
     let kept = best.map_or(&names[0], |review| &review.budget.metadata.name);
     let deleted = Vec::from_iter(names.iter().filter(|name| *name != kept).map(String::as_str));
-    let left = snapshot.budgets.seen_in(namespace).iter();
+    let left = snapshot.budgets.loaded_in_namespace(namespace).iter();
     let left = left.filter(|budget| !deleted.contains(&budget.metadata.name.as_str()));
-    let pods = reviews.iter().flat_map(Review::pods);
+    let pods = reviews.iter().flat_map(PdbAnalysis::pods);
     let exposed = pods.filter(|pod| !left.clone().any(|budget| eviction::selects(budget, pod)));
     let cost = match BTreeSet::from_iter(exposed.map(Pod::key)).len() {
         0 => String::new(),
-        pods => format!(", which leaves {} without a PDB", counted(pods, "pod")),
+        pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
     };
     Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
-        .command(kubectl.line([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()))
+        .with_command(
+            kubectl.command_line([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
+        )
 }
 
 /// Builds a `pdb-stale` finding.
-pub fn stale(kubectl: &Kubectl, budget: &PodDisruptionBudget, certainty: Certainty) -> Finding {
+pub fn stale_finding(
+    kubectl: &CommandBuilder,
+    budget: &PodDisruptionBudget,
+    certainty: Certainty,
+) -> Finding {
     let (meta, seen) = (&budget.metadata, budget.status.observed_generation);
     let message =
         format!("evictions wait for PDB {}, whose status is older than its spec", meta.name);
-    about(budget, Code::PdbStale, Severity::AtRisk, certainty, message)
-        .fact(format!("generation {}, observedGeneration {seen}", meta.generation))
-        .so("evictions get 429 until the disruption controller has updated the status")
-        .fix(
+    budget_finding(budget, Code::PdbStale, Severity::AtRisk, certainty, message)
+        .with_fact(format!("generation {}, observedGeneration {seen}", meta.generation))
+        .with_consequence(
+            "evictions get 429 until the disruption controller has updated the status",
+        )
+        .with_remedy(
             Remedy::new(
                 "check again in a few seconds. If nothing changes, repair kube-controller-manager",
             )
-            .command(line(kubectl, "get", budget, &["-o", "yaml"])),
+            .with_command(pdb_command(kubectl, "get", budget, &["-o", "yaml"])),
         )
 }

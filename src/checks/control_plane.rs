@@ -8,22 +8,26 @@ use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::codes::Code;
 use crate::document::control_plane::{
-    ControlPlaneNode, ControlPlaneStatus, Members, Reboot, StoreInfo,
+    ControlPlaneMembers, ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo,
 };
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
-use crate::document::kubectl::Kubectl;
-use crate::kubernetes::control_plane::{self, ControlPlane, Store, host, node_at};
+use crate::document::kubectl::CommandBuilder;
+use crate::kubernetes::control_plane::{
+    self, ControlPlane, Datastore, extract_host, node_by_address,
+};
 
-use super::assessed::{Request, Told, header, sort, unknowns, view};
-use super::{finding, listed, object};
+use super::results::{
+    GapGroup, ViewOptions, build_header, build_view, not_assessed_findings, sort_findings,
+};
+use super::{join_names, new_finding, object_ref};
 
 /// Command to run on an existing control plane node to print the join command for a new one.
-const JOIN: &str = r#"kubeadm token create --print-join-command --certificate-key "$(kubeadm init phase upload-certs --upload-certs | tail -1)""#;
+const PRINT_JOIN_COMMAND: &str = r#"kubeadm token create --print-join-command --certificate-key "$(kubeadm init phase upload-certs --upload-certs | tail -1)""#;
 
 /// Reports the control plane, the effect of rebooting each of its nodes, and the effect of
 /// rebooting `nodes` together.
-pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> ControlPlaneStatus {
+pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> ControlPlaneStatus {
     let found = ControlPlane::find(snapshot);
     let kubectl = &request.kubectl;
     let mut gaps = BTreeSet::new();
@@ -33,63 +37,72 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &Request) -> Contr
             gaps.insert(Gap::unread("where etcd and the API servers run", missing).decisive());
         }
         Ok(plane) => {
-            if let Store::Unknown(why) = plane.store {
+            if let Datastore::Unknown(why) = plane.store {
                 gaps.insert(Gap::undecided("where etcd runs", why).decisive());
             }
-            if plane.store == Store::Provider {
+            if plane.store == Datastore::Provider {
                 gaps.insert(Gap::undecided(
                     "the provider's control plane",
                     "no API server runs on a node of this cluster",
                 ));
             }
-            findings = standing(snapshot, plane);
+            findings = existing_problems(snapshot, plane);
             // If the user named nodes, their reboot counts toward the verdict.
             if !nodes.is_empty() {
-                findings.extend(taken(snapshot, plane, nodes));
-                sort(&mut findings);
+                findings.extend(reboot_findings(snapshot, plane, nodes));
+                sort_findings(&mut findings);
                 findings.dedup_by(|a, b| a.code == b.code && a.object == b.object);
             }
         }
     }
-    let about = object("Namespace", "", "kube-system");
-    let rows = Members {
-        store: store(found.as_ref().ok()),
-        nodes: found.as_ref().map_or_else(|_| Vec::new(), |plane| rows(snapshot, plane, kubectl)),
-        reboot: (!nodes.is_empty()).then(|| reboot(snapshot, found.as_ref(), nodes, kubectl)),
+    let about = object_ref("Namespace", "", "kube-system");
+    let rows = ControlPlaneMembers {
+        store: store_info(found.as_ref().ok()),
+        nodes: found
+            .as_ref()
+            .map_or_else(|_| Vec::new(), |plane| node_rows(snapshot, plane, kubectl)),
+        reboot: (!nodes.is_empty())
+            .then(|| evaluate_reboot(snapshot, found.as_ref(), nodes, kubectl)),
     };
-    let header = header("ControlPlane", snapshot, None);
-    view(header, rows, findings, &gaps, &about, request)
+    let header = build_header("ControlPlane", snapshot, None);
+    build_view(header, rows, findings, &gaps, &about, request)
 }
 
-pub(super) fn store(plane: Option<&ControlPlane<'_>>) -> StoreInfo {
+pub(super) fn store_info(plane: Option<&ControlPlane<'_>>) -> StoreInfo {
     let (kind, text) = match plane.map(|plane| &plane.store) {
         None => ("unknown", "no problem was found in what was read about etcd".to_owned()),
-        Some(Store::Etcd) => ("etcd", "etcd runs on nodes of this cluster".to_owned()),
-        Some(Store::External(hosts)) => {
-            ("external", format!("etcd runs outside of this cluster, at {}", listed(hosts)))
+        Some(Datastore::Etcd) => ("etcd", "etcd runs on nodes of this cluster".to_owned()),
+        Some(Datastore::External(hosts)) => {
+            ("external", format!("etcd runs outside of this cluster, at {}", join_names(hosts)))
         }
-        Some(Store::Other(what)) => ("other", format!("objects are kept in {what}, not in etcd")),
-        Some(Store::Provider) => (
+        Some(Datastore::Other(what)) => {
+            ("other", format!("objects are kept in {what}, not in etcd"))
+        }
+        Some(Datastore::Provider) => (
             "provider",
             "the control plane runs outside this cluster and was not checked".to_owned(),
         ),
-        Some(Store::Unknown(why)) => ("unknown", (*why).to_owned()),
+        Some(Datastore::Unknown(why)) => ("unknown", (*why).to_owned()),
     };
     let voters = plane.map_or(0, |plane| plane.voters.len());
     StoreInfo {
         kind,
         text,
         endpoints: match plane.map(|plane| &plane.store) {
-            Some(Store::External(hosts)) => hosts.clone(),
+            Some(Datastore::External(hosts)) => hosts.clone(),
             _ => Vec::new(),
         },
         voters,
-        up: plane.map_or(0, ControlPlane::up),
+        up: plane.map_or(0, ControlPlane::healthy_voters),
         quorum: plane.filter(|_| voters > 0).map_or(0, ControlPlane::quorum),
     }
 }
 
-fn rows(snapshot: &Snapshot, plane: &ControlPlane<'_>, kubectl: &Kubectl) -> Vec<ControlPlaneNode> {
+fn node_rows(
+    snapshot: &Snapshot,
+    plane: &ControlPlane<'_>,
+    kubectl: &CommandBuilder,
+) -> Vec<ControlPlaneNode> {
     let voters = plane.voters.iter().map(|voter| voter.node);
     let servers = plane.servers.iter().filter_map(|server| server.node);
     let names: BTreeSet<&str> =
@@ -103,21 +116,23 @@ fn rows(snapshot: &Snapshot, plane: &ControlPlane<'_>, kubectl: &Kubectl) -> Vec
         .into_iter()
         .map(|name| ControlPlaneNode {
             node: name.to_owned(),
-            etcd: state(plane.voter(name).map(|voter| voter.up)),
-            api_server: state(plane.server(name).map(|server| server.up)),
-            endpoint: endpoints(snapshot).iter().any(|(_, node)| node.metadata.name == name),
-            reboot: reboot(snapshot, Ok(plane), &[name.to_owned()], kubectl),
+            etcd: state(plane.voter_on(name).map(|voter| voter.healthy)),
+            api_server: state(plane.server_on(name).map(|server| server.healthy)),
+            endpoint: api_endpoint_nodes(snapshot)
+                .iter()
+                .any(|(_, node)| node.metadata.name == name),
+            reboot: evaluate_reboot(snapshot, Ok(plane), &[name.to_owned()], kubectl),
         })
         .collect()
 }
 
 /// Returns the nodes that the kubeconfig or the kubelets use as the API address, each with the
 /// source of that address.
-fn endpoints(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
+fn api_endpoint_nodes(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
     let of = |who, address: Option<&String>| {
         // A loopback address means the user's machine, even if a node lists the same address.
-        let host = Some(host(address?)).filter(|host| !control_plane::loopback(host))?;
-        Some((who, node_at(snapshot, host)?))
+        let host = Some(extract_host(address?)).filter(|host| !control_plane::is_loopback(host))?;
+        Some((who, node_by_address(snapshot, host)?))
     };
     let found = [
         of("kubeadm's controlPlaneEndpoint", snapshot.control_plane_endpoint.as_ref()),
@@ -127,16 +142,16 @@ fn endpoints(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
 }
 
 /// Returns the control plane problems that exist before any node is rebooted.
-pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Finding> {
+pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    let (voters, up, quorum) = (plane.voters.len(), plane.up(), plane.quorum());
-    let etcd = || object("Etcd", "kube-system", "etcd");
+    let (voters, up, quorum) = (plane.voters.len(), plane.healthy_voters(), plane.quorum());
+    let etcd = || object_ref("Etcd", "kube-system", "etcd");
     let names: Vec<String> =
         plane.voters.iter().map(|voter| voter.node.metadata.name.clone()).collect();
     let down: Vec<String> = plane
         .voters
         .iter()
-        .filter(|voter| !voter.up)
+        .filter(|voter| !voter.healthy)
         .map(|voter| voter.node.metadata.name.clone())
         .collect();
     let mut add = |code,
@@ -146,19 +161,19 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
                    evidence: Vec<String>,
                    consequence: &str,
                    remedy: Remedy| {
-        let item = finding(code, severity, Certainty::Certain, about, message)
-            .shown_by(evidence)
-            .so(consequence.to_owned())
-            .fix(remedy);
+        let item = new_finding(code, severity, Certainty::Certain, about, message)
+            .with_evidence(evidence)
+            .with_consequence(consequence.to_owned())
+            .with_remedy(remedy);
         found.push(item);
     };
-    let members = format!("members on {}", listed(&names));
+    let members = format!("members on {}", join_names(&names));
     if voters >= 2 && up <= quorum {
         let remedy = match down.is_empty() {
-            true => grow(snapshot),
+            true => grow_etcd_remedy(snapshot),
             false => Remedy::new(format!(
                 "bring the member on {} back before you reboot any node",
-                listed(&down)
+                join_names(&down)
             )),
         };
         add(
@@ -182,29 +197,29 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
             ),
             vec![members.clone()],
             "one more member lets it survive one more failure",
-            grow(snapshot),
+            grow_etcd_remedy(snapshot),
         );
     }
-    if voters == 1 && plane.store == Store::Etcd {
-        let alone = snapshot.nodes.seen().len() == 1;
+    if voters == 1 && plane.store == Datastore::Etcd {
+        let alone = snapshot.nodes.loaded().len() == 1;
         add(
             Code::EtcdSingleMember,
             if alone { Severity::Info } else { Severity::AtRisk },
             etcd(),
-            format!("etcd has one member, on {}", listed(&names)),
+            format!("etcd has one member, on {}", join_names(&names)),
             vec![members],
             "while its node reboots, nothing is scheduled, replaced or scaled. If its disk is \
                 lost, so is the cluster",
-            grow(snapshot),
+            grow_etcd_remedy(snapshot),
         );
     }
     if plane.servers.len() > 1 {
-        for (who, node) in endpoints(snapshot) {
+        for (who, node) in api_endpoint_nodes(snapshot) {
             let name = &node.metadata.name;
             add(
                 Code::EndpointNotLoadBalanced,
                 Severity::AtRisk,
-                object("Node", "", name),
+                object_ref("Node", "", name),
                 format!("{who} names {name}, though there are {} API servers", plane.servers.len()),
                 vec![format!("an address of {name}")],
                 "while that node reboots, this address reaches no API server",
@@ -219,7 +234,7 @@ pub(super) fn standing(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Fin
 }
 
 /// Suggests how to grow etcd to three members.
-fn grow(snapshot: &Snapshot) -> Remedy {
+fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
     match snapshot.control_plane_endpoint.as_deref() {
         Some("") => Remedy::new(
             "set controlPlaneEndpoint in kubeadm-config to an address that can move. Renew the \
@@ -229,7 +244,7 @@ fn grow(snapshot: &Snapshot) -> Remedy {
             "join control-plane nodes until there are three, as two are worse than one. Print \
                 the join command on a control-plane node:",
         )
-        .command(JOIN.to_owned()),
+        .with_command(PRINT_JOIN_COMMAND.to_owned()),
         None => Remedy::new(
             "add control-plane nodes until etcd has three members. Two are worse than one",
         ),
@@ -237,52 +252,59 @@ fn grow(snapshot: &Snapshot) -> Remedy {
 }
 
 /// Evaluates the effect on the control plane of rebooting all of `nodes` at once.
-pub fn reboot(
+pub fn evaluate_reboot(
     snapshot: &Snapshot,
     found: Result<&ControlPlane<'_>, &NotRead>,
     nodes: &[String],
-    kubectl: &Kubectl,
+    kubectl: &CommandBuilder,
 ) -> Reboot {
-    const WHAT: &str = "what the reboot takes from the control plane";
-    let may_belong = || nodes.iter().any(|node| control_plane::may_belong(snapshot, node));
+    const REBOOT_CHECK_NAME: &str = "what the reboot takes from the control plane";
+    let may_belong =
+        || nodes.iter().any(|node| control_plane::looks_like_control_plane(snapshot, node));
     let mut findings = match found {
         Ok(plane) if plane.servers.is_empty() && plane.voters.is_empty() && may_belong() => {
-            let gap = Gap::undecided(WHAT, "what was read shows no API server");
-            not_assessed(gap, nodes, kubectl)
+            let gap = Gap::undecided(REBOOT_CHECK_NAME, "what was read shows no API server");
+            reboot_gap_findings(gap, nodes, kubectl)
         }
-        Ok(plane) => taken(snapshot, plane, nodes),
-        Err(missing) if may_belong() => not_assessed(Gap::unread(WHAT, missing), nodes, kubectl),
+        Ok(plane) => reboot_findings(snapshot, plane, nodes),
+        Err(missing) if may_belong() => {
+            reboot_gap_findings(Gap::unread(REBOOT_CHECK_NAME, missing), nodes, kubectl)
+        }
         Err(_) => Vec::new(),
     };
-    sort(&mut findings);
-    Reboot { verdict: Verdict::of(&findings), findings }
+    sort_findings(&mut findings);
+    Reboot { verdict: Verdict::from_findings(&findings), findings }
 }
 
-fn not_assessed(gap: Gap, nodes: &[String], kubectl: &Kubectl) -> Vec<Finding> {
-    let told = Told::of(&BTreeSet::from([gap.decisive()]), false);
-    unknowns(&told, &object("Node", "", &nodes[0]), kubectl)
+fn reboot_gap_findings(gap: Gap, nodes: &[String], kubectl: &CommandBuilder) -> Vec<Finding> {
+    let told = GapGroup::group_by_cause(&BTreeSet::from([gap.decisive()]), false);
+    not_assessed_findings(&told, &object_ref("Node", "", &nodes[0]), kubectl)
 }
 
-fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec<Finding> {
+fn reboot_findings(
+    snapshot: &Snapshot,
+    plane: &ControlPlane<'_>,
+    nodes: &[String],
+) -> Vec<Finding> {
     let goes = |node: &Node| nodes.contains(&node.metadata.name);
     let mut found: Vec<Finding> = Vec::new();
     let mut add = |code, severity, node: &str, message: String, consequence: &str, remedy: &str| {
         // Only the first problem keeps its severity. Later ones have the same cause and become
         // info.
         let carried = found.iter().any(|known| known.severity > Severity::Info);
-        let item = finding(
+        let item = new_finding(
             code,
             if carried { Severity::Info } else { severity },
             Certainty::Certain,
-            object("Node", "", node),
+            object_ref("Node", "", node),
             message,
         )
-        .on(node)
-        .so(consequence.to_owned())
-        .fix(Remedy::new(remedy.to_owned()));
+        .on_node(node)
+        .with_consequence(consequence.to_owned())
+        .with_remedy(Remedy::new(remedy.to_owned()));
         found.push(item);
     };
-    let servers = plane.servers.iter().filter(|server| server.up);
+    let servers = plane.servers.iter().filter(|server| server.healthy);
     let (lost, left): (Vec<_>, Vec<_>) = servers.partition(|server| server.node.is_some_and(goes));
     if let (Some(node), []) = (lost.iter().find_map(|server| server.node), left.as_slice()) {
         add(
@@ -295,7 +317,7 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
         );
     }
     let (going, staying): (Vec<_>, Vec<_>) =
-        plane.voters.iter().filter(|voter| voter.up).partition(|voter| goes(voter.node));
+        plane.voters.iter().filter(|voter| voter.healthy).partition(|voter| goes(voter.node));
     let quorum = plane.quorum();
     if let Some(first) = going.first()
         && going.len() + staying.len() >= quorum
@@ -335,7 +357,7 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
             );
         }
     }
-    for (who, node) in endpoints(snapshot).into_iter().filter(|(_, node)| goes(node)) {
+    for (who, node) in api_endpoint_nodes(snapshot).into_iter().filter(|(_, node)| goes(node)) {
         let name = &node.metadata.name;
         add(
             Code::ApiEndpointOnNode,
@@ -348,7 +370,7 @@ fn taken(snapshot: &Snapshot, plane: &ControlPlane<'_>, nodes: &[String]) -> Vec
     }
     // Without a quorum, no other node can acquire the lease for the address.
     if found.iter().all(|known| known.severity < Severity::AtRisk) {
-        found.extend(super::failure::control_plane::virtual_ip(snapshot, nodes));
+        found.extend(super::failure::control_plane::virtual_ip_finding(snapshot, nodes));
     }
     found
 }

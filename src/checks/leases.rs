@@ -3,69 +3,69 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Lease, Pod};
-use crate::cluster::snapshot::{Reason, Snapshot};
+use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::leases::{
-    LeaseHolder, LeaseRow, LeaseStatus, Leases, MissingLease, NoSuccessor,
+    IneligibleStandby, LeaseHolder, LeaseRow, LeaseRows, LeaseStatus, MissingLease,
 };
 use crate::document::placement::ReplicaState;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::leases::{self, Holder};
 
-use super::assessed::{Request, header, no_install, view};
-use super::standing::facts::{Facts, FoundElection, Workload};
+use super::results::{ViewOptions, build_header, build_view, install_lookup_gap};
+use super::standing::facts::{ClusterFacts, ResolvedElection, WorkloadFacts};
 use super::standing::{self, Topic};
-use super::{finding, object};
+use super::{new_finding, object_ref};
 
 /// The Lease that the worker uses to lock its own installations. It is not a leader election.
-const INSTALL_LOCK: &str = "applications.worker.gpustack.ai";
+const INSTALL_LOCK_LEASE: &str = "applications.worker.gpustack.ai";
 
 /// Reports who holds each Lease and which replicas could take over.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
-    request: &Request,
+    request: &ViewOptions,
 ) -> LeaseStatus {
-    judge(snapshot, install, request, request.all)
+    build_document(snapshot, install, request, request.whole_cluster)
 }
 
 /// Like `assess`, for commands that check more than Leases. If input files that are declared
 /// complete have no Leases, only known elections make the verdict unknown.
-pub fn beside_others(
+pub fn assess_with_other_checks(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
-    request: &Request,
+    request: &ViewOptions,
 ) -> LeaseStatus {
-    judge(snapshot, install, request, false)
+    build_document(snapshot, install, request, false)
 }
 
 /// Builds the document. `every` is whether the user asked for all Leases.
-fn judge(
+fn build_document(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
-    request: &Request,
+    request: &ViewOptions,
     every: bool,
 ) -> LeaseStatus {
-    let facts =
-        Facts::new(snapshot, install, &request.kubectl, false).within(request.only.as_deref());
-    let about = object("Namespace", "", install.map_or("default", |install| install.namespace));
-    let mut found = standing::findings(Topic::Leases, &facts);
-    if request.all {
-        found.extend(held_from_before(&facts));
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, false)
+        .within(request.only.as_deref());
+    let about = object_ref("Namespace", "", install.map_or("default", |install| install.namespace));
+    let mut found = standing::run_checks(Topic::Leases, &facts);
+    if request.whole_cluster {
+        found.extend(check_former_holders(&facts));
     }
     let mut rows = Vec::new();
     let mut missing = Vec::new();
     for workload in &facts.workloads {
         for election in &workload.elections {
             match election.lease {
-                Ok(Some(lease)) => rows.push(row(&facts, lease, Some((workload, election)))),
+                Ok(Some(lease)) => rows.push(lease_row(&facts, lease, Some((workload, election)))),
                 Ok(None) if workload.desired != Some(0) => missing.push(MissingLease {
                     name: election.rule.lease.clone(),
                     namespace: election.rule.namespace.clone(),
-                    component: workload.reference(),
+                    component: workload.kubectl_ref(),
                     lock: election.rule.lock,
                 }),
                 _ => {}
@@ -75,24 +75,24 @@ fn judge(
     let known: BTreeSet<(String, String)> =
         rows.iter().map(|row| (row.namespace.clone(), row.name.clone())).collect();
     let wanted = |namespace: &str| {
-        request.all && request.shows(namespace)
-            || install.is_some_and(|install| install.lies_in(namespace))
+        request.whole_cluster && request.shows(namespace)
+            || install.is_some_and(|install| install.uses_namespace(namespace))
     };
     rows.extend(
         snapshot
             .leases
-            .seen()
+            .loaded()
             .iter()
             .filter(|lease| {
                 let meta = &lease.metadata;
                 wanted(&meta.namespace)
-                    && meta.name != INSTALL_LOCK
+                    && meta.name != INSTALL_LOCK_LEASE
                     && !leases::is_heartbeat(lease)
                     && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
             })
-            .map(|lease| row(&facts, lease, None)),
+            .map(|lease| lease_row(&facts, lease, None)),
     );
-    let rows = Leases {
+    let rows = LeaseRows {
         leases: rows,
         missing,
         without_election: facts
@@ -102,54 +102,66 @@ fn judge(
                 let elects = workload.id.is_some_and(|id| id != ComponentId::NfdGc);
                 elects && workload.desired != Some(0) && workload.elections.is_empty()
             })
-            .map(Workload::reference)
+            .map(WorkloadFacts::kubectl_ref)
             .collect(),
     };
-    let header = header("LeaseStatus", snapshot, install);
-    view(header, rows, found, &gaps(&facts, install, request.all, every), &about, request)
+    let header = build_header("LeaseStatus", snapshot, install);
+    build_view(
+        header,
+        rows,
+        found,
+        &collect_gaps(&facts, install, request.whole_cluster, every),
+        &about,
+        request,
+    )
 }
 
 /// Reports Leases outside the install that are held by a former pod of a running workload.
-fn held_from_before(facts: &Facts<'_>) -> Vec<Finding> {
+fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let snapshot = facts.snapshot;
-    let leases = snapshot.leases.seen().iter().filter(|lease| {
+    let leases = snapshot.leases.loaded().iter().filter(|lease| {
         let meta = &lease.metadata;
         let mut elections = facts.workloads.iter().flat_map(|workload| &workload.elections);
         let told = elections.any(|election| {
             election.rule.lease == meta.name && election.rule.namespace == *meta.namespace
         });
-        !told && meta.name != INSTALL_LOCK && !leases::is_heartbeat(lease)
+        !told && meta.name != INSTALL_LOCK_LEASE && !leases::is_heartbeat(lease)
     });
     leases
         .filter_map(|lease| {
             let key = leases::former_holder(snapshot, lease)?;
             let (meta, holder) = (&lease.metadata, &lease.spec.holder_identity);
-            let waited = leases::stale(snapshot, lease) == Some(false);
-            let mut item = finding(
+            let waited = leases::is_expired(snapshot, lease) == Some(false);
+            let mut item = new_finding(
                 Code::LeaseHolderGone,
                 if waited { Severity::Info } else { Severity::AtRisk },
                 Certainty::Possible,
-                object("Lease", &meta.namespace, &meta.name),
+                object_ref("Lease", &meta.namespace, &meta.name),
                 format!("lease {} is held by a pod that no longer exists", meta.name),
             )
-            .shown_by(vec![format!("holder {holder:?}, a former pod of {key}")])
-            .so(format!(
+            .with_evidence(vec![format!("holder {holder:?}, a former pod of {key}")])
+            .with_consequence(format!(
                 "{key} has no leader until another of its pods takes over, \
                     unless it elects otherwise by now"
             ))
-            .fix(Remedy::new("read the logs of its pods:"));
-            let reference = key.reference();
-            item.remedy.command =
-                Some(facts.kubectl.line(["logs", &reference, "-n", &key.namespace, "--tail=50"]));
+            .with_remedy(Remedy::new("read the logs of its pods:"));
+            let reference = key.kubectl_ref();
+            item.remedy.command = Some(facts.kubectl.command_line([
+                "logs",
+                &reference,
+                "-n",
+                &key.namespace,
+                "--tail=50",
+            ]));
             Some(item)
         })
         .collect()
 }
 
-fn row<'a>(
-    facts: &Facts<'a>,
+fn lease_row<'a>(
+    facts: &ClusterFacts<'a>,
     lease: &'a Lease,
-    election: Option<(&Workload<'a>, &FoundElection<'a>)>,
+    election: Option<(&WorkloadFacts<'a>, &ResolvedElection<'a>)>,
 ) -> LeaseRow {
     let snapshot = facts.snapshot;
     let found = match election.and_then(|(_, election)| election.holder.clone()) {
@@ -181,25 +193,25 @@ fn row<'a>(
         _ => None,
     };
     let (successors, others) = match election {
-        Some((workload, _)) => standbys(facts, workload, &found),
+        Some((workload, _)) => partition_standbys(facts, workload, &found),
         None => (Vec::new(), Vec::new()),
     };
     let seconds = election.filter(|_| !successors.is_empty()).map(|(_, election)| {
-        let waited = gap_after_loss(election, lease);
+        let waited = failover_seconds(election, lease);
         let released = [0, election.rule.retry_seconds];
         (if election.rule.released_on_exit { released } else { waited }, waited)
     });
     LeaseRow {
         name: lease.metadata.name.clone(),
         namespace: lease.metadata.namespace.to_string(),
-        component: election.map(|(workload, _)| workload.reference()),
-        of: election.map(|(_, election)| election.rule.of.to_owned()),
+        component: election.map(|(workload, _)| workload.kubectl_ref()),
+        of: election.map(|(_, election)| election.rule.elector.to_owned()),
         holder_identity: lease.spec.holder_identity.clone(),
         holder,
         holder_unknown,
         age_seconds: leases::age_seconds(snapshot, lease),
         duration_seconds: lease.spec.lease_duration_seconds,
-        stale: leases::stale(snapshot, lease),
+        stale: leases::is_expired(snapshot, lease),
         transitions: lease.spec.lease_transitions,
         released_on_exit: election.map(|(_, election)| election.rule.released_on_exit),
         successor_nodes: successors
@@ -215,24 +227,26 @@ fn row<'a>(
 
 /// Returns the minimum and maximum seconds without a leader after its node fails. The Lease is not
 /// released, so a standby waits for its full duration.
-pub fn gap_after_loss(election: &FoundElection<'_>, lease: &Lease) -> [i64; 2] {
+pub fn failover_seconds(election: &ResolvedElection<'_>, lease: &Lease) -> [i64; 2] {
     let duration = lease.spec.lease_duration_seconds;
     [duration, duration.saturating_add(election.rule.retry_seconds)]
 }
 
 /// Splits the replicas other than the holder into those that could take over if the holder's node
 /// failed, and those that could not.
-pub fn standbys<'a>(
-    facts: &Facts<'_>,
-    workload: &Workload<'a>,
+pub fn partition_standbys<'a>(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'a>,
     holder: &Holder<'_>,
-) -> (Vec<&'a Pod>, Vec<NoSuccessor>) {
+) -> (Vec<&'a Pod>, Vec<IneligibleStandby>) {
     let (mut successors, mut others) = (Vec::new(), Vec::new());
     for pod in &workload.pods {
-        match no_successor(facts, pod, holder) {
+        match why_cannot_take_over(facts, pod, holder) {
             None => successors.push(*pod),
             Some(None) => {}
-            Some(Some(why)) => others.push(NoSuccessor { pod: pod.metadata.name.clone(), why }),
+            Some(Some(why)) => {
+                others.push(IneligibleStandby { pod: pod.metadata.name.clone(), why })
+            }
         }
     }
     (successors, others)
@@ -240,17 +254,21 @@ pub fn standbys<'a>(
 
 /// Explains why a replica could not take over if the holder's node failed. Returns `None` if it
 /// could, and `Some(None)` for the holder itself.
-fn no_successor(facts: &Facts<'_>, pod: &Pod, holder: &Holder<'_>) -> Option<Option<String>> {
+fn why_cannot_take_over(
+    facts: &ClusterFacts<'_>,
+    pod: &Pod,
+    holder: &Holder<'_>,
+) -> Option<Option<String>> {
     if holder.pod().is_some_and(|holder| holder.key() == pod.key()) {
         return Some(None);
     }
-    if !facts.snapshot.runs(pod) {
-        let (state, why) = facts.state(pod);
+    if !facts.snapshot.is_pod_running(pod) {
+        let (state, why) = facts.replica_state(pod);
         let why = why.map(|why| format!(": {why}")).unwrap_or_default();
-        return Some(Some(format!("it {}{why}", state.in_words())));
+        return Some(Some(format!("it {}{why}", state.verb_phrase())));
     }
     // A crash-looping pod runs from time to time, but never for long.
-    if let (ReplicaState::CrashLoops, why) = facts.state(pod) {
+    if let (ReplicaState::CrashLoops, why) = facts.replica_state(pod) {
         return Some(Some(format!(
             "it crash-loops{}",
             why.map(|why| format!(": {why}")).unwrap_or_default()
@@ -264,10 +282,15 @@ fn no_successor(facts: &Facts<'_>, pod: &Pod, holder: &Holder<'_>) -> Option<Opt
     }
 }
 
-fn gaps(facts: &Facts<'_>, install: Option<&Install<'_>>, all: bool, every: bool) -> BTreeSet<Gap> {
+fn collect_gaps(
+    facts: &ClusterFacts<'_>,
+    install: Option<&Install<'_>>,
+    all: bool,
+    every: bool,
+) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
     let mut gaps =
-        BTreeSet::from_iter(no_install(snapshot, install).filter(|_| facts.only.is_none()));
+        BTreeSet::from_iter(install_lookup_gap(snapshot, install).filter(|_| facts.only.is_none()));
     if let Err(missing) = snapshot.nodes.all() {
         gaps.insert(
             Gap::unread(
@@ -304,7 +327,7 @@ fn gaps(facts: &Facts<'_>, install: Option<&Install<'_>>, all: bool, every: bool
         gaps.extend(unread.map(|missing| Gap::unread("who leads", &missing).decisive()));
     } else if all && let Err(missing) = snapshot.leases.all() {
         let gap = Gap::unread("the leases of all namespaces", &missing);
-        let decides = every || missing.reason != Reason::NotWhole;
+        let decides = every || missing.reason != NotReadReason::IncompleteCapture;
         gaps.insert(if decides { gap.decisive() } else { gap });
     }
     gaps

@@ -3,11 +3,10 @@
 //! `drain` checks what a drain would do, and `standing` checks the cluster as it is. `placement`,
 //! `pdb` and `leases` each build a command's document from the standing checks of one topic.
 //! `control_plane` and `accelerators` have checks of their own, and `verify` merges the results
-//! into one checklist. `assessed`, `budgets` and this file hold the shared helpers.
+//! into one checklist. `results`, `budgets` and this file hold the shared helpers.
 
 pub mod accelerators;
 pub mod acceptance;
-pub mod assessed;
 pub mod budgets;
 pub mod control_plane;
 pub mod drain;
@@ -15,6 +14,7 @@ pub mod failure;
 pub mod leases;
 pub mod pdb;
 pub mod placement;
+pub mod results;
 pub mod rollout;
 pub mod standing;
 pub mod verify;
@@ -24,13 +24,13 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::Harm;
-use crate::document::kubectl::Kubectl;
-use crate::document::words::some_of;
+use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::trace::Outcomes;
+use crate::simulation::trace::Frequency;
 
 /// Creates a finding with no evidence, consequence or remedy yet.
-pub fn finding(
+pub fn new_finding(
     code: Code,
     severity: Severity,
     certainty: Certainty,
@@ -47,7 +47,7 @@ pub fn finding(
         evidence: Vec::new(),
         consequence: String::new(),
         remedy: Remedy::default(),
-        otherwise: Vec::new(),
+        fallback_remedies: Vec::new(),
         stays_up: false,
         harm: Harm::UNRATED,
         accepted: false,
@@ -57,7 +57,7 @@ pub fn finding(
 }
 
 /// Builds an object reference. An empty `namespace` means that the object is cluster-scoped.
-pub fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
+pub fn object_ref(kind: &str, namespace: &str, name: &str) -> ObjectRef {
     ObjectRef {
         kind: kind.to_owned(),
         namespace: Some(namespace.to_owned()).filter(|namespace| !namespace.is_empty()),
@@ -67,28 +67,28 @@ pub fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
 
 /// Grades a problem: `certain` if it occurs in every simulated outcome, `possible` if it occurs in
 /// some, and `None` if it never does.
-pub fn graded(
-    outcomes: Outcomes,
+pub fn grade_by_frequency(
+    outcomes: Frequency,
     certain: Severity,
     possible: Severity,
 ) -> Option<(Severity, Certainty)> {
     match outcomes {
-        Outcomes::Never => None,
-        Outcomes::Sometimes => Some((possible, Certainty::Possible)),
-        Outcomes::Always => Some((certain, Certainty::Certain)),
+        Frequency::Never => None,
+        Frequency::Sometimes => Some((possible, Certainty::Possible)),
+        Frequency::Always => Some((certain, Certainty::Certain)),
     }
 }
 
 /// Joins names for use in a sentence, truncating a long list.
-pub fn listed(names: &[String]) -> String {
-    const SHOWN: usize = 4;
-    some_of(names, SHOWN)
+pub fn join_names(names: &[String]) -> String {
+    const MAX_LISTED_NAMES: usize = 4;
+    abbreviated_list(names, MAX_LISTED_NAMES)
 }
 
 /// Builds the command that creates a PDB with `maxUnavailable: 1` for pods with these labels.
 /// Returns `None` if there are no labels.
-pub fn one_at_a_time(
-    kubectl: &Kubectl,
+pub fn create_pdb_command(
+    kubectl: &CommandBuilder,
     namespace: &str,
     name: &str,
     labels: &StringMap,
@@ -97,22 +97,26 @@ pub fn one_at_a_time(
     let selector = format!("--selector={}", pairs.join(","));
     let words =
         ["create", "poddisruptionbudget", name, "-n", namespace, &selector, "--max-unavailable=1"];
-    (!pairs.is_empty()).then(|| kubectl.line(words))
+    (!pairs.is_empty()).then(|| kubectl.command_line(words))
 }
 
 /// Returns the HPA that targets the workload. It would revert a manual change of the replica count.
-pub fn autoscaler<'a>(
+pub fn find_autoscaler<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> Option<&'a HorizontalPodAutoscaler> {
-    snapshot.autoscalers.seen_in(&key.namespace).iter().find(|scaler| {
+    snapshot.autoscalers.loaded_in_namespace(&key.namespace).iter().find(|scaler| {
         let target = &scaler.spec.scale_target_ref;
         target.kind == key.kind && target.name == key.name
     })
 }
 
 /// Suggests raising the autoscaler's minimum to `replicas`.
-pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i64) -> Remedy {
+pub fn raise_min_replicas_remedy(
+    kubectl: &CommandBuilder,
+    scaler: &HorizontalPodAutoscaler,
+    replicas: i64,
+) -> Remedy {
     let (meta, most) = (&scaler.metadata, scaler.spec.max_replicas.max(replicas));
     // An owner reverts changes to its HPA, so patch the owner instead (kedacore/keda:
     // `controllers/keda/hpa.go`, updateHPAIfNeeded).
@@ -126,25 +130,27 @@ pub fn at_least(kubectl: &Kubectl, scaler: &HorizontalPodAutoscaler, replicas: i
         }
     };
     let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
-    Remedy::new(format!("let {name} run {replicas} replicas at least:")).command(kubectl.line([
-        "patch",
-        kind,
-        name,
-        "-n",
-        &meta.namespace,
-        "--type=merge",
-        "-p",
-        &change,
-    ]))
+    Remedy::new(format!("let {name} run {replicas} replicas at least:")).with_command(
+        kubectl.command_line([
+            "patch",
+            kind,
+            name,
+            "-n",
+            &meta.namespace,
+            "--type=merge",
+            "-p",
+            &change,
+        ]),
+    )
 }
 
 /// Converts a count to the `i64` used for API fields, saturating on overflow.
-pub fn count(number: usize) -> i64 {
+pub fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
 /// Names the first kind of request that a webhook intercepts, for use in a sentence.
-pub fn first_request(affected: &[String]) -> String {
+pub fn describe_first_request(affected: &[String]) -> String {
     match affected {
         [] => "which it applies".to_owned(),
         [only] => only.clone(),

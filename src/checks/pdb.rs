@@ -4,39 +4,39 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::budgets::{BudgetRow, BudgetStatus, Budgets, ComponentBudgets, PodBudgets};
+use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView, ComponentBudgets, PodBudgets};
 use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::gap::Gap;
-use crate::document::provided::Provided;
 use crate::gpustack::install::Install;
-use crate::kubernetes::allowance::{Ever, Review};
+use crate::kubernetes::pdb_analysis::{BestCase, PdbAnalysis};
 use crate::kubernetes::selectors;
 
-use super::assessed::{Request, header, no_install, view};
-use super::budgets::demand;
-use super::object;
-use super::standing::facts::{Facts, Workload};
+use super::budgets::format_threshold;
+use super::object_ref;
+use super::results::{ViewOptions, build_header, build_view, install_lookup_gap};
+use super::standing::facts::{ClusterFacts, WorkloadFacts};
 use super::standing::{self, Topic, budgets};
 
 /// Reports each PDB, the workloads it protects, and whether it allows an eviction now or ever.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
-    request: &Request,
-) -> BudgetStatus {
-    let facts = Facts::new(snapshot, install, &request.kubectl, request.all)
+    request: &ViewOptions,
+) -> BudgetView {
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
         .within(request.only.as_deref());
     let budgets = facts.budgets();
-    let reviews = &budgets.reviews;
+    let reviews = &budgets.analyses;
     let mut gaps: BTreeSet<Gap> = budgets
         .missing
         .iter()
         .map(|missing| Gap::unread("which PDBs there are, and what they count", missing).decisive())
         .collect();
-    gaps.extend(no_install(snapshot, install).filter(|_| request.only.is_none()));
+    gaps.extend(install_lookup_gap(snapshot, install).filter(|_| request.only.is_none()));
     for review in reviews {
-        if let Ever::Unknown(missing) = &review.ever {
+        if let BestCase::Unknown(missing) = &review.best_case {
             let meta = &review.budget.metadata;
             gaps.insert(
                 Gap::unread(
@@ -50,7 +50,7 @@ pub fn assess(
             );
         }
     }
-    for review in reviews.iter().filter(|review| !review.guarded.is_empty()) {
+    for review in reviews.iter().filter(|review| !review.covered.is_empty()) {
         if let Err(missing) = snapshot.autoscalers.in_namespace(&review.budget.metadata.namespace) {
             gaps.insert(Gap::unread(
                 "whether autoscalers change how many replicas a PDB counts",
@@ -59,8 +59,8 @@ pub fn assess(
         }
     }
     let about = install.map_or_else(
-        || object("Namespace", "", "default"),
-        |install| object("Namespace", "", install.namespace),
+        || object_ref("Namespace", "", "default"),
+        |install| object_ref("Namespace", "", install.namespace),
     );
     let mut over: BTreeMap<(&str, &str), PodBudgets> = BTreeMap::new();
     for review in reviews {
@@ -68,13 +68,13 @@ pub fn assess(
             let entry = over.entry(pod.key()).or_insert_with(|| PodBudgets {
                 pod: pod.metadata.name.clone(),
                 namespace: pod.metadata.namespace.to_string(),
-                healthy: budgets::healthy(pod),
+                healthy: budgets::counts_as_healthy(pod),
                 budgets: Vec::new(),
             });
             entry.budgets.push(review.budget.metadata.name.clone());
         }
     }
-    let rows = Budgets {
+    let rows = BudgetRows {
         components: facts
             .workloads
             .iter()
@@ -84,7 +84,7 @@ pub fn assess(
                 namespace: workload.key.namespace.clone(),
                 replicas: workload.desired,
                 budgets: budgets
-                    .over(workload)
+                    .protecting(workload)
                     .map(|review| review.budget)
                     .chain(
                         budgets
@@ -97,20 +97,20 @@ pub fn assess(
                     .collect(),
             })
             .collect(),
-        budgets: reviews.iter().map(row).collect(),
+        budgets: reviews.iter().map(budget_row).collect(),
         elsewhere: snapshot
             .budgets
-            .seen()
+            .loaded()
             .len()
             .saturating_sub(reviews.len() + budgets.unevaluated.len()),
         unevaluated: budgets.unevaluated.len(),
         pods: over.into_values().collect(),
     };
-    let header = header("BudgetStatus", snapshot, install);
-    view(header, rows, standing::findings(Topic::Budgets, &facts), &gaps, &about, request)
+    let header = build_header("BudgetStatus", snapshot, install);
+    build_view(header, rows, standing::run_checks(Topic::Budgets, &facts), &gaps, &about, request)
 }
 
-fn selects_template(budget: &PodDisruptionBudget, workload: &Workload<'_>) -> bool {
+fn selects_template(budget: &PodDisruptionBudget, workload: &WorkloadFacts<'_>) -> bool {
     let selector = budget.spec.selector.as_ref();
     budget.metadata.namespace.as_str() == workload.key.namespace
         && selector
@@ -120,22 +120,22 @@ fn selects_template(budget: &PodDisruptionBudget, workload: &Workload<'_>) -> bo
 
 /// Reduces the result to the PDBs with this name, the workloads that they guard, and the findings
 /// about those.
-pub fn keep_named(document: &mut BudgetStatus, name: &str) {
+pub fn keep_named(document: &mut BudgetView, name: &str) {
     let rows = &mut document.rows;
     rows.budgets.retain(|budget| budget.name == name);
     rows.components.retain(|component| component.budgets.iter().any(|budget| budget == name));
     rows.pods.retain(|pod| pod.budgets.iter().any(|budget| budget == name));
     rows.elsewhere = 0;
     document.findings.retain(|finding| is_about(finding, rows));
-    document.verdict = Verdict::of(&document.findings);
+    document.verdict = Verdict::from_findings(&document.findings);
     document.header.provided = document
         .header
         .provided
         .take()
-        .and_then(|provided| Provided::new(provided.what, &document.findings));
+        .and_then(|provided| ConditionalResult::new(provided.what, &document.findings));
 }
 
-fn is_about(finding: &Finding, rows: &Budgets) -> bool {
+fn is_about(finding: &Finding, rows: &BudgetRows) -> bool {
     let object = &finding.object;
     let is = |namespace: &String, name: &String| {
         object.namespace.as_ref() == Some(namespace) && object.name == *name
@@ -153,32 +153,32 @@ fn is_about(finding: &Finding, rows: &Budgets) -> bool {
     }
 }
 
-fn row(review: &Review<'_>) -> BudgetRow {
+fn budget_row(review: &PdbAnalysis<'_>) -> BudgetRow {
     let meta = &review.budget.metadata;
     let status = &review.budget.status;
     BudgetRow {
         name: meta.name.clone(),
         namespace: meta.namespace.to_string(),
-        wants: demand(review.budget),
+        wants: format_threshold(review.budget),
         unhealthy_pod_eviction_policy: review
             .budget
             .spec
             .unhealthy_pod_eviction_policy
             .clone()
             .unwrap_or_else(|| "IfHealthyBudget".to_owned()),
-        release: meta.annotations.text("meta.helm.sh/release-name").map(str::to_owned),
+        release: meta.annotations.get_str("meta.helm.sh/release-name").map(str::to_owned),
         guards: review
-            .guarded
+            .covered
             .iter()
             .filter_map(|guarded| guarded.key.as_ref())
-            .map(|key| key.reference())
+            .map(|key| key.kubectl_ref())
             .collect(),
         selects: review.pods().map(|pod| pod.metadata.name.clone()).collect(),
         desired: status.desired_healthy,
         healthy: status.current_healthy,
         expected: status.expected_pods,
-        allowed_now: review.now,
+        allowed_now: review.allowed_now,
         can_ever_allow: review.can_ever_allow(),
-        why: budgets::why(review),
+        why: budgets::explain_allowance(review),
     }
 }

@@ -6,57 +6,70 @@ use crate::cluster::objects::{DaemonSet, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::document::placement::{
-    ComponentPlacement, Components, DaemonSetCount, ElectionState, Leadership, LossOfNode,
-    LossOfZone, NodeState, Placement, Replica,
+    ComponentPlacement, DaemonSetCount, ElectionState, Leadership, LossOfNode, LossOfZone,
+    PlacementRows, PlacementStatus, Replica, ReplicaNode,
 };
-use crate::gpustack::components::Loss;
+use crate::gpustack::components::LossImpact;
 use crate::gpustack::install::Install;
-use crate::kubernetes::called::{self, Answering, CalledKind};
+use crate::kubernetes::api_extensions::{self, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::leases::{self, Holder};
 
-use super::assessed::{Request, header, view};
-use super::leases::{gap_after_loss, standbys};
-use super::standing::elections::gone;
-use super::standing::facts::{Facts, FoundElection, Workload, called_name, region, zone};
+use super::leases::{failover_seconds, partition_standbys};
+use super::results::{ViewOptions, build_header, build_view};
+use super::standing::elections::why_holder_is_gone;
+use super::standing::facts::{
+    ClusterFacts, ResolvedElection, WorkloadFacts, extension_name, region, zone,
+};
 use super::standing::{self, Topic};
-use super::{count, object};
+use super::{object_ref, saturating_i64};
 
 /// Reports where the replicas run, and the effect of losing each node or zone.
-pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &Request) -> Placement {
-    let facts = Facts::new(snapshot, install, &request.kubectl, request.all)
+pub fn assess(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    request: &ViewOptions,
+) -> PlacementStatus {
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
         .within(request.only.as_deref());
     let about = install.map_or_else(
-        || object("Namespace", "", "default"),
-        |install| object("Namespace", "", install.namespace),
+        || object_ref("Namespace", "", "default"),
+        |install| object_ref("Namespace", "", install.namespace),
     );
-    let rows = Components {
-        components: facts.workloads.iter().map(|workload| component(&facts, workload)).collect(),
-        daemon_sets: facts.daemon_sets().map(daemon_set).collect(),
-        nodes: nodes(&facts),
+    let rows = PlacementRows {
+        components: facts
+            .workloads
+            .iter()
+            .map(|workload| component_placement(&facts, workload))
+            .collect(),
+        daemon_sets: facts.daemon_sets().map(daemon_set_count).collect(),
+        nodes: node_states(&facts),
         single_node: matches!(snapshot.nodes.all(), Ok([_])),
     };
-    let header = header("Placement", snapshot, install);
-    view(
+    let header = build_header("Placement", snapshot, install);
+    build_view(
         header,
         rows,
-        standing::findings(Topic::Placement, &facts),
-        &gaps(&facts, request.all && request.only.is_none()),
+        standing::run_checks(Topic::Placement, &facts),
+        &collect_gaps(&facts, request.whole_cluster && request.only.is_none()),
         &about,
         request,
     )
 }
 
-fn component<'a>(facts: &Facts<'a>, workload: &Workload<'a>) -> ComponentPlacement {
-    let elections = elections(facts, workload);
-    let leads = leads(workload, &elections);
+fn component_placement<'a>(
+    facts: &ClusterFacts<'a>,
+    workload: &WorkloadFacts<'a>,
+) -> ComponentPlacement {
+    let elections = election_states(facts, workload);
+    let leads = leases_by_leader(workload, &elections);
     let mut leaders: Vec<String> = leads.keys().map(|pod| (*pod).to_owned()).collect();
     leaders.sort();
     let replicas = workload
         .pods
         .iter()
         .map(|pod| {
-            let node = facts.node(pod);
-            let (state, reason) = facts.state(pod);
+            let node = facts.node_of(pod);
+            let (state, reason) = facts.replica_state(pod);
             Replica {
                 pod: pod.metadata.name.clone(),
                 node: pod.node().map(str::to_owned),
@@ -68,37 +81,41 @@ fn component<'a>(facts: &Facts<'a>, workload: &Workload<'a>) -> ComponentPlaceme
             }
         })
         .collect();
-    let zone_of = |pod: &Pod| facts.node(pod).and_then(zone);
-    let ready = workload.pods.iter().filter(|pod| facts.ready(pod)).count();
-    let on_nodes = ready_by(facts, workload, &|pod| pod.node());
-    let in_zones = ready_by(facts, workload, &zone_of);
+    let zone_of = |pod: &Pod| facts.node_of(pod).and_then(zone);
+    let ready = workload.pods.iter().filter(|pod| facts.is_ready(pod)).count();
+    let on_nodes = count_ready_by(facts, workload, &|pod| pod.node());
+    let in_zones = count_ready_by(facts, workload, &zone_of);
     ComponentPlacement {
         name: workload.key.name.clone(),
         kind: workload.key.kind.clone(),
         namespace: workload.key.namespace.clone(),
         desired: workload.desired,
-        ready: count(ready),
+        ready: saturating_i64(ready),
         leaders,
         leader_nodes: leader_nodes(workload, &elections),
         elects: workload.id.map(|_| !workload.elections.is_empty()),
         elections,
         replicas,
-        serves: served(facts, workload, &|_| true),
-        unserved: unserved(facts, workload, &|_| false),
+        serves: extension_names(facts, workload, &|_| true),
+        unserved: extensions_without_endpoints(facts, workload, &|_| false),
         loss_of_node: on_nodes
             .into_iter()
             .map(|(node, there)| LossOfNode {
                 node: node.to_owned(),
-                left: count(ready - there),
-                unserved: unserved(facts, workload, &|pod| pod.node() == Some(node)),
+                left: saturating_i64(ready - there),
+                unserved: extensions_without_endpoints(facts, workload, &|pod| {
+                    pod.node() == Some(node)
+                }),
             })
             .collect(),
         loss_of_zone: in_zones
             .into_iter()
             .map(|(lost, there)| LossOfZone {
                 zone: lost.to_owned(),
-                left: count(ready - there),
-                unserved: unserved(facts, workload, &|pod| zone_of(pod) == Some(lost)),
+                left: saturating_i64(ready - there),
+                unserved: extensions_without_endpoints(facts, workload, &|pod| {
+                    zone_of(pod) == Some(lost)
+                }),
             })
             .collect(),
     }
@@ -106,31 +123,31 @@ fn component<'a>(facts: &Facts<'a>, workload: &Workload<'a>) -> ComponentPlaceme
 
 /// Counts Ready replicas per node or zone, as given by `place`. One that has only unready replicas
 /// is included with a count of zero.
-fn ready_by<'f>(
-    facts: &Facts<'f>,
-    workload: &Workload<'f>,
+fn count_ready_by<'f>(
+    facts: &ClusterFacts<'f>,
+    workload: &WorkloadFacts<'f>,
     place: &dyn Fn(&'f Pod) -> Option<&'f str>,
 ) -> BTreeMap<&'f str, usize> {
     let mut places = BTreeMap::new();
     for pod in &workload.pods {
         if let Some(place) = place(pod) {
-            *places.entry(place).or_default() += usize::from(facts.ready(pod));
+            *places.entry(place).or_default() += usize::from(facts.is_ready(pod));
         }
     }
     places
 }
 
 /// Returns the state of each of the workload's leader elections.
-fn elections(facts: &Facts<'_>, workload: &Workload<'_>) -> Vec<ElectionState> {
-    let state = |election: &FoundElection<'_>| match (&election.lease, &election.holder) {
+fn election_states(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Vec<ElectionState> {
+    let state = |election: &ResolvedElection<'_>| match (&election.lease, &election.holder) {
         (Ok(None), _) if election.rule.lock != "Lease" => Leadership::NoLease,
         (Ok(None), _) => Leadership::Missing,
         (Err(_), _) | (Ok(Some(_)), None | Some(Holder::Unknown(_))) => Leadership::Unknown,
         (Ok(Some(_)), Some(Holder::Released)) => Leadership::Released,
-        (Ok(Some(_)), Some(holder)) if gone(facts, workload, holder).is_some() => {
+        (Ok(Some(_)), Some(holder)) if why_holder_is_gone(facts, workload, holder).is_some() => {
             Leadership::HolderGone
         }
-        (Ok(Some(lease)), Some(_)) if leases::stale(facts.snapshot, lease) == Some(true) => {
+        (Ok(Some(lease)), Some(_)) if leases::is_expired(facts.snapshot, lease) == Some(true) => {
             Leadership::Stale
         }
         (Ok(Some(_)), Some(_)) => Leadership::Held,
@@ -147,12 +164,12 @@ fn elections(facts: &Facts<'_>, workload: &Workload<'_>) -> Vec<ElectionState> {
                 .flatten()
                 .filter(|_| state == Leadership::Held);
             let gap = held.zip(election.holder.as_ref()).and_then(|(lease, holder)| {
-                let (successors, _) = standbys(facts, workload, holder);
-                (!successors.is_empty()).then(|| gap_after_loss(election, lease))
+                let (successors, _) = partition_standbys(facts, workload, holder);
+                (!successors.is_empty()).then(|| failover_seconds(election, lease))
             });
             ElectionState {
                 lease: election.rule.lease.clone(),
-                of: election.rule.of.to_owned(),
+                of: election.rule.elector.to_owned(),
                 state,
                 gap_after_loss: gap,
             }
@@ -161,12 +178,12 @@ fn elections(facts: &Facts<'_>, workload: &Workload<'_>) -> Vec<ElectionState> {
 }
 
 /// Maps each running leader pod to the Leases that it holds.
-fn leads<'a>(
-    workload: &'a Workload<'_>,
+fn leases_by_leader<'a>(
+    workload: &'a WorkloadFacts<'_>,
     elections: &[ElectionState],
 ) -> BTreeMap<&'a str, Vec<String>> {
     let mut leads: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for election in held(workload, elections) {
+    for election in held_elections(workload, elections) {
         if let Some(pod) = election.holder.as_ref().and_then(|holder| holder.pod()) {
             leads.entry(pod.metadata.name.as_str()).or_default().push(election.rule.lease.clone());
         }
@@ -175,43 +192,44 @@ fn leads<'a>(
 }
 
 /// Returns the elections that have a leader.
-fn held<'w, 'a>(
-    workload: &'w Workload<'a>,
+fn held_elections<'w, 'a>(
+    workload: &'w WorkloadFacts<'a>,
     elections: &'w [ElectionState],
-) -> impl Iterator<Item = &'w FoundElection<'a>> {
+) -> impl Iterator<Item = &'w ResolvedElection<'a>> {
     let states = elections.iter().map(|election| election.state);
     let pairs = workload.elections.iter().zip(states);
     pairs.filter(|(_, state)| *state == Leadership::Held).map(|(election, _)| election)
 }
 
 /// Returns the distinct nodes that run a leader.
-fn leader_nodes(workload: &Workload<'_>, elections: &[ElectionState]) -> Vec<String> {
-    let nodes: BTreeSet<&str> =
-        held(workload, elections).filter_map(|election| election.holder.as_ref()?.node()).collect();
+fn leader_nodes(workload: &WorkloadFacts<'_>, elections: &[ElectionState]) -> Vec<String> {
+    let nodes: BTreeSet<&str> = held_elections(workload, elections)
+        .filter_map(|election| election.holder.as_ref()?.node())
+        .collect();
     nodes.into_iter().map(str::to_owned).collect()
 }
 
 /// Returns the workload's webhooks and APIs that have no endpoint left without the `lost` pods.
-fn unserved(
-    facts: &Facts<'_>,
-    workload: &Workload<'_>,
+fn extensions_without_endpoints(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
     lost: &dyn Fn(&Pod) -> bool,
 ) -> Vec<String> {
-    served(facts, workload, &|called| {
-        let pods = facts.answering(called);
+    extension_names(facts, workload, &|called| {
+        let pods = facts.backend_pods(called);
         pods.is_some_and(|pods| pods.iter().all(|pod| lost(pod)))
     })
 }
 
 /// Returns the names of the workload's webhooks and APIs whose index `meant` accepts.
-fn served(
-    facts: &Facts<'_>,
-    workload: &Workload<'_>,
+fn extension_names(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
     meant: &dyn Fn(usize) -> bool,
 ) -> Vec<String> {
-    let indexes = workload.answers.iter().filter(|called| meant(**called));
+    let indexes = workload.extensions.iter().filter(|called| meant(**called));
     let mut names: Vec<String> =
-        indexes.map(|called| called_name(&facts.called[*called].0)).collect();
+        indexes.map(|called| extension_name(&facts.extensions[*called].0)).collect();
     names.sort();
     names.dedup();
     names
@@ -219,7 +237,7 @@ fn served(
 
 /// Returns the gaps caused by unread objects. A gap that only hides details of a loss does not
 /// affect the verdict.
-fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
+fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
     let mut gaps = BTreeSet::new();
     if let Err(missing) = snapshot.nodes.all() {
@@ -238,22 +256,22 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
             }
         }
     }
-    for (kind, missing) in called::unread(snapshot) {
+    for (kind, missing) in api_extensions::unread_extension_kinds(snapshot) {
         gaps.insert(match kind {
-            CalledKind::Webhook => {
+            ExtensionKind::Webhook => {
                 Gap::unread("which webhooks fail with a node", &missing).decisive()
             }
-            CalledKind::ApiService => {
+            ExtensionKind::ApiService => {
                 Gap::unread("which aggregated APIs fail with a node", &missing)
             }
-            CalledKind::Conversion => {
+            ExtensionKind::Conversion => {
                 Gap::unread("which conversion webhooks fail with a node", &missing)
             }
         });
     }
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         if let Err(missing) = snapshot.budgets.in_namespace(&workload.key.namespace) {
-            let served = workload.id.is_some_and(|id| id.info().loss == Loss::Served);
+            let served = workload.id.is_some_and(|id| id.info().loss == LossImpact::ApiRequests);
             let gap = Gap::unread("which PDBs cover the components", &missing);
             let decides = served && workload.desired.is_some_and(|wanted| wanted > 1);
             gaps.insert(if decides { gap.decisive() } else { gap });
@@ -271,9 +289,9 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
     let ours = |namespace: &str| {
         facts.workloads.iter().any(|workload| workload.key.namespace == namespace)
     };
-    for (called, answering) in &facts.called {
-        if let Answering::Unknown(missing) = answering
-            && called.closed
+    for (called, answering) in &facts.extensions {
+        if let ExtensionBackends::Unknown(missing) = answering
+            && called.fails_closed
             && (all || ours(called.service.0))
         {
             gaps.insert(Gap::unread("who answers what the API server calls", missing).decisive());
@@ -304,7 +322,7 @@ fn gaps(facts: &Facts<'_>, all: bool) -> BTreeSet<Gap> {
     gaps
 }
 
-fn daemon_set(set: &DaemonSet) -> DaemonSetCount {
+fn daemon_set_count(set: &DaemonSet) -> DaemonSetCount {
     DaemonSetCount {
         name: set.metadata.name.clone(),
         namespace: set.metadata.namespace.to_string(),
@@ -314,7 +332,7 @@ fn daemon_set(set: &DaemonSet) -> DaemonSetCount {
 }
 
 /// Returns the state of each node that runs a replica.
-fn nodes(facts: &Facts<'_>) -> Vec<NodeState> {
+fn node_states(facts: &ClusterFacts<'_>) -> Vec<ReplicaNode> {
     let mut holding: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for workload in &facts.workloads {
         for node in workload.pods.iter().filter_map(|pod| pod.node()) {
@@ -325,13 +343,13 @@ fn nodes(facts: &Facts<'_>) -> Vec<NodeState> {
         .into_iter()
         .map(|(name, components)| {
             let node = facts.snapshot.nodes.find("", name);
-            NodeState {
+            ReplicaNode {
                 name: name.to_owned(),
                 zone: node.and_then(zone).map(str::to_owned),
                 region: node.and_then(region).map(str::to_owned),
-                ready: node.map(Node::ready),
+                ready: node.map(Node::is_ready),
                 cordoned: node.map(|node| node.spec.unschedulable),
-                taints: node.map(taints).unwrap_or_default(),
+                taints: node.map(format_taints).unwrap_or_default(),
                 components: components.into_iter().map(str::to_owned).collect(),
             }
         })
@@ -339,7 +357,7 @@ fn nodes(facts: &Facts<'_>) -> Vec<NodeState> {
 }
 
 /// Formats the node's `NoSchedule` and `NoExecute` taints in kubectl's syntax.
-fn taints(node: &Node) -> Vec<String> {
+fn format_taints(node: &Node) -> Vec<String> {
     let hard = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     hard.map(|taint| match taint.value.as_str() {
         "" => format!("{}:{}", taint.key, taint.effect),

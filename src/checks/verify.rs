@@ -5,22 +5,24 @@ use std::collections::BTreeSet;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
-use crate::document::placement::{ComponentPlacement, Placement};
-use crate::document::provided::Provided;
-use crate::document::verify::{Check, Verification};
-use crate::document::words::{counted, some_in_words};
+use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
+use crate::document::placement::{ComponentPlacement, PlacementStatus};
+use crate::document::verify::{Verification, VerifyCheck};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving;
-use crate::kubernetes::allowance::Ever;
 use crate::kubernetes::control_plane::ControlPlane;
+use crate::kubernetes::pdb_analysis::BestCase;
 
-use super::assessed::{Request, conclude, header, install_not_found, sort};
-use super::standing::facts::{Facts, Workload};
+use super::results::{
+    ViewOptions, build_header, finalize_findings, install_not_found, sort_findings,
+};
+use super::standing::facts::{ClusterFacts, WorkloadFacts};
 use super::standing::rollout;
-use super::{accelerators, control_plane, leases, listed, object, pdb, placement};
+use super::{accelerators, control_plane, join_names, leases, object_ref, pdb, placement};
 
 /// Per-component checks, each with the finding codes that fail it.
 const CHECKS: &[(&str, &[Code])] = &[
@@ -67,13 +69,13 @@ const CHECKS: &[(&str, &[Code])] = &[
 ];
 
 /// The etcd check and the finding codes that fail it. The other cluster-wide checks follow.
-const OF_ETCD: (&str, &[Code]) = (
+const ETCD_CHECK: (&str, &[Code]) = (
     "etcd survives the loss of a member",
     &[Code::EtcdQuorumAtEdge, Code::EtcdSingleMember, Code::EtcdEvenMembers],
 );
-const OF_ADDRESS: (&str, &[Code]) =
+const API_ADDRESS_CHECK: (&str, &[Code]) =
     ("the API's address reaches every API server", &[Code::EndpointNotLoadBalanced]);
-const OF_AUTOSCALERS: (&str, &[Code]) = (
+const AUTOSCALER_CHECK: (&str, &[Code]) = (
     "autoscalers work",
     &[Code::HpaMetricUnsupported, Code::HpaVersionRemoved, Code::HpaTargetMissing, Code::HpaMinOne],
 );
@@ -82,15 +84,15 @@ const OF_AUTOSCALERS: (&str, &[Code]) = (
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
-    request: &Request,
+    request: &ViewOptions,
 ) -> Verification {
     // A standalone worker that is used by a server elsewhere has no components to check.
-    let request = &Request { all: install.is_none(), ..request.clone() };
-    let facts = Facts::new(snapshot, install, &request.kubectl, request.all);
+    let request = &ViewOptions { whole_cluster: install.is_none(), ..request.clone() };
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
     let where_they_are = placement::assess(snapshot, install, request);
     let budgets = pdb::assess(snapshot, install, request);
-    let leaders = leases::beside_others(snapshot, install, request);
-    let of_cluster = of_cluster(&facts, request);
+    let leaders = leases::assess_with_other_checks(snapshot, install, request);
+    let of_cluster = cluster_findings(&facts, request);
     let mut findings: Vec<Finding> = Vec::new();
     let raised = [&where_they_are.findings, &budgets.findings, &leaders.findings, &of_cluster];
     for finding in raised.into_iter().flatten() {
@@ -101,31 +103,32 @@ pub fn assess(
             findings.push(finding.clone());
         }
     }
-    sort(&mut findings);
+    sort_findings(&mut findings);
     let gaps = [&where_they_are.not_assessed, &budgets.not_assessed, &leaders.not_assessed];
     let not_assessed: BTreeSet<_> = gaps.into_iter().flatten().cloned().collect();
     let known = !not_assessed.iter().any(|gap| gap.affects_verdict);
     let workloads = facts.workloads.iter().filter(|workload| workload.desired != Some(0));
     let checks = workloads.flat_map(|workload| {
-        CHECKS
-            .iter()
-            .filter_map(|(what, codes)| check(&facts, workload, what, codes, &findings, known))
+        CHECKS.iter().filter_map(|(what, codes)| {
+            evaluate_check(&facts, workload, what, codes, &findings, known)
+        })
     });
-    let mut checks: Vec<Check> = checks.collect();
-    if request.all {
-        checks = in_short(checks);
+    let mut checks: Vec<VerifyCheck> = checks.collect();
+    if request.whole_cluster {
+        checks = condense_checks(checks);
     }
     checks.extend(cluster_checks(snapshot, &findings));
-    let (survives_any_node, survives) = match request.all {
-        true => (None, spread(&where_they_are, known)),
-        false => survival(&facts, &where_they_are, known),
+    let (survives_any_node, survives) = match request.whole_cluster {
+        true => (None, summarize_node_failures(&where_they_are, known)),
+        false => survives_node_loss(&facts, &where_they_are, known),
     };
     let parts = [&where_they_are.header, &budgets.header, &leaders.header];
-    let open = Provided::all(parts.into_iter().filter_map(|header| header.provided.as_ref()));
-    let provided = open.and_then(|open| Provided::new(open.what, &findings));
+    let open =
+        ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
+    let provided = open.and_then(|open| ConditionalResult::new(open.what, &findings));
     Verification {
-        header: Header { provided, ..header("Verification", snapshot, install) },
-        verdict: Verdict::of(&findings),
+        header: Header { provided, ..build_header("Verification", snapshot, install) },
+        verdict: Verdict::from_findings(&findings),
         survives_any_node,
         survives,
         checks,
@@ -136,30 +139,35 @@ pub fn assess(
 }
 
 /// Returns the findings for the control plane and for autoscalers in the workloads' namespaces.
-fn of_cluster(facts: &Facts<'_>, request: &Request) -> Vec<Finding> {
+fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Finding> {
     let plane = ControlPlane::find(facts.snapshot);
-    let mut findings =
-        plane.map_or_else(|_| Vec::new(), |plane| control_plane::standing(facts.snapshot, &plane));
+    let mut findings = plane.map_or_else(
+        |_| Vec::new(),
+        |plane| control_plane::existing_problems(facts.snapshot, &plane),
+    );
     let beside = |finding: &Finding| {
         let mut workloads = facts.workloads.iter();
-        facts.all
+        facts.whole_cluster
             || workloads.any(|workload| {
                 finding.object.namespace.as_deref() == Some(workload.key.namespace.as_str())
             })
     };
     findings.extend(
-        accelerators::autoscalers(facts.snapshot, &request.kubectl).into_iter().filter(beside),
+        accelerators::check_autoscalers(facts.snapshot, &request.kubectl)
+            .into_iter()
+            .filter(beside),
     );
-    let nothing = facts.install.is_none() && !serving::is_there(facts.snapshot);
+    let nothing = facts.install.is_none() && !serving::is_gpustack_present(facts.snapshot);
     if nothing && facts.snapshot.deployments.all().is_ok() {
         findings.push(install_not_found());
     }
-    conclude(findings, &BTreeSet::new(), &object("Namespace", "", "default"), request).0
+    finalize_findings(findings, &BTreeSet::new(), &object_ref("Namespace", "", "default"), request)
+        .0
 }
 
 /// Builds the checklist rows for the control plane and for autoscalers.
-fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
-    let store = control_plane::store(ControlPlane::find(snapshot).ok().as_ref());
+fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<VerifyCheck> {
+    let store = control_plane::store_info(ControlPlane::find(snapshot).ok().as_ref());
     let etcd = match store.kind {
         "unknown" => Err(store.text),
         "etcd" if store.voters == 0 => Err("no member of etcd was found".to_owned()),
@@ -172,12 +180,14 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
     // An external control plane was not checked, so it gets no row.
     let mut checks = Vec::new();
     if matches!(store.kind, "etcd" | "unknown") {
-        checks.push(judged("control plane".to_owned(), OF_ETCD, etcd, findings.iter()));
+        checks.push(check_row("control plane".to_owned(), ETCD_CHECK, etcd, findings.iter()));
     }
-    for (component, check) in [("control plane", OF_ADDRESS), ("autoscalers", OF_AUTOSCALERS)] {
+    for (component, check) in
+        [("control plane", API_ADDRESS_CHECK), ("autoscalers", AUTOSCALER_CHECK)]
+    {
         // These checks do not apply to most clusters, so they get a row only if there is a finding.
         if findings.iter().any(|finding| check.1.contains(&finding.code)) {
-            checks.push(judged(
+            checks.push(check_row(
                 component.to_owned(),
                 check,
                 Ok("accepted".to_owned()),
@@ -190,50 +200,53 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Check> {
 
 /// Builds a checklist row from the worst matching finding. Without one, `shown` supplies either the
 /// evidence that the check passes or the reason why its result is unknown.
-fn judged<'f>(
+fn check_row<'f>(
     component: String,
     (what, codes): (&'static str, &[Code]),
     shown: Result<String, String>,
     findings: impl Iterator<Item = &'f Finding>,
-) -> Check {
+) -> VerifyCheck {
     let against = findings
         .filter(|finding| codes.contains(&finding.code))
-        .max_by_key(|finding| (finding.counts(), finding.severity));
+        .max_by_key(|finding| (finding.affects_verdict(), finding.severity));
     let (state, evidence) = match (against, shown) {
         (Some(finding), Err(why)) if finding.accepted => ("unknown", why),
-        (Some(finding), _) => (state(finding), finding.message.clone()),
+        (Some(finding), _) => (status_label(finding), finding.message.clone()),
         (None, Ok(shown)) => ("ok", shown),
         (None, Err(why)) => ("unknown", why),
     };
-    Check { component, what, state, evidence, code: against.map(|finding| finding.code) }
+    VerifyCheck { component, what, state, evidence, code: against.map(|finding| finding.code) }
 }
 
-fn state(finding: &Finding) -> &'static str {
-    if finding.counts() { "fail" } else { "ok" }
+fn status_label(finding: &Finding) -> &'static str {
+    if finding.affects_verdict() { "fail" } else { "ok" }
 }
 
 /// Condenses the checklist for many workloads: keeps each failure, and collapses the passed and
 /// unknown rows of each check into counts.
-fn in_short(checks: Vec<Check>) -> Vec<Check> {
-    let (mut short, others): (Vec<Check>, Vec<Check>) =
+fn condense_checks(checks: Vec<VerifyCheck>) -> Vec<VerifyCheck> {
+    let (mut short, others): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
         checks.into_iter().partition(|check| check.state == "fail");
-    let (good, open): (Vec<Check>, Vec<Check>) =
+    let (good, open): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
         others.into_iter().partition(|check| check.state == "ok");
     for (what, _) in CHECKS {
         let mut open = open.iter().filter(|check| check.what == *what);
         if let Some(first) = open.next() {
-            short.push(Check { component: counted(open.count() + 1, "workload"), ..first.clone() });
+            short.push(VerifyCheck {
+                component: pluralize(open.count() + 1, "workload"),
+                ..first.clone()
+            });
         }
     }
     for (what, _) in CHECKS {
-        let (passed, noted): (Vec<&Check>, Vec<&Check>) =
+        let (passed, noted): (Vec<&VerifyCheck>, Vec<&VerifyCheck>) =
             good.iter().filter(|check| check.what == *what).partition(|check| check.passed());
         for alike in [noted, passed] {
             let Some(first) = alike.first() else { continue };
             let evidence =
                 if first.passed() { "no problem found" } else { &first.evidence }.to_owned();
-            short.push(Check {
-                component: counted(alike.len(), "workload"),
+            short.push(VerifyCheck {
+                component: pluralize(alike.len(), "workload"),
                 evidence,
                 ..(*first).clone()
             });
@@ -243,7 +256,7 @@ fn in_short(checks: Vec<Check>) -> Vec<Check> {
 }
 
 /// Summarizes which workloads fail with a single node, when the whole cluster is checked.
-fn spread(placement: &Placement, known: bool) -> String {
+fn summarize_node_failures(placement: &PlacementStatus, known: bool) -> String {
     if !known {
         return "Cannot tell which workloads fail with a node".to_owned();
     }
@@ -261,7 +274,7 @@ fn spread(placement: &Placement, known: bool) -> String {
         .iter()
         .map(|component| format!("{}/{}", component.namespace, component.name))
         .collect();
-    let all = counted(placement.components.len(), "workload");
+    let all = pluralize(placement.components.len(), "workload");
     let single = alone.iter().all(|component| component.desired == Some(1));
     match alone.len() {
         0 if none > 0 => {
@@ -270,22 +283,25 @@ fn spread(placement: &Placement, known: bool) -> String {
         0 => "Every workload keeps a Ready replica when any one node fails".to_owned(),
         1 if single => format!("{} has only one replica", names[0]),
         1 => format!("{} fails with one node: all its Ready replicas run there", names[0]),
-        some if single => format!("{some} of {all} have only one replica: {}", listed(&names)),
+        some if single => format!("{some} of {all} have only one replica: {}", join_names(&names)),
         some => {
-            format!("{some} of {all} have all their Ready replicas on one node: {}", listed(&names))
+            format!(
+                "{some} of {all} have all their Ready replicas on one node: {}",
+                join_names(&names)
+            )
         }
     }
 }
 
 /// Evaluates one check for a workload. Returns `None` if the check does not apply.
-fn check(
-    facts: &Facts<'_>,
-    workload: &Workload<'_>,
+fn evaluate_check(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
     what: &'static str,
     codes: &[Code],
     findings: &[Finding],
     known: bool,
-) -> Option<Check> {
+) -> Option<VerifyCheck> {
     let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
         // A single replica has no standby to take over, and needs no PDB.
@@ -293,27 +309,28 @@ fn check(
             workload.desired != Some(1) && (!workload.elections.is_empty() || workload.id.is_some())
         }
         Code::PdbMissing => {
-            several && workload.desired.is_some() || facts.budgets().over(workload).next().is_some()
+            several && workload.desired.is_some()
+                || facts.budgets().protecting(workload).next().is_some()
         }
         // The replica count that other workloads need is unknown, so do not pass them with only
         // one.
         Code::BelowHaReplicas => {
             workload.id.is_some() || workload.desired.is_some_and(|desired| desired > 1)
         }
-        Code::WebhookSingleEndpoint => !workload.answers.is_empty(),
+        Code::WebhookSingleEndpoint => !workload.extensions.is_empty(),
         // A single replica cannot share a node with another.
         Code::ReplicasShareNode => several,
         _ => true,
     };
-    let against = findings.iter().filter(|finding| about(facts, workload, finding));
-    let component = match facts.all {
+    let against = findings.iter().filter(|finding| concerns_workload(facts, workload, finding));
+    let component = match facts.whole_cluster {
         true => format!("{}/{}", workload.key.namespace, workload.key.name),
         false => workload.key.name.clone(),
     };
     let shown = match known {
         // A check with nothing to inspect is unknown, not passed.
         true if codes[0] == Code::ReplicasShareNode
-            && !workload.pods.iter().any(|pod| facts.ready(pod)) =>
+            && !workload.pods.iter().any(|pod| facts.is_ready(pod)) =>
         {
             Err("no replica is Ready".to_owned())
         }
@@ -322,42 +339,46 @@ fn check(
         {
             Err("there is no lease".to_owned())
         }
-        true => Ok(evidence(facts, workload, codes[0])),
+        true => Ok(passing_evidence(facts, workload, codes[0])),
         false => Err("not all of it was read".to_owned()),
     };
-    let check = applies.then(|| judged(component, (what, codes), shown, against));
-    check.filter(|check| !check.passed() || !waived(facts, workload, codes[0]))
+    let check = applies.then(|| check_row(component, (what, codes), shown, against));
+    check.filter(|check| !check.passed() || !is_waived(facts, workload, codes[0]))
 }
 
 /// Returns whether the workload is configured not to meet a check, which is neither a failure nor a
 /// pass.
-fn waived(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> bool {
+fn is_waived(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code) -> bool {
     match code {
-        Code::StrategyRecreate => rollout::stops_all(workload),
-        Code::PdbMissing => facts.budgets().over(workload).any(|review| {
-            matches!(review.ever, Ever::Allows(most) if most > 1 && Some(most) >= workload.desired)
+        Code::StrategyRecreate => rollout::may_stop_all_replicas(workload),
+        Code::PdbMissing => facts.budgets().protecting(workload).any(|review| {
+            matches!(review.best_case, BestCase::Allows(most) if most > 1 && Some(most) >= workload.desired)
         }),
         _ => false,
     }
 }
 
 /// Returns whether a finding is about the workload or one of its PDBs, Leases or Services.
-fn about(facts: &Facts<'_>, workload: &Workload<'_>, finding: &Finding) -> bool {
+fn concerns_workload(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    finding: &Finding,
+) -> bool {
     let object = &finding.object;
     let here = object.namespace.as_deref() == Some(workload.key.namespace.as_str());
     match object.kind.as_str() {
         "PodDisruptionBudget" => {
             here && facts
                 .budgets()
-                .over(workload)
+                .protecting(workload)
                 .any(|review| review.budget.metadata.name == object.name)
         }
         "Lease" => workload.elections.iter().any(|election| {
             election.rule.lease == object.name
                 && Some(election.rule.namespace.as_str()) == object.namespace.as_deref()
         }),
-        "Service" => workload.answers.iter().any(|called| {
-            let (namespace, name) = facts.called[*called].0.service;
+        "Service" => workload.extensions.iter().any(|called| {
+            let (namespace, name) = facts.extensions[*called].0.service;
             object.namespace.as_deref() == Some(namespace) && object.name == name
         }),
         _ => here && object.kind == workload.key.kind && object.name == workload.key.name,
@@ -365,24 +386,24 @@ fn about(facts: &Facts<'_>, workload: &Workload<'_>, finding: &Finding) -> bool 
 }
 
 /// Describes the evidence that a check passes.
-fn evidence(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> String {
-    let ready: Vec<_> = workload.pods.iter().filter(|pod| facts.ready(pod)).collect();
+fn passing_evidence(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code) -> String {
+    let ready: Vec<_> = workload.pods.iter().filter(|pod| facts.is_ready(pod)).collect();
     let nodes: BTreeSet<&str> = ready.iter().filter_map(|pod| pod.node()).collect();
     let nodes: Vec<String> = nodes.into_iter().map(str::to_owned).collect();
     match code {
         Code::ReplicasNotReady => {
             format!("{} of {} Ready", ready.len(), workload.desired.unwrap_or_default())
         }
-        Code::ReplicasShareNode => format!("on {}", listed(&nodes)),
+        Code::ReplicasShareNode => format!("on {}", join_names(&nodes)),
         Code::PdbMissing => {
             let budgets: Vec<String> = facts
                 .budgets()
-                .over(workload)
+                .protecting(workload)
                 .map(|review| review.budget.metadata.name.clone())
                 .collect();
             match budgets.is_empty() {
                 true => "one replica needs none".to_owned(),
-                false => listed(&budgets),
+                false => join_names(&budgets),
             }
         }
         Code::LeaderElectionDisabled => {
@@ -392,7 +413,7 @@ fn evidence(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> String {
             holders.dedup();
             match holders.is_empty() {
                 true => "no replica leads now".to_owned(),
-                false => format!("{} leads", listed(&holders)),
+                false => format!("{} leads", join_names(&holders)),
             }
         }
         _ => "no problem found".to_owned(),
@@ -401,7 +422,11 @@ fn evidence(facts: &Facts<'_>, workload: &Workload<'_>, code: Code) -> String {
 
 /// Returns whether the install survives the loss of any one node, with a summary sentence. It does
 /// if every component, including those that the API server calls, keeps a Ready replica.
-fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bool>, String) {
+fn survives_node_loss(
+    facts: &ClusterFacts<'_>,
+    placement: &PlacementStatus,
+    known: bool,
+) -> (Option<bool>, String) {
     if !known {
         return (
             None,
@@ -433,7 +458,10 @@ fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bo
             let names: Vec<String> = down.iter().map(|component| component.name.clone()).collect();
             (
                 Some(false),
-                format!("This installation is down in part: no pod of {} is Ready", listed(&names)),
+                format!(
+                    "This installation is down in part: no pod of {} is Ready",
+                    join_names(&names)
+                ),
             )
         }
         None => (Some(true), "This installation survives the loss of any one node".to_owned()),
@@ -445,7 +473,7 @@ fn survival(facts: &Facts<'_>, placement: &Placement, known: bool) -> (Option<bo
                 format!(
                     "This installation does not survive the loss of {node}. All Ready replicas \
                         of {} run there",
-                    some_in_words(&components, 2)
+                    abbreviated_sentence_list(&components, 2)
                 ),
             )
         }

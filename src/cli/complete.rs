@@ -22,28 +22,28 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::connect::{Connection, Environment, KubeconfigNames};
 use crate::cluster::files;
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::codes::Code;
-use crate::gpustack::install::{self, Found};
+use crate::gpustack::install::{self, Installations};
 
 /// Executable name that kubectl looks up to complete this plugin's arguments.
-pub const LINK: &str = "kubectl_complete-gpustack_ha";
+pub const COMPLETION_EXECUTABLE: &str = "kubectl_complete-gpustack_ha";
 
 /// Environment variable that names the shell requesting completions.
-pub const ASKED: &str = "KUBECTL_GPUSTACK_HA_COMPLETE";
+pub const SHELL_ENV_VAR: &str = "KUBECTL_GPUSTACK_HA_COMPLETE";
 
 /// Timeout after which no completions are offered. Leaves a margin so that the user waits at most
 /// two seconds in total.
-const PATIENCE: Duration = Duration::from_millis(1800);
+const COMPLETION_TIMEOUT: Duration = Duration::from_millis(1800);
 
 /// Stack size of the completion thread. Matches the main thread's, because the file parsers need
 /// it.
-const STACK: usize = 8 << 20;
+const STACK_BYTES: usize = 8 << 20;
 
 /// The program requesting completions, which determines the output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Asker {
+enum Requester {
     Kubectl,
     Bash,
     Zsh,
@@ -52,45 +52,50 @@ enum Asker {
 
 /// A completion request.
 #[derive(Debug)]
-struct Question {
-    asker: Asker,
+struct CompletionRequest {
+    requester: Requester,
     /// The words before the one under the cursor, without the program's name.
-    before: Vec<OsString>,
+    preceding_words: Vec<OsString>,
     /// The partial word under the cursor.
     word: OsString,
 }
 
 /// Prints completions if the process was started for that purpose, and returns `None` otherwise.
 /// Never writes to stderr.
-pub fn answer() -> Option<ExitCode> {
-    let question = Question::asked(std::env::args_os().collect(), |name| std::env::var(name).ok())?;
-    let asker = question.asker;
+pub fn complete_if_requested() -> Option<ExitCode> {
+    let question = CompletionRequest::from_process(std::env::args_os().collect(), |name| {
+        std::env::var(name).ok()
+    })?;
+    let asker = question.requester;
     let (sender, receiver) = mpsc::channel();
     std::panic::set_hook(Box::new(|_| {}));
-    let thread = std::thread::Builder::new().stack_size(STACK);
+    let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
     let text = thread
-        .spawn(move || sender.send(question.answer()))
+        .spawn(move || sender.send(question.completions()))
         .ok()
-        .and_then(|_| receiver.recv_timeout(PATIENCE).ok())
-        .unwrap_or_else(|| asker.text(&[], false));
+        .and_then(|_| receiver.recv_timeout(COMPLETION_TIMEOUT).ok())
+        .unwrap_or_else(|| asker.format_candidates(&[], false));
     let _ = std::io::stdout().write_all(text.as_bytes());
     Some(ExitCode::SUCCESS)
 }
 
-impl Question {
+impl CompletionRequest {
     /// Parses a completion request from the process arguments and environment. Returns `None` for a
     /// normal invocation.
-    fn asked(arguments: Vec<OsString>, variable: impl Fn(&str) -> Option<String>) -> Option<Self> {
+    fn from_process(
+        arguments: Vec<OsString>,
+        variable: impl Fn(&str) -> Option<String>,
+    ) -> Option<Self> {
         let mut words = arguments.into_iter();
         let program = words.next()?;
         let (asker, mut words, index) =
-            if Path::new(&program).file_stem().is_some_and(|name| name == LINK) {
-                (Asker::Kubectl, words.collect::<Vec<_>>(), None)
+            if Path::new(&program).file_stem().is_some_and(|name| name == COMPLETION_EXECUTABLE) {
+                (Requester::Kubectl, words.collect::<Vec<_>>(), None)
             } else {
-                let asker = match variable(ASKED)?.as_str() {
-                    "bash" => Asker::Bash,
-                    "zsh" => Asker::Zsh,
-                    _ => Asker::Other,
+                let asker = match variable(SHELL_ENV_VAR)?.as_str() {
+                    "bash" => Requester::Bash,
+                    "zsh" => Requester::Zsh,
+                    _ => Requester::Other,
                 };
                 // The typed command line follows `--` and starts with the program name.
                 let words = words.skip_while(|word| word != "--").skip(2).collect();
@@ -101,14 +106,15 @@ impl Question {
         let index = index.unwrap_or(words.len().saturating_sub(1)).min(words.len());
         let word = words.get(index).cloned().unwrap_or_default();
         words.truncate(index);
-        Some(Self { asker, before: words, word })
+        Some(Self { requester: asker, preceding_words: words, word })
     }
 
-    fn answer(self) -> String {
-        let Self { asker, before, word } = self;
-        let (files, typed) = (Arc::new(AtomicBool::new(false)), Arc::new(Typed::of(&before)));
-        let of_files = (asker == Asker::Kubectl).then(|| Arc::clone(&files));
-        let mut command = attach(help::command(), &typed, of_files.as_ref());
+    fn completions(self) -> String {
+        let Self { requester: asker, preceding_words: before, word } = self;
+        let (files, typed) =
+            (Arc::new(AtomicBool::new(false)), Arc::new(PrecedingArgs::parse(&before)));
+        let of_files = (asker == Requester::Kubectl).then(|| Arc::clone(&files));
+        let mut command = attach_completers(help::build_command(), &typed, of_files.as_ref());
         let words: Vec<OsString> =
             std::iter::once("kubectl".into()).chain(before).chain([word.clone()]).collect();
         let index = words.len() - 1;
@@ -130,7 +136,7 @@ impl Question {
                 let value = candidate.get_value().to_string_lossy();
                 // kubectl's completion scripts prepend the flag themselves.
                 let value = match &flag {
-                    Some(flag) if asker == Asker::Kubectl => {
+                    Some(flag) if asker == Requester::Kubectl => {
                         value.strip_prefix(flag.as_str()).unwrap_or(&value)
                     }
                     _ => &value,
@@ -139,13 +145,13 @@ impl Question {
                 (value.to_owned(), help.lines().next().unwrap_or_default().to_owned())
             })
             .collect();
-        asker.text(&lines, files.load(Ordering::Relaxed))
+        asker.format_candidates(&lines, files.load(Ordering::Relaxed))
     }
 }
 
-impl Asker {
+impl Requester {
     /// Formats values and their help text for the shell's completion script.
-    fn text(self, lines: &[(String, String)], files: bool) -> String {
+    fn format_candidates(self, lines: &[(String, String)], files: bool) -> String {
         let line = |(value, help): &(String, String)| match self {
             Self::Bash => value.clone(),
             Self::Zsh if help.is_empty() => value.replace('\\', "\\\\").replace(':', "\\:"),
@@ -171,17 +177,18 @@ impl Asker {
 
 /// Arguments before the cursor that affect which names are offered.
 #[derive(Debug, Default)]
-struct Typed {
+struct PrecedingArgs {
     connection: ConnectionFlags,
     files: Vec<PathBuf>,
     nodes: BTreeSet<String>,
 }
 
-impl Typed {
-    fn of(words: &[OsString]) -> Self {
+impl PrecedingArgs {
+    fn parse(words: &[OsString]) -> Self {
         let words = std::iter::once(OsString::from("kubectl")).chain(words.iter().cloned());
         // The command line is incomplete, so parse errors are expected.
-        let Ok(matches) = help::command().ignore_errors(true).try_get_matches_from(words) else {
+        let Ok(matches) = help::build_command().ignore_errors(true).try_get_matches_from(words)
+        else {
             return Self::default();
         };
         let inner = matches.subcommand().map(|(_, inner)| inner);
@@ -198,18 +205,22 @@ impl Typed {
 
 /// Attaches a completer to each argument that takes a name. `files` is set when a path is expected,
 /// because kubectl's scripts complete paths themselves.
-fn attach(command: Command, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Command {
+fn attach_completers(
+    command: Command,
+    typed: &Arc<PrecedingArgs>,
+    files: Option<&Arc<AtomicBool>>,
+) -> Command {
     command
-        .mut_args(|arg| argument(arg, typed, files))
-        .mut_subcommands(|subcommand| attach(subcommand, typed, files))
+        .mut_args(|arg| with_completer(arg, typed, files))
+        .mut_subcommands(|subcommand| attach_completers(subcommand, typed, files))
 }
 
-fn argument(arg: Arg, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Arg {
+fn with_completer(arg: Arg, typed: &Arc<PrecedingArgs>, files: Option<&Arc<AtomicBool>>) -> Arg {
     if arg.is_require_equals_set() {
         // The flag requires `=`, so the next word is not its value.
         return arg.add(ArgValueCompleter::new(|_: &OsStr| Vec::new()));
     }
-    if let Some(name) = Name::of(arg.get_id().as_str()) {
+    if let Some(name) = NameKind::for_argument(arg.get_id().as_str()) {
         let typed = Arc::clone(typed);
         return arg.add(ArgValueCompleter::new(move |word: &OsStr| name.candidates(word, &typed)));
     }
@@ -227,7 +238,7 @@ fn argument(arg: Arg, typed: &Arc<Typed>, files: Option<&Arc<AtomicBool>>) -> Ar
 
 /// The kind of name that an argument takes.
 #[derive(Clone, Copy, Debug)]
-enum Name {
+enum NameKind {
     Node,
     Namespace,
     Context,
@@ -237,8 +248,8 @@ enum Name {
     Code,
 }
 
-impl Name {
-    fn of(argument: &str) -> Option<Self> {
+impl NameKind {
+    fn for_argument(argument: &str) -> Option<Self> {
         Some(match argument {
             "node" | "nodes" => Self::Node,
             "namespace" => Self::Namespace,
@@ -251,25 +262,31 @@ impl Name {
         })
     }
 
-    fn candidates(self, word: &OsStr, typed: &Typed) -> Vec<CompletionCandidate> {
+    fn candidates(self, word: &OsStr, typed: &PrecedingArgs) -> Vec<CompletionCandidate> {
         let word = word.to_string_lossy();
         let kubeconfig = || {
-            KubeconfigNames::read(&typed.connection, &Environment::of_process()).unwrap_or_default()
+            KubeconfigNames::read(&typed.connection, &Environment::from_process())
+                .unwrap_or_default()
         };
         let without_help =
             |names: Vec<String>| names.into_iter().map(|name| (name, String::new())).collect();
         let names: Vec<(String, String)> = match self {
-            Self::Node => nodes(&word, typed),
+            Self::Node => node_candidates(&word, typed),
             Self::Namespace => {
-                let snapshot = read(typed, &[(Kind::Namespace, Scope::Cluster)]);
+                let snapshot = read_snapshot(typed, &[(Kind::Namespace, Scope::Cluster)]);
                 without_help(
-                    snapshot.namespaces.seen().iter().map(|it| it.metadata.name.clone()).collect(),
+                    snapshot
+                        .namespaces
+                        .loaded()
+                        .iter()
+                        .map(|it| it.metadata.name.clone())
+                        .collect(),
                 )
             }
             Self::Context => without_help(kubeconfig().contexts),
             Self::Cluster => without_help(kubeconfig().clusters),
             Self::User => without_help(kubeconfig().users),
-            Self::Release => releases(typed),
+            Self::Release => release_candidates(typed),
             Self::Code => Code::ALL
                 .iter()
                 .map(|code| (code.as_str().to_owned(), code.meaning().to_owned()))
@@ -277,7 +294,7 @@ impl Name {
         };
         let mut names: Vec<_> = names
             .into_iter()
-            .filter(|(name, _)| name.starts_with(word.as_ref()) && plain(name))
+            .filter(|(name, _)| name.starts_with(word.as_ref()) && is_shell_safe(name))
             .collect();
         names.sort();
         names.dedup();
@@ -292,21 +309,21 @@ impl Name {
 
 /// Returns whether a name is safe to use unquoted in any shell. Files and kubeconfigs can contain
 /// other names, which are not offered.
-fn plain(name: &str) -> bool {
+fn is_shell_safe(name: &str) -> bool {
     let harmless =
         |character: char| character.is_ascii_alphanumeric() || "._-:/@+".contains(character);
     !name.is_empty() && !name.starts_with('-') && name.chars().all(harmless)
 }
 
 /// Returns the nodes not yet on the command line, keeping any `node/` prefix that `word` has.
-fn nodes(word: &str, typed: &Typed) -> Vec<(String, String)> {
+fn node_candidates(word: &str, typed: &PrecedingArgs) -> Vec<(String, String)> {
     let prefix = ["node/", "nodes/", "no/"]
         .into_iter()
         .find(|prefix| word.starts_with(prefix))
         .unwrap_or_default();
-    read(typed, &[(Kind::Node, Scope::Cluster)])
+    read_snapshot(typed, &[(Kind::Node, Scope::Cluster)])
         .nodes
-        .seen()
+        .loaded()
         .iter()
         .map(|node| {
             let help = if node.spec.unschedulable { "cordoned" } else { "" };
@@ -317,13 +334,15 @@ fn nodes(word: &str, typed: &Typed) -> Vec<(String, String)> {
 }
 
 /// Returns the Helm release of each installation, with its namespace as help text.
-fn releases(typed: &Typed) -> Vec<(String, String)> {
-    let snapshot =
-        read(typed, &[(Kind::Deployment, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)]);
+fn release_candidates(typed: &PrecedingArgs) -> Vec<(String, String)> {
+    let snapshot = read_snapshot(
+        typed,
+        &[(Kind::Deployment, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)],
+    );
     let installs = match install::find(&snapshot, None, typed.connection.namespace.as_deref()) {
-        Found::One(install) => vec![install],
-        Found::Several(installs) => installs,
-        Found::None | Found::Unknown(_) => Vec::new(),
+        Installations::One(install) => vec![install],
+        Installations::Several(installs) => installs,
+        Installations::None | Installations::Unknown(_) => Vec::new(),
     };
     installs
         .iter()
@@ -332,7 +351,7 @@ fn releases(typed: &Typed) -> Vec<(String, String)> {
 }
 
 /// Reads objects from the `-f` files, or from the cluster if there are none. Errors are ignored.
-fn read(typed: &Typed, wanted: &[(Kind, Scope)]) -> Snapshot {
+fn read_snapshot(typed: &PrecedingArgs, wanted: &[(Kind, Scope)]) -> Snapshot {
     if !typed.files.is_empty() {
         // A pipe can be read only once, so leave it for the command itself.
         let at_rest = typed.files.iter().all(|path| path.is_file() || path.is_dir());
@@ -342,9 +361,9 @@ fn read(typed: &Typed, wanted: &[(Kind, Scope)]) -> Snapshot {
     let mut snapshot = Snapshot::default();
     if let Ok(runtime) = tokio::runtime::Builder::new_current_thread().enable_all().build() {
         let _ = runtime.block_on(async {
-            let environment = Environment { quiet: true, ..Environment::of_process() };
+            let environment = Environment { quiet: true, ..Environment::from_process() };
             let connection = Connection::open(&typed.connection, &environment).await?;
-            Reader::new(connection, 0).read(wanted, &mut snapshot).await
+            ApiReader::new(connection, 0).read(wanted, &mut snapshot).await
         });
     }
     snapshot
@@ -354,14 +373,14 @@ fn read(typed: &Typed, wanted: &[(Kind, Scope)]) -> Snapshot {
 mod tests {
     use super::*;
 
-    fn ask(asker: Asker, words: &[&str]) -> String {
+    fn complete_words(asker: Requester, words: &[&str]) -> String {
         let mut words: Vec<OsString> = words.iter().map(OsString::from).collect();
         let word = words.pop().unwrap();
-        Question { asker, before: words, word }.answer()
+        CompletionRequest { requester: asker, preceding_words: words, word }.completions()
     }
 
-    fn values(words: &[&str]) -> Vec<String> {
-        let text = ask(Asker::Kubectl, words);
+    fn candidate_values(words: &[&str]) -> Vec<String> {
+        let text = complete_words(Requester::Kubectl, words);
         assert!(text.ends_with(":4\n"), "{text}");
         text.lines()
             .take_while(|line| !line.starts_with(':'))
@@ -372,51 +391,64 @@ mod tests {
     const EXAMPLE: &str = "examples/high-availability.yaml";
 
     #[test]
-    fn commands_and_flags() {
-        assert!(values(&[""]).contains(&"drain-preflight".to_owned()));
-        assert_eq!(values(&["drain-pr"]), ["drain-preflight"]);
+    fn completes_commands_and_flags() {
+        assert!(candidate_values(&[""]).contains(&"drain-preflight".to_owned()));
+        assert_eq!(candidate_values(&["drain-pr"]), ["drain-preflight"]);
         assert!(
-            values(&[""]).iter().all(|value| !value.starts_with('-')),
+            candidate_values(&[""]).iter().all(|value| !value.starts_with('-')),
             "no flags before a dash"
         );
-        assert!(values(&["drain-preflight", "--"]).contains(&"--context".to_owned()));
-        assert_eq!(values(&["drain-preflight", "--one"]), ["--one-by-one"]);
-        assert_eq!(values(&["completion", "b"]), ["bash"]);
+        assert!(candidate_values(&["drain-preflight", "--"]).contains(&"--context".to_owned()));
+        assert_eq!(candidate_values(&["drain-preflight", "--one"]), ["--one-by-one"]);
+        assert_eq!(candidate_values(&["completion", "b"]), ["bash"]);
     }
 
     #[test]
-    fn values_of_flags() {
+    fn completes_flag_values() {
         for words in [&["drain-preflight", "-o", ""][..], &["drain-preflight", "--output="]] {
-            assert!(values(words).contains(&"json".to_owned()), "{words:?}");
+            assert!(candidate_values(words).contains(&"json".to_owned()), "{words:?}");
         }
-        assert_eq!(values(&["drain-preflight", "--output=j"]), ["json"], "without the flag");
-        assert_eq!(ask(Asker::Bash, &["drain-preflight", "--output=j"]), "--output=json");
-        assert_eq!(values(&["drain-preflight", "--accept", "webhook-d"]), ["webhook-deadlock"]);
-        assert_eq!(values(&["explain", "pdb-blocks"]), ["pdb-blocks-drain"]);
         assert_eq!(
-            values(&["drain-preflight", "-f", EXAMPLE, "--release", ""]),
+            candidate_values(&["drain-preflight", "--output=j"]),
+            ["json"],
+            "without the flag"
+        );
+        assert_eq!(
+            complete_words(Requester::Bash, &["drain-preflight", "--output=j"]),
+            "--output=json"
+        );
+        assert_eq!(
+            candidate_values(&["drain-preflight", "--accept", "webhook-d"]),
+            ["webhook-deadlock"]
+        );
+        assert_eq!(candidate_values(&["explain", "pdb-blocks"]), ["pdb-blocks-drain"]);
+        assert_eq!(
+            candidate_values(&["drain-preflight", "-f", EXAMPLE, "--release", ""]),
             ["gpustack-operator"]
         );
         assert!(
-            values(&["drain-preflight", "-f", EXAMPLE, "-n", "gp"])
+            candidate_values(&["drain-preflight", "-f", EXAMPLE, "-n", "gp"])
                 .contains(&"gpustack-system".to_owned())
         );
     }
 
     #[test]
-    fn nodes_of_files() {
-        assert_eq!(values(&["drain-preflight", "-f", EXAMPLE, ""]), ["cp-1", "cp-2", "cp-3"]);
+    fn completes_nodes_from_files() {
         assert_eq!(
-            values(&["drain-preflight", "--force", "-f", EXAMPLE, "cp-1", ""]),
+            candidate_values(&["drain-preflight", "-f", EXAMPLE, ""]),
+            ["cp-1", "cp-2", "cp-3"]
+        );
+        assert_eq!(
+            candidate_values(&["drain-preflight", "--force", "-f", EXAMPLE, "cp-1", ""]),
             ["cp-2", "cp-3"]
         );
         assert_eq!(
-            values(&["drain-preflight", "-f", EXAMPLE, "node/cp-1", "node/"]),
+            candidate_values(&["drain-preflight", "-f", EXAMPLE, "node/cp-1", "node/"]),
             ["node/cp-2", "node/cp-3"]
         );
         for file in ["-", "/no/such/file", "/dev/stdin"] {
             assert_eq!(
-                values(&["drain-preflight", "-f", file, ""]),
+                candidate_values(&["drain-preflight", "-f", file, ""]),
                 Vec::<String>::new(),
                 "{file}"
             );
@@ -424,22 +456,25 @@ mod tests {
     }
 
     #[test]
-    fn paths_are_the_shells() {
+    fn leaves_paths_to_the_shell() {
         for words in [&["drain-preflight", "-f", ""][..], &["drain-preflight", "--kubeconfig", "x"]]
         {
-            assert_eq!(ask(Asker::Kubectl, words), ":0\n");
+            assert_eq!(complete_words(Requester::Kubectl, words), ":0\n");
         }
-        assert_eq!(ask(Asker::Bash, &["drain-preflight", "-f", "examples/high"]), EXAMPLE);
+        assert_eq!(
+            complete_words(Requester::Bash, &["drain-preflight", "-f", "examples/high"]),
+            EXAMPLE
+        );
     }
 
     #[test]
-    fn contexts_are_the_kubeconfigs() {
+    fn completes_contexts_from_the_kubeconfig() {
         let file = tempfile::NamedTempFile::new().unwrap();
         let contexts = "contexts: [{name: prod}, {name: 'arn:aws:eks:a:1:cluster/b'}, {name: '$(touch x)'}, {name: \"a\\nb\"}]\n\
                         clusters: [{name: one}]\nusers: [{name: me}]\n";
         std::fs::write(file.path(), contexts).unwrap();
         let path = file.path().to_str().unwrap();
-        let of = |flag| values(&["drain-preflight", "--kubeconfig", path, flag, ""]);
+        let of = |flag| candidate_values(&["drain-preflight", "--kubeconfig", path, flag, ""]);
         assert_eq!(
             of("--context"),
             ["arn:aws:eks:a:1:cluster/b", "prod"],
@@ -449,12 +484,15 @@ mod tests {
             (of("--cluster"), of("--user")),
             (vec!["one".to_owned()], vec!["me".to_owned()])
         );
-        let zsh = ask(Asker::Zsh, &["drain-preflight", "--kubeconfig", path, "--context", "a"]);
+        let zsh = complete_words(
+            Requester::Zsh,
+            &["drain-preflight", "--kubeconfig", path, "--context", "a"],
+        );
         assert_eq!(zsh, r"arn\:aws\:eks\:a\:1\:cluster/b");
     }
 
     #[test]
-    fn who_asks() {
+    fn detects_the_requester() {
         let asked = |words: &[&str], variables: &[(&str, &str)]| {
             let find = |name: &str| {
                 variables
@@ -462,31 +500,31 @@ mod tests {
                     .find(|(known, _)| *known == name)
                     .map(|(_, value)| (*value).to_owned())
             };
-            Question::asked(words.iter().map(OsString::from).collect(), find)
+            CompletionRequest::from_process(words.iter().map(OsString::from).collect(), find)
         };
         assert!(asked(&["/bin/kubectl-gpustack_ha", "version"], &[]).is_none());
         for program in ["/bin/kubectl_complete-gpustack_ha", "kubectl_complete-gpustack_ha.exe"] {
             let question = asked(&[program, "drain-preflight", ""], &[]).unwrap();
             assert_eq!(
-                (question.asker, question.before.len(), question.word),
-                (Asker::Kubectl, 1, "".into())
+                (question.requester, question.preceding_words.len(), question.word),
+                (Requester::Kubectl, 1, "".into())
             );
         }
         let question = asked(
             &["x", "--", "kubectl-gpustack_ha", "drain-preflight", "c", "after"],
-            &[(ASKED, "bash"), ("_CLAP_COMPLETE_INDEX", "2")],
+            &[(SHELL_ENV_VAR, "bash"), ("_CLAP_COMPLETE_INDEX", "2")],
         )
         .unwrap();
         assert_eq!(
-            (question.asker, question.before.len(), question.word),
-            (Asker::Bash, 1, "c".into())
+            (question.requester, question.preceding_words.len(), question.word),
+            (Requester::Bash, 1, "c".into())
         );
         // zsh omits an empty last word.
         let question = asked(
             &["x", "--", "kubectl-gpustack_ha", "version"],
-            &[(ASKED, "zsh"), ("_CLAP_COMPLETE_INDEX", "2")],
+            &[(SHELL_ENV_VAR, "zsh"), ("_CLAP_COMPLETE_INDEX", "2")],
         )
         .unwrap();
-        assert_eq!((question.before.len(), question.word), (1, "".into()));
+        assert_eq!((question.preceding_words.len(), question.word), (1, "".into()));
     }
 }

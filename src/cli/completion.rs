@@ -7,9 +7,9 @@ use clap::{Args, ValueEnum};
 use clap_complete::env::{Bash, EnvCompleter, Fish, Powershell, Zsh};
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::output::printed;
+use crate::commands::common::output::check_write;
 
-use super::complete::{ASKED, LINK};
+use super::complete::{COMPLETION_EXECUTABLE, SHELL_ENV_VAR};
 
 /// Arguments of `completion`.
 #[derive(Args, Clone, Debug)]
@@ -36,7 +36,7 @@ pub enum Completion {
     Powershell,
 }
 
-const NAME: &str = "kubectl-gpustack_ha";
+const BINARY_NAME: &str = "kubectl-gpustack_ha";
 
 /// Runs the command and returns the exit code.
 ///
@@ -44,24 +44,30 @@ const NAME: &str = "kubectl-gpustack_ha";
 /// Fails if the link cannot be created or stdout cannot be written.
 pub fn run(what: Completion) -> Result<u8, Failure> {
     let shell: &dyn EnvCompleter = match what {
-        Completion::Install => return install().map(|()| 0),
+        Completion::Install => return install_link().map(|()| 0),
         Completion::Bash => &Bash,
         Completion::Zsh => &Zsh,
         Completion::Fish => &Fish,
         Completion::Powershell => &Powershell,
     };
-    printed(shell.write_registration(ASKED, NAME, NAME, NAME, &mut io::stdout().lock()))?;
+    check_write(shell.write_registration(
+        SHELL_ENV_VAR,
+        BINARY_NAME,
+        BINARY_NAME,
+        BINARY_NAME,
+        &mut io::stdout().lock(),
+    ))?;
     Ok(0)
 }
 
 /// Creates the completion link next to the binary. kubectl looks for it on `PATH`, and krew links
 /// only one name per plugin.
-fn install() -> Result<(), Failure> {
-    let called = called_as()
+fn install_link() -> Result<(), Failure> {
+    let called = invocation_path()
         .ok_or_else(|| Failure::unreadable("cannot find the path of this program", None))?;
     let directory = called.parent().unwrap_or(Path::new("."));
-    let link = directory.join(format!("{LINK}{}", std::env::consts::EXE_SUFFIX));
-    let made = make(&called, &link).map_err(|error| {
+    let link = directory.join(format!("{COMPLETION_EXECUTABLE}{}", std::env::consts::EXE_SUFFIX));
+    let made = create_link(&called, &link).map_err(|error| {
         Failure::unreadable(
             format!("cannot make {}: {error}", link.display()),
             Some(format!(
@@ -71,7 +77,7 @@ fn install() -> Result<(), Failure> {
         )
     })?;
     let word = if made { "made" } else { "there already" };
-    printed(io::Write::write_all(
+    check_write(io::Write::write_all(
         &mut io::stdout().lock(),
         format!(
             "{} ({word})\nIt serves every shell with kubectl's own completion: see `kubectl \
@@ -93,7 +99,7 @@ fn install() -> Result<(), Failure> {
 
 /// Returns the path this program was invoked by, without resolving symlinks: krew's link survives
 /// an upgrade, but its target does not.
-fn called_as() -> Option<PathBuf> {
+fn invocation_path() -> Option<PathBuf> {
     let called = PathBuf::from(std::env::args_os().next()?);
     if called.components().count() > 1 {
         return std::path::absolute(called).ok();
@@ -107,7 +113,7 @@ fn called_as() -> Option<PathBuf> {
 /// Creates the symlink, and returns `false` if it was already correct. Never replaces a file that
 /// is not a symlink.
 #[cfg(unix)]
-fn make(called: &Path, link: &Path) -> io::Result<bool> {
+fn create_link(called: &Path, link: &Path) -> io::Result<bool> {
     let target = Path::new(called.file_name().unwrap_or(called.as_os_str()));
     match std::fs::read_link(link) {
         Ok(existing) if existing == target => return Ok(false),
@@ -119,6 +125,6 @@ fn make(called: &Path, link: &Path) -> io::Result<bool> {
 
 /// Copies the binary, because creating a symlink needs a privilege that few users have.
 #[cfg(not(unix))]
-fn make(called: &Path, link: &Path) -> io::Result<bool> {
+fn create_link(called: &Path, link: &Path) -> io::Result<bool> {
     std::fs::copy(called, link).map(|_| true)
 }

@@ -11,10 +11,10 @@ use crate::text::wrap;
 use super::Cli;
 
 /// Maximum width of the top-level help.
-const COLUMNS: usize = 80;
+const MAX_WIDTH: usize = 80;
 
 /// Command groups in the top-level help. Commands not listed here appear under "More".
-const GROUPS: [(&str, &[&str]); 5] = [
+const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
     ("Before a change", &["drain-preflight", "rollout-preflight", "node-failure", "drain-plan"]),
     ("During maintenance", &["drain", "stuck", "failover-drill"]),
     ("The current state", &["verify", "placement", "pdb", "leases", "control-plane", "gpu"]),
@@ -28,13 +28,13 @@ Examples:
   kubectl gpustack-ha node-failure --each
 ";
 
-const REST: &str = "\
+const FOOTER: &str = "\
 kubectl's own flags, such as --context, --kubeconfig, -n and --as, go after the
 command. All flags of one: kubectl gpustack-ha help COMMAND
 ";
 
 /// Two example argument lists per command.
-const OF_COMMANDS: [(&str, [&str; 2]); 21] = [
+const COMMAND_EXAMPLES: [(&str, [&str; 2]); 21] = [
     ("drain-preflight", ["cp-1", "--each"]),
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
     ("rollout-preflight", ["deployment/llm -n ai", "-n ai --with new.yaml"]),
@@ -60,7 +60,7 @@ const OF_COMMANDS: [(&str, [&str; 2]); 21] = [
 
 /// Shared flags that still appear in a command's short help. The other shared flags appear only in
 /// `help COMMAND`.
-const OWN: [&str; 6] = ["filename", "complete", "with", "output", "fail_on", "accept"];
+const SHORT_HELP_FLAGS: [&str; 6] = ["filename", "complete", "with", "output", "fail_on", "accept"];
 
 /// The output formats that only some commands have.
 const SPECIAL_FORMATS: [(Format, &[&str]); 2] = [
@@ -72,9 +72,9 @@ const TEMPLATE: &str =
     "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 /// Makes a command's short help fit on one screen: examples, then the command's own flags.
-fn on_one_screen(command: Command, parent: &str) -> Command {
+fn shorten_help(command: Command, parent: &str) -> Command {
     let name = format!("{parent}{}", command.get_name());
-    let Some((_, examples)) = OF_COMMANDS.iter().find(|(known, _)| *known == name) else {
+    let Some((_, examples)) = COMMAND_EXAMPLES.iter().find(|(known, _)| *known == name) else {
         return command;
     };
     let lines = examples.map(|words| format!("  kubectl gpustack-ha {name} {words}"));
@@ -87,10 +87,11 @@ fn on_one_screen(command: Command, parent: &str) -> Command {
         .before_help(format!("Examples:\n{lines}"))
         .after_help(format!("{after}{more}"))
         .mut_args(|arg| {
-            let own = arg.get_help_heading().is_none() || OWN.contains(&arg.get_id().as_str());
-            one_line(with_supported_formats(arg, &name).hide_short_help(!own))
+            let own = arg.get_help_heading().is_none()
+                || SHORT_HELP_FLAGS.contains(&arg.get_id().as_str());
+            shorten_flag_help(with_supported_formats(arg, &name).hide_short_help(!own))
         })
-        .mut_subcommands(|below| on_one_screen(below, &format!("{name} ")))
+        .mut_subcommands(|below| shorten_help(below, &format!("{name} ")))
         .disable_help_flag(true)
         .arg(help.help("Print this help"))
 }
@@ -111,7 +112,7 @@ fn with_supported_formats(arg: Arg, command: &str) -> Arg {
 }
 
 /// Moves a flag's possible values to its long help, so that its short help fits on one line.
-fn one_line(arg: Arg) -> Arg {
+fn shorten_flag_help(arg: Arg) -> Arg {
     let values = arg.get_possible_values().into_iter().filter_map(|value| {
         Some(format!(
             "\n- {}: {}",
@@ -129,26 +130,26 @@ fn one_line(arg: Arg) -> Arg {
 }
 
 /// Builds the clap command with the custom help layout.
-pub fn command() -> Command {
+pub fn build_command() -> Command {
     let mut command = Cli::command();
     command.build();
     let mut text = String::new();
     if let Some(about) = command.get_about() {
         text.push_str(&format!("{about}\n"));
     }
-    let grouped = |name: &str| GROUPS.iter().any(|(_, names)| names.contains(&name));
+    let grouped = |name: &str| COMMAND_GROUPS.iter().any(|(_, names)| names.contains(&name));
     let commands = command.get_subcommands().filter(|command| !command.is_hide_set());
     // The last lines explain `help`.
     let others = commands.map(Command::get_name).filter(|name| !grouped(name) && *name != "help");
     let others = Vec::from_iter(others);
     text.push_str(&format!("\n{EXAMPLES}"));
-    for group in GROUPS {
+    for group in COMMAND_GROUPS {
         push_group(&mut text, &command, group);
     }
     push_group(&mut text, &command, ("More", &others));
-    text.push_str(&format!("\n{REST}"));
+    text.push_str(&format!("\n{FOOTER}"));
     let command = Cli::command().mut_args(|arg| arg.hide_short_help(true));
-    command.mut_subcommands(|command| on_one_screen(command, "")).override_help(text)
+    command.mut_subcommands(|command| shorten_help(command, "")).override_help(text)
 }
 
 fn push_group(text: &mut String, command: &Command, (heading, names): (&str, &[&str])) {
@@ -157,7 +158,8 @@ fn push_group(text: &mut String, command: &Command, (heading, names): (&str, &[&
     text.push_str(&format!("\n{heading}:\n"));
     for name in names {
         let about = command.find_subcommand(name).and_then(Command::get_about);
-        let lines = wrap(&about.map(ToString::to_string).unwrap_or_default(), COLUMNS - width - 4);
+        let lines =
+            wrap(&about.map(ToString::to_string).unwrap_or_default(), MAX_WIDTH - width - 4);
         let indent = format!("\n{:1$}", "", width + 4);
         text.push_str(&format!("  {name:width$}  {}\n", lines.join(&indent)));
     }
@@ -168,8 +170,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_command_stands_in_one_group() {
-        let text = command().render_help().to_string();
+    fn every_command_is_in_one_group() {
+        let text = build_command().render_help().to_string();
         for command in Cli::command().get_subcommands() {
             let line = format!("\n  {} ", command.get_name());
             assert_eq!(text.matches(&line).count(), 1, "{line:?} in {text}");
@@ -178,7 +180,7 @@ mod tests {
 
     #[test]
     fn help_lists_only_the_formats_of_its_command() {
-        let help = |name| command().find_subcommand_mut(name).unwrap().render_long_help();
+        let help = |name| build_command().find_subcommand_mut(name).unwrap().render_long_help();
         let (plan, stuck) = (help("drain-plan").to_string(), help("stuck").to_string());
         assert!(plan.contains("- sh: ") && !plan.contains("- prometheus: "), "{plan}");
         assert!(!stuck.contains("- sh: ") && stuck.contains("- prometheus: "), "{stuck}");
@@ -186,22 +188,22 @@ mod tests {
 
     #[test]
     fn help_fits_100_columns() {
-        fn check(command: &mut Command) {
+        fn assert_fits(command: &mut Command) {
             for text in [command.render_help(), command.render_long_help()] {
                 for line in text.to_string().lines() {
                     assert!(line.chars().count() <= 100, "{}: {line}", command.get_name());
                 }
             }
-            command.get_subcommands_mut().for_each(check);
+            command.get_subcommands_mut().for_each(assert_fits);
         }
-        let mut command = command();
+        let mut command = build_command();
         command.build();
-        check(&mut command);
+        assert_fits(&mut command);
     }
 
     #[test]
-    fn help_begins_with_what_people_need() {
-        let text = command().render_help().to_string();
+    fn help_starts_with_examples() {
+        let text = build_command().render_help().to_string();
         let first: Vec<&str> = text.lines().skip(4).take(4).collect();
         assert!(
             first[2] == "Before a change:" && first[3].starts_with("  drain-preflight "),

@@ -15,10 +15,12 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::commands::common::failure::Failure;
-use crate::commands::{Asked, drain, explain, failover_drill, mcp, snapshot, values, version};
-use crate::document::kubectl::Kubectl;
+use crate::commands::{
+    ReadOnlySubcommand, drain, explain, failover_drill, mcp, snapshot, values, version,
+};
+use crate::document::kubectl::CommandBuilder;
 
 /// `kubectl gpustack-ha`.
 #[derive(Debug, Parser)]
@@ -43,7 +45,7 @@ pub struct Cli {
 pub enum Command {
     /// A question.
     #[command(flatten)]
-    Question(Asked),
+    Question(ReadOnlySubcommand),
     /// Run kubectl drain after a preflight, and stop it on trouble
     Drain(drain::DrainArgs),
     /// Drain the leader's node, and time the failover
@@ -68,10 +70,10 @@ impl Cli {
     /// # Errors
     /// Returns the command's failure. Nothing has been printed to stdout in that case.
     pub async fn run(&self) -> Result<u8, Failure> {
-        Progress::allow();
+        ProgressLine::enable();
         let connection = &self.connection;
         let answer = match &self.command {
-            Command::Question(question) => question.answer(connection).await,
+            Command::Question(question) => question.run(connection).await,
             Command::Drain(args) => drain::run(args, connection).await,
             Command::FailoverDrill(args) => failover_drill::run(args, connection).await,
             Command::Values(args) => values::run(args, connection).await,
@@ -81,16 +83,18 @@ impl Cli {
             Command::Completion(args) => completion::run(args.what),
             Command::Version(args) => version::run(args, connection).await,
         };
-        answer.map_err(|failure| failure.repeating(&Kubectl::new(connection.repeat())))
+        answer.map_err(|failure| {
+            failure.with_connection_flags(&CommandBuilder::new(connection.to_shell_args()))
+        })
     }
 }
 
 /// Runs the program. This lives in the library so that each command's future is compiled only once.
 pub fn main() -> ExitCode {
-    if let Some(code) = complete::answer() {
+    if let Some(code) = complete::complete_if_requested() {
         return code;
     }
-    let cli = preferences::command_line();
+    let cli = preferences::parse_command_line();
     let runtime = match tokio::runtime::Builder::new_current_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -101,8 +105,8 @@ pub fn main() -> ExitCode {
     match runtime.block_on(cli.run()) {
         Ok(code) => ExitCode::from(code),
         Err(failure) => {
-            crate::tell!("{}", failure.text());
-            ExitCode::from(failure.exit)
+            crate::tell!("{}", failure.format_error());
+            ExitCode::from(failure.exit_code)
         }
     }
 }

@@ -7,18 +7,18 @@ use clap::parser::ValueSource;
 use clap::{ArgMatches, Command, FromArgMatches};
 
 use crate::cli::{Cli, help, usage_errors};
-use crate::cluster::connect::{ConnectError, Environment, Preferences};
+use crate::cluster::connect::{ConnectError, Environment, Kuberc};
 
 /// Parses the process arguments. Exits after printing help or a usage error.
-pub fn command_line() -> Cli {
-    let mut command = help::command();
+pub fn parse_command_line() -> Cli {
+    let mut command = help::build_command();
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if words.len() < 2 {
         words = vec!["kubectl-gpustack_ha".into(), "--help".into()];
     }
     command
         .try_get_matches_from_mut(&words)
-        .and_then(|matches| match preferred(&command, &matches) {
+        .and_then(|matches| match kuberc_default_args(&command, &matches) {
             Ok(defaults) if defaults.is_empty() => Ok(matches),
             Ok(defaults) => {
                 let after = words
@@ -38,7 +38,10 @@ pub fn command_line() -> Cli {
 }
 
 /// Returns the kuberc defaults as arguments, except for flags set on the command line.
-fn preferred(command: &Command, matches: &ArgMatches) -> Result<Vec<String>, ConnectError> {
+fn kuberc_default_args(
+    command: &Command,
+    matches: &ArgMatches,
+) -> Result<Vec<String>, ConnectError> {
     let asked = matches.subcommand();
     let Some((name, given)) =
         asked.filter(|(_, given)| given.try_contains_id("ignore_daemonsets").is_ok())
@@ -46,7 +49,7 @@ fn preferred(command: &Command, matches: &ArgMatches) -> Result<Vec<String>, Con
         return Ok(Vec::new());
     };
     let file = given.get_one::<std::path::PathBuf>("kuberc").map(AsRef::as_ref);
-    let preferences = Preferences::read(file, &Environment::of_process())?;
+    let preferences = Kuberc::read(file, &Environment::from_process())?;
     let flags: Vec<&clap::Arg> =
         command.find_subcommand(name).into_iter().flat_map(Command::get_arguments).collect();
     let open = |name: &str| {

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 
-use crate::text::harmless;
+use crate::text::escape;
 
 /// Flags that select files, which the commands that change a cluster do not have.
 const OF_FILES: [&str; 4] = ["-f", "--filename", "--complete", "--with"];
@@ -50,7 +50,7 @@ fn for_a_node_name(error: &Error, words: &[OsString]) -> Option<String> {
         && word.chars().all(|character| character.is_ascii_lowercase() || character == '-');
     let is_nested = words.iter().any(|word| word == "values" || word == "help");
     (!is_typo && !is_nested).then(|| {
-        let node = harmless(&word, false);
+        let node = escape(&word, false);
         format!("if that is a node, run 'kubectl gpustack-ha drain-preflight {node}'")
     })
 }

@@ -17,7 +17,7 @@ pub enum Scope {
 
 /// The reason why a scope was not read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reason {
+pub enum NotReadReason {
     /// The files have no object of this kind, and are not declared complete. `--complete` would
     /// count the kind as empty.
     NotInFiles,
@@ -33,13 +33,13 @@ pub enum Reason {
     OneNode,
     /// The files have no object of this kind, and lack something that every cluster has. This
     /// overrides `--complete`.
-    NotWhole,
+    IncompleteCapture,
     /// The files are truncated: they lack objects that other objects imply.
-    Cut,
+    Truncated,
     /// Some objects have no status. A cluster always sets one, but some export tools strip it.
     NoStatus,
     /// The command did not request this scope.
-    NotAsked,
+    NotRequested,
     /// The API server denied the list request.
     Forbidden,
     /// The list request failed. The message comes from the server or the transport, and is
@@ -47,23 +47,23 @@ pub enum Reason {
     Failed(String),
 }
 
-impl Reason {
+impl NotReadReason {
     /// Returns whether the input files are the cause, so that a new capture helps.
     pub fn is_about_files(&self) -> bool {
-        !matches!(self, Self::NotAsked | Self::Forbidden | Self::Failed(_))
+        !matches!(self, Self::NotRequested | Self::Forbidden | Self::Failed(_))
     }
 }
 
 /// The error for nodes that were captured without the status that their kubelets report.
-pub const NODE_STATUS: NotRead =
-    NotRead { kind: Kind::Node, scope: Scope::Cluster, reason: Reason::NoStatus };
+pub const MISSING_NODE_STATUS: NotRead =
+    NotRead { kind: Kind::Node, scope: Scope::Cluster, reason: NotReadReason::NoStatus };
 
 /// A scope of one kind that was not read, and the reason.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NotRead {
     pub kind: Kind,
     pub scope: Scope,
-    pub reason: Reason,
+    pub reason: NotReadReason,
 }
 
 impl fmt::Display for NotRead {
@@ -75,22 +75,28 @@ impl fmt::Display for NotRead {
             Scope::Node(node) => format!(" on node {node}"),
         };
         match &self.reason {
-            Reason::NotInFiles | Reason::LeftOut => {
+            NotReadReason::NotInFiles | NotReadReason::LeftOut => {
                 write!(formatter, "the files hold no {kind}{place}")
             }
-            Reason::Omitted(clause) => write!(formatter, "{kind}{place} may be missing: {clause}"),
-            Reason::NotWhole => {
+            NotReadReason::Omitted(clause) => {
+                write!(formatter, "{kind}{place} may be missing: {clause}")
+            }
+            NotReadReason::IncompleteCapture => {
                 write!(formatter, "the files hold no {kind}{place}, and cannot be complete")
             }
-            Reason::NoStatus => write!(formatter, "some {kind} came without their status"),
-            Reason::Cut => write!(formatter, "the files do not hold all {kind}"),
-            Reason::OneNamespace => {
+            NotReadReason::NoStatus => write!(formatter, "some {kind} came without their status"),
+            NotReadReason::Truncated => write!(formatter, "the files do not hold all {kind}"),
+            NotReadReason::OneNamespace => {
                 write!(formatter, "the files do not hold the {kind} of every namespace")
             }
-            Reason::OneNode => write!(formatter, "the files hold the {kind} of one node alone"),
-            Reason::NotAsked => write!(formatter, "{kind}{place} were not read"),
-            Reason::Forbidden => write!(formatter, "not allowed to list {kind}{place}"),
-            Reason::Failed(message) => write!(formatter, "cannot list {kind}{place}: {message}"),
+            NotReadReason::OneNode => {
+                write!(formatter, "the files hold the {kind} of one node alone")
+            }
+            NotReadReason::NotRequested => write!(formatter, "{kind}{place} were not read"),
+            NotReadReason::Forbidden => write!(formatter, "not allowed to list {kind}{place}"),
+            NotReadReason::Failed(message) => {
+                write!(formatter, "cannot list {kind}{place}: {message}")
+            }
         }
     }
 }

@@ -17,11 +17,11 @@ const MAX_SHOWN_CHARS: usize = 120;
 pub struct InputError {
     /// The file name, or "standard input".
     pub input: String,
-    pub place: Option<Position>,
+    pub position: Option<Position>,
     /// The 1-based document number. `None` if the input has a single document.
     pub document: Option<u32>,
     /// The error message.
-    pub what: String,
+    pub message: String,
     /// The sanitized source line at `place`, and the 0-based display column of the error in it.
     pub excerpt: Option<Box<(String, u32)>>,
     hint: Option<String>,
@@ -31,9 +31,9 @@ impl InputError {
     pub(super) fn new(what: impl Into<String>) -> Self {
         Self {
             input: String::new(),
-            place: None,
+            position: None,
             document: None,
-            what: what.into(),
+            message: what.into(),
             excerpt: None,
             hint: None,
         }
@@ -50,7 +50,7 @@ impl InputError {
     }
 
     pub(super) fn with_input(mut self, input: &str) -> Self {
-        self.input = plain(input);
+        self.input = sanitize(input);
         self
     }
 
@@ -60,14 +60,14 @@ impl InputError {
     }
 
     pub(super) fn at(mut self, place: Position) -> Self {
-        self.place.get_or_insert(place);
+        self.position.get_or_insert(place);
         self
     }
 
     /// Attaches the source line of the error from `text`, which begins at `start` in the input.
     /// Does nothing if the line is not in `text`, or if there already is an excerpt.
     pub(super) fn with_excerpt(mut self, text: &str, start: Position) -> Self {
-        let Some(place) = self.place.filter(|_| self.excerpt.is_none()) else {
+        let Some(place) = self.position.filter(|_| self.excerpt.is_none()) else {
             return self;
         };
         let Some(line) =
@@ -85,7 +85,7 @@ impl InputError {
             .chars()
             .skip(skipped)
             .take(MAX_SHOWN_CHARS)
-            .map(|character| if is_plain(character) { character } else { ' ' })
+            .map(|character| if is_printable(character) { character } else { ' ' })
             .collect();
         if !shown.trim().is_empty() {
             // Use the display width, because CJK characters take two columns.
@@ -99,14 +99,14 @@ impl InputError {
 impl fmt::Display for InputError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "cannot read {}", self.input)?;
-        if let Some(place) = self.place {
+        if let Some(place) = self.position {
             write!(formatter, ", line {}, column {}", place.line, place.column)?;
         }
         if let Some(document) = self.document {
             write!(formatter, " (document {document})")?;
         }
-        write!(formatter, ": {}", self.what)?;
-        if let (Some(excerpt), Some(place)) = (&self.excerpt, self.place) {
+        write!(formatter, ": {}", self.message)?;
+        if let (Some(excerpt), Some(place)) = (&self.excerpt, self.position) {
             let (line, column) = &**excerpt;
             let number = place.line.to_string();
             write!(
@@ -124,17 +124,17 @@ impl fmt::Display for InputError {
 
 /// Returns whether a character is safe to print: not a control character, a bidirectional control
 /// or a byte order mark.
-fn is_plain(character: char) -> bool {
+fn is_printable(character: char) -> bool {
     !character.is_control()
         && !matches!(character, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 /// Truncates and sanitizes untrusted text for printing on one line.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn sanitize(text: &str) -> String {
     let mut shown: String = text
         .chars()
         .take(MAX_SHOWN_CHARS)
-        .map(|character| if is_plain(character) { character } else { '\u{fffd}' })
+        .map(|character| if is_printable(character) { character } else { '\u{fffd}' })
         .collect();
     if text.chars().nth(MAX_SHOWN_CHARS).is_some() {
         shown.push('…');

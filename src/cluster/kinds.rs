@@ -99,7 +99,7 @@ impl fmt::Display for Kind {
 impl Kind {
     /// Returns the kind for an object's `apiVersion` and `kind` fields. Only the group must match,
     /// not the version.
-    pub fn of(api_version: &str, kind: &str) -> Option<Self> {
+    pub fn from_type_meta(api_version: &str, kind: &str) -> Option<Self> {
         // Kubernetes 1.15 and earlier also served these kinds as `extensions/v1beta1`.
         let group = match (api_version.split_once('/').map_or("", |(group, _)| group), kind) {
             ("extensions", "Deployment" | "ReplicaSet" | "DaemonSet") => "apps",
@@ -115,7 +115,7 @@ impl Kind {
     ///
     /// Suggested capture commands omit such kinds, because `kubectl get` fails entirely on one
     /// unknown resource. Their absence from files therefore proves nothing, even with `--complete`.
-    pub fn optional(self) -> bool {
+    pub fn is_optional(self) -> bool {
         self.info().group == "resource.k8s.io"
             || matches!(
                 self,
@@ -147,7 +147,7 @@ impl Kind {
     }
 
     /// Returns the URL path that lists the kind in a namespace, or cluster-wide for `None`.
-    pub fn path(self, namespace: Option<&str>) -> String {
+    pub fn list_path(self, namespace: Option<&str>) -> String {
         let info = self.info();
         let root = if info.group.is_empty() {
             format!("/api/{}", info.version)

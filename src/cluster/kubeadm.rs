@@ -4,7 +4,7 @@
 use serde::Deserialize;
 
 /// Name of the ConfigMap.
-pub const NAME: &str = "kubeadm-config";
+pub const CONFIG_MAP_NAME: &str = "kubeadm-config";
 
 /// The ConfigMap fields needed to find kubeadm's `ClusterConfiguration`.
 #[derive(Default, Deserialize)]
@@ -37,8 +37,9 @@ struct ClusterConfiguration {
 impl ConfigMap {
     /// Returns the address at which kubelets reach the API servers, or an empty string if it is
     /// unset. Returns `None` if this is not kubeadm's ConfigMap, or if it cannot be parsed.
-    pub fn endpoint(&self) -> Option<String> {
-        if (self.metadata.name.as_str(), self.metadata.namespace.as_str()) != (NAME, "kube-system")
+    pub fn control_plane_endpoint(&self) -> Option<String> {
+        if (self.metadata.name.as_str(), self.metadata.namespace.as_str())
+            != (CONFIG_MAP_NAME, "kube-system")
         {
             return None;
         }

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 
 use foldhash::HashMap;
 
-use super::coverage::{NotRead, Reason, Scope};
+use super::coverage::{NotRead, NotReadReason, Scope};
 use super::kinds::Kind;
 use super::objects::{
     ApiService, Condition, CsiDriver, CsiNode, CustomResourceDefinition, DaemonSet, Deployment,
@@ -27,7 +27,7 @@ pub trait Object: Clone {
 }
 
 /// An object that simulations rarely change, so a change may copy the whole listing. This is every
-/// kind except pods, which use an overlay: see [`Pods`](super::pods::Pods).
+/// kind except pods, which use an overlay: see [`Pods`](super::pods::PodRange).
 pub trait CopyOnWrite: Object {}
 
 macro_rules! objects {
@@ -95,14 +95,14 @@ impl Object for Pod {
 pub struct Listing<T> {
     kind: Kind,
     /// Copy-on-write, so cloning a snapshot is cheap.
-    pub(super) read: Arc<Storage<T>>,
+    pub(super) storage: Arc<ListingStorage<T>>,
     /// Pods that a simulation has replaced. Empty for other kinds.
     pub(super) overlay: PodOverlay,
 }
 
 /// The part of a listing that its clones share: objects, coverage and lookup indexes.
 #[derive(Clone, Debug)]
-pub(super) struct Storage<T> {
+pub(super) struct ListingStorage<T> {
     pub(super) items: Vec<T>,
     coverage: BTreeMap<Scope, Result<(), NotRead>>,
     /// Indexes of bound pods by node name. Built on first use, and only for pods.
@@ -111,7 +111,7 @@ pub(super) struct Storage<T> {
     by_key: OnceLock<HashMap<u64, u32>>,
 }
 
-impl<T> Storage<T> {
+impl<T> ListingStorage<T> {
     fn new(items: Vec<T>, coverage: BTreeMap<Scope, Result<(), NotRead>>) -> Self {
         Self { items, coverage, by_node: OnceLock::new(), by_key: OnceLock::new() }
     }
@@ -122,14 +122,14 @@ impl<T: Object> Listing<T> {
     pub fn new(kind: Kind) -> Self {
         Self {
             kind,
-            read: Arc::new(Storage::new(Vec::new(), BTreeMap::new())),
+            storage: Arc::new(ListingStorage::new(Vec::new(), BTreeMap::new())),
             overlay: PodOverlay::default(),
         }
     }
 
     /// Returns the objects for modification, and invalidates the lookup indexes.
     fn items_mut(&mut self) -> &mut Vec<T> {
-        let read = Arc::make_mut(&mut self.read);
+        let read = Arc::make_mut(&mut self.storage);
         read.by_node.take();
         read.by_key.take();
         &mut read.items
@@ -137,19 +137,19 @@ impl<T: Object> Listing<T> {
 
     /// Replaces all objects and keeps the coverage.
     pub(super) fn replace_all(&mut self, items: Vec<T>) {
-        self.read = Arc::new(Storage::new(items, self.read.coverage.clone()));
+        self.storage = Arc::new(ListingStorage::new(items, self.storage.coverage.clone()));
         self.overlay = PodOverlay::default();
-        self.settle();
+        self.sort_and_dedup();
     }
 
-    /// Appends an object. Call [`Self::settle`] before the next lookup.
+    /// Appends an object. Call [`Self::sort_and_dedup`] before the next lookup.
     pub fn insert(&mut self, object: T) {
         self.items_mut().push(object);
     }
 
     /// Merges the result of another read. A cluster-wide list replaces all earlier objects.
-    pub fn absorb(&mut self, other: Self) {
-        let mut other = Arc::unwrap_or_clone(other.read);
+    pub fn merge(&mut self, other: Self) {
+        let mut other = Arc::unwrap_or_clone(other.storage);
         let items = self.items_mut();
         if matches!(other.coverage.get(&Scope::Cluster), Some(Ok(()))) {
             items.clear();
@@ -162,13 +162,13 @@ impl<T: Object> Listing<T> {
             items.append(&mut other.items);
         }
         for (scope, outcome) in other.coverage {
-            self.cover(scope, outcome);
+            self.record_coverage(scope, outcome);
         }
     }
 
     /// Records the result of reading a scope. A success is never overwritten.
-    pub fn cover(&mut self, scope: Scope, outcome: Result<(), NotRead>) {
-        let coverage = &mut Arc::make_mut(&mut self.read).coverage;
+    pub fn record_coverage(&mut self, scope: Scope, outcome: Result<(), NotRead>) {
+        let coverage = &mut Arc::make_mut(&mut self.storage).coverage;
         match coverage.get(&scope) {
             Some(Ok(())) => {}
             _ => {
@@ -194,31 +194,31 @@ impl<T: Object> Listing<T> {
 
     /// Sorts by namespace and name, and keeps the last of any duplicates. Also clears the namespace
     /// of cluster-scoped objects, which would otherwise break lookups by name.
-    pub fn settle(&mut self) {
+    pub fn sort_and_dedup(&mut self) {
         let namespaced = self.kind.info().namespaced;
         let items = self.items_mut();
         if !namespaced {
             items.iter_mut().for_each(|item| item.meta_mut().namespace.clear());
         }
         // Lists from an API server are usually sorted already.
-        if items.is_sorted_by(|a, b| key(a) < key(b)) {
+        if items.is_sorted_by(|a, b| sort_key(a) < sort_key(b)) {
             return;
         }
-        let swaps = sorting_swaps(&|place| key(&items[place]), items.len());
+        let swaps = sorting_swaps(&|place| sort_key(&items[place]), items.len());
         for (place, other) in swaps.into_iter().enumerate() {
             items.swap(place, other);
         }
-        items.dedup_by(|a, b| key(a) == key(b));
+        items.dedup_by(|a, b| sort_key(a) == sort_key(b));
     }
 
     /// Returns the result of each attempted read, by scope.
     pub fn coverage(&self) -> std::collections::btree_map::Iter<'_, Scope, Result<(), NotRead>> {
-        self.read.coverage.iter()
+        self.storage.coverage.iter()
     }
 
     /// Returns whether any read was attempted, successful or not.
-    pub fn tried(&self) -> bool {
-        !self.read.coverage.is_empty()
+    pub fn was_attempted(&self) -> bool {
+        !self.storage.coverage.is_empty()
     }
 
     /// Checks that `scope` was read, on its own or as part of a cluster-wide list.
@@ -226,73 +226,77 @@ impl<T: Object> Listing<T> {
     /// # Errors
     /// Returns the reason if it was not.
     pub fn covered(&self, scope: &Scope) -> Result<(), NotRead> {
-        match (self.read.coverage.get(&Scope::Cluster), self.read.coverage.get(scope)) {
+        match (self.storage.coverage.get(&Scope::Cluster), self.storage.coverage.get(scope)) {
             (Some(Ok(())), _) | (_, Some(Ok(()))) => Ok(()),
             (_, Some(Err(missing))) => Err(missing.clone()),
             // Listing the pods of one node needs the same permission as listing all pods.
             (Some(Err(missing)), None)
-                if missing.reason == Reason::Forbidden && matches!(scope, Scope::Node(_)) =>
+                if missing.reason == NotReadReason::Forbidden
+                    && matches!(scope, Scope::Node(_)) =>
             {
                 Err(NotRead { scope: scope.clone(), ..missing.clone() })
             }
             (Some(Err(missing)), None) => Err(missing.clone()),
-            (None, None) => {
-                Err(NotRead { kind: self.kind, scope: scope.clone(), reason: Reason::NotAsked })
-            }
+            (None, None) => Err(NotRead {
+                kind: self.kind,
+                scope: scope.clone(),
+                reason: NotReadReason::NotRequested,
+            }),
         }
     }
 
-    /// Returns the index range of a namespace's objects in [`Listing::seen`].
-    pub fn range(&self, namespace: &str) -> Range<usize> {
+    /// Returns the index range of a namespace's objects in [`Listing::loaded`].
+    pub fn namespace_range(&self, namespace: &str) -> Range<usize> {
         let start =
-            self.read.items.partition_point(|item| item.meta().namespace.as_str() < namespace);
+            self.storage.items.partition_point(|item| item.meta().namespace.as_str() < namespace);
         let end =
-            self.read.items.partition_point(|item| item.meta().namespace.as_str() <= namespace);
+            self.storage.items.partition_point(|item| item.meta().namespace.as_str() <= namespace);
         start..end
     }
 }
 
 impl<T: CopyOnWrite> Listing<T> {
     /// Inserts objects, replacing any with the same namespace and name.
-    pub fn exchange(&mut self, new: Vec<T>) {
+    pub fn upsert_all(&mut self, new: Vec<T>) {
         let mut added = Vec::new();
         for object in new {
-            match self.read.items.binary_search_by(|item| key(item).cmp(&key(&object))) {
+            match self.storage.items.binary_search_by(|item| sort_key(item).cmp(&sort_key(&object)))
+            {
                 // The key is unchanged, so the order and the lookup indexes stay valid.
-                Ok(place) => Arc::make_mut(&mut self.read).items[place] = object,
+                Ok(place) => Arc::make_mut(&mut self.storage).items[place] = object,
                 Err(_) => added.push(object),
             }
         }
         if !added.is_empty() {
             self.items_mut().extend(added);
-            self.settle();
+            self.sort_and_dedup();
         }
     }
 
     /// Inserts an object, replacing any with the same namespace and name.
-    pub fn store(&mut self, object: T) {
-        self.exchange(vec![object]);
+    pub fn upsert(&mut self, object: T) {
+        self.upsert_all(vec![object]);
     }
 
     pub fn remove(&mut self, namespace: &str, name: &str) {
-        self.items_mut().retain(|item| key(item) != (namespace, name));
+        self.items_mut().retain(|item| sort_key(item) != (namespace, name));
     }
 
     /// Returns all objects that were read, without checking coverage. Never use the result to
     /// conclude that an object does not exist.
-    pub fn seen(&self) -> &[T] {
-        &self.read.items
+    pub fn loaded(&self) -> &[T] {
+        &self.storage.items
     }
 
     /// Looks up an object without checking coverage.
     pub fn find(&self, namespace: &str, name: &str) -> Option<&T> {
-        self.position(namespace, name).map(|index| &self.read.items[index])
+        self.position(namespace, name).map(|index| &self.storage.items[index])
     }
 
-    /// Returns the index of an object in [`Listing::seen`].
+    /// Returns the index of an object in [`Listing::loaded`].
     pub fn position(&self, namespace: &str, name: &str) -> Option<usize> {
-        let items = &self.read.items;
-        let by_key = self.read.by_key.get_or_init(|| {
+        let items = &self.storage.items;
+        let by_key = self.storage.by_key.get_or_init(|| {
             let hashes = items.iter().map(|item| hash_key(self.lookup_key(item)));
             hashes.zip(0..).collect()
         });
@@ -307,7 +311,7 @@ impl<T: CopyOnWrite> Listing<T> {
     /// Returns an object's lookup key. Ignores a namespace that a file set on a cluster-scoped
     /// object.
     fn lookup_key<'i>(&self, item: &'i T) -> (&'i str, &'i str) {
-        let (namespace, name) = key(item);
+        let (namespace, name) = sort_key(item);
         (if self.kind.info().namespaced { namespace } else { "" }, name)
     }
 
@@ -316,7 +320,7 @@ impl<T: CopyOnWrite> Listing<T> {
     /// # Errors
     /// Fails unless the kind was read cluster-wide.
     pub fn all(&self) -> Result<&[T], NotRead> {
-        self.covered(&Scope::Cluster).map(|()| self.read.items.as_slice())
+        self.covered(&Scope::Cluster).map(|()| self.storage.items.as_slice())
     }
 
     /// Returns the objects in a namespace.
@@ -324,12 +328,13 @@ impl<T: CopyOnWrite> Listing<T> {
     /// # Errors
     /// Fails unless the namespace or the whole cluster was read.
     pub fn in_namespace(&self, namespace: &str) -> Result<&[T], NotRead> {
-        self.covered(&Scope::Namespace(namespace.to_owned())).map(|()| self.seen_in(namespace))
+        self.covered(&Scope::Namespace(namespace.to_owned()))
+            .map(|()| self.loaded_in_namespace(namespace))
     }
 
     /// Returns the objects in a namespace, without checking coverage.
-    pub fn seen_in(&self, namespace: &str) -> &[T] {
-        &self.read.items[self.range(namespace)]
+    pub fn loaded_in_namespace(&self, namespace: &str) -> &[T] {
+        &self.storage.items[self.namespace_range(namespace)]
     }
 
     /// Looks up an object. `Ok(None)` means that it is known not to exist.
@@ -367,8 +372,8 @@ impl Listing<Pod> {
 
 impl Listing<PodDisruptionBudget> {
     /// Converts all PDBs to `policy/v1` semantics.
-    pub fn upgrade(&mut self) {
-        self.items_mut().iter_mut().for_each(PodDisruptionBudget::upgrade);
+    pub fn upgrade_to_v1(&mut self) {
+        self.items_mut().iter_mut().for_each(PodDisruptionBudget::upgrade_to_v1);
     }
 }
 
@@ -393,6 +398,6 @@ fn hash_key(key: (&str, &str)) -> u64 {
 }
 
 /// Returns the sort key of an object: its namespace and name.
-pub fn key<T: Object>(object: &T) -> (&str, &str) {
+pub fn sort_key<T: Object>(object: &T) -> (&str, &str) {
     (&object.meta().namespace, &object.meta().name)
 }

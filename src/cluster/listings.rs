@@ -41,20 +41,20 @@ macro_rules! declare_listings {
                 })),)* }
             }
 
-            /// Merges the result of another read. For duplicates, [`Self::settle`] keeps the object
+            /// Merges the result of another read. For duplicates, [`Self::sort_and_dedup`] keeps the object
             /// from `other`.
-            pub fn absorb(&mut self, other: Self) {
-                $(self.$field.absorb(other.$field);)*
+            pub fn merge(&mut self, other: Self) {
+                $(self.$field.merge(other.$field);)*
             }
 
             /// Records the result of reading a scope.
-            pub fn cover(&mut self, kind: Kind, scope: Scope, outcome: Result<(), NotRead>) {
-                match kind { $(Kind::$variant => self.$field.cover(scope, outcome),)* }
+            pub fn record_coverage(&mut self, kind: Kind, scope: Scope, outcome: Result<(), NotRead>) {
+                match kind { $(Kind::$variant => self.$field.record_coverage(scope, outcome),)* }
             }
 
             /// Returns whether any read of `kind` was attempted.
-            pub fn tried(&self, kind: Kind) -> bool {
-                match kind { $(Kind::$variant => self.$field.tried(),)* }
+            pub fn was_attempted(&self, kind: Kind) -> bool {
+                match kind { $(Kind::$variant => self.$field.was_attempted(),)* }
             }
 
             /// Returns whether `scope` was read successfully.
@@ -72,9 +72,9 @@ macro_rules! declare_listings {
             ///
             /// # Errors
             /// Returns the first error from `take`.
-            pub fn lines(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
+            pub fn for_each_json_line(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
                 let api_version = kind.api_version();
-                match kind { $(Kind::$variant => for object in self.$field.seen() {
+                match kind { $(Kind::$variant => for object in self.$field.loaded() {
                     take(serde_json::to_string(&WithTypeMeta { api_version: &api_version, kind: kind.info().kind, object })?)?;
                 },)* }
                 Ok(())
@@ -87,11 +87,11 @@ macro_rules! declare_listings {
 
             /// Like [`Self::metas`], but starts at index `first`.
             pub fn metas_from(&self, kind: Kind, first: usize) -> Box<dyn Iterator<Item = &objects::Meta> + '_> {
-                match kind { $(Kind::$variant => Box::new(self.$field.seen().iter().skip(first).map(Object::meta)),)* }
+                match kind { $(Kind::$variant => Box::new(self.$field.loaded().iter().skip(first).map(Object::meta)),)* }
             }
 
             /// Returns an object as JSON, with only the fields that rules read.
-            pub fn json(&self, kind: Kind, namespace: &str, name: &str) -> Option<serde_json::Value> {
+            pub fn to_json(&self, kind: Kind, namespace: &str, name: &str) -> Option<serde_json::Value> {
                 match kind { $(Kind::$variant => objects::from_json(self.$field.find(namespace, name)?).ok(),)* }
             }
 
@@ -99,9 +99,9 @@ macro_rules! declare_listings {
             ///
             /// # Errors
             /// Fails if a field has the wrong type.
-            pub fn store(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
-                match kind { $(Kind::$variant => self.$field.store(objects::from_json(&object)?),)* }
-                self.budgets.upgrade();
+            pub fn upsert(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
+                match kind { $(Kind::$variant => self.$field.upsert(objects::from_json(&object)?),)* }
+                self.budgets.upgrade_to_v1();
                 Ok(())
             }
 
@@ -110,7 +110,7 @@ macro_rules! declare_listings {
             }
 
             pub fn count(&self, kind: Kind) -> usize {
-                match kind { $(Kind::$variant => self.$field.seen().len(),)* }
+                match kind { $(Kind::$variant => self.$field.loaded().len(),)* }
             }
 
             /// Sets the namespace of namespaced objects that have none to `default`.
@@ -122,16 +122,16 @@ macro_rules! declare_listings {
             pub fn namespaces(&self) -> std::collections::BTreeSet<&str> {
                 let mut found = std::collections::BTreeSet::new();
                 $(if $namespaced {
-                    found.extend(self.$field.seen().iter().map(|object| Object::meta(object).namespace.as_str()));
+                    found.extend(self.$field.loaded().iter().map(|object| Object::meta(object).namespace.as_str()));
                 })*
                 found
             }
 
             /// Sorts every listing, keeps the last of any duplicates, and converts PDBs to
             /// `policy/v1`.
-            pub fn settle(&mut self) {
-                $(self.$field.settle();)*
-                self.budgets.upgrade();
+            pub fn sort_and_dedup(&mut self) {
+                $(self.$field.sort_and_dedup();)*
+                self.budgets.upgrade_to_v1();
             }
         }
     };

@@ -10,9 +10,9 @@
 //! - [`pods`] lets a simulation replace pods without copying the whole list.
 //! - [`progress`] and [`signals`] show a status line during slow reads, and clear it on Ctrl-C.
 
-pub mod answers;
 pub mod connect;
 mod coverage;
+pub mod dry_run_results;
 pub mod files;
 pub mod ids;
 pub mod input_error;

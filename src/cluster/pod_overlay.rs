@@ -18,7 +18,7 @@ pub(super) struct PodOverlay {
     pods: Arc<boxcar::Vec<Pod>>,
     /// Arena of blocks. A block maps `BLOCK_SIZE` consecutive pod indexes to 1-based positions in
     /// `pods`. Zero means that the pod was not replaced.
-    places: Arc<boxcar::Vec<Block>>,
+    block_arena: Arc<boxcar::Vec<OverlayBlock>>,
     /// This clone's blocks, as 1-based positions in `places`. Zero means no block.
     blocks: Vec<u32>,
     /// Pod indexes of each node whose pods differ from the original list.
@@ -27,7 +27,7 @@ pub(super) struct PodOverlay {
 
 const BLOCK_SIZE: usize = 64;
 
-type Block = [u32; BLOCK_SIZE];
+type OverlayBlock = [u32; BLOCK_SIZE];
 
 fn arena_get<T>(all: &boxcar::Vec<T>, number: u32) -> Option<&T> {
     all.get(number.checked_sub(1)? as usize)
@@ -38,8 +38,8 @@ fn arena_push<T>(all: &boxcar::Vec<T>, new: T) -> u32 {
 }
 
 impl PodOverlay {
-    pub(super) fn at(&self, index: usize) -> Option<&Pod> {
-        let block = arena_get(&self.places, *self.blocks.get(index / BLOCK_SIZE)?)?;
+    pub(super) fn get(&self, index: usize) -> Option<&Pod> {
+        let block = arena_get(&self.block_arena, *self.blocks.get(index / BLOCK_SIZE)?)?;
         arena_get(&self.pods, block[index % BLOCK_SIZE])
     }
 
@@ -51,12 +51,13 @@ impl PodOverlay {
             if self.blocks.len() <= place {
                 self.blocks.resize(place + 1, 0);
             }
-            let mut block =
-                arena_get(&self.places, self.blocks[place]).copied().unwrap_or([0; BLOCK_SIZE]);
+            let mut block = arena_get(&self.block_arena, self.blocks[place])
+                .copied()
+                .unwrap_or([0; BLOCK_SIZE]);
             for (index, pod) in near {
                 block[index % BLOCK_SIZE] = *pod;
             }
-            self.blocks[place] = arena_push(&self.places, block);
+            self.blocks[place] = arena_push(&self.block_arena, block);
         }
     }
 }

@@ -12,18 +12,18 @@ use foldhash::HashMap;
 
 use super::coverage::{NotRead, Scope};
 use super::ids::PodId;
-use super::listing::{Listing, key};
+use super::listing::{Listing, sort_key};
 use super::objects::Pod;
 use super::shared::Shared;
 
 /// A range of pods, sorted by namespace and name. It is both a slice-like view and an iterator.
 #[derive(Clone, Debug)]
-pub struct Pods<'a> {
+pub struct PodRange<'a> {
     all: &'a Listing<Pod>,
     indexes: Range<usize>,
 }
 
-impl<'a> Pods<'a> {
+impl<'a> PodRange<'a> {
     pub fn iter(&self) -> Self {
         self.clone()
     }
@@ -42,7 +42,7 @@ impl<'a> Pods<'a> {
     }
 }
 
-impl<'a> Iterator for Pods<'a> {
+impl<'a> Iterator for PodRange<'a> {
     type Item = &'a Pod;
 
     fn next(&mut self) -> Option<&'a Pod> {
@@ -58,9 +58,9 @@ impl<'a> Iterator for Pods<'a> {
     }
 }
 
-impl ExactSizeIterator for Pods<'_> {}
+impl ExactSizeIterator for PodRange<'_> {}
 
-impl Index<usize> for Pods<'_> {
+impl Index<usize> for PodRange<'_> {
     type Output = Pod;
 
     fn index(&self, index: usize) -> &Pod {
@@ -71,17 +71,17 @@ impl Index<usize> for Pods<'_> {
 impl Listing<Pod> {
     /// Returns all pods that were read, without checking coverage. Never use the result to conclude
     /// that a pod does not exist.
-    pub fn seen(&self) -> Pods<'_> {
-        self.slice(0..self.read.items.len())
+    pub fn loaded(&self) -> PodRange<'_> {
+        self.slice(0..self.storage.items.len())
     }
 
     /// Returns the pods in a namespace, without checking coverage.
-    pub fn seen_in(&self, namespace: &str) -> Pods<'_> {
-        self.slice(self.range(namespace))
+    pub fn loaded_in_namespace(&self, namespace: &str) -> PodRange<'_> {
+        self.slice(self.namespace_range(namespace))
     }
 
-    fn slice(&self, indexes: Range<usize>) -> Pods<'_> {
-        Pods { all: self, indexes }
+    fn slice(&self, indexes: Range<usize>) -> PodRange<'_> {
+        PodRange { all: self, indexes }
     }
 
     pub fn at(&self, pod: PodId) -> &Pod {
@@ -89,39 +89,40 @@ impl Listing<Pod> {
     }
 
     fn nth(&self, index: usize) -> &Pod {
-        self.overlay.at(index).unwrap_or_else(|| &self.read.items[index])
+        self.overlay.get(index).unwrap_or_else(|| &self.storage.items[index])
     }
 
     /// Returns all pods.
     ///
     /// # Errors
     /// Fails unless pods were read cluster-wide.
-    pub fn all(&self) -> Result<Pods<'_>, NotRead> {
-        self.covered(&Scope::Cluster).map(|()| self.seen())
+    pub fn all(&self) -> Result<PodRange<'_>, NotRead> {
+        self.covered(&Scope::Cluster).map(|()| self.loaded())
     }
 
     /// Returns the pods in a namespace.
     ///
     /// # Errors
     /// Fails unless the namespace or the whole cluster was read.
-    pub fn in_namespace(&self, namespace: &str) -> Result<Pods<'_>, NotRead> {
-        self.covered(&Scope::Namespace(namespace.to_owned())).map(|()| self.seen_in(namespace))
+    pub fn in_namespace(&self, namespace: &str) -> Result<PodRange<'_>, NotRead> {
+        self.covered(&Scope::Namespace(namespace.to_owned()))
+            .map(|()| self.loaded_in_namespace(namespace))
     }
 
     /// Looks up a pod without checking coverage.
     pub fn find(&self, namespace: &str, name: &str) -> Option<&Pod> {
-        self.place(namespace, name).map(|pod| self.at(pod))
+        self.id_of(namespace, name).map(|pod| self.at(pod))
     }
 
     /// Returns the id of the pod with this namespace and name.
-    pub fn place(&self, namespace: &str, name: &str) -> Option<PodId> {
-        let items = &self.read.items;
-        let place = match items.binary_search_by(|pod| key(pod).cmp(&(namespace, name))) {
+    pub fn id_of(&self, namespace: &str, name: &str) -> Option<PodId> {
+        let items = &self.storage.items;
+        let place = match items.binary_search_by(|pod| sort_key(pod).cmp(&(namespace, name))) {
             Ok(index) => index,
             // A replacement's name sorts directly after the name of the pod that it replaced.
             Err(after) => after.checked_sub(1)?,
         };
-        (key(self.nth(place)) == (namespace, name)).then_some(place.into())
+        (sort_key(self.nth(place)) == (namespace, name)).then_some(place.into())
     }
 
     /// Returns the pods bound to a node.
@@ -132,16 +133,16 @@ impl Listing<Pod> {
         &'a self,
         node: &str,
     ) -> Result<impl Iterator<Item = &'a Pod> + use<'a>, NotRead> {
-        self.covered(&Scope::Node(node.to_owned())).map(|()| self.seen_on(node))
+        self.covered(&Scope::Node(node.to_owned())).map(|()| self.loaded_on_node(node))
     }
 
     /// Returns the pods bound to a node, without checking coverage.
-    pub fn seen_on<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
-        self.places_on(node).map(|pod| self.at(pod))
+    pub fn loaded_on_node<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        self.ids_on_node(node).map(|pod| self.at(pod))
     }
 
     /// Returns the ids of the pods bound to a node, without checking coverage.
-    pub fn places_on<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
+    pub fn ids_on_node<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
         self.indexes_on(node).iter().map(|index| PodId::from(*index as usize))
     }
 
@@ -149,17 +150,17 @@ impl Listing<Pod> {
         if let Some(pods) = self.overlay.by_node.get(node) {
             return pods;
         }
-        let by_node = self.read.by_node.get_or_init(|| {
+        let by_node = self.storage.by_node.get_or_init(|| {
             // Count first and allocate exactly. Growing the vectors would waste up to half of their
             // capacity.
             let mut counts: HashMap<&Shared<String>, usize> = HashMap::default();
-            for pod in self.read.items.iter().filter(|pod| pod.node().is_some()) {
+            for pod in self.storage.items.iter().filter(|pod| pod.node().is_some()) {
                 *counts.entry(&pod.node_name).or_default() += 1;
             }
             let empty =
                 |(node, count): (&Shared<String>, usize)| (node.clone(), Vec::with_capacity(count));
             let mut by_node: HashMap<_, Vec<u32>> = counts.into_iter().map(empty).collect();
-            for (index, pod) in (0..).zip(&self.read.items) {
+            for (index, pod) in (0..).zip(&self.storage.items) {
                 if let Some(pods) = by_node.get_mut(&pod.node_name) {
                     pods.push(index);
                 }
@@ -170,15 +171,15 @@ impl Listing<Pod> {
     }
 
     /// Inserts a pod, replacing any with the same namespace and name. Copies the whole list.
-    pub fn store(&mut self, pod: Pod) {
-        let others = self.seen().filter(|other| key(*other) != key(&pod)).cloned();
+    pub fn upsert(&mut self, pod: Pod) {
+        let others = self.loaded().filter(|other| sort_key(*other) != sort_key(&pod)).cloned();
         let all = others.chain([pod.clone()]).collect();
         self.replace_all(all);
     }
 
     /// Removes a pod. Copies the whole list.
     pub fn remove(&mut self, namespace: &str, name: &str) {
-        let others = self.seen().filter(|other| key(*other) != (namespace, name)).cloned();
+        let others = self.loaded().filter(|other| sort_key(*other) != (namespace, name)).cloned();
         let others = others.collect();
         self.replace_all(others);
     }
@@ -189,7 +190,7 @@ impl Listing<Pod> {
     /// If every new pod can take that id without breaking the sort order, and no id stays vacant,
     /// only the overlay changes and the changed ids are returned. Otherwise the list is rebuilt,
     /// all ids become invalid, and the result is `None`.
-    pub fn exchange(
+    pub fn replace_pods(
         &mut self,
         gone: impl IntoIterator<Item = PodId>,
         new: Vec<(PodId, Pod)>,
@@ -199,9 +200,11 @@ impl Listing<Pod> {
         let mut more = Vec::new();
         for (place, pod) in new {
             let place = usize::from(place);
-            let next = self.read.items.get(place + 1);
-            let in_order = || next.is_none_or(|next| key(&pod) < key(next));
-            match empty.contains(&place) && in_order() || key(self.nth(place)) == key(&pod) {
+            let next = self.storage.items.get(place + 1);
+            let in_order = || next.is_none_or(|next| sort_key(&pod) < sort_key(next));
+            match empty.contains(&place) && in_order()
+                || sort_key(self.nth(place)) == sort_key(&pod)
+            {
                 true => {
                     empty.remove(&place);
                     others.insert(place, pod);
@@ -213,8 +216,8 @@ impl Listing<Pod> {
         let in_place = empty.is_empty() && more.is_empty();
         self.apply_replacements(others);
         if !in_place {
-            let left = self.seen().enumerate().filter(|(place, _)| !empty.contains(place));
-            let mut all = Vec::with_capacity(self.read.items.len() + more.len());
+            let left = self.loaded().enumerate().filter(|(place, _)| !empty.contains(place));
+            let mut all = Vec::with_capacity(self.storage.items.len() + more.len());
             all.extend(left.map(|(_, pod)| pod.clone()).chain(more));
             self.replace_all(all);
         }
@@ -259,7 +262,7 @@ mod tests {
     fn listing(pods: impl IntoIterator<Item = Pod>) -> Listing<Pod> {
         let mut listing = Listing::new(Kind::Pod);
         pods.into_iter().for_each(|pod| listing.insert(pod));
-        listing.settle();
+        listing.sort_and_dedup();
         listing
     }
 
@@ -274,20 +277,20 @@ mod tests {
         let new =
             vec![(0.into(), pod("a+", 2)), (2.into(), pod("web-0", 1)), (3.into(), pod("x", 2))];
         assert_eq!(
-            next.exchange([0, 2].map(PodId::from), new),
+            next.replace_pods([0, 2].map(PodId::from), new),
             Some(BTreeSet::from([0, 2, 3].map(PodId::from)))
         );
-        assert_eq!(names(next.seen()), ["a+", "a-b", "web-0", "x"]);
+        assert_eq!(names(next.loaded()), ["a+", "a-b", "web-0", "x"]);
         assert_eq!(
-            (names(next.seen_on("1")), names(next.seen_on("2"))),
+            (names(next.loaded_on_node("1")), names(next.loaded_on_node("2"))),
             (vec!["a-b", "web-0"], vec!["a+", "x"])
         );
         assert!(next.find("n", "a").is_none() && next.find("n", "a+").is_some());
         // Slot 1 stays vacant and slot 2 is still occupied, so the list is rebuilt.
-        assert_eq!(next.exchange([1.into()], vec![(2.into(), pod("web-0+", 2))]), None);
-        assert_eq!(names(next.seen()), ["a+", "web-0", "web-0+", "x"]);
-        assert_eq!(names(next.seen_on("2")), ["a+", "web-0+", "x"]);
-        assert_eq!(names(first.seen_on("1")), ["a", "a-b"]);
+        assert_eq!(next.replace_pods([1.into()], vec![(2.into(), pod("web-0+", 2))]), None);
+        assert_eq!(names(next.loaded()), ["a+", "web-0", "web-0+", "x"]);
+        assert_eq!(names(next.loaded_on_node("2")), ["a+", "web-0+", "x"]);
+        assert_eq!(names(first.loaded_on_node("1")), ["a", "a-b"]);
     }
 
     proptest! {
@@ -301,16 +304,16 @@ mod tests {
             let mut changed = listing(pods.iter().map(|(name, node)| pod(name, *node)));
             for (drained, to) in drains {
                 let gone: Vec<String> = pods.iter().filter(|(_, node)| **node == drained).map(|(name, _)| name.clone()).collect();
-                let places: Vec<PodId> = gone.iter().map(|name| changed.place("n", name).unwrap()).collect();
+                let places: Vec<PodId> = gone.iter().map(|name| changed.id_of("n", name).unwrap()).collect();
                 pods.retain(|name, _| !gone.contains(name));
                 let new: Vec<(String, u8)> = gone.iter().map(|name| format!("{name}+")).zip(to).collect();
                 let others = places.iter().zip(&new).map(|(place, (name, to))| (*place, pod(name, *to)));
-                changed.exchange(places.clone(), others.collect());
+                changed.replace_pods(places.clone(), others.collect());
                 pods.extend(new);
                 let anew = listing(pods.iter().map(|(name, node)| pod(name, *node)));
-                prop_assert_eq!(names(changed.seen()), names(anew.seen()));
+                prop_assert_eq!(names(changed.loaded()), names(anew.loaded()));
                 for node in ["1", "2", "3"] {
-                    prop_assert_eq!(names(changed.seen_on(node)), names(anew.seen_on(node)));
+                    prop_assert_eq!(names(changed.loaded_on_node(node)), names(anew.loaded_on_node(node)));
                 }
                 for name in pods.keys() {
                     prop_assert!(changed.find("n", name).is_some());

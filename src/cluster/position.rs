@@ -11,7 +11,7 @@ impl Position {
     pub(super) const START: Self = Self { line: 1, column: 1 };
 
     /// Returns the position after advancing over UTF-8 `bytes`.
-    pub(super) fn after(self, bytes: &[u8]) -> Self {
+    pub(super) fn advanced_by(self, bytes: &[u8]) -> Self {
         let characters =
             |bytes: &[u8]| saturating_u32(count_bytes(bytes, |byte| byte & 0xc0 != 0x80));
         let breaks = count_bytes(bytes, |byte| byte == b'\n');
@@ -29,7 +29,7 @@ impl Position {
     }
 
     /// Converts a 1-based line and column relative to `self` into an absolute position.
-    pub(super) fn plus(self, line: u64, column: u64) -> Self {
+    pub(super) fn resolve_relative(self, line: u64, column: u64) -> Self {
         let (line, column) = (saturating_u32(line).max(1), saturating_u32(column).max(1));
         let column = if line == 1 { self.column.saturating_add(column - 1) } else { column };
         Self { line: self.line.saturating_add(line - 1), column }

@@ -16,7 +16,7 @@ const INITIAL_DELAY: Duration = Duration::from_secs(1);
 const REDRAW_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Escape sequence that clears the current line.
-const CLEAR: &str = "\r\u{1b}[K";
+const CLEAR_LINE: &str = "\r\u{1b}[K";
 
 static ENABLED: AtomicBool = AtomicBool::new(false);
 static DRAWN: Mutex<bool> = Mutex::new(false);
@@ -28,22 +28,22 @@ static ACTIVE: Mutex<Vec<u64>> = Mutex::new(Vec::new());
 /// only if standard error is a terminal. If guards are nested, the newest one is shown.
 #[derive(Debug)]
 #[must_use]
-pub struct Progress {
+pub struct ProgressLine {
     /// Dropping the sender stops the drawing thread.
     stop: Option<mpsc::Sender<()>>,
     thread: Option<JoinHandle<()>>,
 }
 
-impl Progress {
+impl ProgressLine {
     /// Enables status lines if the terminal supports them. They stay off during shell completion
     /// and watches, which do not leave the terminal free.
-    pub fn allow() {
+    pub fn enable() {
         let able = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
         ENABLED.store(able && io::stderr().is_terminal(), Ordering::Relaxed);
     }
 
     /// Disables status lines.
-    pub fn forbid() {
+    pub fn disable() {
         ENABLED.store(false, Ordering::Relaxed);
     }
 
@@ -55,16 +55,16 @@ impl Progress {
         let what = what.into();
         let (stop, stopped) = mpsc::channel();
         let id = NEXT_ID.fetch_add(1, Ordering::Relaxed);
-        active().push(id);
+        lock_active().push(id);
         let thread = thread::Builder::new().spawn(move || draw(id, &what, since, &stopped)).ok();
         if thread.is_none() {
-            active().retain(|other| *other != id);
+            lock_active().retain(|other| *other != id);
         }
         Self { stop: Some(stop), thread }
     }
 }
 
-impl Drop for Progress {
+impl Drop for ProgressLine {
     fn drop(&mut self) {
         drop(self.stop.take());
         if let Some(thread) = self.thread.take() {
@@ -78,41 +78,41 @@ fn draw(id: u64, what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
     let mut pause = INITIAL_DELAY.saturating_sub(since.elapsed());
     while stopped.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
         pause = REDRAW_INTERVAL;
-        if active().last() != Some(&id) {
+        if lock_active().last() != Some(&id) {
             continue;
         }
         signals::listen(Signal::Interrupt);
-        let mut drawn = drawn();
-        let line = line(what, since.elapsed(), columns());
+        let mut drawn = lock_drawn();
+        let line = format_line(what, since.elapsed(), terminal_width());
         let mut out = io::stderr().lock();
-        *drawn = write!(out, "{CLEAR}{line}").and_then(|()| out.flush()).is_ok();
+        *drawn = write!(out, "{CLEAR_LINE}{line}").and_then(|()| out.flush()).is_ok();
     }
-    active().retain(|other| *other != id);
-    clear(&mut drawn());
+    lock_active().retain(|other| *other != id);
+    clear(&mut lock_drawn());
 }
 
-fn active() -> MutexGuard<'static, Vec<u64>> {
+fn lock_active() -> MutexGuard<'static, Vec<u64>> {
     ACTIVE.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn drawn() -> MutexGuard<'static, bool> {
+fn lock_drawn() -> MutexGuard<'static, bool> {
     DRAWN.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn clear(drawn: &mut bool) {
     if std::mem::take(drawn) {
         let mut out = io::stderr().lock();
-        let _ = write!(out, "{CLEAR}").and_then(|()| out.flush());
+        let _ = write!(out, "{CLEAR_LINE}").and_then(|()| out.flush());
     }
 }
 
-fn columns() -> usize {
+fn terminal_width() -> usize {
     terminal_size::terminal_size_of(io::stderr())
         .map_or(80, |(terminal_size::Width(columns), _)| columns.into())
 }
 
 /// Formats the status line, truncated so that it does not wrap.
-fn line(what: &str, elapsed: Duration, columns: usize) -> String {
+fn format_line(what: &str, elapsed: Duration, columns: usize) -> String {
     let time = format!(", {} s", elapsed.as_secs());
     let room = columns.saturating_sub(time.chars().count() + 1);
     let what: String = what.chars().take(room).collect();
@@ -121,12 +121,12 @@ fn line(what: &str, elapsed: Duration, columns: usize) -> String {
 
 /// Clears the status line, so that other output can be printed.
 pub fn clear_line() {
-    clear(&mut drawn());
+    clear(&mut lock_drawn());
 }
 
 /// Clears the status line and exits the process.
-pub fn end(code: u8) -> ! {
-    let mut drawn = drawn();
+pub fn clear_and_exit(code: u8) -> ! {
+    let mut drawn = lock_drawn();
     clear(&mut drawn);
     std::process::exit(code.into())
 }
@@ -138,8 +138,8 @@ mod tests {
     #[test]
     fn a_line_does_not_wrap() {
         let time = Duration::from_secs(12);
-        assert_eq!(line("reading pods", time, 80), "reading pods, 12 s");
-        assert_eq!(line("reading pods, nodes", time, 19), "reading pods, 12 s");
-        assert_eq!(line("reading pods", time, 3), ", 12 s");
+        assert_eq!(format_line("reading pods", time, 80), "reading pods, 12 s");
+        assert_eq!(format_line("reading pods, nodes", time, 19), "reading pods, 12 s");
+        assert_eq!(format_line("reading pods", time, 3), ", 12 s");
     }
 }

@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 
 /// The newtype name by which a deserializer recognizes a [`Shared`] value.
-pub const NAME: &str = "Shared";
+pub const SHARED_MARKER: &str = "Shared";
 
 /// Size limit of the decode cache in bytes, per type and thread. A small cache is enough, because
 /// similar objects are adjacent in a list.
@@ -30,7 +30,7 @@ const MAX_CACHE_BYTES: usize = 16 << 10;
 const MAX_MISSES_PER_HIT: u32 = 4;
 
 /// The encoding tag of JSON in the decode cache.
-const JSON: u64 = 0;
+const JSON_ENCODING_TAG: u64 = 0;
 
 thread_local! {
     /// Whether the current deserializer reads in-memory JSON, and can lend a `RawValue`.
@@ -140,13 +140,13 @@ impl<T: Pooled> Shared<T> {
     }
 
     /// Interns `value`, without locking the pool in the common case that it equals `self`.
-    pub fn or_other(&self, value: &T) -> Self {
+    pub fn reuse_or_intern(&self, value: &T) -> Self {
         let same = std::ptr::eq(&**self, value) || **self == *value;
         if same { self.clone() } else { Self::new(value.clone()) }
     }
 
     /// Wraps `value` without interning it, so that its address is unique.
-    pub fn alone(value: T) -> Self {
+    pub fn unpooled(value: T) -> Self {
         Self(Some(Arc::new(value)))
     }
 
@@ -156,7 +156,7 @@ impl<T: Pooled> Shared<T> {
     }
 
     /// Looks up encoded bytes in the decode cache, and counts the hit or miss.
-    fn cached(form: u64, text: &[u8]) -> Option<Self> {
+    fn lookup_cached(form: u64, text: &[u8]) -> Option<Self> {
         T::decode_cache().with_borrow_mut(|cache| {
             let known = cache.values.get(&form).and_then(|values| values.get(text)).cloned();
             match known {
@@ -167,7 +167,7 @@ impl<T: Pooled> Shared<T> {
         })
     }
 
-    fn remember(&self, form: u64, text: &[u8]) {
+    fn insert_cached(&self, form: u64, text: &[u8]) {
         T::decode_cache().with_borrow_mut(|cache| {
             if cache.bytes > MAX_CACHE_BYTES {
                 cache.values.clear();
@@ -321,7 +321,7 @@ impl<T: Pooled + Serialize> Serialize for Shared<T> {
 
 impl<'de, T: Pooled + DeserializeOwned> Deserialize<'de> for Shared<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_newtype_struct(NAME, SharedVisitor(PhantomData))
+        deserializer.deserialize_newtype_struct(SHARED_MARKER, SharedVisitor(PhantomData))
     }
 }
 
@@ -342,11 +342,11 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for SharedVisitor<T> {
             return T::deserialize(deserializer).map(Shared::new);
         }
         let text = <&RawValue>::deserialize(deserializer)?.get();
-        if let Some(known) = Shared::cached(JSON, text.as_bytes()) {
+        if let Some(known) = Shared::lookup_cached(JSON_ENCODING_TAG, text.as_bytes()) {
             return Ok(known);
         }
         let value = serde_json::from_str::<T>(text).map(Shared::new).map_err(D::Error::custom)?;
-        value.remember(JSON, text.as_bytes());
+        value.insert_cached(JSON_ENCODING_TAG, text.as_bytes());
         Ok(value)
     }
 
@@ -361,7 +361,7 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for SharedVisitor<T> {
                 Err(text) => text,
             };
         let value = parts.next_element::<T>()?.map(Shared::new).ok_or_else(missing)?;
-        value.remember(form, &text);
+        value.insert_cached(form, &text);
         Ok(value)
     }
 }
@@ -385,7 +385,7 @@ impl<T: Pooled> Visitor<'_> for CacheLookup<T> {
     }
 
     fn visit_bytes<E>(self, text: &[u8]) -> Result<Self::Value, E> {
-        Ok(Shared::cached(self.0, text).ok_or_else(|| text.into()))
+        Ok(Shared::lookup_cached(self.0, text).ok_or_else(|| text.into()))
     }
 }
 
@@ -395,7 +395,7 @@ mod tests {
 
     type Words = Shared<Vec<String>>;
 
-    fn same(one: &Words, other: &Words) -> bool {
+    fn same_allocation(one: &Words, other: &Words) -> bool {
         std::ptr::eq(&raw const **one, &raw const **other)
     }
 
@@ -403,12 +403,15 @@ mod tests {
     fn equal_values_are_interned() {
         let words = |text: &str| -> Words { from_text(|| serde_json::from_str(text)).unwrap() };
         let first = words(r#"["shared", "once"]"#);
-        assert!(same(&first, &words(r#"["shared", "once"]"#)));
-        assert!(same(&first, &words(r#"["shared","once"]"#)), "though the text is another one");
-        assert!(same(&first, &serde_yaml::from_str("[shared, once]").unwrap()));
-        assert!(!same(&first, &words(r#"["shared"]"#)));
-        assert!(!same(&first, &Shared::alone((*first).clone())));
-        assert!(same(&words("[]"), &Words::default()));
+        assert!(same_allocation(&first, &words(r#"["shared", "once"]"#)));
+        assert!(
+            same_allocation(&first, &words(r#"["shared","once"]"#)),
+            "though the text is another one"
+        );
+        assert!(same_allocation(&first, &serde_yaml::from_str("[shared, once]").unwrap()));
+        assert!(!same_allocation(&first, &words(r#"["shared"]"#)));
+        assert!(!same_allocation(&first, &Shared::unpooled((*first).clone())));
+        assert!(same_allocation(&words("[]"), &Words::default()));
         assert!(from_text(|| serde_json::from_str::<Words>("[1]")).is_err());
     }
 

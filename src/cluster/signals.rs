@@ -24,7 +24,7 @@ impl Signal {
     pub const ALL: [Self; 3] = [Self::Interrupt, Self::Hangup, Self::Terminate];
 
     /// Returns the conventional exit code: 128 plus the signal number.
-    pub const fn exit(self) -> u8 {
+    pub const fn exit_code(self) -> u8 {
         match self {
             Self::Hangup => 129,
             Self::Interrupt => 130,
@@ -70,7 +70,7 @@ static LISTENING: Mutex<Vec<Signal>> = Mutex::new(Vec::new());
 
 /// Installs a handler for all termination signals. It runs on a background thread, and the process
 /// no longer exits on a signal.
-pub fn tell(handler: impl Fn(Signal) + Send + Sync + 'static) {
+pub fn set_handler(handler: impl Fn(Signal) + Send + Sync + 'static) {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(handler));
     for signal in Signal::ALL {
         listen(signal);
@@ -78,7 +78,7 @@ pub fn tell(handler: impl Fn(Signal) + Send + Sync + 'static) {
 }
 
 /// Removes the handler, so that signals exit the process again.
-pub fn tell_nobody() {
+pub fn clear_handler() {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = None;
 }
 
@@ -137,6 +137,6 @@ fn dispatch(signal: Signal) {
     let handler = HANDLER.lock().unwrap_or_else(PoisonError::into_inner).clone();
     match handler {
         Some(handler) => handler(signal),
-        None => progress::end(signal.exit()),
+        None => progress::clear_and_exit(signal.exit_code()),
     }
 }

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use super::answers::Answers;
-pub use super::coverage::{NODE_STATUS, NotRead, Reason, Scope};
+pub use super::coverage::{MISSING_NODE_STATUS, NotRead, NotReadReason, Scope};
+use super::dry_run_results::DryRunResults;
 use super::input_error::InputError;
 use super::kinds::Kind;
 use super::listings::Listings;
@@ -15,7 +15,7 @@ use super::objects::{Node, Pod};
 
 /// The origin of a snapshot's objects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Source {
+pub enum SnapshotSource {
     /// A running API server.
     Live,
     #[default]
@@ -40,7 +40,8 @@ impl ServerVersion {
 /// An assumption that a result depends on.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct Assumed {
+#[cfg_attr(test, schemars(rename = "Assumed"))]
+pub struct Assumption {
     /// The assumption.
     pub what: String,
     /// The reason for the assumption: the missing data, or the flag that requested it.
@@ -53,7 +54,7 @@ pub struct Assumed {
 /// The objects read from a cluster at one point in time. Dereferences to its [`Listings`].
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
-    pub source: Source,
+    pub source: SnapshotSource,
     /// Name of the kubeconfig context.
     pub context: Option<String>,
     /// URL of the API server.
@@ -67,7 +68,7 @@ pub struct Snapshot {
     pub contradiction: Option<InputError>,
     /// Number of files and documents in directories that were skipped because they are not
     /// Kubernetes objects.
-    pub passed_over: usize,
+    pub skipped_inputs: usize,
     /// One clause for each file that shows objects to be missing, such as a skipped one.
     pub omissions: Vec<String>,
     /// kubeadm's `controlPlaneEndpoint`, the address at which kubelets reach the API servers. Empty
@@ -75,13 +76,13 @@ pub struct Snapshot {
     pub control_plane_endpoint: Option<String>,
     pub objects: Listings,
     /// Assumptions made in place of data that was not read.
-    pub assumed: Vec<Assumed>,
+    pub assumptions: Vec<Assumption>,
     /// Kind, namespace and name of each Deployment, Job and StatefulSet that was inferred.
     pub inferred: BTreeSet<(Kind, String, String)>,
     /// Whether some objects that affect pod admission, such as quotas, were not read.
     pub admission_assumed: bool,
     /// Results of server-side dry runs.
-    pub answers: Arc<Answers>,
+    pub dry_runs: Arc<DryRunResults>,
 }
 
 impl Snapshot {
@@ -102,27 +103,29 @@ impl std::ops::Deref for Snapshot {
 impl Snapshot {
     /// Returns whether an object that is missing from a scope that was read is also missing from
     /// the cluster. This holds for live reads and for complete files.
-    pub fn whole(&self) -> bool {
-        self.source == Source::Live || self.complete
+    pub fn is_authoritative(&self) -> bool {
+        self.source == SnapshotSource::Live || self.complete
     }
 
     /// Returns whether any list request was forbidden.
-    pub fn refused(&self) -> bool {
+    pub fn has_forbidden_lists(&self) -> bool {
         let outcomes = Kind::ALL.iter().flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
-        missing.any(|missing| missing.reason == Reason::Forbidden)
+        missing.any(|missing| missing.reason == NotReadReason::Forbidden)
     }
 
     /// Returns whether the pod is Running and not terminating, on a node with a responsive kubelet.
     /// The pod need not be Ready.
-    pub fn runs(&self, pod: &Pod) -> bool {
-        pod.status.phase == "Running" && !pod.metadata.terminating() && self.node_answers(pod)
+    pub fn is_pod_running(&self, pod: &Pod) -> bool {
+        pod.status.phase == "Running"
+            && !pod.metadata.is_terminating()
+            && self.is_kubelet_responsive(pod)
     }
 
     /// Returns whether the kubelet on the pod's node is responsive. Defaults to true if the pod is
     /// unbound or its node was not read.
-    pub fn node_answers(&self, pod: &Pod) -> bool {
+    pub fn is_kubelet_responsive(&self, pod: &Pod) -> bool {
         let node = pod.node().and_then(|node| self.nodes.find("", node));
-        node.is_none_or(Node::answers)
+        node.is_none_or(Node::is_reachable)
     }
 }

@@ -24,7 +24,7 @@ impl<V> TextMap<V> {
 
 impl TextMap<CompactString> {
     /// Returns the value of a key as `&str`.
-    pub fn text(&self, name: &str) -> Option<&str> {
+    pub fn get_str(&self, name: &str) -> Option<&str> {
         self.get(name).map(CompactString::as_str)
     }
 }
@@ -97,9 +97,9 @@ impl<V: Serialize> Serialize for TextMap<V> {
 
 impl<'de, V: Deserialize<'de>> Deserialize<'de> for TextMap<V> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Read<V>(PhantomData<V>);
+        struct TextMapVisitor<V>(PhantomData<V>);
 
-        impl<'de, V: Deserialize<'de>> Visitor<'de> for Read<V> {
+        impl<'de, V: Deserialize<'de>> Visitor<'de> for TextMapVisitor<V> {
             type Value = TextMap<V>;
 
             fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -115,7 +115,7 @@ impl<'de, V: Deserialize<'de>> Deserialize<'de> for TextMap<V> {
             }
         }
 
-        deserializer.deserialize_map(Read(PhantomData))
+        deserializer.deserialize_map(TextMapVisitor(PhantomData))
     }
 }
 

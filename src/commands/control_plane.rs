@@ -2,20 +2,20 @@
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
 use crate::checks::control_plane;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::control_plane::ControlPlaneStatus;
 use crate::document::finding::Verdict;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
 use crate::commands::common::nodes;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
 
 /// Arguments of `control-plane`.
@@ -30,52 +30,53 @@ pub struct ControlPlaneArgs {
     pub view: ViewFlags,
 }
 
-impl Question for ControlPlaneArgs {
+impl ReadOnlyCommand for ControlPlaneArgs {
     type Document = ControlPlaneStatus;
 
     const NAME: &'static str = "control-plane";
 
-    const ABOUT_INSTALL: bool = false;
+    const USES_INSTALL: bool = false;
 
-    fn given(&self) -> Given<'_> {
-        self.view.given()
+    fn common_flags(&self) -> CommonFlags<'_> {
+        self.view.common_flags()
     }
 
-    fn rights(&self) -> Rights {
-        Rights {
+    fn permissions(&self) -> Permissions {
+        Permissions {
             kinds: [Kind::Node, Kind::Pod, Kind::EndpointSlice, Kind::EtcdMember]
                 .into_iter()
                 .collect(),
-            everywhere: &[],
+            cluster_wide: &[],
             secrets: false,
             kubeadm: true,
-            tries: &[],
+            dry_runs: &[],
         }
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.nodes.clone()
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let mut first = vec![(Kind::Node, Scope::Cluster)];
-        first.extend(reading::control_plane::first());
-        let (reader, mut snapshot) = reading::begin(connection, &first).await?;
-        reading::control_plane::rest(&reader, &mut snapshot).await?;
-        reading::account(&reader);
+        first.extend(reading::control_plane::initial_lists());
+        let (reader, mut snapshot) = reading::connect_and_read(connection, &first).await?;
+        reading::control_plane::read_remaining(&reader, &mut snapshot).await?;
+        reading::print_request_stats(&reader);
         Ok(snapshot)
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        _found: &Found<'_>,
-        request: &Request,
+        _found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(ControlPlaneStatus, Verdict), Failure> {
         if !self.nodes.is_empty() {
-            nodes::named(&self.nodes, None, snapshot)?;
+            nodes::resolve(&self.nodes, None, snapshot)?;
         }
-        let document = control_plane::assess(snapshot, &nodes::plain(&self.nodes), request);
+        let document =
+            control_plane::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -7,20 +7,20 @@ use clap::Args;
 use tokio::process::Child;
 
 use crate::checks::acceptance;
-use crate::checks::drain::preflight::{self, Request};
+use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::LabelSelector;
 use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::Snapshot;
-use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
+use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{DowntimeFlags, OutputFlags, accepted};
+use crate::commands::common::flags::{DowntimeFlags, OutputFlags, parse_accept};
 use crate::commands::common::nodes;
 use crate::commands::common::output::print;
 use crate::commands::reading;
-use crate::document::accepted::Accepted;
-use crate::document::drain_report::{Cordon, DrainReport, Outcome};
+use crate::document::accepted::AcceptRule;
+use crate::document::drain_report::{CordonState, DrainReport, RealDrainOutcome};
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::Verdict;
 use crate::document::kubectl;
@@ -29,15 +29,17 @@ use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install;
 use crate::inference;
 use crate::kubernetes::drain::DrainFlags;
-use crate::text::shell::shown;
+use crate::text::shell::escape_command;
 
-use crate::commands::common::rights;
-use crate::commands::execution::asking::{can_ask, confirmed, lost, show, unchanged_until_agreed};
-use crate::commands::execution::child::{Kubectl, look_for_kubectl};
-use crate::commands::execution::restore::{Afterwards, Changes};
-use crate::commands::execution::watch::{Look, Watch};
-use crate::commands::execution::way_out::WayOut;
-use crate::commands::execution::{patience, printable, reported, say};
+use crate::commands::common::rbac;
+use crate::commands::execution::child::{KubectlRunner, require_kubectl};
+use crate::commands::execution::confirmation::{
+    can_prompt, confirm, describe_permanent_losses, exit_unchanged_on_signal, print_summary,
+};
+use crate::commands::execution::executable_plan::ExecutablePlan;
+use crate::commands::execution::restore::{CordonPolicy, RestoreGuard};
+use crate::commands::execution::watch::{DrainMonitor, PollResult};
+use crate::commands::execution::{check_report_format, log_progress, parse_timeout, print_report};
 
 /// Arguments of `drain`.
 #[derive(Args, Clone, Debug)]
@@ -49,11 +51,11 @@ use crate::commands::execution::{patience, printable, reported, say};
 )]
 pub struct DrainArgs {
     /// Nodes to drain
-    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "selector")]
+    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "parse_selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels
-    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
+    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = parse_selector)]
     pub selector: Option<LabelSelector>,
 
     /// Do not ask
@@ -65,7 +67,7 @@ pub struct DrainArgs {
     pub restore: bool,
 
     /// Stop after this long without progress
-    #[arg(long, default_value = "5m", value_parser = patience, value_name = "DURATION")]
+    #[arg(long, default_value = "5m", value_parser = parse_timeout, value_name = "DURATION")]
     pub stuck_after: Duration,
 
     /// kubectl drain's flags.
@@ -75,8 +77,8 @@ pub struct DrainArgs {
     /// Drain despite these findings
     ///
     /// Give CODE or CODE=[NAMESPACE/]NAME, and separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// The longest tolerated outage.
     #[command(flatten)]
@@ -92,44 +94,44 @@ pub struct DrainArgs {
 }
 
 /// Polling interval during the drain.
-const TICK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Number of consecutive polls without a ready endpoint before a Service counts as down. Endpoints
 /// are updated slightly later than pods.
-const PATIENCE: u32 = 3;
+const POLLS_UNTIL_SERVICE_DOWN: u32 = 3;
 
 /// Number of consecutive failed polls after which the cluster counts as unreachable.
-const LOST: u32 = 10;
+const MAX_FAILED_POLLS: u32 = 10;
 
 /// Runs the command and returns the exit code.
 ///
 /// # Errors
 /// Fails on invalid arguments, an unreadable cluster, or a missing kubectl.
 pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
-    let flags = args.drain.flags()?;
+    let flags = args.drain.to_drain_flags()?;
     if args.explain_rbac {
-        return rights::print_for_drain("drain", &flags, args.restore, connection);
+        return rbac::print_for_drain("drain", &flags, args.restore, connection);
     }
     if args.drain.dry_run.is_none() {
-        printable(&args.output)?;
-        look_for_kubectl()?;
-        unchanged_until_agreed();
+        check_report_format(&args.output)?;
+        require_kubectl()?;
+        exit_unchanged_on_signal();
     }
-    let mut now = Now::read(args, connection, &flags, args.drain.words()).await?;
-    let mut report = report(&now);
+    let mut now = CurrentPreflight::read(args, connection, &flags, args.drain.to_args()).await?;
+    let mut report = initial_report(&now);
     if args.drain.dry_run.is_some() {
         print(&now.document, &args.output)?;
         return Ok(u8::from(now.document.verdict != Verdict::Safe));
     }
-    report.because = show(&now.document);
-    let way = match args.restore || report.because.is_some() && can_ask() {
-        true => WayOut::find(&now.snapshot, &now.request, &now.document),
+    report.because = print_summary(&now.document);
+    let way = match args.restore || report.because.is_some() && can_prompt() {
+        true => ExecutablePlan::find(&now.snapshot, &now.request, &now.document),
         false => None,
     };
     // With `--yes`, the user never gets to confirm the downtime that the remediation leaves.
     let way = way.filter(|way| !args.yes || way.verdict != Verdict::Unsafe);
     if args.yes
-        && let Some(node) = way.as_ref().and_then(WayOut::uncordoned_node)
+        && let Some(node) = way.as_ref().and_then(ExecutablePlan::uncordoned_node)
     {
         report.because = Some(format!(
             "the advice uncordons {node}, which may be under repair. Check that and \
@@ -142,29 +144,29 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         print(&report, &args.output)?;
         return Ok(if now.document.verdict == Verdict::Unknown { 3 } else { 1 });
     }
-    if !agreed(&now, way.as_ref(), args.yes)? {
-        report.outcome = Outcome::Declined;
+    if !confirm_drain(&now, way.as_ref(), args.yes)? {
+        report.outcome = RealDrainOutcome::Declined;
         report.because = Some("you said no".to_owned());
         print(&report, &args.output)?;
         return Ok(1);
     }
-    let kubectl = Kubectl::new(connection, now.snapshot.context.as_deref());
-    let changes = Changes::begin(kubectl, now.request.kubectl.clone(), Afterwards::Stays);
+    let kubectl = KubectlRunner::new(connection, now.snapshot.context.as_deref());
+    let changes = RestoreGuard::install(kubectl, now.request.kubectl.clone(), CordonPolicy::Keep);
     if let Some(way) = &way {
-        report.commands.extend(way.lines());
+        report.commands.extend(way.preparation_commands());
         let before = report.cordoned.iter().filter(|cordon| cordon.before);
         let cordoned: Vec<String> = before.map(|cordon| cordon.node.clone()).collect();
         let prepared = tokio::select! {
-            signal = changes.stopped() => Err((format!("stopped by {}", signal.as_str()), signal.exit())),
-            prepared = way.prepare(&changes, &cordoned) => prepared.map_err(|why| (why, 1)),
+            signal = changes.wait_for_signal() => Err((format!("stopped by {}", signal.as_str()), signal.exit_code())),
+            prepared = way.run_preparation(&changes, &cordoned) => prepared.map_err(|why| (why, 1)),
         };
         report.because = match prepared {
             Ok(()) => {
                 // Repeat the preflight, because others may have changed the cluster too.
-                let (flags, words) = (&way.drain.flags, way.drain.flag_words.clone());
-                now = Now::read(args, connection, flags, words).await?;
+                let (flags, words) = (&way.drain.flags, way.drain.flag_args.clone());
+                now = CurrentPreflight::read(args, connection, flags, words).await?;
                 report.preflight = now.document.verdict;
-                let why = show(&now.document);
+                let why = print_summary(&now.document);
                 // The user already accepted the remaining downtime, so only require that it
                 // finishes.
                 why.filter(|_| now.document.drain.outcome != DrainOutcome::Finishes)
@@ -173,137 +175,143 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
             Err(why) => Some(why),
         }
         .map(|(why, exit)| {
-            report.outcome = if exit == 1 { Outcome::Stopped } else { Outcome::Interrupted };
+            report.outcome =
+                if exit == 1 { RealDrainOutcome::Stopped } else { RealDrainOutcome::Interrupted };
             why
         });
         if report.because.is_some() {
-            changes.put_back()?;
-            let exit = changes.signal().map_or(1, Signal::exit);
-            return reported(&report, &args.output, exit);
+            changes.restore()?;
+            let exit = changes.received_signal().map_or(1, Signal::exit_code);
+            return print_report(&report, &args.output, exit);
         }
     }
-    let Now { reader, snapshot, request, document } = &now;
-    let mut watch = Watch::new(reader, snapshot, document, &request.nodes, &request.flags);
+    let CurrentPreflight { reader, snapshot, request, document } = &now;
+    let mut watch = DrainMonitor::new(reader, snapshot, document, &request.nodes, &request.flags);
     let mut stopped = None;
     let ended = tokio::select! {
-        signal = changes.stopped() => {
+        signal = changes.wait_for_signal() => {
             stopped = Some(signal);
-            report.outcome = Outcome::Interrupted;
+            report.outcome = RealDrainOutcome::Interrupted;
             report.because = Some(format!("stopped by {}; accepted evictions go on", signal.as_str()));
             Ok(())
         }
-        ended = drained(&changes, request, &mut watch, args.stuck_after, &mut report) => ended,
+        ended = run_drain(&changes, request, &mut watch, args.stuck_after, &mut report) => ended,
     };
-    if report.outcome == Outcome::Drained && !args.restore {
-        report.restore_commands = changes.leave();
+    if report.outcome == RealDrainOutcome::Drained && !args.restore {
+        report.restore_commands = changes.keep_changes();
     }
     // The node stays cordoned, but no further eviction is sent.
-    changes.put_back()?;
+    changes.restore()?;
     // Report the remaining pods regardless of the outcome.
-    let now = watch.look().await.ok();
+    let now = watch.poll().await.ok();
     let answers = now.is_some();
     if let Some(look) = now.or(watch.last.take()) {
-        note(&mut report, document, &look);
+        record_poll(&mut report, document, &look);
     }
     report.leaders = std::mem::take(&mut watch.leaders);
     let lost = match ended {
         Ok(()) => false,
         Err(failure) => {
-            report.outcome = Outcome::Failed;
+            report.outcome = RealDrainOutcome::Failed;
             report.because = Some(failure.message);
             true
         }
     };
     if !answers {
         let why = report.because.take().unwrap_or_else(|| "kubectl has ended".to_owned());
-        report.outcome = Outcome::Failed;
+        report.outcome = RealDrainOutcome::Failed;
         report.because = Some(format!(
             "{why}; the cluster does not answer, so what is left is as it was seen last"
         ));
     }
-    if report.outcome == Outcome::Drained && !report.left.is_empty() {
-        report.outcome = Outcome::Failed;
+    if report.outcome == RealDrainOutcome::Drained && !report.left.is_empty() {
+        report.outcome = RealDrainOutcome::Failed;
         report.because = Some("kubectl has ended, and pods are left".to_owned());
     }
     let exit = match stopped {
-        Some(signal) => signal.exit(),
+        Some(signal) => signal.exit_code(),
         None if lost || !answers => 3,
-        None => report.outcome.exit(),
+        None => report.outcome.exit_code(),
     };
-    reported(&report, &args.output, exit)
+    print_report(&report, &args.output, exit)
 }
 
 /// Runs the same assessment as `drain-preflight`.
-pub fn judged(snapshot: &Snapshot, request: &Request) -> DrainPreflight {
+pub fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
     let mut assumed = snapshot.clone();
-    inference::assume(&mut assumed);
+    inference::infer_unread_kinds(&mut assumed);
     let found = install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
     preflight::assess(&assumed, &found, request)
 }
 
 /// A fresh snapshot and its preflight result.
-struct Now {
-    reader: Reader,
+struct CurrentPreflight {
+    reader: ApiReader,
     snapshot: Snapshot,
-    request: Request,
+    request: DrainRequest,
     document: DrainPreflight,
 }
 
-impl Now {
+impl CurrentPreflight {
     async fn read(
         args: &DrainArgs,
         connection: &ConnectionFlags,
         flags: &DrainFlags,
         flag_words: Vec<String>,
     ) -> Result<Self, Failure> {
-        let names = nodes::plain(&args.nodes);
-        let question = reading::drain::Question { names: &names, each: false, flags };
+        let names = nodes::strip_kind_prefixes(&args.nodes);
+        let question = reading::drain::DrainQuery { names: &names, each: false, flags };
         let choose =
-            |snapshot: &Snapshot| nodes::named(&args.nodes, args.selector.as_ref(), snapshot);
+            |snapshot: &Snapshot| nodes::resolve(&args.nodes, args.selector.as_ref(), snapshot);
         let (reader, mut snapshot, nodes) =
-            reading::drain::with_reader(connection, &question, choose).await?;
+            reading::drain::read_with_reader(connection, &question, choose).await?;
         // Dry-run requests are acceptable here, because the command is about to write anyway.
-        if args.drain.dry_run.is_none() || args.drain.asks_server() {
-            reading::admission::ask(&reader, &mut snapshot, &nodes, flags).await;
+        if args.drain.dry_run.is_none() || args.drain.is_server_dry_run() {
+            reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, flags).await;
         }
-        let request = Request {
+        let request = DrainRequest {
             nodes,
             flags: flags.clone(),
-            flag_words,
+            flag_args: flag_words,
             one_by_one: false,
-            later: Vec::new(),
-            by: DrainedBy::KUBECTL,
+            later_nodes: Vec::new(),
+            drained_by: DrainedBy::KUBECTL,
             accept: acceptance::with_annotations(&args.accept, &snapshot),
             max_downtime: args.downtime.max_downtime,
-            kubectl: kubectl::Kubectl::new(connection.repeat()),
+            kubectl: kubectl::CommandBuilder::new(connection.to_shell_args()),
             release: None,
             namespace: connection.namespace.clone(),
         };
-        let document = judged(&snapshot, &request);
+        let document = assess_drain(&snapshot, &request);
         Ok(Self { reader, snapshot, request, document })
     }
 }
 
 /// Shows the remediation, if any, and asks the user to confirm the drain.
-fn agreed(now: &Now, way: Option<&WayOut>, yes: bool) -> Result<bool, Failure> {
+fn confirm_drain(
+    now: &CurrentPreflight,
+    way: Option<&ExecutablePlan>,
+    yes: bool,
+) -> Result<bool, Failure> {
     let snapshot = &now.snapshot;
     let cluster =
         snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster");
     let nodes = now.request.nodes.join(", ");
     let Some(way) = way else {
         let question = format!("Drain {nodes} of {cluster}?");
-        return confirmed(lost(&now.document).as_deref(), &question, yes);
+        return confirm(describe_permanent_losses(&now.document).as_deref(), &question, yes);
     };
     crate::tell!("\nThe way out, before the drain:");
-    way.lines().for_each(|line| crate::tell!("  {}", shown(&line, false)));
+    way.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
     let down = way.downtime.iter().map(|down| format!("{down}."));
-    let lost: Vec<String> = lost(&now.document).into_iter().chain(down).collect();
+    let lost: Vec<String> =
+        describe_permanent_losses(&now.document).into_iter().chain(down).collect();
     let lost = (!lost.is_empty()).then(|| lost.join(" "));
-    confirmed(lost.as_deref(), &format!("Do this and drain {nodes} of {cluster}?"), yes)
+    confirm(lost.as_deref(), &format!("Do this and drain {nodes} of {cluster}?"), yes)
 }
 
-fn report(now: &Now) -> DrainReport {
-    let Now { snapshot, document, request, .. } = now;
+fn initial_report(now: &CurrentPreflight) -> DrainReport {
+    let CurrentPreflight { snapshot, document, request, .. } = now;
     let words = std::iter::once("uncordon".to_owned()).chain(request.nodes.iter().cloned());
     let cordoned =
         |node: &String| snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
@@ -313,7 +321,7 @@ fn report(now: &Now) -> DrainReport {
         header,
         nodes: request.nodes.clone(),
         preflight: document.verdict,
-        outcome: Outcome::Refused,
+        outcome: RealDrainOutcome::Refused,
         because: None,
         evicted: Vec::new(),
         left: Vec::new(),
@@ -322,22 +330,22 @@ fn report(now: &Now) -> DrainReport {
         cordoned: request
             .nodes
             .iter()
-            .map(|node| Cordon {
+            .map(|node| CordonState {
                 node: node.clone(),
                 before: cordoned(node),
                 after: cordoned(node),
             })
             .collect(),
         commands: Vec::new(),
-        undo_command: request.kubectl.line(words),
+        undo_command: request.kubectl.command_line(words),
         restore_commands: Vec::new(),
     }
 }
 
-fn note(report: &mut DrainReport, document: &DrainPreflight, look: &Look) {
+fn record_poll(report: &mut DrainReport, document: &DrainPreflight, look: &PollResult) {
     // Count only the pods from the preflight: kubectl does not remove pods that arrived later.
-    let names = document.gone().map(|row| format!("{}/{}", row.namespace, row.pod));
-    (report.left, report.evicted) = names.partition(|name| look.left.contains(name));
+    let names = document.removed_pods().map(|row| format!("{}/{}", row.namespace, row.pod));
+    (report.left, report.evicted) = names.partition(|name| look.remaining_pods.contains(name));
     for cordon in &mut report.cordoned {
         cordon.after = !look.uncordoned.contains(&cordon.node);
     }
@@ -345,40 +353,40 @@ fn note(report: &mut DrainReport, document: &DrainPreflight, look: &Look) {
 
 /// Cordons all nodes, then drains them one at a time. A single `kubectl drain` would continue with
 /// the next node after an error.
-async fn drained(
-    changes: &Changes,
-    request: &Request,
-    watch: &mut Watch<'_>,
+async fn run_drain(
+    changes: &RestoreGuard,
+    request: &DrainRequest,
+    watch: &mut DrainMonitor<'_>,
     stuck_after: Duration,
     report: &mut DrainReport,
 ) -> Result<(), Failure> {
     let cordon = std::iter::once("cordon").chain(request.nodes.iter().map(String::as_str));
-    report.commands.push(request.kubectl.line(cordon));
+    report.commands.push(request.kubectl.command_line(cordon));
     if let Err(refused) = changes.cordon(&request.nodes) {
-        report.outcome = Outcome::Stopped;
+        report.outcome = RealDrainOutcome::Stopped;
         report.because = Some(refused.message);
         return Ok(());
     }
-    say(&format!(
+    log_progress(&format!(
         "cordoned {}; to take that back: {}",
         request.nodes.join(", "),
         report.undo_command
     ));
     // Record the current state, so that there is something to report if the cluster goes away.
-    watch.look().await?;
+    watch.poll().await?;
     for node in &request.nodes {
         let drain: Vec<String> = ["drain".to_owned(), node.clone()]
             .into_iter()
-            .chain(request.flag_words.iter().cloned())
+            .chain(request.flag_args.iter().cloned())
             .collect();
-        report.commands.push(request.kubectl.line(&drain));
-        let mut child = changes.start(&drain)?;
+        report.commands.push(request.kubectl.command_line(&drain));
+        let mut child = changes.spawn_drain(&drain)?;
         let (outcome, because) =
-            watched(&mut child, watch, stuck_after, &request.flags, report).await?;
-        changes.ended();
+            monitor_drain(&mut child, watch, stuck_after, &request.flags, report).await?;
+        changes.record_drain_exit();
         report.outcome = outcome;
         report.because = because;
-        if outcome != Outcome::Drained {
+        if outcome != RealDrainOutcome::Drained {
             return Ok(());
         }
     }
@@ -387,13 +395,13 @@ async fn drained(
 
 /// Monitors `kubectl drain` until it exits. Stops it if it stalls, a node is uncordoned, a Service
 /// goes down unexpectedly, or the cluster becomes unreachable.
-async fn watched(
+async fn monitor_drain(
     child: &mut Child,
-    watch: &mut Watch<'_>,
+    watch: &mut DrainMonitor<'_>,
     stuck_after: Duration,
     flags: &DrainFlags,
     report: &mut DrainReport,
-) -> Result<(Outcome, Option<String>), Failure> {
+) -> Result<(RealDrainOutcome, Option<String>), Failure> {
     let (mut last, mut moved) = (Vec::new(), Instant::now());
     let (mut unanswered, mut failed) = (0, 0);
     loop {
@@ -401,18 +409,18 @@ async fn watched(
             status = child.wait() => {
                 let fine = status.is_ok_and(|status| status.success());
                 return Ok(match fine {
-                    true => (Outcome::Drained, None),
-                    false => (Outcome::Failed, Some("kubectl drain ended with an error, see above".to_owned())),
+                    true => (RealDrainOutcome::Drained, None),
+                    false => (RealDrainOutcome::Failed, Some("kubectl drain ended with an error, see above".to_owned())),
                 });
             }
-            () = tokio::time::sleep(TICK) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
         }
-        let look = match watch.look().await {
+        let look = match watch.poll().await {
             Ok(look) => look,
             Err(error) => {
                 failed += 1;
-                if failed == LOST {
-                    stop(child).await;
+                if failed == MAX_FAILED_POLLS {
+                    kill_kubectl(child).await;
                     return Err(error);
                 }
                 continue;
@@ -420,17 +428,17 @@ async fn watched(
         };
         failed = 0;
         let because = if let Some(node) = look.uncordoned.first() {
-            Some((Outcome::Stopped, format!("{node} was uncordoned during the drain")))
-        } else if look.unforeseen.is_empty() {
+            Some((RealDrainOutcome::Stopped, format!("{node} was uncordoned during the drain")))
+        } else if look.unpredicted_outages.is_empty() {
             unanswered = 0;
             None
         } else {
             unanswered += 1;
-            let names = look.unforeseen.join(", ");
-            (unanswered >= PATIENCE).then(|| {
-                report.unforeseen.clone_from(&look.unforeseen);
+            let names = look.unpredicted_outages.join(", ");
+            (unanswered >= POLLS_UNTIL_SERVICE_DOWN).then(|| {
+                report.unforeseen.clone_from(&look.unpredicted_outages);
                 (
-                    Outcome::Stopped,
+                    RealDrainOutcome::Stopped,
                     format!("{names} has no ready endpoint, which was not predicted"),
                 )
             })
@@ -443,9 +451,9 @@ async fn watched(
         let patience =
             stuck_after.max(Duration::from_secs(u64::try_from(flags.grace_period).unwrap_or(0)));
         let stuck = (moved.elapsed() > patience).then(|| {
-            let left: Vec<String> = look.left.iter().take(3).cloned().collect();
+            let left: Vec<String> = look.remaining_pods.iter().take(3).cloned().collect();
             (
-                Outcome::Stuck,
+                RealDrainOutcome::Stuck,
                 format!(
                     "nothing has moved for {} s; it waits for {}",
                     patience.as_secs(),
@@ -454,13 +462,13 @@ async fn watched(
             )
         });
         if let Some((outcome, why)) = because.or(stuck) {
-            stop(child).await;
+            kill_kubectl(child).await;
             return Ok((outcome, Some(why)));
         }
     }
 }
 
 /// Kills kubectl so that it sends no more evictions.
-async fn stop(child: &mut Child) {
+async fn kill_kubectl(child: &mut Child) {
     let _ = child.kill().await;
 }

@@ -6,34 +6,34 @@ use clap::Args;
 use serde::Serialize;
 
 use crate::catalog::drainers::Drainer;
-use crate::checks::assessed;
-use crate::checks::drain::preflight::Request;
+use crate::checks::drain::preflight::DrainRequest;
+use crate::checks::results;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::objects::LabelSelector;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drained_by::DrainedBy;
+use crate::document::drainer_run::DrainerRun;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::run::DrainerRun;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::maintenance::drain_plan;
-use crate::maintenance::drainer_run::{self, Asked};
+use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::remediation;
-use crate::remediation::step::StepAdvice;
+use crate::remediation::step::StepPlanner;
 use crate::render::page::{Page, Report};
 
-use crate::commands::common::answer::{Given, Question};
-use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
+use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    DowntimeFlags, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, accepted,
-    drain_verdict,
+    DowntimeFlags, FailOn, InstallFlags, OutputFlags, SourceFlags, WithFlags, drain_fail_on_parser,
+    parse_accept,
 };
-use crate::commands::common::rights::Rights;
-use crate::commands::common::{by, nodes};
-use crate::commands::reading::whole;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::common::{drainer_flag, nodes};
+use crate::commands::reading::all_kinds;
 
 /// Arguments of `drain-plan`.
 #[derive(Args, Clone, Debug)]
@@ -44,11 +44,11 @@ use crate::commands::reading::whole;
 )]
 pub struct DrainPlanArgs {
     /// Nodes to drain; without names or -l all of them
-    #[arg(value_name = "NODE", conflicts_with = "selector")]
+    #[arg(value_name = "NODE", conflicts_with = "parse_selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels
-    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
+    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = parse_selector)]
     pub selector: Option<LabelSelector>,
 
     /// Drain up to this many together (default 1, or as --by does)
@@ -56,7 +56,7 @@ pub struct DrainPlanArgs {
     pub max_unavailable: Option<usize>,
 
     /// Predict another drainer: eks, gke, karpenter, …
-    #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
+    #[arg(long, value_parser = drainer_flag::drainer_parser(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
     pub by: Option<&'static Drainer>,
 
     /// kubectl drain's flags.
@@ -64,14 +64,14 @@ pub struct DrainPlanArgs {
     pub drain: KubectlDrainFlags,
 
     /// Exit 1 on at-risk, unsafe, blocked or never
-    #[arg(long, value_parser = drain_verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    #[arg(long, value_parser = drain_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
     /// Ignore these findings in the verdict
     ///
     /// Separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// The longest tolerated outage.
     #[command(flatten)]
@@ -97,14 +97,14 @@ pub struct DrainPlanArgs {
 /// A plan for kubectl, or what another drainer does.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-pub enum Planned {
+pub enum DrainPlanOutput {
     /// Steps to take.
     Plan(Box<DrainPlan>),
     /// `--by`.
     Run(Box<DrainerRun>),
 }
 
-impl Report for Planned {
+impl Report for DrainPlanOutput {
     fn page(&self, wide: bool) -> Page {
         match self {
             Self::Plan(document) => document.page(wide),
@@ -136,27 +136,27 @@ impl Report for Planned {
 
 impl DrainPlanArgs {
     /// Returns the arguments that repeat this invocation, without the source flags.
-    fn question(&self, nodes: &[String]) -> Vec<String> {
+    fn invocation_args(&self, nodes: &[String]) -> Vec<String> {
         let mut words = vec![Self::NAME.to_owned()];
         if !self.nodes.is_empty() || self.selector.is_some() {
             words.extend(nodes.iter().cloned());
         }
         words.extend(self.max_unavailable.map(|most| format!("--max-unavailable={most}")));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
-        words.extend(self.drain.words());
+        words.extend(self.drain.to_args());
         words
     }
 }
 
-impl Question for DrainPlanArgs {
-    type Document = Planned;
+impl ReadOnlyCommand for DrainPlanArgs {
+    type Document = DrainPlanOutput;
 
     const NAME: &'static str = "drain-plan";
 
-    const FORETELLS: bool = true;
+    const PREDICTS_DRAIN: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        Given {
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             source: &self.source,
             with: &self.with.with,
             release: self.install.release.as_deref(),
@@ -169,29 +169,29 @@ impl Question for DrainPlanArgs {
         }
     }
 
-    fn is_blocked(document: &Planned) -> bool {
+    fn is_blocked(document: &DrainPlanOutput) -> bool {
         match document {
-            Planned::Plan(plan) => {
+            DrainPlanOutput::Plan(plan) => {
                 !plan.blocked.is_empty() || plan.steps.iter().any(|step| step.may_block)
             }
-            Planned::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
+            DrainPlanOutput::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
         }
     }
 
-    fn rights(&self) -> Rights {
-        whole::rights()
+    fn permissions(&self) -> Permissions {
+        all_kinds::permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.nodes.clone()
     }
 
-    async fn refuse(&self, _connection: &ConnectionFlags) -> Result<(), Failure> {
-        self.drain.flags().map(|_| ())
+    async fn validate(&self, _connection: &ConnectionFlags) -> Result<(), Failure> {
+        self.drain.to_drain_flags().map(|_| ())
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        whole::read(connection).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        all_kinds::read(connection).await
     }
 
     fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
@@ -201,40 +201,46 @@ impl Question for DrainPlanArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        asked: &assessed::Request,
-    ) -> Result<(Planned, Verdict), Failure> {
-        let nodes = nodes::named(&self.nodes, self.selector.as_ref(), snapshot)?;
-        let kubectl = asked.kubectl.clone().asking(self.question(&nodes));
-        let request = Request {
+        found: &Installations<'_>,
+        asked: &results::ViewOptions,
+    ) -> Result<(DrainPlanOutput, Verdict), Failure> {
+        let nodes = nodes::resolve(&self.nodes, self.selector.as_ref(), snapshot)?;
+        let kubectl = asked.kubectl.clone().with_invocation(self.invocation_args(&nodes));
+        let request = DrainRequest {
             nodes,
-            flags: self.drain.flags()?,
-            flag_words: self.drain.words(),
+            flags: self.drain.to_drain_flags()?,
+            flag_args: self.drain.to_args(),
             one_by_one: true,
-            later: Vec::new(),
-            by: DrainedBy::KUBECTL,
+            later_nodes: Vec::new(),
+            drained_by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
             max_downtime: self.downtime.max_downtime,
             kubectl,
             release: self.install.release.clone(),
             namespace: asked.namespace.clone(),
         };
-        let _working = Progress::new("planning the drains", Instant::now());
-        if let Some(drainer) = by::other(self.by) {
+        let _working = ProgressLine::new("planning the drains", Instant::now());
+        if let Some(drainer) = drainer_flag::unless_kubectl(self.by) {
             let at_once = self.max_unavailable;
-            let asked = Asked { drainer, request: &request, at_once, brief: false };
+            let asked = RunOptions {
+                drainer,
+                request: &request,
+                concurrency: at_once,
+                skip_plan_search: false,
+            };
             let document = drainer_run::assess(snapshot, found, &asked);
             let verdict = document.verdict;
-            return Ok((Planned::Run(Box::new(document)), verdict));
+            return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }
-        let advises = self.output.output.shows_ways();
+        let advises = self.output.output.shows_plans();
         let most = self.max_unavailable.unwrap_or(1);
-        let mut document = drain_plan::assess(snapshot, &request, most, StepAdvice::new(advises));
+        let mut document = drain_plan::assess(snapshot, &request, most, StepPlanner::new(advises));
         if advises {
-            remediation::add_to_plan(&mut document, snapshot, found, &request);
+            remediation::attach_to_drain_plan(&mut document, snapshot, found, &request);
         }
-        document.other_drainers = by::others(snapshot, found, &request, self.by);
+        document.other_drainers =
+            drainer_flag::predict_other_drainers(snapshot, found, &request, self.by);
         let verdict = document.verdict;
-        Ok((Planned::Plan(Box::new(document)), verdict))
+        Ok((DrainPlanOutput::Plan(Box::new(document)), verdict))
     }
 }

@@ -7,41 +7,41 @@ use serde::Serialize;
 use tokio::time::timeout;
 
 use crate::catalog::drainers::Drainer;
-use crate::checks::assessed;
-use crate::checks::drain::preflight::{self, Request};
+use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::checks::results;
 use crate::checks::standing::facts::zone;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::LabelSelector;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
 use crate::document::drained_by::DrainedBy;
-use crate::document::each::DrainPreflights;
+use crate::document::drainer_run::DrainerRun;
+use crate::document::each::PerNodePreflights;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::preflight::DrainPreflight;
-use crate::document::run::DrainerRun;
-use crate::gpustack::install::Found;
-use crate::maintenance::drainer_run::{self, Asked};
+use crate::gpustack::install::Installations;
+use crate::maintenance::drainer_run::{self, RunOptions};
 use crate::maintenance::each;
 use crate::remediation;
 use crate::render::by_namespace;
 use crate::render::page::{Page, Report};
-use crate::render::prometheus::Metric;
+use crate::render::prometheus::Gauge;
 
-use crate::commands::common::answer::{Given, Question};
-use crate::commands::common::drain_flags::{KubectlDrainFlags, selector};
+use crate::commands::common::drain_flags::{KubectlDrainFlags, parse_selector};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
-    accepted,
+    parse_accept,
 };
-use crate::commands::common::rights::Rights;
-use crate::commands::common::{by, nodes, older_kubectl};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::common::{drainer_flag, nodes, older_kubectl};
 use crate::commands::reading;
 
 /// Timeout for listing node names for the "no node given" hint.
-const SOON: Duration = Duration::from_secs(5);
+const NODE_LIST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Arguments of `drain-preflight`.
 #[derive(Args, Clone, Debug)]
@@ -56,7 +56,7 @@ pub struct DrainPreflightArgs {
     pub nodes: Vec<String>,
 
     /// Select the nodes with these labels
-    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector)]
+    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = parse_selector)]
     pub selector: Option<LabelSelector>,
 
     /// Drain and uncordon one node after the other
@@ -68,7 +68,7 @@ pub struct DrainPreflightArgs {
     pub each: bool,
 
     /// Predict another drainer: eks, gke, karpenter, …
-    #[arg(long, value_parser = by::drainer(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
+    #[arg(long, value_parser = drainer_flag::drainer_parser(), ignore_case = true, hide_possible_values = true, value_name = "NAME")]
     pub by: Option<&'static Drainer>,
 
     /// Show what goes down in each namespace
@@ -89,8 +89,8 @@ pub struct DrainPreflightArgs {
     /// Ignore these findings in the verdict
     ///
     /// Separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// The longest tolerated outage.
     #[command(flatten)]
@@ -120,18 +120,18 @@ pub struct DrainPreflightArgs {
 /// One drain, or a row for each node.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-pub enum Answered {
+pub enum PreflightOutput {
     /// One drain.
     Drain(Box<DrainPreflight>),
     /// `--by-namespace`.
     Namespaces(Box<DrainPreflight>),
     /// `--each`.
-    Each(Box<DrainPreflights>),
+    Each(Box<PerNodePreflights>),
     /// `--by`.
     Run(Box<DrainerRun>),
 }
 
-impl Report for Answered {
+impl Report for PreflightOutput {
     fn page(&self, wide: bool) -> Page {
         match self {
             Self::Drain(document) => document.page(wide),
@@ -157,7 +157,7 @@ impl Report for Answered {
         }
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
+    fn metrics(&self) -> Option<Vec<Gauge>> {
         match self {
             Self::Drain(document) | Self::Namespaces(document) => document.metrics(),
             Self::Each(document) => document.metrics(),
@@ -175,12 +175,12 @@ impl Report for Answered {
 }
 
 impl DrainPreflightArgs {
-    fn chosen(&self, snapshot: &Snapshot) -> Result<Vec<String>, Failure> {
-        nodes::named(&self.nodes, self.selector.as_ref(), snapshot)
+    fn selected_nodes(&self, snapshot: &Snapshot) -> Result<Vec<String>, Failure> {
+        nodes::resolve(&self.nodes, self.selector.as_ref(), snapshot)
     }
 
     /// Returns the arguments that repeat this invocation, without the source flags.
-    fn question(&self, nodes: &[String]) -> Vec<String> {
+    fn invocation_args(&self, nodes: &[String]) -> Vec<String> {
         let mut words = vec![Self::NAME.to_owned()];
         if !self.nodes.is_empty() || self.selector.is_some() {
             words.extend(nodes.iter().cloned());
@@ -188,40 +188,41 @@ impl DrainPreflightArgs {
         words.extend(self.each.then(|| "--each".to_owned()));
         words.extend(self.one_by_one.then(|| "--one-by-one".to_owned()));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
-        words.extend(self.drain.words());
-        words.extend(self.drain.asks_server().then(|| "--dry-run=server".to_owned()));
+        words.extend(self.drain.to_args());
+        words.extend(self.drain.is_server_dry_run().then(|| "--dry-run=server".to_owned()));
         words
     }
 
     /// Builds the "no node given" error, listing the available nodes if they can be read quickly.
-    async fn no_node(&self, connection: &ConnectionFlags) -> Failure {
+    async fn no_node_error(&self, connection: &ConnectionFlags) -> Failure {
         let snapshot = if self.source.filename.is_empty() {
             let nodes = [(Kind::Node, Scope::Cluster)];
-            let read = timeout(SOON, reading::begin(connection, &nodes)).await;
+            let read =
+                timeout(NODE_LIST_TIMEOUT, reading::connect_and_read(connection, &nodes)).await;
             read.ok().and_then(Result::ok).map(|(_, snapshot)| snapshot)
         } else {
             reading::from_files(&self.source).ok()
         };
-        let nodes = snapshot.iter().flat_map(|snapshot| snapshot.nodes.seen());
+        let nodes = snapshot.iter().flat_map(|snapshot| snapshot.nodes.loaded());
         let names: Vec<String> = nodes.map(|node| node.metadata.name.clone()).collect();
         let hint = "give a NODE, -l SELECTOR, or --each for a row of every node";
         let hint = match names.is_empty() {
             true => hint.to_owned(),
-            false => format!("{hint}; there are: {}", crate::checks::listed(&names)),
+            false => format!("{hint}; there are: {}", crate::checks::join_names(&names)),
         };
         Failure::usage("no node given", Some(hint))
     }
 }
 
-impl Question for DrainPreflightArgs {
-    type Document = Answered;
+impl ReadOnlyCommand for DrainPreflightArgs {
+    type Document = PreflightOutput;
 
     const NAME: &'static str = "drain-preflight";
 
-    const FORETELLS: bool = true;
+    const PREDICTS_DRAIN: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        Given {
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             source: &self.source,
             with: &self.with.with,
             release: self.install.release.as_deref(),
@@ -234,33 +235,33 @@ impl Question for DrainPreflightArgs {
         }
     }
 
-    fn is_blocked(document: &Answered) -> bool {
+    fn is_blocked(document: &PreflightOutput) -> bool {
         match document {
-            Answered::Drain(drain) | Answered::Namespaces(drain) => {
+            PreflightOutput::Drain(drain) | PreflightOutput::Namespaces(drain) => {
                 drain.drain.outcome.may_block(drain.drain.certainty)
             }
-            Answered::Each(each) => {
+            PreflightOutput::Each(each) => {
                 each.nodes.iter().any(|node| node.outcome.may_block(node.certainty))
             }
-            Answered::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
+            PreflightOutput::Run(run) => run.drain.outcome.may_block(run.drain.certainty),
         }
     }
 
-    fn rights(&self) -> Rights {
-        let tries = match self.drain.flags() {
-            Ok(flags) if self.drain.asks_server() => reading::admission::rights(&flags),
+    fn permissions(&self) -> Permissions {
+        let tries = match self.drain.to_drain_flags() {
+            Ok(flags) if self.drain.is_server_dry_run() => reading::admission::permissions(&flags),
             _ => &[],
         };
-        Rights { tries, ..reading::drain::rights() }
+        Permissions { dry_runs: tries, ..reading::drain::permissions() }
     }
 
-    async fn refuse(&self, connection: &ConnectionFlags) -> Result<(), Failure> {
-        self.drain.flags()?;
-        if self.drain.asks_server() && !self.source.filename.is_empty() {
+    async fn validate(&self, connection: &ConnectionFlags) -> Result<(), Failure> {
+        self.drain.to_drain_flags()?;
+        if self.drain.is_server_dry_run() && !self.source.filename.is_empty() {
             crate::tell!("note: files have no API server to ask: --dry-run=server changes nothing");
         }
         if self.nodes.is_empty() && self.selector.is_none() && !self.each {
-            return Err(self.no_node(connection).await);
+            return Err(self.no_node_error(connection).await);
         }
         if !self.nodes.is_empty() && self.selector.is_some() {
             return Err(Failure::usage(
@@ -271,20 +272,20 @@ impl Question for DrainPreflightArgs {
         Ok(())
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        let mut flags = self.drain.flags()?;
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        let mut flags = self.drain.to_drain_flags()?;
         // Other drainers evict pods without a controller, so their PDBs and volumes matter.
-        flags.force |= by::other(self.by).is_some();
-        let question = reading::drain::Question {
-            names: &nodes::plain(&self.nodes),
+        flags.force |= drainer_flag::unless_kubectl(self.by).is_some();
+        let question = reading::drain::DrainQuery {
+            names: &nodes::strip_kind_prefixes(&self.nodes),
             each: self.each,
             flags: &flags,
         };
-        let chosen = |snapshot: &Snapshot| self.chosen(snapshot);
+        let chosen = |snapshot: &Snapshot| self.selected_nodes(snapshot);
         let (reader, mut snapshot, nodes) =
-            reading::drain::with_reader(connection, &question, chosen).await?;
-        if self.drain.asks_server() {
-            reading::admission::ask(&reader, &mut snapshot, &nodes, &flags).await;
+            reading::drain::read_with_reader(connection, &question, chosen).await?;
+        if self.drain.is_server_dry_run() {
+            reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, &flags).await;
         }
         Ok(snapshot)
     }
@@ -296,37 +297,43 @@ impl Question for DrainPreflightArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        asked: &assessed::Request,
-    ) -> Result<(Answered, Verdict), Failure> {
-        let nodes = self.chosen(snapshot)?;
-        older_kubectl::note_daemon_sets(snapshot, &nodes, self.drain.force);
-        let request = Request {
-            flags: self.drain.flags()?,
-            flag_words: self.drain.words(),
+        found: &Installations<'_>,
+        asked: &results::ViewOptions,
+    ) -> Result<(PreflightOutput, Verdict), Failure> {
+        let nodes = self.selected_nodes(snapshot)?;
+        older_kubectl::warn_about_daemon_sets(snapshot, &nodes, self.drain.force);
+        let request = DrainRequest {
+            flags: self.drain.to_drain_flags()?,
+            flag_args: self.drain.to_args(),
             one_by_one: self.one_by_one,
-            later: Vec::new(),
-            by: DrainedBy::KUBECTL,
+            later_nodes: Vec::new(),
+            drained_by: DrainedBy::KUBECTL,
             accept: asked.accept.clone(),
             max_downtime: self.downtime.max_downtime,
-            kubectl: asked.kubectl.clone().asking(self.question(&nodes)),
+            kubectl: asked.kubectl.clone().with_invocation(self.invocation_args(&nodes)),
             release: self.install.release.clone(),
             namespace: asked.namespace.clone(),
             nodes,
         };
-        let _working = Progress::new("simulating the drain", Instant::now());
-        let other = by::other(self.by);
-        let asked =
-            other.map(|drainer| Asked { drainer, request: &request, at_once: None, brief: false });
+        let _working = ProgressLine::new("simulating the drain", Instant::now());
+        let other = drainer_flag::unless_kubectl(self.by);
+        let asked = other.map(|drainer| RunOptions {
+            drainer,
+            request: &request,
+            concurrency: None,
+            skip_plan_search: false,
+        });
         Ok(if let Some(asked) = asked.filter(|_| !self.each) {
             let document = drainer_run::assess(snapshot, found, &asked);
             let verdict = document.verdict;
-            (Answered::Run(Box::new(document)), verdict)
+            (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
             let mut document = match &asked {
-                Some(asked) => drainer_run::each(snapshot, found, asked),
-                None => DrainPreflights {
-                    other_drainers: by::others(snapshot, found, &request, self.by),
+                Some(asked) => drainer_run::assess_each_node(snapshot, found, asked),
+                None => PerNodePreflights {
+                    other_drainers: drainer_flag::predict_other_drainers(
+                        snapshot, found, &request, self.by,
+                    ),
                     ..each::assess(snapshot, found, &request)
                 },
             };
@@ -334,17 +341,18 @@ impl Question for DrainPreflightArgs {
                 row.zone = snapshot.nodes.find("", &row.node).and_then(zone).map(str::to_owned);
             }
             let verdict = document.verdict;
-            (Answered::Each(Box::new(document)), verdict)
+            (PreflightOutput::Each(Box::new(document)), verdict)
         } else {
             let mut document = preflight::assess(snapshot, found, &request);
-            if self.output.output.shows_ways() {
-                remediation::add(&mut document, snapshot, found, &request);
+            if self.output.output.shows_plans() {
+                remediation::attach_plans(&mut document, snapshot, found, &request);
             }
-            document.other_drainers = by::others(snapshot, found, &request, self.by);
+            document.other_drainers =
+                drainer_flag::predict_other_drainers(snapshot, found, &request, self.by);
             let (verdict, document) = (document.verdict, Box::new(document));
             match self.by_namespace {
-                true => (Answered::Namespaces(document), verdict),
-                false => (Answered::Drain(document), verdict),
+                true => (PreflightOutput::Namespaces(document), verdict),
+                false => (PreflightOutput::Drain(document), verdict),
             }
         })
     }

@@ -6,14 +6,14 @@ use crate::document::codes::Code;
 use crate::document::explanation::Explanation;
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{OutputFlags, code};
+use crate::commands::common::flags::{OutputFlags, parse_code};
 use crate::commands::common::output;
 
 /// Arguments of `explain`.
 #[derive(Args, Clone, Debug)]
 pub struct ExplainArgs {
     /// Code of a finding; without one, all codes are listed
-    #[arg(value_name = "CODE", value_parser = code)]
+    #[arg(value_name = "CODE", value_parser = parse_code)]
     pub code: Option<Code>,
 
     /// How the answer is printed.
@@ -27,6 +27,6 @@ pub struct ExplainArgs {
 /// Fails if the output cannot be written.
 pub fn run(args: &ExplainArgs) -> Result<u8, Failure> {
     let codes = args.code.as_ref().map_or(Code::ALL, std::slice::from_ref);
-    output::print(&Explanation::of(codes), &args.output)?;
+    output::print(&Explanation::for_codes(codes), &args.output)?;
     Ok(0)
 }

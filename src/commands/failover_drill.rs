@@ -8,29 +8,31 @@ use std::time::{Duration, Instant};
 use clap::Args;
 
 use crate::checks::acceptance;
-use crate::checks::drain::preflight::Request;
+use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::Lease;
 use crate::cluster::signals::Signal;
-use crate::cluster::snapshot::{Scope, Snapshot, Source};
+use crate::cluster::snapshot::{Scope, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::OutputFlags;
-use crate::commands::common::rights;
+use crate::commands::common::rbac;
 use crate::commands::reading;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drill_report::{DrillOutcome, DrillReport, ProbeResult};
 use crate::document::kubectl;
-use crate::document::words::counted;
+use crate::document::phrasing::pluralize;
 use crate::kubernetes::drain::DrainFlags;
-use crate::kubernetes::leases::{self, HolderForm};
+use crate::kubernetes::leases::{self, HolderFormat};
 
-use crate::commands::drain::judged;
-use crate::commands::execution::asking::{confirmed, lost, show, unchanged_until_agreed};
-use crate::commands::execution::child::{Kubectl, look_for_kubectl};
-use crate::commands::execution::restore::{Afterwards, Changes};
-use crate::commands::execution::{patience, printable, reported, say};
+use crate::commands::drain::assess_drain;
+use crate::commands::execution::child::{KubectlRunner, require_kubectl};
+use crate::commands::execution::confirmation::{
+    confirm, describe_permanent_losses, exit_unchanged_on_signal, print_summary,
+};
+use crate::commands::execution::restore::{CordonPolicy, RestoreGuard};
+use crate::commands::execution::{check_report_format, log_progress, parse_timeout, print_report};
 
 /// Arguments of `failover-drill`.
 #[derive(Args, Clone, Debug)]
@@ -50,7 +52,7 @@ pub struct DrillArgs {
     pub yes: bool,
 
     /// Fail after this long without a leader
-    #[arg(long, default_value = "30s", value_parser = patience, value_name = "DURATION")]
+    #[arg(long, default_value = "30s", value_parser = parse_timeout, value_name = "DURATION")]
     pub max_gap: Duration,
 
     /// Print the RBAC role that this command needs, and exit
@@ -63,19 +65,19 @@ pub struct DrillArgs {
 }
 
 /// The GPUStack worker's lease, which is tested by default.
-const LEASE: &str = "worker.gpustack.ai";
+const DEFAULT_LEASE: &str = "worker.gpustack.ai";
 
 /// Interval between rounds of probes.
-const TICK: Duration = Duration::from_secs(1);
+const PROBE_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Polling interval for the lease, and so the resolution of the measured leader gap.
-const LOOK: Duration = Duration::from_millis(250);
+const LEASE_POLL_INTERVAL: Duration = Duration::from_millis(250);
 
 /// Number of probe rounds that must succeed before the drain starts.
-const BEFORE: usize = 3;
+const WARM_UP_ROUNDS: usize = 3;
 
 /// Timeout for the drain and the takeover together.
-const LONGEST: Duration = Duration::from_secs(600);
+const DRILL_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// Runs the command and returns the exit code.
 ///
@@ -83,21 +85,16 @@ const LONGEST: Duration = Duration::from_secs(600);
 /// Fails if the cluster cannot be read, the lease does not exist, or kubectl is missing.
 pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.explain_rbac {
-        return rights::print_for_drain(
-            "failover-drill",
-            &DrainFlags::default(),
-            false,
-            connection,
-        );
+        return rbac::print_for_drain("failover-drill", &DrainFlags::default(), false, connection);
     }
-    printable(&args.output)?;
-    look_for_kubectl()?;
-    unchanged_until_agreed();
+    check_report_format(&args.output)?;
+    require_kubectl()?;
+    exit_unchanged_on_signal();
     let first =
         [(Kind::Lease, Scope::Cluster), (Kind::Node, Scope::Cluster), (Kind::Pod, Scope::Cluster)];
-    let (reader, leases) = reading::begin(connection, &first).await?;
-    let lease = chosen(args.lease.as_deref(), &leases)?;
-    let holder = leases::holder(&leases, lease, HolderForm::Unknown, &|_| true);
+    let (reader, leases) = reading::connect_and_read(connection, &first).await?;
+    let lease = find_lease(args.lease.as_deref(), &leases)?;
+    let holder = leases::resolve_holder(&leases, lease, HolderFormat::Unknown, &|_| true);
     let node = holder.node().ok_or_else(|| {
         let (name, identity) = (&lease.metadata.name, &lease.spec.holder_identity);
         let message = match identity.is_empty() {
@@ -112,25 +109,25 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     let flags =
         DrainFlags { ignore_daemonsets: true, delete_emptydir_data: true, ..DrainFlags::default() };
     let names = [node.to_owned()];
-    let question = reading::drain::Question { names: &names, each: false, flags: &flags };
+    let question = reading::drain::DrainQuery { names: &names, each: false, flags: &flags };
     let (snapshot, _) = reading::drain::read(connection, &question, |_| Ok(names.to_vec())).await?;
-    let request = Request {
+    let request = DrainRequest {
         nodes: names.to_vec(),
         flags: flags.clone(),
-        flag_words: ["--ignore-daemonsets", "--delete-emptydir-data", "--timeout=600s"]
+        flag_args: ["--ignore-daemonsets", "--delete-emptydir-data", "--timeout=600s"]
             .map(str::to_owned)
             .to_vec(),
         one_by_one: false,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         accept: acceptance::with_annotations(&[], &snapshot),
         max_downtime: None,
-        kubectl: kubectl::Kubectl::new(connection.repeat()),
+        kubectl: kubectl::CommandBuilder::new(connection.to_shell_args()),
         release: None,
         namespace: connection.namespace.clone(),
     };
-    let document = judged(&snapshot, &request);
-    let refused = show(&document);
+    let document = assess_drain(&snapshot, &request);
+    let refused = print_summary(&document);
     let foretold = document.leaders.iter().find(|leader| leader.lease == lease.metadata.name);
     let mut header = document.header.clone();
     header.kind = "DrillReport";
@@ -148,22 +145,23 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         uncordoned: false,
         outcome: DrillOutcome::Refused,
         because: None,
-        way_on: None,
-        undo_command: request.kubectl.line(["uncordon", node]),
+        next_step: None,
+        undo_command: request.kubectl.command_line(["uncordon", node]),
     };
-    let out = leases.nodes.seen().iter().find(|other| other.spec.unschedulable || !other.ready());
+    let out =
+        leases.nodes.loaded().iter().find(|other| other.spec.unschedulable || !other.is_ready());
     report.because = match (refused, out) {
         (Some(refused), _) => Some(refused),
         (_, Some(other)) => {
             let name = &other.metadata.name;
-            report.way_on = Some(match other.spec.unschedulable {
+            report.next_step = Some(match other.spec.unschedulable {
                 true => (
                     format!("wait until the work on {name} is done, or uncordon it"),
-                    request.kubectl.line(["uncordon", name]),
+                    request.kubectl.command_line(["uncordon", name]),
                 ),
                 false => (
                     format!("wait until {name} is Ready; see why it is not"),
-                    request.kubectl.line(["describe", "node", name]),
+                    request.kubectl.command_line(["describe", "node", name]),
                 ),
             });
             let state = if other.spec.unschedulable { "cordoned" } else { "not Ready" };
@@ -175,21 +173,21 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         _ => None,
     };
     if report.because.is_some() {
-        return reported(&report, &args.output, 1);
+        return print_report(&report, &args.output, 1);
     }
     let cluster =
         snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster");
-    let pods = counted(document.gone().count(), "pod");
+    let pods = pluralize(document.removed_pods().count(), "pod");
     let question = format!("Drain {node} of {cluster}, which evicts {pods}, and uncordon it then?");
-    if !confirmed(lost(&document).as_deref(), &question, args.yes)? {
+    if !confirm(describe_permanent_losses(&document).as_deref(), &question, args.yes)? {
         report.outcome = DrillOutcome::Declined;
         report.because = Some("you said no".to_owned());
-        return reported(&report, &args.output, 1);
+        return print_report(&report, &args.output, 1);
     }
-    let kubectl = Kubectl::new(connection, snapshot.context.as_deref());
+    let kubectl = KubectlRunner::new(connection, snapshot.context.as_deref());
     let served: Vec<String> = snapshot
         .api_services
-        .seen()
+        .loaded()
         .iter()
         .filter(|api| {
             api.spec
@@ -199,12 +197,13 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         })
         .map(|api| format!("/apis/{}/{}", api.spec.group, api.spec.version))
         .collect();
-    let changes = Changes::begin(kubectl.clone(), request.kubectl.clone(), Afterwards::Uncordoned);
+    let changes =
+        RestoreGuard::install(kubectl.clone(), request.kubectl.clone(), CordonPolicy::Uncordon);
     let drill =
-        Drill { reader: &reader, kubectl: &kubectl, changes: &changes, lease, served: &served };
+        Drill { reader: &reader, kubectl: &kubectl, guard: &changes, lease, api_paths: &served };
     let ended = drill.run(args, &request, &mut report).await;
     // Uncordon the node regardless of the outcome.
-    let back = changes.put_back();
+    let back = changes.restore();
     report.uncordoned = back.is_ok();
     let mut exit = match ended {
         Ok(exit) => exit,
@@ -222,46 +221,46 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         report.because = Some(format!("{}{}", before.unwrap_or_default(), failure.message));
         exit = exit.max(1);
     }
-    let exit = changes.signal().map_or(exit, Signal::exit);
-    reported(&report, &args.output, exit)
+    let exit = changes.received_signal().map_or(exit, Signal::exit_code);
+    print_report(&report, &args.output, exit)
 }
 
 /// Finds the lease given as `[NAMESPACE/]NAME`, or the worker's lease by default.
-fn chosen<'a>(wanted: Option<&str>, snapshot: &'a Snapshot) -> Result<&'a Lease, Failure> {
-    let wanted = wanted.unwrap_or(LEASE);
+fn find_lease<'a>(wanted: Option<&str>, snapshot: &'a Snapshot) -> Result<&'a Lease, Failure> {
+    let wanted = wanted.unwrap_or(DEFAULT_LEASE);
     let is = |lease: &&Lease| {
         let meta = &lease.metadata;
         meta.name == wanted
             || wanted.split_once('/') == Some((meta.namespace.as_str(), meta.name.as_str()))
     };
     snapshot.leases.all().map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
-    snapshot.leases.seen().iter().find(is).ok_or_else(|| {
+    snapshot.leases.loaded().iter().find(is).ok_or_else(|| {
         let hint = "see `kubectl gpustack-ha leases`; another one is given with --lease".to_owned();
         Failure::unreadable(format!("there is no lease {wanted}"), Some(hint))
     })
 }
 
 struct Drill<'a> {
-    reader: &'a Reader,
-    kubectl: &'a Kubectl,
-    changes: &'a Changes,
+    reader: &'a ApiReader,
+    kubectl: &'a KubectlRunner,
+    guard: &'a RestoreGuard,
     lease: &'a Lease,
     /// Paths of the aggregated APIs served from the lease's namespace.
-    served: &'a [String],
+    api_paths: &'a [String],
 }
 
 impl Drill<'_> {
     async fn run(
         &self,
         args: &DrillArgs,
-        request: &Request,
+        request: &DrainRequest,
         report: &mut DrillReport,
     ) -> Result<u8, Failure> {
-        let mut probes = self.probes();
-        let followed = RefCell::new(Followed::default());
+        let mut probes = self.build_probes();
+        let followed = RefCell::new(Takeover::default());
         let ended = tokio::select! {
-            signal = self.changes.stopped() => Ended::Stopped(signal),
-            ended = self.drained(args, request, &mut probes, &followed) => ended?,
+            signal = self.guard.wait_for_signal() => DrillDrainOutcome::Stopped(signal),
+            ended = self.drain_and_probe(args, request, &mut probes, &followed) => ended?,
         };
         let followed = followed.into_inner();
         report.probes = probes.into_iter().map(|probe| probe.result).collect();
@@ -271,17 +270,17 @@ impl Drill<'_> {
         report.since_drain_seconds = followed.after.map(|after| after.as_secs_f64());
         let unanswered = report.probes.iter().find(|probe| probe.failed > 0);
         (report.outcome, report.because) = match ended {
-            Ended::Refused(because) => (DrillOutcome::Refused, Some(because)),
-            Ended::Stopped(signal) => {
+            DrillDrainOutcome::Refused(because) => (DrillOutcome::Refused, Some(because)),
+            DrillDrainOutcome::Stopped(signal) => {
                 report.outcome = DrillOutcome::Aborted;
                 report.because = Some(format!("stopped by {}", signal.as_str()));
-                return Ok(signal.exit());
+                return Ok(signal.exit_code());
             }
-            Ended::Hangs => {
+            DrillDrainOutcome::Hangs => {
                 let because = "kubectl drain did not finish, see above".to_owned();
                 (DrillOutcome::Failed, Some(because))
             }
-            Ended::Drained => match (unanswered, followed.gap) {
+            DrillDrainOutcome::Drained => match (unanswered, followed.gap) {
                 (Some(probe), _) => {
                     let gap = probe.longest_gap_seconds;
                     let because = format!("{} was not answered for up to {gap:.0} s", probe.name);
@@ -300,55 +299,58 @@ impl Drill<'_> {
     }
 
     /// Drains the node, and keeps probing until another replica has led for a while.
-    async fn drained(
+    async fn drain_and_probe(
         &self,
         args: &DrillArgs,
-        request: &Request,
-        probes: &mut [Probe],
-        followed: &RefCell<Followed>,
-    ) -> Result<Ended, Failure> {
-        for _ in 0..BEFORE {
+        request: &DrainRequest,
+        probes: &mut [AvailabilityProbe],
+        followed: &RefCell<Takeover>,
+    ) -> Result<DrillDrainOutcome, Failure> {
+        for _ in 0..WARM_UP_ROUNDS {
             for probe in &mut *probes {
-                self.ask(probe).await;
+                self.run_probe(probe).await;
             }
         }
         if let Some(probe) = probes.iter().find(|probe| probe.result.failed > 0) {
             let name = &probe.result.name;
-            return Ok(Ended::Refused(format!("{name} was not answered before the drain")));
+            return Ok(DrillDrainOutcome::Refused(format!(
+                "{name} was not answered before the drain"
+            )));
         }
         let node = &request.nodes[0];
-        self.changes.cordon(&request.nodes)?;
-        let undo = request.kubectl.line(["uncordon", node]);
-        say(&format!("cordoned {node}; if this is killed, uncordon it: {undo}"));
+        self.guard.cordon(&request.nodes)?;
+        let undo = request.kubectl.command_line(["uncordon", node]);
+        log_progress(&format!("cordoned {node}; if this is killed, uncordon it: {undo}"));
         let words: Vec<String> = ["drain".to_owned(), node.clone()]
             .into_iter()
-            .chain(request.flag_words.iter().cloned())
+            .chain(request.flag_args.iter().cloned())
             .collect();
         let started = Instant::now();
-        let mut child = self.changes.start(&words)?;
+        let mut child = self.guard.spawn_drain(&words)?;
         let asking = async {
             let (mut drained, mut since) = (None, started);
             loop {
                 tokio::select! {
                     status = child.wait(), if drained.is_none() => {
-                        self.changes.ended();
+                        self.guard.record_drain_exit();
                         drained = Some(status.is_ok_and(|status| status.success()));
                         since = Instant::now();
                         if followed.borrow().to.is_none() {
-                            say("drained; waiting until another replica leads");
+                            log_progress("drained; waiting until another replica leads");
                         }
                     }
-                    () = tokio::time::sleep(TICK) => {}
+                    () = tokio::time::sleep(PROBE_INTERVAL) => {}
                 }
                 for probe in &mut *probes {
-                    self.ask(probe).await;
+                    self.run_probe(probe).await;
                 }
-                let late = started.elapsed() > LONGEST;
+                let late = started.elapsed() > DRILL_TIMEOUT;
                 // Keep probing after the takeover: failures tend to appear once the new leader
                 // starts.
                 let led = followed.borrow().to.is_some()
-                    && started.elapsed() > args.max_gap.min(Duration::from_secs(15)) + TICK * 5;
-                let too_long = since.elapsed() > args.max_gap + TICK * 5;
+                    && started.elapsed()
+                        > args.max_gap.min(Duration::from_secs(15)) + PROBE_INTERVAL * 5;
+                let too_long = since.elapsed() > args.max_gap + PROBE_INTERVAL * 5;
                 if late || drained.is_some() && (led || too_long) {
                     return drained == Some(true);
                 }
@@ -356,13 +358,13 @@ impl Drill<'_> {
         };
         let drained = tokio::select! {
             drained = asking => drained,
-            never = self.follow(started, followed) => match never {},
+            never = self.track_takeover(started, followed) => match never {},
         };
-        Ok(if drained { Ended::Drained } else { Ended::Hangs })
+        Ok(if drained { DrillDrainOutcome::Drained } else { DrillDrainOutcome::Hangs })
     }
 
     /// Polls the lease and records the takeover. Runs until the future is dropped.
-    async fn follow(&self, started: Instant, followed: &RefCell<Followed>) -> Infallible {
+    async fn track_takeover(&self, started: Instant, followed: &RefCell<Takeover>) -> Infallible {
         let from = &self.lease.spec.holder_identity;
         // A leader that exits without releasing the lease remains its holder until another replica
         // takes over, so the gap is measured from the last renewal.
@@ -371,9 +373,9 @@ impl Drill<'_> {
         let runs_out = u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
         let runs_out = Duration::from_secs(runs_out);
         loop {
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(LEASE_POLL_INTERVAL).await;
             let meta = &self.lease.metadata;
-            let mut now = Snapshot { source: Source::Live, ..Snapshot::default() };
+            let mut now = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
             let wanted = [(Kind::Lease, Scope::Namespace(meta.namespace.to_string()))];
             let known = followed.borrow().to.is_some();
             if known || self.reader.read(&wanted, &mut now).await.is_err() {
@@ -406,14 +408,14 @@ impl Drill<'_> {
                 followed.gap = Some(gap);
                 followed.after = Some(started.elapsed());
                 followed.to = Some(holder.clone());
-                say(&format!("{holder} leads"));
+                log_progress(&format!("{holder} leads"));
             }
         }
     }
 
-    fn probes(&self) -> Vec<Probe> {
-        let probe = |name: &str, connection, words: Vec<String>| Probe {
-            words,
+    fn build_probes(&self) -> Vec<AvailabilityProbe> {
+        let probe = |name: &str, connection, words: Vec<String>| AvailabilityProbe {
+            args: words,
             good: Instant::now(),
             result: ProbeResult {
                 name: name.to_owned(),
@@ -424,7 +426,7 @@ impl Drill<'_> {
             },
         };
         let mut probes = Vec::new();
-        for path in self.served {
+        for path in self.api_paths {
             probes.push(probe(path, "kept", Vec::new()));
             probes.push(probe(
                 path,
@@ -440,9 +442,9 @@ impl Drill<'_> {
         probes
     }
 
-    async fn ask(&self, probe: &mut Probe) {
-        let answered = match probe.words.as_slice() {
-            [] => self.reader.answers(&probe.result.name).await,
+    async fn run_probe(&self, probe: &mut AvailabilityProbe) {
+        let answered = match probe.args.as_slice() {
+            [] => self.reader.responds_to(&probe.result.name).await,
             words => self.kubectl.run(words).await.is_ok(),
         };
         probe.result.requests += 1;
@@ -463,15 +465,15 @@ impl Drill<'_> {
 }
 
 /// An availability check that is repeated during the drill.
-struct Probe {
+struct AvailabilityProbe {
     /// kubectl arguments. If empty, the request goes over this program's existing connection.
-    words: Vec<String>,
+    args: Vec<String>,
     good: Instant,
     result: ProbeResult,
 }
 
 /// The outcome of the drill's drain.
-enum Ended {
+enum DrillDrainOutcome {
     /// A probe failed before the drain started.
     Refused(String),
     /// A signal interrupted the drill.
@@ -484,7 +486,7 @@ enum Ended {
 
 /// The observed takeover of the lease.
 #[derive(Default)]
-struct Followed {
+struct Takeover {
     released: bool,
     to: Option<String>,
     gap: Option<Duration>,

@@ -3,19 +3,19 @@
 use clap::Args;
 
 use crate::checks::accelerators;
-use crate::checks::assessed::Request;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accelerators::AcceleratorStatus;
 use crate::document::finding::Verdict;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
 use crate::commands::common::nodes;
-use crate::commands::common::rights::Rights;
-use crate::commands::reading::whole;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::all_kinds;
 
 /// Arguments of `gpu`.
 #[derive(Args, Clone, Debug)]
@@ -29,40 +29,41 @@ pub struct GpuArgs {
     pub view: ViewFlags,
 }
 
-impl Question for GpuArgs {
+impl ReadOnlyCommand for GpuArgs {
     type Document = AcceleratorStatus;
 
     const NAME: &'static str = "gpu";
 
-    const ABOUT_INSTALL: bool = false;
+    const USES_INSTALL: bool = false;
 
-    fn given(&self) -> Given<'_> {
-        self.view.given()
+    fn common_flags(&self) -> CommonFlags<'_> {
+        self.view.common_flags()
     }
 
-    fn rights(&self) -> Rights {
-        whole::rights()
+    fn permissions(&self) -> Permissions {
+        all_kinds::permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.nodes.clone()
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         // Predicting where the pods fit needs the same objects as predicting a drain.
-        whole::read(connection).await
+        all_kinds::read(connection).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        _found: &Found<'_>,
-        request: &Request,
+        _found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(AcceleratorStatus, Verdict), Failure> {
         if !self.nodes.is_empty() {
-            nodes::named(&self.nodes, None, snapshot)?;
+            nodes::resolve(&self.nodes, None, snapshot)?;
         }
-        let document = accelerators::assess(snapshot, &nodes::plain(&self.nodes), request);
+        let document =
+            accelerators::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

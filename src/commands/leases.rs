@@ -2,20 +2,20 @@
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
 use crate::checks::leases;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::leases::LeaseStatus;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
-use crate::commands::common::rights::Rights;
-use crate::commands::reading::views::{self, Wanted};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::views::{self, ReadSpec};
 
 /// Arguments of `leases`.
 #[derive(Args, Clone, Debug)]
@@ -30,33 +30,33 @@ pub struct LeasesArgs {
 }
 
 impl LeasesArgs {
-    fn wanted(&self) -> Wanted {
-        Wanted {
+    fn read_spec(&self) -> ReadSpec {
+        ReadSpec {
             cluster: &[Kind::Node, Kind::Namespace],
             namespaced: &[Kind::Pod, Kind::ReplicaSet, Kind::Lease],
             ports: false,
-            all: self.all,
-            cluster_too: false,
+            all_namespaces: self.all,
+            include_control_plane: false,
         }
     }
 }
 
-impl Question for LeasesArgs {
+impl ReadOnlyCommand for LeasesArgs {
     type Document = LeaseStatus;
 
     const NAME: &'static str = "leases";
 
     const FALLS_BACK: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        self.view.given()
+    fn common_flags(&self) -> CommonFlags<'_> {
+        self.view.common_flags()
     }
 
-    fn rights(&self) -> Rights {
-        self.wanted().rights()
+    fn permissions(&self) -> Permissions {
+        self.read_spec().permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.all.then(|| "-A".to_owned()).into_iter().collect()
     }
 
@@ -64,17 +64,17 @@ impl Question for LeasesArgs {
         !self.all
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.wanted()).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
+        found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
-        let document = leases::assess(snapshot, found.one(), request);
+        let document = leases::assess(snapshot, found.single(), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

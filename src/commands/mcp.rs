@@ -13,22 +13,22 @@ use clap::{Args, Parser};
 use serde_json::{Value, json};
 
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::document::codes::Code;
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::render::brief;
 use crate::text::shell::shell_quote;
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::{SourceFlags, code};
-use crate::commands::common::{output, rights};
-use crate::commands::{Asked, reading};
+use crate::commands::common::flags::{SourceFlags, parse_code};
+use crate::commands::common::{output, rbac};
+use crate::commands::{ReadOnlySubcommand, reading};
 
-use arguments::{Form, Parameter};
-use protocol::{Frame, Message, Request, RpcError};
+use arguments::{Parameter, ParameterType};
+use protocol::{InputFrame, RpcError, RpcMessage, RpcRequest};
 
 /// Word limit of a tool response.
-const WORDS: usize = 280;
+const MAX_RESPONSE_WORDS: usize = 280;
 
 /// Arguments of `mcp`.
 #[derive(Args, Clone, Debug)]
@@ -45,102 +45,104 @@ pub struct McpArgs {
 /// An MCP tool backed by a read-only command.
 struct Tool {
     name: &'static str,
-    about: &'static str,
-    takes: &'static [Parameter],
+    description: &'static str,
+    parameters: &'static [Parameter],
     /// Command line for a call without arguments.
-    all: &'static [&'static str],
+    default_args: &'static [&'static str],
     /// Command line for a call with arguments.
-    some: &'static [&'static str],
+    args_with_names: &'static [&'static str],
 }
 
-const NODES: Parameter = Parameter { name: "nodes", about: "Names of nodes", form: Form::Names };
+const NODES_PARAMETER: Parameter =
+    Parameter { name: "nodes", description: "Names of nodes", form: ParameterType::Names };
 
-const CODE: Parameter = Parameter { name: "code", about: "Code of a finding", form: Form::Name };
+const CODE_PARAMETER: Parameter =
+    Parameter { name: "code", description: "Code of a finding", form: ParameterType::Name };
 
 /// The tool that answers from the documentation, without reading the cluster.
-const EXPLAIN: &str = "explain";
+const EXPLAIN_TOOL: &str = "explain";
 
 const TOOLS: &[Tool] = &[
     Tool {
         name: "drain_preflight",
-        about: "What kubectl drain of these nodes, all in one drain, would do: verdict, what goes \
+        description: "What kubectl drain of these nodes, all in one drain, would do: verdict, what goes \
             down, the way out and its cost. Without nodes, each node of the cluster as if drained \
             alone.",
-        takes: &[NODES],
-        all: &["drain-preflight", "--each"],
-        some: &["drain-preflight"],
+        parameters: &[NODES_PARAMETER],
+        default_args: &["drain-preflight", "--each"],
+        args_with_names: &["drain-preflight"],
     },
     Tool {
         name: "drain_plan",
-        about: "In which order to drain these nodes, or all, and which together.",
-        takes: &[NODES],
-        all: &["drain-plan"],
-        some: &["drain-plan"],
+        description: "In which order to drain these nodes, or all, and which together.",
+        parameters: &[NODES_PARAMETER],
+        default_args: &["drain-plan"],
+        args_with_names: &["drain-plan"],
     },
     Tool {
         name: "rollout_preflight",
-        about: "Whether a restart or a new image of these workloads would finish or stall, and what \
+        description: "Whether a restart or a new image of these workloads would finish or stall, and what \
             goes down. Without workloads, each one of the cluster on its own.",
-        takes: &[Parameter {
+        parameters: &[Parameter {
             name: "workloads",
-            about: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
-            form: Form::Names,
+            description: "Workloads as KIND/NAME, such as deployment/web, in any namespace.",
+            form: ParameterType::Names,
         }],
-        all: &["rollout-preflight", "-A"],
-        some: &["rollout-preflight", "-A"],
+        default_args: &["rollout-preflight", "-A"],
+        args_with_names: &["rollout-preflight", "-A"],
     },
     Tool {
         name: "node_failure",
-        about: "What goes down if these nodes fail without warning, for how long, and what to do. \
+        description: "What goes down if these nodes fail without warning, for how long, and what to do. \
             Without nodes, each node of the cluster as if it failed alone.",
-        takes: &[NODES],
-        all: &["node-failure", "--each"],
-        some: &["node-failure"],
+        parameters: &[NODES_PARAMETER],
+        default_args: &["node-failure", "--each"],
+        args_with_names: &["node-failure"],
     },
     Tool {
         name: "verify",
-        about: "Whether the cluster survives the loss of any one node, check by check.",
-        takes: &[],
-        all: &["verify"],
-        some: &[],
+        description: "Whether the cluster survives the loss of any one node, check by check.",
+        parameters: &[],
+        default_args: &["verify"],
+        args_with_names: &[],
     },
     Tool {
         name: "pdb",
-        about: "What each PodDisruptionBudget guards, and what it allows.",
-        takes: &[],
-        all: &["pdb", "-A"],
-        some: &[],
+        description: "What each PodDisruptionBudget guards, and what it allows.",
+        parameters: &[],
+        default_args: &["pdb", "-A"],
+        args_with_names: &[],
     },
     Tool {
         name: "placement",
-        about: "On which nodes the replicas of each workload are, and what a lost node takes.",
-        takes: &[],
-        all: &["placement", "-A"],
-        some: &[],
+        description: "On which nodes the replicas of each workload are, and what a lost node takes.",
+        parameters: &[],
+        default_args: &["placement", "-A"],
+        args_with_names: &[],
     },
     Tool {
         name: "gpu",
-        about: "Who uses accelerators on these nodes, or all, and where else there is room.",
-        takes: &[NODES],
-        all: &["gpu"],
-        some: &["gpu"],
+        description: "Who uses accelerators on these nodes, or all, and where else there is room.",
+        parameters: &[NODES_PARAMETER],
+        default_args: &["gpu"],
+        args_with_names: &["gpu"],
     },
     Tool {
-        name: EXPLAIN,
-        about: "What the code of a finding means, such as pdb-blocks-drain, and how to fix it.",
-        takes: &[CODE],
-        all: &[],
-        some: &[],
+        name: EXPLAIN_TOOL,
+        description: "What the code of a finding means, such as pdb-blocks-drain, and how to fix it.",
+        parameters: &[CODE_PARAMETER],
+        default_args: &[],
+        args_with_names: &[],
     },
 ];
 
 impl Tool {
     /// Returns the tool's entry in the `tools/list` response.
-    fn described(&self) -> Value {
+    fn to_json(&self) -> Value {
         json!({
             "name": self.name,
-            "description": self.about,
-            "inputSchema": arguments::schema(self.takes),
+            "description": self.description,
+            "inputSchema": arguments::input_schema(self.parameters),
             "annotations": {"readOnlyHint": true},
         })
     }
@@ -148,9 +150,9 @@ impl Tool {
 
 /// A question as it is typed.
 #[derive(Parser)]
-struct Line {
+struct ToolCommandLine {
     #[command(subcommand)]
-    question: Asked,
+    question: ReadOnlySubcommand,
 }
 
 /// Serves requests until stdin closes, and returns the exit code.
@@ -159,9 +161,9 @@ struct Line {
 /// Fails if stdin cannot be read or stdout cannot be written.
 pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
-        let kubectl = Kubectl::new(connection.repeat());
+        let kubectl = CommandBuilder::new(connection.to_shell_args());
         let namespace = connection.namespace.as_deref();
-        return rights::print("mcp", &reading::whole::rights(), namespace, &kubectl);
+        return rbac::print_roles("mcp", &reading::all_kinds::permissions(), namespace, &kubectl);
     }
     if args.source.filename.iter().any(|file| file.as_os_str() == "-") {
         return Err(Failure::usage("standard input is for the assistant: give a file", None));
@@ -169,40 +171,40 @@ pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Fai
     if io::stdin().is_terminal() {
         crate::tell!("note: this is for an assistant, see --help; Ctrl-C ends it");
     }
-    Progress::forbid();
-    let server = Server { source: &args.source, connection };
+    ProgressLine::disable();
+    let server = McpServer { source: &args.source, connection };
     let unreadable =
         |error| Failure::unreadable(format!("cannot read the requests: {error}"), None);
     while let Some(frame) = protocol::read_frame(&mut io::stdin().lock()).map_err(unreadable)? {
-        if let Some(answer) = server.answer(frame).await {
+        if let Some(answer) = server.handle_frame(frame).await {
             let mut out = io::stdout().lock();
-            output::printed(writeln!(out, "{answer}").and_then(|()| out.flush()))?;
+            output::check_write(writeln!(out, "{answer}").and_then(|()| out.flush()))?;
         }
     }
     Ok(0)
 }
 
 /// Extracts the summary, "When it is raised" and "How to fix it" from a finding's documentation.
-fn explained(code: Code) -> String {
-    let mut parts = code.page().split("\n## ");
+fn explain_code(code: Code) -> String {
+    let mut parts = code.explanation().split("\n## ");
     let means = parts.next().unwrap_or_default();
     let wanted = parts
         .filter(|part| part.starts_with("When it is raised") || part.starts_with("How to fix it"));
     std::iter::once(means).chain(wanted).map(str::trim).collect::<Vec<_>>().join("\n\n")
 }
 
-struct Server<'a> {
+struct McpServer<'a> {
     source: &'a SourceFlags,
     connection: &'a ConnectionFlags,
 }
 
-impl Server<'_> {
+impl McpServer<'_> {
     /// Handles one line of input. Returns `None` if it holds no request.
-    async fn answer(&self, frame: Frame) -> Option<Value> {
+    async fn handle_frame(&self, frame: InputFrame) -> Option<Value> {
         match frame {
-            Frame::Invalid(error) => Some(error.response(&Value::Null)),
-            Frame::Single(message) => self.respond(&message).await,
-            Frame::Batch(messages) => {
+            InputFrame::Invalid(error) => Some(error.response(&Value::Null)),
+            InputFrame::Single(message) => self.respond(&message).await,
+            InputFrame::Batch(messages) => {
                 let mut responses = Vec::new();
                 for message in &messages {
                     responses.extend(self.respond(message).await);
@@ -213,24 +215,24 @@ impl Server<'_> {
     }
 
     async fn respond(&self, message: &Value) -> Option<Value> {
-        match Message::parse(message) {
-            Message::OneWay => None,
-            Message::Invalid(id, error) => Some(error.response(id)),
-            Message::Request(request) => Some(match self.dispatch(&request).await {
+        match RpcMessage::parse(message) {
+            RpcMessage::OneWay => None,
+            RpcMessage::Invalid(id, error) => Some(error.response(id)),
+            RpcMessage::Request(request) => Some(match self.dispatch(&request).await {
                 Ok(result) => request.response(result),
                 Err(error) => error.response(request.id),
             }),
         }
     }
 
-    async fn dispatch(&self, request: &Request<'_>) -> Result<Value, RpcError> {
+    async fn dispatch(&self, request: &RpcRequest<'_>) -> Result<Value, RpcError> {
         match request.method {
             "initialize" => Ok(request.initialize_result()),
             "server/discover" => Ok(request.discover_result()),
             "ping" => Ok(json!({})),
             "tools/list" => {
-                let tools: Vec<Value> = TOOLS.iter().map(Tool::described).collect();
-                Ok(request.cacheable(json!({"tools": tools})))
+                let tools: Vec<Value> = TOOLS.iter().map(Tool::to_json).collect();
+                Ok(request.with_cache_hints(json!({"tools": tools})))
             }
             "tools/call" => {
                 let invalid = |message: &str| RpcError::InvalidParams(message.to_owned());
@@ -241,9 +243,9 @@ impl Server<'_> {
                     return Err(invalid("the arguments must be an object"));
                 }
                 // Return failures as tool results, so that the model can correct its call.
-                let (text, failed) = match self.call(tool, arguments).await {
+                let (text, failed) = match self.call_tool(tool, arguments).await {
                     Ok(text) => (text, false),
-                    Err(failure) => (failure.text(), true),
+                    Err(failure) => (failure.format_error(), true),
                 };
                 Ok(json!({"content": [{"type": "text", "text": text}], "isError": failed}))
             }
@@ -251,13 +253,13 @@ impl Server<'_> {
         }
     }
 
-    async fn call(&self, tool: &Tool, arguments: &Value) -> Result<String, Failure> {
-        let names = arguments::validate(tool.takes, arguments)?;
-        if tool.name == EXPLAIN {
-            let code = code(&names.concat()).map_err(|error| Failure::usage(error, None))?;
-            return Ok(explained(code));
+    async fn call_tool(&self, tool: &Tool, arguments: &Value) -> Result<String, Failure> {
+        let names = arguments::validate(tool.parameters, arguments)?;
+        if tool.name == EXPLAIN_TOOL {
+            let code = parse_code(&names.concat()).map_err(|error| Failure::usage(error, None))?;
+            return Ok(explain_code(code));
         }
-        let command = if names.is_empty() { tool.all } else { tool.some };
+        let command = if names.is_empty() { tool.default_args } else { tool.args_with_names };
         let files =
             self.source.filename.iter().flat_map(|file| ["-f".into(), OsString::from(file)]);
         let source: Vec<OsString> =
@@ -268,13 +270,14 @@ impl Server<'_> {
             // `--` keeps names supplied by the model from being parsed as flags.
             .chain(["--".into()])
             .chain(names.iter().map(OsString::from));
-        let line =
-            Line::try_parse_from(words).map_err(|error| Failure::usage(error.to_string(), None))?;
-        let page = line.question.page(self.connection).await?;
+        let line = ToolCommandLine::try_parse_from(words)
+            .map_err(|error| Failure::usage(error.to_string(), None))?;
+        let page = line.question.run_to_page(self.connection).await?;
         let again = ["kubectl", "gpustack-ha"].into_iter().chain(command.iter().copied());
         let again = again.chain(names.iter().map(String::as_str)).map(shell_quote);
         let source = source.iter().map(|word| shell_quote(&word.to_string_lossy()));
-        let again: Vec<String> = again.chain(source).chain(self.connection.repeat()).collect();
-        Ok(brief::text(&page, WORDS, &again.join(" ")))
+        let again: Vec<String> =
+            again.chain(source).chain(self.connection.to_shell_args()).collect();
+        Ok(brief::render(&page, MAX_RESPONSE_WORDS, &again.join(" ")))
     }
 }

@@ -7,7 +7,7 @@
 //! ```text
 //! arguments ──► answer ──► reading ──► snapshot ──► install ──► checks ──► document ──► output ──► exit code
 //! ```
-//! To add a read-only command, implement [`answer::Question`] in a new module and list it in the
+//! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it in the
 //! `questions!` call below.
 
 pub mod common;
@@ -33,8 +33,8 @@ pub mod verify;
 pub mod version;
 
 use clap::Subcommand;
-use common::answer;
 use common::failure::Failure;
+use common::pipeline;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::render::page::Page;
@@ -43,23 +43,23 @@ macro_rules! questions {
     ($($(#[$about:meta])* $name:ident($arguments:ty),)*) => {
         /// The questions, as commands.
         #[derive(Debug, Subcommand)]
-        pub enum Asked { $($(#[$about])* $name($arguments),)* }
+        pub enum ReadOnlySubcommand { $($(#[$about])* $name($arguments),)* }
 
-        impl Asked {
+        impl ReadOnlySubcommand {
             /// Runs the command and returns the exit code.
             ///
             /// # Errors
             /// Fails on invalid arguments, or an unreadable cluster or file.
-            pub async fn answer(&self, connection: &ConnectionFlags) -> Result<u8, Failure> {
-                match self { $(Self::$name(question) => answer::run(question, connection).await,)* }
+            pub async fn run(&self, connection: &ConnectionFlags) -> Result<u8, Failure> {
+                match self { $(Self::$name(question) => pipeline::run(question, connection).await,)* }
             }
 
             /// Runs the command and returns its human-readable page.
             ///
             /// # Errors
-            /// Same as [`Self::answer`].
-            pub async fn page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
-                match self { $(Self::$name(question) => answer::page(question, connection).await,)* }
+            /// Same as [`Self::run`].
+            pub async fn run_to_page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
+                match self { $(Self::$name(question) => pipeline::run_to_page(question, connection).await,)* }
             }
         }
     };

@@ -5,31 +5,31 @@ use std::time::Instant;
 use clap::Args;
 use serde::Serialize;
 
-use crate::checks::{assessed, failure, listed};
+use crate::checks::{failure, join_names, results};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::objects::LabelSelector;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::node_failure::{NodeFailure, NodeFailures};
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::maintenance::each_failure;
 use crate::remediation::advice;
 use crate::render::page::{Page, Report};
-use crate::render::prometheus::Metric;
-use crate::simulation::before::Before;
+use crate::render::prometheus::Gauge;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::model::Effort;
 
-use crate::commands::common::answer::{Given, Question};
-use crate::commands::common::drain_flags::selector;
+use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
     DowntimeFlags, FailOn, InstallFlags, OutputFlags, RoutineFlags, SourceFlags, WithFlags,
-    accepted, fail_on_except,
+    fail_on_except, parse_accept,
 };
 use crate::commands::common::nodes;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
 
 /// Arguments of `node-failure`.
@@ -45,7 +45,7 @@ pub struct NodeFailureArgs {
     pub nodes: Vec<String>,
 
     /// Select the nodes with these labels
-    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = selector, conflicts_with = "nodes")]
+    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = parse_selector, conflicts_with = "nodes")]
     pub selector: Option<LabelSelector>,
 
     /// Show one row per node, each as if it failed alone
@@ -63,8 +63,8 @@ pub struct NodeFailureArgs {
     /// Ignore these findings in the verdict
     ///
     /// Separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     #[command(flatten)]
     pub downtime: DowntimeFlags,
@@ -88,12 +88,12 @@ pub struct NodeFailureArgs {
 /// The prediction for one failure, or for each of several.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
-pub enum Prediction {
+pub enum FailureOutput {
     One(Box<NodeFailure>),
     Each(Box<NodeFailures>),
 }
 
-impl Report for Prediction {
+impl Report for FailureOutput {
     fn page(&self, wide: bool) -> Page {
         match self {
             Self::One(document) => document.page(wide),
@@ -108,7 +108,7 @@ impl Report for Prediction {
         }
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
+    fn metrics(&self) -> Option<Vec<Gauge>> {
         match self {
             Self::One(document) => document.metrics(),
             Self::Each(document) => document.metrics(),
@@ -133,7 +133,7 @@ impl NodeFailureArgs {
     }
 
     /// Returns the arguments that repeat this invocation, without the source flags.
-    fn arguments(&self, nodes: &[String]) -> Vec<String> {
+    fn invocation_args(&self, nodes: &[String]) -> Vec<String> {
         let mut words = vec![Self::NAME.to_owned()];
         words.extend(nodes.iter().filter(|_| self.names_nodes()).cloned());
         words.extend(self.each.then(|| "--each".to_owned()));
@@ -147,30 +147,35 @@ impl NodeFailureArgs {
         &self,
         snapshot: &Snapshot,
         nodes: &[String],
-        request: &failure::Request<'_>,
+        request: &failure::FailureOptions<'_>,
     ) -> NodeFailure {
-        let mut document = failure::assess(&Before::new(snapshot), nodes, request);
-        if self.output.output.shows_ways() {
-            advice::tried(&mut document.findings, snapshot, request.install, |changed, install| {
-                // A few runs per command keep the advice from taking longer than the prediction.
-                let effort = Effort { quick: true, ..Effort::default() };
-                let request = failure::Request { install, effort, ..*request };
-                failure::assess(&Before::new(changed), nodes, &request).findings
-            });
+        let mut document = failure::assess(&Baseline::new(snapshot), nodes, request);
+        if self.output.output.shows_plans() {
+            advice::verify_remedies(
+                &mut document.findings,
+                snapshot,
+                request.install,
+                |changed, install| {
+                    // A few runs per command keep the advice from taking longer than the prediction.
+                    let effort = Effort { quick: true, ..Effort::default() };
+                    let request = failure::FailureOptions { install, effort, ..*request };
+                    failure::assess(&Baseline::new(changed), nodes, &request).findings
+                },
+            );
         }
         document
     }
 }
 
-impl Question for NodeFailureArgs {
-    type Document = Prediction;
+impl ReadOnlyCommand for NodeFailureArgs {
+    type Document = FailureOutput;
 
     const NAME: &'static str = "node-failure";
 
-    const FORETELLS: bool = true;
+    const PREDICTS_DRAIN: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        Given {
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             source: &self.source,
             with: &self.with.with,
             release: self.install.release.as_deref(),
@@ -183,11 +188,11 @@ impl Question for NodeFailureArgs {
         }
     }
 
-    fn rights(&self) -> Rights {
-        reading::whole::rights()
+    fn permissions(&self) -> Permissions {
+        reading::all_kinds::permissions()
     }
 
-    async fn refuse(&self, _: &ConnectionFlags) -> Result<(), Failure> {
+    async fn validate(&self, _: &ConnectionFlags) -> Result<(), Failure> {
         if self.names_nodes() || self.is_each() {
             return Ok(());
         }
@@ -195,8 +200,8 @@ impl Question for NodeFailureArgs {
         Err(Failure::usage("no node given", Some(hint.to_owned())))
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        reading::whole::read(connection).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        reading::all_kinds::read(connection).await
     }
 
     fn namespace(&self, _: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
@@ -206,35 +211,35 @@ impl Question for NodeFailureArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        options: &assessed::Request,
-    ) -> Result<(Prediction, Verdict), Failure> {
-        let nodes = nodes::named(&self.nodes, self.selector.as_ref(), snapshot)?;
-        let kubectl = options.kubectl.clone().asking(self.arguments(&nodes));
-        let request = failure::Request {
-            options: &assessed::Request { kubectl, ..options.clone() },
-            install: found.one(),
+        found: &Installations<'_>,
+        options: &results::ViewOptions,
+    ) -> Result<(FailureOutput, Verdict), Failure> {
+        let nodes = nodes::resolve(&self.nodes, self.selector.as_ref(), snapshot)?;
+        let kubectl = options.kubectl.clone().with_invocation(self.invocation_args(&nodes));
+        let request = failure::FailureOptions {
+            options: &results::ViewOptions { kubectl, ..options.clone() },
+            install: found.single(),
             max_downtime: self.downtime.max_downtime,
             effort: Effort::default(),
         };
-        let _working = Progress::new("simulating the failure", Instant::now());
+        let _working = ProgressLine::new("simulating the failure", Instant::now());
         if !self.is_each() {
             let document = self.assess_one(snapshot, &nodes, &request);
             let verdict = document.verdict;
-            return Ok((Prediction::One(Box::new(document)), verdict));
+            return Ok((FailureOutput::One(Box::new(document)), verdict));
         }
         let domains = match self.each_zone {
             true => each_failure::by_zone(snapshot, &nodes),
             false => each_failure::by_node(nodes.clone()),
         };
         if domains.is_empty() {
-            let what = format!("no zone label on {}", listed(&nodes));
+            let what = format!("no zone label on {}", join_names(&nodes));
             let hint =
                 "label the nodes with topology.kubernetes.io/zone, or select a group with -l";
             return Err(Failure::usage(what, Some(hint.to_owned())));
         }
         let document = each_failure::assess(snapshot, &domains, &request);
         let verdict = document.verdict;
-        Ok((Prediction::Each(Box::new(document)), verdict))
+        Ok((FailureOutput::Each(Box::new(document)), verdict))
     }
 }

@@ -2,21 +2,21 @@
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
-use crate::checks::{listed, pdb};
+use crate::checks::results::ViewOptions;
+use crate::checks::{join_names, pdb};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::budgets::BudgetStatus;
+use crate::document::budgets::BudgetView;
 use crate::document::finding::Verdict;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::remediation::advice;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
-use crate::commands::common::rights::Rights;
-use crate::commands::reading::views::{self, Wanted};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::views::{self, ReadSpec};
 
 /// Arguments of `pdb`.
 #[derive(Args, Clone, Debug)]
@@ -35,8 +35,8 @@ pub struct PdbArgs {
 }
 
 impl PdbArgs {
-    fn wanted(&self) -> Wanted {
-        Wanted {
+    fn read_spec(&self) -> ReadSpec {
+        ReadSpec {
             // Nodes determine how many replicas fit.
             cluster: &[Kind::CustomResourceDefinition, Kind::Node, Kind::Namespace],
             namespaced: &[
@@ -50,28 +50,28 @@ impl PdbArgs {
                 Kind::HorizontalPodAutoscaler,
             ],
             ports: false,
-            all: !self.needs_install(),
-            cluster_too: false,
+            all_namespaces: !self.needs_install(),
+            include_control_plane: false,
         }
     }
 }
 
-impl Question for PdbArgs {
-    type Document = BudgetStatus;
+impl ReadOnlyCommand for PdbArgs {
+    type Document = BudgetView;
 
     const NAME: &'static str = "pdb";
 
     const FALLS_BACK: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        self.view.given()
+    fn common_flags(&self) -> CommonFlags<'_> {
+        self.view.common_flags()
     }
 
-    fn rights(&self) -> Rights {
-        self.wanted().rights()
+    fn permissions(&self) -> Permissions {
+        self.read_spec().permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.name.iter().cloned().chain(self.all.then(|| "-A".to_owned())).collect()
     }
 
@@ -79,22 +79,26 @@ impl Question for PdbArgs {
         !self.all && self.name.is_none()
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.wanted()).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
-    ) -> Result<(BudgetStatus, Verdict), Failure> {
+        found: &Installations<'_>,
+        request: &ViewOptions,
+    ) -> Result<(BudgetView, Verdict), Failure> {
         let only = request.namespace.clone().filter(|_| self.name.is_some() && !self.all);
-        let request = &Request { only: only.or_else(|| request.only.clone()), ..request.clone() };
-        let mut document = pdb::assess(snapshot, found.one(), request);
-        advice::tried(&mut document.findings, snapshot, found.one(), |changed, install| {
-            pdb::assess(changed, install, request).findings
-        });
+        let request =
+            &ViewOptions { only: only.or_else(|| request.only.clone()), ..request.clone() };
+        let mut document = pdb::assess(snapshot, found.single(), request);
+        advice::verify_remedies(
+            &mut document.findings,
+            snapshot,
+            found.single(),
+            |changed, install| pdb::assess(changed, install, request).findings,
+        );
         if let Some(name) = &self.name {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
             pdb::keep_named(&mut document, name);
@@ -111,7 +115,7 @@ fn not_found(name: &str, namespace: Option<&str>, others: &[String]) -> Failure 
     let place = namespace.map(|it| format!(" in namespace {it}")).unwrap_or_default();
     let hint = match others {
         [] => "`kubectl gpustack-ha pdb -A` lists all".to_owned(),
-        _ => format!("there are: {}", listed(others)),
+        _ => format!("there are: {}", join_names(others)),
     };
     Failure::usage(format!("there is no PDB {name}{place}"), Some(hint))
 }

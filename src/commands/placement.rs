@@ -2,21 +2,21 @@
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
 use crate::checks::placement;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
-use crate::document::placement::Placement;
-use crate::gpustack::install::Found;
+use crate::document::placement::PlacementStatus;
+use crate::gpustack::install::Installations;
 use crate::remediation::advice;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
-use crate::commands::common::rights::Rights;
-use crate::commands::reading::views::{self, Wanted};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::views::{self, ReadSpec};
 
 /// Arguments of `placement`.
 #[derive(Args, Clone, Debug)]
@@ -31,8 +31,8 @@ pub struct PlacementArgs {
 }
 
 impl PlacementArgs {
-    fn wanted(&self) -> Wanted {
-        Wanted {
+    fn read_spec(&self) -> ReadSpec {
+        ReadSpec {
             cluster: &[
                 Kind::Node,
                 Kind::Namespace,
@@ -53,28 +53,28 @@ impl PlacementArgs {
                 Kind::Service,
             ],
             ports: true,
-            all: self.all,
-            cluster_too: false,
+            all_namespaces: self.all,
+            include_control_plane: false,
         }
     }
 }
 
-impl Question for PlacementArgs {
-    type Document = Placement;
+impl ReadOnlyCommand for PlacementArgs {
+    type Document = PlacementStatus;
 
     const NAME: &'static str = "placement";
 
     const FALLS_BACK: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        self.view.given()
+    fn common_flags(&self) -> CommonFlags<'_> {
+        self.view.common_flags()
     }
 
-    fn rights(&self) -> Rights {
-        self.wanted().rights()
+    fn permissions(&self) -> Permissions {
+        self.read_spec().permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         self.all.then(|| "-A".to_owned()).into_iter().collect()
     }
 
@@ -82,20 +82,23 @@ impl Question for PlacementArgs {
         !self.all
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.wanted()).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
-    ) -> Result<(Placement, Verdict), Failure> {
-        let mut document = placement::assess(snapshot, found.one(), request);
-        advice::tried(&mut document.findings, snapshot, found.one(), |changed, install| {
-            placement::assess(changed, install, request).findings
-        });
+        found: &Installations<'_>,
+        request: &ViewOptions,
+    ) -> Result<(PlacementStatus, Verdict), Failure> {
+        let mut document = placement::assess(snapshot, found.single(), request);
+        advice::verify_remedies(
+            &mut document.findings,
+            snapshot,
+            found.single(),
+            |changed, install| placement::assess(changed, install, request).findings,
+        );
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -4,27 +4,27 @@ use std::collections::BTreeSet;
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
+use crate::checks::results::ViewOptions;
 use crate::checks::rollout::{self, Change, Options};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
 use crate::document::finding::Verdict;
 use crate::document::rollout::RolloutPreflight;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::what_if::Invocation;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
     self, DowntimeFlags, FailOn, OutputFlags, SourceFlags, WithFlags,
 };
-use crate::commands::common::rights::Rights;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
 use crate::commands::common::with;
-use crate::commands::reading::whole;
+use crate::commands::reading::all_kinds;
 
 const KINDS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
 
@@ -46,14 +46,14 @@ pub struct RolloutPreflightArgs {
     pub all: bool,
 
     /// Exit 1 on at-risk, unsafe, blocked or never
-    #[arg(long, value_parser = flags::drain_verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    #[arg(long, value_parser = flags::drain_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
     /// Ignore these findings in the verdict
     ///
     /// Separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = flags::parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// The outages that are tolerated.
     #[command(flatten)]
@@ -104,16 +104,16 @@ impl RolloutPreflightArgs {
     }
 }
 
-impl Question for RolloutPreflightArgs {
+impl ReadOnlyCommand for RolloutPreflightArgs {
     type Document = RolloutPreflight;
 
     const NAME: &'static str = "rollout-preflight";
-    const FORETELLS: bool = true;
-    const ABOUT_INSTALL: bool = false;
+    const PREDICTS_DRAIN: bool = true;
+    const USES_INSTALL: bool = false;
     const APPLIES_CHANGES: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        Given {
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             source: &self.source,
             with: &self.with.with,
             release: None,
@@ -126,11 +126,11 @@ impl Question for RolloutPreflightArgs {
         }
     }
 
-    fn rights(&self) -> Rights {
-        whole::rights()
+    fn permissions(&self) -> Permissions {
+        all_kinds::permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         let changes = self.with.with.iter().flat_map(|it| ["--with".to_owned(), it.clone()]);
         self.workloads
             .iter()
@@ -141,19 +141,19 @@ impl Question for RolloutPreflightArgs {
     }
 
     fn is_blocked(document: &RolloutPreflight) -> bool {
-        let mut open = document.findings.iter().filter(|finding| finding.counts());
+        let mut open = document.findings.iter().filter(|finding| finding.affects_verdict());
         open.any(|finding| matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected))
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        whole::read(connection).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        all_kinds::read(connection).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
+        found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(RolloutPreflight, Verdict), Failure> {
         let connection =
             ConnectionFlags { namespace: request.namespace.clone(), ..ConnectionFlags::default() };
@@ -163,8 +163,8 @@ impl Question for RolloutPreflightArgs {
     fn assess_in_context(
         &self,
         snapshot: &Snapshot,
-        _: &Found<'_>,
-        request: &Request,
+        _: &Installations<'_>,
+        request: &ViewOptions,
         connection: &ConnectionFlags,
     ) -> Result<(RolloutPreflight, Verdict), Failure> {
         let invocation = with::invocation(snapshot, connection).for_workloads();

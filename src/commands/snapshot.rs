@@ -9,12 +9,12 @@ use clap::Args;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{Reason, Scope, Snapshot, Source};
-use crate::document::kubectl::Kubectl;
+use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot, SnapshotSource};
+use crate::document::kubectl::CommandBuilder;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
-use crate::commands::common::rights;
+use crate::commands::common::rbac;
 use crate::commands::reading;
 
 /// Arguments of `snapshot`.
@@ -43,10 +43,10 @@ pub struct SnapshotArgs {
 /// Fails if the cluster or an input file cannot be read, or the output cannot be written.
 pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
-        let kubectl = Kubectl::new(connection.repeat());
-        return rights::print(
+        let kubectl = CommandBuilder::new(connection.to_shell_args());
+        return rbac::print_roles(
             "snapshot",
-            &reading::whole::rights(),
+            &reading::all_kinds::permissions(),
             connection.namespace.as_deref(),
             &kubectl,
         );
@@ -60,7 +60,7 @@ pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8
         ));
     }
     let snapshot = if args.source.filename.is_empty() {
-        reading::whole::read(connection).await?
+        reading::all_kinds::read(connection).await?
     } else {
         reading::from_files(&args.source)?
     };
@@ -81,39 +81,39 @@ pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8
             })?,
         },
         Some(path) => {
-            replace(path, &snapshot).map_err(|error| {
+            write_atomically(path, &snapshot).map_err(|error| {
                 Failure::unreadable(format!("cannot write {}: {error}", path.display()), None)
             })?;
         }
     }
-    tell(&snapshot);
+    report_unread(&snapshot);
     Ok(0)
 }
 
 /// Reports on stderr what could not be read from a live cluster.
-fn tell(snapshot: &Snapshot) {
-    if snapshot.source == Source::Files {
+fn report_unread(snapshot: &Snapshot) {
+    if snapshot.source == SnapshotSource::Files {
         return;
     }
     for kind in Kind::ALL {
         for (scope, outcome) in snapshot.objects.coverage(*kind) {
             let Err(missing) = outcome else { continue };
             // A forbidden cluster-wide list is reported once, not again for each namespace.
-            if *scope == Scope::Cluster || missing.reason != Reason::Forbidden {
-                crate::tell!("note: {}", crate::text::harmless(&missing.to_string(), false));
+            if *scope == Scope::Cluster || missing.reason != NotReadReason::Forbidden {
+                crate::tell!("note: {}", crate::text::escape(&missing.to_string(), false));
             }
         }
     }
 }
 
 /// Writes the snapshot atomically, through a temporary file in the same directory.
-fn replace(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
+fn write_atomically(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
     let mut name = std::ffi::OsString::from(".");
     name.push(path.file_name().ok_or(io::ErrorKind::InvalidInput)?);
     name.push(format!(".{}.tmp", std::process::id()));
     let beside = path.with_file_name(name);
-    let file = create(&beside)?;
-    let written = fill(file, snapshot).and_then(|()| fs::rename(&beside, path));
+    let file = create_private_file(&beside)?;
+    let written = write_snapshot(file, snapshot).and_then(|()| fs::rename(&beside, path));
     if written.is_err() {
         // Ignore cleanup errors so that the original error is returned.
         let _ = fs::remove_file(&beside);
@@ -121,14 +121,14 @@ fn replace(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
     written
 }
 
-fn fill(file: File, snapshot: &Snapshot) -> io::Result<()> {
+fn write_snapshot(file: File, snapshot: &Snapshot) -> io::Result<()> {
     let mut out = BufWriter::new(file);
     files::write(snapshot, &mut out)?;
     out.into_inner().map_err(io::IntoInnerError::into_error)?.sync_all()
 }
 
 /// Creates a new file that only its owner can access.
-fn create(path: &Path) -> io::Result<File> {
+fn create_private_file(path: &Path) -> io::Result<File> {
     let mut options = OpenOptions::new();
     options.write(true).create_new(true);
     #[cfg(unix)]

@@ -4,22 +4,22 @@ use std::time::Instant;
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::stuck::StuckNodes;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
 use crate::maintenance::stuck;
 use crate::remediation;
 
-use crate::commands::common::answer::{Given, Question};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::ViewFlags;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
+use crate::commands::common::rbac::Permissions;
 use crate::commands::reading;
 
 /// Arguments of `stuck`.
@@ -34,30 +34,30 @@ pub struct StuckArgs {
     pub metrics_to: Option<String>,
 }
 
-impl Question for StuckArgs {
+impl ReadOnlyCommand for StuckArgs {
     type Document = StuckNodes;
 
     const NAME: &'static str = "stuck";
 
-    const FORETELLS: bool = true;
+    const PREDICTS_DRAIN: bool = true;
 
-    fn given(&self) -> Given<'_> {
-        Given { metrics_to: self.metrics_to.as_deref(), ..self.view.given() }
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags { metrics_to: self.metrics_to.as_deref(), ..self.view.common_flags() }
     }
 
-    fn rights(&self) -> Rights {
-        reading::drain::rights()
+    fn permissions(&self) -> Permissions {
+        reading::drain::permissions()
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let flags = DrainFlags::default();
-        let question = reading::drain::Question { names: &[], each: false, flags: &flags };
+        let question = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
         let held = |snapshot: &Snapshot| {
             snapshot
                 .nodes
                 .all()
                 .map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
-            Ok(stuck::held(snapshot))
+            Ok(stuck::held_nodes(snapshot))
         };
         let (snapshot, _) = reading::drain::read(connection, &question, held).await?;
         Ok(snapshot)
@@ -70,16 +70,16 @@ impl Question for StuckArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
+        found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(StuckNodes, Verdict), Failure> {
         snapshot.nodes.all().map_err(|missing| {
             let hint = files::CAPTURE_HINT.to_owned();
             Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
         })?;
-        let _working = Progress::new("simulating the drains", Instant::now());
+        let _working = ProgressLine::new("simulating the drains", Instant::now());
         let document = stuck::assess(snapshot, found, request, |drain, request| {
-            remediation::add(drain, snapshot, found, request);
+            remediation::attach_plans(drain, snapshot, found, request);
         });
         let verdict = document.verdict;
         Ok((document, verdict))

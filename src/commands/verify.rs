@@ -2,21 +2,21 @@
 
 use clap::Args;
 
-use crate::checks::assessed::Request;
+use crate::checks::results::ViewOptions;
 use crate::checks::verify;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
-use crate::gpustack::install::{self, Found};
+use crate::gpustack::install::{self, Installations};
 use crate::remediation::advice;
 
-use crate::commands::common::answer::{Given, Question, no_install};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{FailOn, RoutineFlags, ViewFlags, fail_on_except};
-use crate::commands::common::rights::Rights;
-use crate::commands::reading::views::{self, Wanted};
+use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand, no_install_error};
+use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::views::{self, ReadSpec};
 
 /// Arguments of `verify`.
 #[derive(Args, Clone, Debug)]
@@ -38,8 +38,8 @@ pub struct VerifyArgs {
 }
 
 impl VerifyArgs {
-    fn wanted(&self) -> Wanted {
-        Wanted {
+    fn read_spec(&self) -> ReadSpec {
+        ReadSpec {
             cluster: &[
                 Kind::Node,
                 Kind::Namespace,
@@ -61,31 +61,31 @@ impl VerifyArgs {
                 Kind::Service,
             ],
             ports: true,
-            all: false,
-            cluster_too: true,
+            all_namespaces: false,
+            include_control_plane: true,
         }
     }
 }
 
-impl Question for VerifyArgs {
+impl ReadOnlyCommand for VerifyArgs {
     type Document = Verification;
 
     const NAME: &'static str = "verify";
 
-    fn given(&self) -> Given<'_> {
-        Given {
+    fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             fail_on: self.view.fail_on.or(Some(FailOn::AtRisk)),
             metrics_to: self.routine.metrics_to.as_deref(),
             since: self.routine.since.as_deref(),
-            ..self.view.given()
+            ..self.view.common_flags()
         }
     }
 
-    fn rights(&self) -> Rights {
-        self.wanted().rights()
+    fn permissions(&self) -> Permissions {
+        self.read_spec().permissions()
     }
 
-    fn words(&self) -> Vec<String> {
+    fn repeat_args(&self) -> Vec<String> {
         Vec::new()
     }
 
@@ -93,27 +93,30 @@ impl Question for VerifyArgs {
         self.view.install.release.is_some()
     }
 
-    async fn read(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.wanted()).await
+    async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
     }
 
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
+        found: &Installations<'_>,
+        request: &ViewOptions,
     ) -> Result<(Verification, Verdict), Failure> {
         let namespace = request.namespace.as_deref();
         // The generic checks are for clusters without GPUStack. If it is installed in another
         // namespace than `-n`, report that instead.
-        let beside = namespace.is_some() && matches!(found, Found::None);
-        if beside && !matches!(install::find(snapshot, None, None), Found::None) {
-            return Err(no_install(None, namespace));
+        let beside = namespace.is_some() && matches!(found, Installations::None);
+        if beside && !matches!(install::find(snapshot, None, None), Installations::None) {
+            return Err(no_install_error(None, namespace));
         }
-        let mut document = verify::assess(snapshot, found.one(), request);
-        advice::tried(&mut document.findings, snapshot, found.one(), |changed, install| {
-            verify::assess(changed, install, request).findings
-        });
+        let mut document = verify::assess(snapshot, found.single(), request);
+        advice::verify_remedies(
+            &mut document.findings,
+            snapshot,
+            found.single(),
+            |changed, install| verify::assess(changed, install, request).findings,
+        );
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -8,9 +8,9 @@ use serde::Serialize;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::connect::{Connection, Environment};
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::render::yaml;
-use crate::text::{harmless, json};
+use crate::text::{escape, json};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::output;
@@ -37,22 +37,22 @@ pub enum VersionFormat {
 }
 
 /// Kubernetes versions whose real control plane the tests' predictions were checked against.
-pub const PROVEN_WITH: &[&str] = &["v1.36.3", "v1.37.2", "v1.38.0-rc.0"];
+pub const TESTED_VERSIONS: &[&str] = &["v1.36.3", "v1.37.2", "v1.38.0-rc.0"];
 
 /// What `version` says.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Version {
+struct VersionReport {
     api_version: &'static str,
     kind: &'static str,
-    client: Client,
+    client: ClientInfo,
     /// `null` where it was not asked, or did not answer.
-    server: Option<Server>,
+    server: Option<ServerInfo>,
 }
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Client {
+struct ClientInfo {
     version: &'static str,
     commit: Option<&'static str>,
     date: Option<Timestamp>,
@@ -62,7 +62,7 @@ struct Client {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Server {
+struct ServerInfo {
     context: Option<String>,
     server: String,
     /// `null` where it may not be asked for.
@@ -76,22 +76,22 @@ struct Server {
 /// # Errors
 /// Fails if the cluster is unreachable.
 pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
-    let server = if args.client { Ok(None) } else { server(connection).await.map(Some) };
+    let server = if args.client { Ok(None) } else { read_server_info(connection).await.map(Some) };
     let (server, failure) = match server {
         Ok(server) => (server, None),
         Err(failure) => (None, Some(failure)),
     };
-    let version = Version {
+    let version = VersionReport {
         api_version: "gpustack-ha/v1",
         kind: "Version",
-        client: Client {
+        client: ClientInfo {
             version: concat!("v", env!("CARGO_PKG_VERSION")),
             commit: option_env!("GPUSTACK_HA_COMMIT"),
             date: option_env!("GPUSTACK_HA_DATE")
                 .and_then(|seconds| seconds.parse().ok())
                 .and_then(|seconds| Timestamp::from_second(seconds).ok()),
             target: option_env!("GPUSTACK_HA_TARGET"),
-            proven_with: PROVEN_WITH,
+            proven_with: TESTED_VERSIONS,
         },
         server,
     };
@@ -99,9 +99,9 @@ pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8,
     let written = match args.output {
         Some(VersionFormat::Json) => json::write(&version, &mut out),
         Some(VersionFormat::Yaml) => yaml::write(&version, &mut out),
-        None => out.write_all(version.text().as_bytes()),
+        None => out.write_all(version.to_text().as_bytes()),
     };
-    output::printed(written)?;
+    output::check_write(written)?;
     match failure {
         None => Ok(0),
         Some(mut failure) => {
@@ -113,28 +113,28 @@ pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8,
     }
 }
 
-async fn server(flags: &ConnectionFlags) -> Result<Server, Failure> {
-    let connection = Connection::open(flags, &Environment::of_process()).await?;
-    let reader = Reader::new(connection, flags.verbose);
+async fn read_server_info(flags: &ConnectionFlags) -> Result<ServerInfo, Failure> {
+    let connection = Connection::open(flags, &Environment::from_process()).await?;
+    let reader = ApiReader::new(connection, flags.verbose);
     let version = reader.version().await?;
     let connection = reader.connection();
-    Ok(Server {
+    Ok(ServerInfo {
         context: connection.context.clone(),
         server: connection.server.clone(),
         version: version.map(|version| version.git_version),
     })
 }
 
-impl Version {
-    fn text(&self) -> String {
-        let Client { version, commit, date, target, .. } = &self.client;
+impl VersionReport {
+    fn to_text(&self) -> String {
+        let ClientInfo { version, commit, date, target, .. } = &self.client;
         let date = date.map(|date| date.to_string());
         let mut lines = vec![
             format!("Client:       {version}"),
             format!("Commit:       {}", commit.unwrap_or("<none>")),
             format!("Date:         {}", date.as_deref().unwrap_or("<none>")),
             format!("Target:       {}", target.unwrap_or("<unknown>")),
-            format!("Proven with:  Kubernetes {}", PROVEN_WITH.join(", ")),
+            format!("Proven with:  Kubernetes {}", TESTED_VERSIONS.join(", ")),
         ];
         if let Some(server) = &self.server {
             let at = match &server.context {
@@ -144,8 +144,8 @@ impl Version {
             let version = server.version.as_deref().unwrap_or("<unknown>");
             lines.push(format!(
                 "Server:       {} ({})",
-                harmless(version, false),
-                harmless(&at, false)
+                escape(version, false),
+                escape(&at, false)
             ));
         }
         lines.push(String::new());

@@ -7,7 +7,7 @@ use crate::document::finding::{Finding, ObjectRef, Severity};
 
 /// A finding that the caller accepts: shown, and out of the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Accepted {
+pub struct AcceptRule {
     pub code: Code,
     pub target: Target,
 }
@@ -24,9 +24,9 @@ pub enum Target {
     Object(ObjectRef),
 }
 
-impl Accepted {
+impl AcceptRule {
     /// Returns whether it takes the finding out of the verdict.
-    pub fn covers(&self, finding: &Finding) -> bool {
+    pub fn matches(&self, finding: &Finding) -> bool {
         let object = &finding.object;
         let is_in = |namespace: &str| object.namespace.as_deref() == Some(namespace);
         finding.code == self.code
@@ -42,7 +42,7 @@ impl Accepted {
     }
 }
 
-impl fmt::Display for Accepted {
+impl fmt::Display for AcceptRule {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.code.as_str())?;
         match &self.target {
@@ -56,6 +56,6 @@ impl fmt::Display for Accepted {
 }
 
 /// The findings that would count, had the caller not accepted them.
-pub fn accepted(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+pub fn accepted_findings(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
 }

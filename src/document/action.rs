@@ -1,39 +1,39 @@
-//! Typed steps of a plan. Code that inspects, filters or executes advice matches on [`Action`];
-//! a command line exists only as the output of [`Command`].
+//! Typed steps of a plan. Code that inspects, filters or executes advice matches on [`PlanAction`];
+//! a command line exists only as the output of [`PlanCommand`].
 
 use std::fmt;
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
-use crate::kubernetes::scheduling::Written;
+use crate::kubernetes::scheduling::DisplayTaint;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::text::harmless;
+use crate::text::escape;
 
 /// Timeout of every wait, so that a pasted block ends even if a pod never becomes Ready.
 const WAIT_TIMEOUT: &str = "--timeout=10m";
 
 /// One step of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Action {
+pub enum PlanAction {
     Cordon(Vec<String>),
     Uncordon(Vec<String>),
     /// `kubectl rollout restart`.
     Restart {
-        targets: Targets,
+        targets: WorkloadTargets,
         field_manager: Option<&'static str>,
     },
     /// `kubectl rollout undo`.
-    UndoRollout(Targets),
+    UndoRollout(WorkloadTargets),
     Scale {
-        targets: Targets,
+        targets: WorkloadTargets,
         replicas: i64,
     },
     /// A JSON merge patch.
     Patch {
-        object: Object,
+        object: ActionObject,
         patch: Value,
     },
     /// Adds the out-of-service taint to nodes whose machines are off.
@@ -41,26 +41,26 @@ pub enum Action {
     /// Removes that taint.
     ReturnToService(Vec<String>),
     /// Deletes an object without waiting for it to disappear.
-    StartDeletion(Object),
+    StartDeletion(ActionObject),
     /// Waits until these VolumeAttachments no longer exist.
     WaitDetached(Vec<String>),
     DeleteNodes(Vec<String>),
     /// Sets an annotation, or removes it if `value` is `None`.
     Annotate {
-        object: Object,
+        object: ActionObject,
         key: &'static str,
         value: Option<&'static str>,
     },
     /// Creates a PDB that allows one eviction at a time.
     CreateBudget {
-        object: Object,
+        object: ActionObject,
         selector: String,
     },
     /// Deletes an object that the plan created, if it exists.
-    Delete(Object),
+    Delete(ActionObject),
     Wait {
-        targets: Targets,
-        condition: Condition,
+        targets: WorkloadTargets,
+        condition: WaitCondition,
     },
     /// A drain that comes before the plan's own, or a dry run of it, as a command line.
     Drain(String),
@@ -74,7 +74,7 @@ pub enum Action {
 
 /// Workloads of one namespace that a single kubectl command addresses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Targets {
+pub struct WorkloadTargets {
     pub namespace: String,
     /// `kind/name` of each workload.
     pub references: Vec<String>,
@@ -82,15 +82,15 @@ pub struct Targets {
 
 /// A namespaced object, with its kind as kubectl abbreviates it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Object {
+pub struct ActionObject {
     pub resource: &'static str,
     pub namespace: String,
     pub name: String,
 }
 
-/// The condition that ends an [`Action::Wait`].
+/// The condition that ends an [`PlanAction::Wait`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Condition {
+pub enum WaitCondition {
     /// Exactly this many pods are Ready. `Available` would not do, because a Deployment can be
     /// available before its new pod is.
     ReadyReplicas(i64),
@@ -98,13 +98,13 @@ pub enum Condition {
     RolledOut,
 }
 
-impl From<&WorkloadKey> for Targets {
+impl From<&WorkloadKey> for WorkloadTargets {
     fn from(workload: &WorkloadKey) -> Self {
-        Self { namespace: workload.namespace.clone(), references: vec![workload.reference()] }
+        Self { namespace: workload.namespace.clone(), references: vec![workload.kubectl_ref()] }
     }
 }
 
-impl Targets {
+impl WorkloadTargets {
     fn argv(&self, verb: &[&str], flags: &[&str]) -> Vec<String> {
         let references = self.references.iter().map(String::as_str);
         let words = verb.iter().copied().chain(references).chain(["-n", &self.namespace]);
@@ -112,7 +112,7 @@ impl Targets {
     }
 }
 
-impl Object {
+impl ActionObject {
     fn argv(&self, verb: &str, rest: &[&str]) -> Vec<String> {
         let words = [verb, self.resource, &self.name, "-n", &self.namespace];
         words.iter().chain(rest).map(|word| (*word).to_owned()).collect()
@@ -125,7 +125,7 @@ fn named_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
     verb.into_iter().chain(names).chain(rest.iter().copied()).map(str::to_owned).collect()
 }
 
-impl Action {
+impl PlanAction {
     /// Returns kubectl's arguments without the connection flags, or `None` if the action is not a
     /// single call of kubectl that `drain` may run.
     pub fn argv(&self) -> Option<Vec<String>> {
@@ -145,7 +145,7 @@ impl Action {
                 object.argv("patch", &["--type=merge", "-p", &patch.to_string()])
             }
             Self::MarkOutOfService(nodes) => {
-                let taint = Written(&OUT_OF_SERVICE).to_string();
+                let taint = DisplayTaint(&OUT_OF_SERVICE).to_string();
                 named_argv(["taint", "node"], nodes, &[&taint, "--overwrite"])
             }
             Self::ReturnToService(nodes) => {
@@ -168,15 +168,15 @@ impl Action {
                 object.argv("create", &[&format!("--selector={selector}"), "--max-unavailable=1"])
             }
             Self::Delete(object) => object.argv("delete", &["--ignore-not-found"]),
-            Self::Wait { targets, condition: Condition::ReadyReplicas(replicas) } => {
+            Self::Wait { targets, condition: WaitCondition::ReadyReplicas(replicas) } => {
                 let until = format!("--for=jsonpath={{.status.readyReplicas}}={replicas}");
                 targets.argv(&["wait"], &[&until, WAIT_TIMEOUT])
             }
             // The API server omits the field while it is zero.
-            Self::Wait { targets, condition: Condition::AnyReady } => {
+            Self::Wait { targets, condition: WaitCondition::AnyReady } => {
                 targets.argv(&["wait"], &["--for=jsonpath={.status.readyReplicas}", WAIT_TIMEOUT])
             }
-            Self::Wait { targets, condition: Condition::RolledOut } => {
+            Self::Wait { targets, condition: WaitCondition::RolledOut } => {
                 targets.argv(&["rollout", "status"], &[WAIT_TIMEOUT])
             }
             Self::Drain(_) | Self::Run(_) | Self::Shell(_) | Self::Manual(_) => return None,
@@ -189,7 +189,7 @@ impl Action {
     /// started, `kubectl rollout undo` would go back to the application's previous release.
     pub fn on_failure(&self) -> Option<Self> {
         match self {
-            Self::Wait { targets, condition: Condition::RolledOut } => {
+            Self::Wait { targets, condition: WaitCondition::RolledOut } => {
                 Some(Self::UndoRollout(targets.clone()))
             }
             _ => None,
@@ -199,45 +199,48 @@ impl Action {
 
 /// An action together with the cluster that it addresses. It is serialized as its command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Command {
-    pub action: Action,
-    kubectl: Kubectl,
+pub struct PlanCommand {
+    pub action: PlanAction,
+    kubectl: CommandBuilder,
 }
 
-impl Command {
-    pub fn new(kubectl: &Kubectl, action: Action) -> Self {
+impl PlanCommand {
+    pub fn new(kubectl: &CommandBuilder, action: PlanAction) -> Self {
         Self { action, kubectl: kubectl.clone() }
     }
 
     /// Binds each action to the same cluster.
-    pub fn all(kubectl: &Kubectl, actions: impl IntoIterator<Item = Action>) -> Vec<Self> {
+    pub fn from_actions(
+        kubectl: &CommandBuilder,
+        actions: impl IntoIterator<Item = PlanAction>,
+    ) -> Vec<Self> {
         actions.into_iter().map(|action| Self::new(kubectl, action)).collect()
     }
 
     pub fn is_manual(&self) -> bool {
-        matches!(self.action, Action::Manual(_))
+        matches!(self.action, PlanAction::Manual(_))
     }
 
-    /// See [`Action::on_failure`].
+    /// See [`PlanAction::on_failure`].
     pub fn on_failure(&self) -> Option<Self> {
         self.action.on_failure().map(|action| Self::new(&self.kubectl, action))
     }
 }
 
-impl fmt::Display for Command {
+impl fmt::Display for PlanCommand {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let line = match &self.action {
-            Action::Drain(line) | Action::Shell(line) => line.clone(),
-            Action::Run(words) => self.kubectl.program(words).unwrap_or_default(),
+            PlanAction::Drain(line) | PlanAction::Shell(line) => line.clone(),
+            PlanAction::Run(words) => self.kubectl.program_line(words).unwrap_or_default(),
             // A name from a file may contain a line break, which would end the comment.
-            Action::Manual(text) => format!("# {}", harmless(text, false)),
-            action => self.kubectl.line(action.argv().unwrap_or_default()),
+            PlanAction::Manual(text) => format!("# {}", escape(text, false)),
+            action => self.kubectl.command_line(action.argv().unwrap_or_default()),
         };
         formatter.write_str(&line)
     }
 }
 
-impl Serialize for Command {
+impl Serialize for PlanCommand {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
     }

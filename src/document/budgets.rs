@@ -5,13 +5,14 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// What `pdb` prints.
-pub type BudgetStatus = View<Budgets>;
+pub type BudgetView = View<BudgetRows>;
 
 /// PodDisruptionBudgets (PDBs), with the workloads and pods that they select.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Budgets {
+#[cfg_attr(test, schemars(rename = "Budgets"))]
+pub struct BudgetRows {
     /// GPUStack's components and their PDBs. With `--all`, every Deployment and StatefulSet too.
     pub components: Vec<ComponentBudgets>,
     /// PDBs, sorted by namespace and name.

@@ -8,12 +8,12 @@ use crate::document::finding::{ObjectRef, Severity};
 
 /// The characters that the API server uses in generated names
 /// (`k8s.io/apimachinery/pkg/util/rand/rand.go`, alphanums).
-const MADE_UP: &str = "bcdfghjklmnpqrstvwxz2456789";
+const GENERATED_NAME_CHARS: &str = "bcdfghjklmnpqrstvwxz2456789";
 
 /// The fields of a result that are compared, for any command.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Answered {
+pub struct ComparableResult {
     /// Kind of the document.
     pub kind: String,
     /// When the cluster was read.
@@ -23,12 +23,12 @@ pub struct Answered {
     pub flags: Vec<String>,
     /// Per-node outcomes; empty if the document has none.
     #[serde(default)]
-    nodes: Vec<Drained>,
-    findings: Vec<Known>,
+    nodes: Vec<ComparableNode>,
+    findings: Vec<ComparableFinding>,
 }
 
 #[derive(Debug, Deserialize)]
-struct Drained {
+struct ComparableNode {
     node: String,
     outcome: String,
     certainty: String,
@@ -37,7 +37,7 @@ struct Drained {
 /// The compared fields of a finding. The code is a string because it may come from another version
 /// of this tool.
 #[derive(Debug, Deserialize)]
-struct Known {
+struct ComparableFinding {
     code: String,
     severity: Severity,
     object: ObjectRef,
@@ -50,7 +50,8 @@ struct Known {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Change {
+#[cfg_attr(test, schemars(rename = "Change"))]
+pub struct FindingChange {
     /// Finding code. A resolved problem may have a code from another version of this tool.
     pub code: String,
     /// Its current severity, or its last one if it is resolved.
@@ -70,84 +71,95 @@ pub struct Change {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Changes {
+#[cfg_attr(test, schemars(rename = "Changes"))]
+pub struct ResultDiff {
     /// When the cluster was read for the earlier result (RFC 3339); `null` if unknown.
     #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub since: Option<String>,
     /// Problems that are new or have become worse, worst first.
-    pub new: Vec<Change>,
+    pub new: Vec<FindingChange>,
     /// Problems that are resolved, worst first.
-    pub gone: Vec<Change>,
+    pub gone: Vec<FindingChange>,
 }
 
-impl Changes {
+impl ResultDiff {
     /// Returns the problems that appeared or were resolved between `before` and `now`.
-    pub fn between(before: &Answered, now: &Answered) -> Self {
-        let open = |known: &&Known| !known.accepted && known.severity != Severity::Unknown;
-        let came = now.counted().filter(open).filter(|known| !before.says(known));
-        let went = before.counted().filter(|known| {
-            known.severity != Severity::Unknown && !now.mentions(known) && now.tells_of(known)
+    pub fn between(before: &ComparableResult, now: &ComparableResult) -> Self {
+        let open =
+            |known: &&ComparableFinding| !known.accepted && known.severity != Severity::Unknown;
+        let came = now.counted_findings().filter(open).filter(|known| !before.has_at_least(known));
+        let went = before.counted_findings().filter(|known| {
+            known.severity != Severity::Unknown
+                && !now.has_same_cause(known)
+                && now.proves_resolved(known)
         });
         Self {
             since: before.observed_at.clone(),
-            new: causes(came, |node| before.finishes(node) && now.stops(node)),
-            gone: causes(went, |node| before.stops(node) && now.finishes(node)),
+            new: group_by_cause(came, |node| {
+                before.drain_finishes(node) && now.drain_is_blocked(node)
+            }),
+            gone: group_by_cause(went, |node| {
+                before.drain_is_blocked(node) && now.drain_finishes(node)
+            }),
         }
     }
 }
 
-impl Answered {
-    fn counted(&self) -> impl Iterator<Item = &Known> {
+impl ComparableResult {
+    fn counted_findings(&self) -> impl Iterator<Item = &ComparableFinding> {
         self.findings.iter().filter(|known| known.severity > Severity::Info)
     }
 
     /// Returns whether any finding has the severity `unknown`.
-    pub fn is_open(&self) -> bool {
-        self.counted().any(|known| known.severity == Severity::Unknown)
+    pub fn has_unknowns(&self) -> bool {
+        self.counted_findings().any(|known| known.severity == Severity::Unknown)
     }
 
-    fn mentions(&self, other: &Known) -> bool {
-        self.counted().any(|known| known.cause() == other.cause())
+    fn has_same_cause(&self, other: &ComparableFinding) -> bool {
+        self.counted_findings().any(|known| known.cause_key() == other.cause_key())
     }
 
     /// Returns whether this result has a finding with the same cause and at least the same
     /// severity.
-    fn says(&self, other: &Known) -> bool {
-        let as_bad =
-            |known: &Known| known.severity >= other.severity && known.severity != Severity::Unknown;
-        self.counted().any(|known| known.cause() == other.cause() && as_bad(known))
+    fn has_at_least(&self, other: &ComparableFinding) -> bool {
+        let as_bad = |known: &ComparableFinding| {
+            known.severity >= other.severity && known.severity != Severity::Unknown
+        };
+        self.counted_findings().any(|known| known.cause_key() == other.cause_key() && as_bad(known))
     }
 
     /// Returns whether the absence of `known` from this result proves that it is resolved. That
     /// requires that its node was checked and that no `unknown` finding applies to the node.
-    fn tells_of(&self, known: &Known) -> bool {
+    fn proves_resolved(&self, known: &ComparableFinding) -> bool {
         let asked = match &known.node {
             Some(name) if !self.nodes.is_empty() => self.nodes.iter().any(|row| row.node == *name),
             _ => true,
         };
-        let mut open = self.counted().filter(|finding| finding.severity == Severity::Unknown);
+        let mut open =
+            self.counted_findings().filter(|finding| finding.severity == Severity::Unknown);
         asked && !open.any(|finding| finding.node.is_none() || finding.node == known.node)
     }
 
-    fn row(&self, node: &str) -> Option<&Drained> {
+    fn certain_row(&self, node: &str) -> Option<&ComparableNode> {
         self.nodes.iter().find(|row| row.node == node && row.certainty == "certain")
     }
 
-    fn finishes(&self, node: &str) -> bool {
-        self.row(node).is_some_and(|row| row.outcome == "finishes")
+    fn drain_finishes(&self, node: &str) -> bool {
+        self.certain_row(node).is_some_and(|row| row.outcome == "finishes")
     }
 
-    fn stops(&self, node: &str) -> bool {
-        self.row(node).is_some_and(|row| ["hangs", "fails", "refused"].contains(&&*row.outcome))
+    fn drain_is_blocked(&self, node: &str) -> bool {
+        self.certain_row(node)
+            .is_some_and(|row| ["hangs", "fails", "refused"].contains(&&*row.outcome))
     }
 }
 
-impl Known {
+impl ComparableFinding {
     /// Returns a key that identifies the problem even when pods move between nodes.
-    fn cause(&self) -> (&str, &str, Option<&str>, &str) {
+    fn cause_key(&self) -> (&str, &str, Option<&str>, &str) {
         let object = &self.object;
         let name = match object.kind.as_str() {
-            "Pod" => given_name(&object.name),
+            "Pod" => strip_generated_suffixes(&object.name),
             // Only pod names have a generated suffix to strip.
             _ => &object.name,
         };
@@ -156,10 +168,10 @@ impl Known {
 }
 
 /// Strips the generated suffixes from a pod name: `web-74f7d7bd55-gq6tc` becomes `web`.
-fn given_name(name: &str) -> &str {
+fn strip_generated_suffixes(name: &str) -> &str {
     let cut = |name: &str, length: std::ops::RangeInclusive<usize>| {
         let (start, end) = name.rsplit_once('-')?;
-        let made_up = end.chars().all(|letter| MADE_UP.contains(letter));
+        let made_up = end.chars().all(|letter| GENERATED_NAME_CHARS.contains(letter));
         (length.contains(&end.len()) && made_up).then_some(start.len())
     };
     let Some(set) = cut(name, 5..=5) else { return name };
@@ -167,24 +179,24 @@ fn given_name(name: &str) -> &str {
 }
 
 /// Groups findings by cause, worst first. Each entry lists all nodes that show the problem.
-fn causes<'a>(
-    known: impl Iterator<Item = &'a Known>,
+fn group_by_cause<'a>(
+    known: impl Iterator<Item = &'a ComparableFinding>,
     turned: impl Fn(&str) -> bool,
-) -> Vec<Change> {
-    let mut groups: Vec<Vec<&Known>> = Vec::new();
+) -> Vec<FindingChange> {
+    let mut groups: Vec<Vec<&ComparableFinding>> = Vec::new();
     for known in known {
-        match groups.iter_mut().find(|group| group[0].cause() == known.cause()) {
+        match groups.iter_mut().find(|group| group[0].cause_key() == known.cause_key()) {
             Some(group) => group.push(known),
             None => groups.push(vec![known]),
         }
     }
-    let change = |group: Vec<&Known>| {
+    let change = |group: Vec<&ComparableFinding>| {
         let worst = group
             .iter()
             .copied()
             .reduce(|worst, known| if known.severity > worst.severity { known } else { worst })?;
         let nodes: BTreeSet<String> = group.iter().filter_map(|known| known.node.clone()).collect();
-        Some(Change {
+        Some(FindingChange {
             code: worst.code.clone(),
             severity: worst.severity,
             object: worst.object.clone(),
@@ -193,7 +205,7 @@ fn causes<'a>(
             message: worst.message.clone(),
         })
     };
-    let mut changes: Vec<Change> = groups.into_iter().filter_map(change).collect();
+    let mut changes: Vec<FindingChange> = groups.into_iter().filter_map(change).collect();
     changes.sort_by_key(|change| std::cmp::Reverse(change.severity));
     changes
 }
@@ -206,7 +218,7 @@ mod tests {
 
     /// Builds a result for nodes n1 and n2. Each finding is written as `code severity kind/name
     /// node`.
-    fn answer(findings: &[&str], hangs: &[&str]) -> Answered {
+    fn result_with(findings: &[&str], hangs: &[&str]) -> ComparableResult {
         let finding = |text: &&str| {
             let words: Vec<&str> = text.split(' ').collect();
             let (kind, name) = words[2].split_once('/').unwrap();
@@ -221,43 +233,45 @@ mod tests {
         .unwrap()
     }
 
-    fn names(changes: &[Change]) -> Vec<&str> {
+    fn names(changes: &[FindingChange]) -> Vec<&str> {
         changes.iter().map(|change| change.message.as_str()).collect()
     }
 
     const PDB: &str = "pdb-blocks-drain unsafe PodDisruptionBudget/ledger n1";
 
     #[test]
-    fn a_new_cause_is_told_with_the_nodes_that_no_longer_drain() {
+    fn new_cause_lists_newly_blocked_nodes() {
         let both = [PDB, "pdb-blocks-drain unsafe PodDisruptionBudget/ledger n2"];
-        let changes = Changes::between(&answer(&[], &["n2"]), &answer(&both, &["n1", "n2"]));
+        let changes =
+            ResultDiff::between(&result_with(&[], &["n2"]), &result_with(&both, &["n1", "n2"]));
         assert_eq!(names(&changes.new), ["PodDisruptionBudget/ledger"]);
         assert_eq!(changes.new[0].nodes, ["n1", "n2"]);
         assert_eq!(changes.new[0].turned, ["n1"]);
-        let back = Changes::between(&answer(&both, &["n1"]), &answer(&[], &[]));
+        let back = ResultDiff::between(&result_with(&both, &["n1"]), &result_with(&[], &[]));
         assert!(back.new.is_empty());
         assert_eq!(back.gone[0].turned, ["n1"]);
     }
 
     #[test]
-    fn pods_that_move_are_no_news() {
-        let before = answer(&[PDB, "local-data at-risk Pod/web-74f7d7bd55-gq6tc n1"], &["n1"]);
-        let now = answer(
+    fn moved_pods_are_not_changes() {
+        let before = result_with(&[PDB, "local-data at-risk Pod/web-74f7d7bd55-gq6tc n1"], &["n1"]);
+        let now = result_with(
             &[
                 "pdb-blocks-drain unsafe PodDisruptionBudget/ledger n2",
                 "local-data at-risk Pod/web-645ff7d7c5-dv2rt n2",
             ],
             &["n2"],
         );
-        let changes = Changes::between(&before, &now);
+        let changes = ResultDiff::between(&before, &now);
         assert_eq!((changes.new, changes.gone), (vec![], vec![]));
     }
 
     #[test]
-    fn what_got_worse_is_new_and_what_got_milder_is_not() {
+    fn only_higher_severity_counts_as_new() {
         let (mild, bad) = ("single-replica at-risk D/db n1", "single-replica unsafe D/db n1");
-        let between =
-            |before, now| Changes::between(&answer(&[before], &[]), &answer(&[now], &[])).new.len();
+        let between = |before, now| {
+            ResultDiff::between(&result_with(&[before], &[]), &result_with(&[now], &[])).new.len()
+        };
         assert_eq!((between(mild, bad), between(bad, mild), between(bad, bad)), (1, 0, 0));
         assert_eq!(between(mild, "single-replica unsafe D/db n1 accepted"), 0);
         // An earlier `unknown` does not prove that the problem already existed.
@@ -265,18 +279,20 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_told_is_not_gone() {
-        let gone = |now: &Answered| Changes::between(&answer(&[PDB], &["n1"]), now).gone.len();
-        assert_eq!(gone(&answer(&[], &[])), 1);
-        assert_eq!(gone(&answer(&["not-assessed unknown Node/n1 n1"], &[])), 0);
-        assert_eq!(gone(&answer(&["not-assessed unknown Node/n2 n2"], &[])), 1);
-        let mut others = answer(&[], &[]);
+    fn unassessed_findings_are_not_resolved() {
+        let gone = |now: &ComparableResult| {
+            ResultDiff::between(&result_with(&[PDB], &["n1"]), now).gone.len()
+        };
+        assert_eq!(gone(&result_with(&[], &[])), 1);
+        assert_eq!(gone(&result_with(&["not-assessed unknown Node/n1 n1"], &[])), 0);
+        assert_eq!(gone(&result_with(&["not-assessed unknown Node/n2 n2"], &[])), 1);
+        let mut others = result_with(&[], &[]);
         others.nodes.retain(|row| row.node == "n2");
         assert_eq!(gone(&others), 0);
     }
 
     #[test]
-    fn made_up_parts_of_names_are_left_out() {
+    fn generated_name_suffixes_are_ignored() {
         for (name, given) in [
             ("web-74f7d7bd55-gq6tc", "web"),
             ("agent-gq6tc", "agent"),
@@ -284,7 +300,7 @@ mod tests {
             ("web-cache", "web-cache"),
             ("a-b-gq6tc", "a-b"),
         ] {
-            assert_eq!(given_name(name), given, "{name}");
+            assert_eq!(strip_generated_suffixes(name), given, "{name}");
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::cluster::connect::closest;
+use crate::cluster::connect::closest_name;
 
 macro_rules! codes {
     ($($variant:ident $name:literal: $meaning:literal;)*) => {
@@ -203,30 +203,30 @@ codes! {
 }
 
 /// What a page begins with.
-const SEVERITIES: &str = "Severity: ";
+const SEVERITIES_PREFIX: &str = "Severity: ";
 
 impl Code {
     /// The severities that findings with it can have, the usual one first.
     pub fn severities(self) -> impl Iterator<Item = &'static str> {
         let line = self.file().lines().next().unwrap_or_default();
-        line.strip_prefix(SEVERITIES).unwrap_or_default().split(", ")
+        line.strip_prefix(SEVERITIES_PREFIX).unwrap_or_default().split(", ")
     }
 
     /// When it is raised and when not, an example, how to fix it, and the rule behind it, as
     /// Markdown.
-    pub fn page(self) -> &'static str {
+    pub fn explanation(self) -> &'static str {
         self.file().split_once('\n').map_or("", |(_, page)| page.trim())
     }
 
     /// The codes that were probably meant: those that have the text in them, else the nearest.
-    pub fn like(text: &str) -> Vec<Self> {
+    pub fn suggestions(text: &str) -> Vec<Self> {
         let text = text.trim().to_ascii_lowercase();
         let within = |code: &&Self| text.len() > 2 && code.as_str().contains(&text);
         let found: Vec<Self> = Self::ALL.iter().filter(within).copied().collect();
         if !found.is_empty() {
             return found;
         }
-        let nearest = closest(&text, Self::ALL.iter().map(|code| code.as_str()));
+        let nearest = closest_name(&text, Self::ALL.iter().map(|code| code.as_str()));
         nearest.and_then(|name| name.parse().ok()).into_iter().collect()
     }
 }
@@ -248,14 +248,14 @@ impl std::str::FromStr for Code {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::text::manual::{Part, parts};
+    use crate::text::markdown::{MarkdownBlock, parse_blocks};
 
     /// Headings of every page, in this order.
     const HEADINGS: [&str; 5] =
         ["When it is raised", "When it is not", "Example", "How to fix it", "The rule behind it"];
 
     #[test]
-    fn every_page_says_all_there_is_to_say() {
+    fn every_page_has_all_headings() {
         for code in Code::ALL {
             let name = code.as_str();
             for severity in code.severities() {
@@ -264,36 +264,37 @@ mod tests {
                     "{name}: {severity:?}"
                 );
             }
-            let parts = parts(code.page());
+            let parts = parse_blocks(code.explanation());
             assert!(
-                matches!(parts.first(), Some(Part::Text(_))),
+                matches!(parts.first(), Some(MarkdownBlock::Text(_))),
                 "{name} begins with what it means"
             );
             let headings: Vec<&str> = parts
                 .iter()
                 .filter_map(|part| match part {
-                    Part::Heading(heading) => Some(*heading),
+                    MarkdownBlock::Heading(heading) => Some(*heading),
                     _ => None,
                 })
                 .collect();
             assert_eq!(headings, HEADINGS, "{name}");
             for pair in parts.windows(2) {
                 assert!(
-                    !matches!(pair, [Part::Heading(_), Part::Heading(_)]),
+                    !matches!(pair, [MarkdownBlock::Heading(_), MarkdownBlock::Heading(_)]),
                     "{name}: nothing stands under a heading"
                 );
             }
-            let example = parts.iter().position(|part| *part == Part::Heading("Example"));
-            let shows = |part: &Part<'_>| matches!(part, Part::Code(text) if text.contains(name));
+            let example = parts.iter().position(|part| *part == MarkdownBlock::Heading("Example"));
+            let shows = |part: &MarkdownBlock<'_>| matches!(part, MarkdownBlock::Code(text) if text.contains(name));
             assert!(
                 example.and_then(|index| parts.get(index + 1)).is_some_and(shows),
                 "{name}: its example"
             );
-            assert!(code.page().is_ascii(), "{name}");
-            for line in code.page().lines() {
+            assert!(code.explanation().is_ascii(), "{name}");
+            for line in code.explanation().lines() {
                 assert!(line.chars().count() <= 110, "{name}: {line}");
             }
-            for word in code.page().split(['`', ' ', '\n']).filter(|word| word.contains('-')) {
+            for word in code.explanation().split(['`', ' ', '\n']).filter(|word| word.contains('-'))
+            {
                 // What looks like a code is one.
                 let begins = ["pdb-", "replacement-", "webhook-", "values-", "hpa-"];
                 if begins.iter().any(|start| word.starts_with(start))
@@ -308,8 +309,9 @@ mod tests {
     }
 
     #[test]
-    fn a_slip_is_understood() {
-        let like = |text: &str| Code::like(text).into_iter().map(Code::as_str).collect::<Vec<_>>();
+    fn typos_get_suggestions() {
+        let like =
+            |text: &str| Code::suggestions(text).into_iter().map(Code::as_str).collect::<Vec<_>>();
         assert_eq!(like("pdb-block-drain"), ["pdb-blocks-drain"]);
         assert_eq!(like("Overlap"), ["pdb-overlap"]);
         assert!(like("pdb").len() > 3);

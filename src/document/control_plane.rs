@@ -6,13 +6,14 @@ use crate::document::finding::{Finding, Verdict};
 use crate::document::view::View;
 
 /// What `control-plane` prints.
-pub type ControlPlaneStatus = View<Members>;
+pub type ControlPlaneStatus = View<ControlPlaneMembers>;
 
 /// The members of the control plane.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Members {
+#[cfg_attr(test, schemars(rename = "Members"))]
+pub struct ControlPlaneMembers {
     /// Where the API servers store their objects.
     pub store: StoreInfo,
     /// Nodes with an API server or a voting etcd member, sorted by name.
@@ -76,8 +77,8 @@ impl Eq for Reboot {}
 
 impl Reboot {
     /// Returns the message of the most important finding, or `None` if there are no findings.
-    pub fn text(&self) -> Option<&str> {
-        let worst = Finding::deciding(&self.findings).or(self.findings.first());
+    pub fn main_message(&self) -> Option<&str> {
+        let worst = Finding::most_severe(&self.findings).or(self.findings.first());
         worst.map(|finding| finding.message.as_str())
     }
 }

@@ -6,12 +6,12 @@ use serde::Serialize;
 
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
+use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Remedy, Verdict};
 use crate::document::header::Header;
-use crate::document::plan::Way;
-use crate::document::preflight::Span;
-use crate::document::run::OtherDrainer;
-use crate::document::seconds::Seconds;
+use crate::document::plan::Plan;
+use crate::document::preflight::CountRange;
+use crate::document::seconds::DurationRange;
 
 /// The order in which to drain nodes, and which of them to drain together.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -35,13 +35,13 @@ pub struct DrainPlan {
     /// Nodes that cannot be drained in any order.
     pub blocked: Vec<BlockedNode>,
     /// Groups of nodes that do more harm when drained together than one after another.
-    pub never_together: Vec<Apart>,
+    pub never_together: Vec<NodeConflict>,
     /// Number of leader changes.
-    pub leader_moves: AtMost,
+    pub leader_moves: UpperBound,
     /// Number of pod moves.
-    pub pod_moves: Moves,
+    pub pod_moves: MoveBounds,
     /// The state of the nodes when they were read, used to detect progress later.
-    pub baseline: Vec<Baseline>,
+    pub baseline: Vec<NodeBaseline>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
@@ -77,19 +77,19 @@ pub struct PlanStep {
     #[serde(skip)]
     pub moves: usize,
     /// Number of replacements that stay Pending until the uncordon.
-    pub pending_pods: Span,
+    pub pending_pods: CountRange,
     /// Names of the Leases whose leader changes.
     pub leaders: Vec<String>,
     /// Workloads that have no Ready pod at some point of the step.
     #[serde(skip)]
     pub down: Vec<Downtime>,
     /// Workloads that must recover before the next step.
-    pub wait_for: Vec<Back>,
+    pub wait_for: Vec<AwaitedWorkload>,
     /// GPUStack models served from these nodes; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub models: Vec<String>,
     /// Number of model loads caused by the drain and a following reboot; absent if zero.
-    #[serde(skip_serializing_if = "is_none")]
+    #[serde(skip_serializing_if = "has_nothing_to_report")]
     #[cfg_attr(test, schemars(range(min = 1)))]
     pub model_loads: usize,
     /// Whether the API is unavailable while these nodes restart.
@@ -101,17 +101,17 @@ pub struct PlanStep {
     /// A simulated plan that avoids some outages of this step by restarts or extra replicas;
     /// absent if none helps or none was searched for. `verdict` and `commands` do not include it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub plan: Option<Way>,
+    pub plan: Option<Plan>,
     /// The findings above `info` that are expected when this step runs, with its plan if it has one.
     #[serde(skip)]
-    pub expected: Vec<(Code, ObjectRef)>,
+    pub expected_findings: Vec<(Code, ObjectRef)>,
     /// Whether the other etcd members must be checked first.
     #[serde(skip)]
-    pub asks_members: bool,
+    pub checks_etcd_members: bool,
 }
 
 /// Whether there is nothing to tell.
-fn is_none(count: &usize) -> bool {
+fn has_nothing_to_report(count: &usize) -> bool {
     *count == 0
 }
 
@@ -121,7 +121,7 @@ fn is_none(count: &usize) -> bool {
 #[serde(rename_all = "camelCase")]
 pub struct TimeEstimate {
     /// The estimated time.
-    pub seconds: Seconds,
+    pub seconds: DurationRange,
     /// Number of evicted pods whose start time is unknown, and so is not included.
     pub unknown_pods: usize,
 }
@@ -130,7 +130,7 @@ pub struct TimeEstimate {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "waitFor"))]
 #[serde(rename_all = "camelCase")]
-pub struct Back {
+pub struct AwaitedWorkload {
     /// The workload.
     pub object: ObjectRef,
     /// Number of its pods that were Ready before the step.
@@ -152,18 +152,18 @@ pub struct BlockedNode {
     pub why: String,
     /// Other objects that block the drain, each with its reason.
     #[serde(skip)]
-    pub others: BTreeMap<ObjectRef, String>,
+    pub other_blockers: BTreeMap<ObjectRef, String>,
     /// The suggested fix.
     pub remedy: Remedy,
     /// Simulated plans that drain the node, best first; absent if none was searched for or found.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub ways: Vec<Way>,
+    pub ways: Vec<Plan>,
 }
 
 impl BlockedNode {
     /// Whether the same objects block both, so that the same changes let both drain.
-    pub fn blocked_like(&self, other: &Self) -> bool {
-        self.object == other.object && self.others.keys().eq(other.others.keys())
+    pub fn has_same_blockers(&self, other: &Self) -> bool {
+        self.object == other.object && self.other_blockers.keys().eq(other.other_blockers.keys())
     }
 }
 
@@ -171,7 +171,8 @@ impl BlockedNode {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Apart {
+#[cfg_attr(test, schemars(rename = "Apart"))]
+pub struct NodeConflict {
     /// Names of the nodes.
     pub nodes: Vec<String>,
     /// The reason.
@@ -182,7 +183,8 @@ pub struct Apart {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct AtMost {
+#[cfg_attr(test, schemars(rename = "AtMost"))]
+pub struct UpperBound {
     /// The upper bound.
     pub at_most: usize,
 }
@@ -191,7 +193,8 @@ pub struct AtMost {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Moves {
+#[cfg_attr(test, schemars(rename = "Moves"))]
+pub struct MoveBounds {
     /// The lower bound.
     pub at_least: usize,
     /// The upper bound, reached if every pod moves to a node that is drained later.
@@ -202,7 +205,8 @@ pub struct Moves {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Baseline {
+#[cfg_attr(test, schemars(rename = "Baseline"))]
+pub struct NodeBaseline {
     /// Name of the node.
     pub node: String,
     /// An ID that changes with each boot; empty if the node does not report it.
@@ -214,7 +218,7 @@ pub struct Baseline {
     pub cordoned: bool,
     /// Whether the kubelet was unresponsive.
     #[serde(skip)]
-    pub silent: bool,
+    pub unresponsive: bool,
     /// Distinguishes nodes of the same name in different clusters; empty if it was not read.
     #[serde(skip)]
     pub uid: String,

@@ -17,7 +17,7 @@ pub struct DrainReport {
     /// Verdict of the preflight.
     pub preflight: Verdict,
     /// How the drain ended.
-    pub outcome: Outcome,
+    pub outcome: RealDrainOutcome,
     /// Why the drain did not succeed; `null` if it did.
     pub because: Option<String>,
     /// Pods that were evicted, as `namespace/name`.
@@ -30,7 +30,7 @@ pub struct DrainReport {
     /// `namespace/name`.
     pub unforeseen: Vec<String>,
     /// Cordon state of each node.
-    pub cordoned: Vec<Cordon>,
+    pub cordoned: Vec<CordonState>,
     /// Commands that were run.
     pub commands: Vec<String>,
     /// Command that undoes the cordons.
@@ -43,7 +43,8 @@ pub struct DrainReport {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-pub enum Outcome {
+#[cfg_attr(test, schemars(rename = "Outcome"))]
+pub enum RealDrainOutcome {
     /// Every pod that had to be evicted is gone.
     Drained,
     /// The drain was stopped because something unpredicted happened.
@@ -79,7 +80,8 @@ pub struct LeaderMove {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Cordon {
+#[cfg_attr(test, schemars(rename = "Cordon"))]
+pub struct CordonState {
     /// Name of the node.
     pub node: String,
     /// Whether it was cordoned before the drain.
@@ -88,9 +90,9 @@ pub struct Cordon {
     pub after: bool,
 }
 
-impl Outcome {
+impl RealDrainOutcome {
     /// Returns the process exit code.
-    pub const fn exit(self) -> u8 {
+    pub const fn exit_code(self) -> u8 {
         match self {
             Self::Drained => 0,
             Self::Interrupted => 130,

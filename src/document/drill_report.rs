@@ -39,7 +39,7 @@ pub struct DrillReport {
     pub because: Option<String>,
     /// The next step after a refusal, and its command.
     #[serde(skip)]
-    pub way_on: Option<(String, String)>,
+    pub next_step: Option<(String, String)>,
     /// Command that uncordons the node.
     pub undo_command: String,
 }

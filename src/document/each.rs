@@ -2,22 +2,23 @@
 
 use serde::Serialize;
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
 use crate::document::downtime::Downtime;
+use crate::document::drainer_run::{DrainerInfo, OtherDrainer};
 use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
 use crate::document::harm::Harm;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainResult, Span, WorkloadLoss};
-use crate::document::provided::Provided;
-use crate::document::run::{DrainerInfo, OtherDrainer};
+use crate::document::preflight::{CountRange, DrainResult, WorkloadLoss};
 
 /// Predictions for draining each node on its own.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct DrainPreflights {
+#[cfg_attr(test, schemars(rename = "DrainPreflights"))]
+pub struct PerNodePreflights {
     #[serde(flatten)]
     pub header: Header,
     /// The `kubectl drain` flags that the verdicts assume.
@@ -67,14 +68,14 @@ pub struct NodePreflight {
     /// The finding that decides the verdict, in one sentence; `null` if there is none.
     pub worst: Option<String>,
     /// Number of replacements that fit on no node.
-    pub pending_pods: Span,
+    pub pending_pods: CountRange,
     /// Workloads that may have no Ready pod until the uncordon, as `kind/namespace/name`.
     pub gone: Vec<String>,
     /// Number of workloads that have no Ready pod while their pods move.
     pub away: usize,
     /// The workloads of both `gone` and `away`, worst first.
     #[serde(skip)]
-    pub down: Vec<Downtime>,
+    pub outages: Vec<Downtime>,
     /// The harm of the finding that decides the verdict.
     #[serde(skip)]
     pub harm: Harm,
@@ -82,7 +83,7 @@ pub struct NodePreflight {
     pub leaders: usize,
     /// The result if the missing information changes nothing; only for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub provided: Option<Provided>,
+    pub provided: Option<ConditionalResult>,
 }
 
 impl NodePreflight {
@@ -94,7 +95,7 @@ impl NodePreflight {
         drain: &DrainResult,
         evicted: usize,
         losses: &[WorkloadLoss],
-        pending: Span,
+        pending: CountRange,
     ) -> Self {
         let gone = losses.iter().filter(|loss| loss.after.least == 0);
         let leads = |finding: &&Finding| {
@@ -109,14 +110,14 @@ impl NodePreflight {
         Self {
             node: node.to_owned(),
             zone: None,
-            verdict: Verdict::of(findings),
-            accepted: accepted(findings).next().is_some(),
+            verdict: Verdict::from_findings(findings),
+            accepted: accepted_findings(findings).next().is_some(),
             outcome: drain.outcome,
             certainty: drain.certainty,
             why: drain.why.clone(),
             evicted,
             codes,
-            worst: Finding::deciding(findings).map(|finding| finding.message.clone()),
+            worst: Finding::most_severe(findings).map(|finding| finding.message.clone()),
             pending_pods: pending,
             gone: gone
                 .map(|loss| {
@@ -124,8 +125,8 @@ impl NodePreflight {
                 })
                 .collect(),
             away: losses.iter().filter(|loss| loss.lowest == 0 && loss.after.least > 0).count(),
-            down: losses.iter().filter(|loss| loss.is_down()).map(Downtime::of).collect(),
-            harm: Finding::deciding(findings).map(|finding| finding.harm).unwrap_or_default(),
+            outages: losses.iter().filter(|loss| loss.is_down()).map(Downtime::from_loss).collect(),
+            harm: Finding::most_severe(findings).map(|finding| finding.harm).unwrap_or_default(),
             leaders: findings.iter().filter(leads).count(),
             provided: None,
         }
@@ -134,7 +135,7 @@ impl NodePreflight {
 
 /// The findings of a node's document that stand in that of all nodes, with the node whose drain
 /// they are about.
-pub fn of_node(node: &str, findings: Vec<Finding>) -> impl Iterator<Item = Finding> {
+pub fn findings_for_summary(node: &str, findings: Vec<Finding>) -> impl Iterator<Item = Finding> {
     let bad = findings.into_iter().filter(|finding| finding.severity > Severity::Info);
     bad.map(move |mut finding| {
         finding.node = Some(node.to_owned());

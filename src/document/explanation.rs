@@ -17,14 +17,15 @@ pub struct Explanation {
     /// Version of the tool that wrote the document.
     pub tool_version: &'static str,
     /// The requested code, or all codes.
-    pub codes: Vec<Explained>,
+    pub codes: Vec<CodeExplanation>,
 }
 
 /// The explanation of one finding code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Explained {
+#[cfg_attr(test, schemars(rename = "Explained"))]
+pub struct CodeExplanation {
     /// The finding code.
     #[cfg_attr(test, schemars(with = "String"))]
     pub code: Code,
@@ -39,12 +40,12 @@ pub struct Explained {
 
 impl Explanation {
     /// Builds the explanations of `codes`.
-    pub fn of(codes: &[Code]) -> Self {
-        let explained = |code: &Code| Explained {
+    pub fn for_codes(codes: &[Code]) -> Self {
+        let explained = |code: &Code| CodeExplanation {
             code: *code,
             severities: code.severities().collect(),
             meaning: code.meaning(),
-            page: code.page(),
+            page: code.explanation(),
         };
         Self {
             api_version: API_VERSION,

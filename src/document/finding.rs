@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use crate::document::codes::Code;
 use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::text::arguments;
 use crate::text::excerpt::Excerpt;
+use crate::text::split_arguments;
 
 /// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
@@ -71,7 +71,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// The worst of the findings that were not accepted.
-    pub fn of(findings: &[Finding]) -> Self {
+    pub fn from_findings(findings: &[Finding]) -> Self {
         match findings
             .iter()
             .filter(|finding| !finding.accepted)
@@ -110,7 +110,7 @@ pub struct ObjectRef {
 
 /// When a remedy helps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Helps {
+pub enum RemedyTiming {
     /// Before anything else: something is broken already.
     First,
     /// Before the drain.
@@ -134,10 +134,10 @@ pub struct Remedy {
     pub values_key: Option<String>,
     /// When it helps.
     #[serde(skip)]
-    pub helps: Helps,
+    pub timing: RemedyTiming,
     /// What avoids it altogether, though no command does that: such as another node.
     #[serde(skip)]
-    pub instead: Option<String>,
+    pub alternative: Option<String>,
     /// The pod that `command` adds, so that the advice can be withdrawn if a simulation refutes it.
     #[serde(skip)]
     pub extra_pod: Option<ExtraPod>,
@@ -158,51 +158,51 @@ impl Remedy {
     }
 
     /// With the command that does it, if there is one.
-    pub fn command(self, command: impl Into<Option<String>>) -> Self {
+    pub fn with_command(self, command: impl Into<Option<String>>) -> Self {
         Self { command: command.into(), ..self }
     }
 
     /// The repair of what is broken already.
-    pub fn first(text: impl Into<String>) -> Self {
-        Self { text: text.into(), helps: Helps::First, ..Self::default() }
+    pub fn repair(text: impl Into<String>) -> Self {
+        Self { text: text.into(), timing: RemedyTiming::First, ..Self::default() }
     }
 
     /// For after the drain.
-    pub fn later(self) -> Self {
-        Self { helps: Helps::After, ..self }
+    pub fn after_drain(self) -> Self {
+        Self { timing: RemedyTiming::After, ..self }
     }
 
     /// With what avoids it altogether.
-    pub fn instead(self, instead: impl Into<Option<String>>) -> Self {
-        Self { instead: instead.into(), ..self }
+    pub fn with_alternative(self, instead: impl Into<Option<String>>) -> Self {
+        Self { alternative: instead.into(), ..self }
     }
 
     /// Whether its command only shows objects, and so is not the fix.
-    pub fn only_looks(&self) -> bool {
-        let words = self.command.as_deref().map(arguments).unwrap_or_default();
+    pub fn is_read_only(&self) -> bool {
+        let words = self.command.as_deref().map(split_arguments).unwrap_or_default();
         words.iter().any(|word| ["get", "describe", "logs", "can-i"].contains(word))
             && !words.contains(&">")
     }
 
     /// What to do, as a sentence that stands above its command.
-    pub fn to_do(&self) -> String {
+    pub fn instruction(&self) -> String {
         let below =
-            if self.command.is_some() && !self.only_looks() { " (command below)" } else { "" };
-        format!("{}{below}.", self.alone())
+            if self.command.is_some() && !self.is_read_only() { " (command below)" } else { "" };
+        format!("{}{below}.", self.standalone_text())
     }
 
     /// What is left where nothing helps.
-    pub fn none(text: impl Into<String>) -> Self {
-        Self { text: text.into(), helps: Helps::Never, ..Self::default() }
+    pub fn no_fix(text: impl Into<String>) -> Self {
+        Self { text: text.into(), timing: RemedyTiming::Never, ..Self::default() }
     }
 
     /// With the chart's key that does it, if there is one.
-    pub fn values_key(self, values_key: impl Into<Option<String>>) -> Self {
+    pub fn with_values_key(self, values_key: impl Into<Option<String>>) -> Self {
         Self { values_key: values_key.into(), ..self }
     }
 
     /// What to do, for where neither a command nor another sentence follows.
-    pub fn alone(&self) -> &str {
+    pub fn standalone_text(&self) -> &str {
         self.text.trim_end_matches([':', '.'])
     }
 }
@@ -250,7 +250,7 @@ pub struct Finding {
     pub remedy: Remedy,
     /// Alternative remedies, in the order in which they are tried. The last may have no command.
     #[serde(skip)]
-    pub otherwise: Vec<Remedy>,
+    pub fallback_remedies: Vec<Remedy>,
     /// Whether the workload only loses replicas and keeps a Ready pod.
     #[serde(skip)]
     pub stays_up: bool,
@@ -269,45 +269,45 @@ pub struct Finding {
 
 impl Finding {
     /// With the node that it concerns.
-    pub fn on(self, node: impl Into<String>) -> Self {
+    pub fn on_node(self, node: impl Into<String>) -> Self {
         Self { node: Some(node.into()), ..self }
     }
 
     /// With the facts that show it.
-    pub fn shown_by(self, evidence: Vec<String>) -> Self {
+    pub fn with_evidence(self, evidence: Vec<String>) -> Self {
         Self { evidence, ..self }
     }
 
     /// With one more of them.
-    pub fn fact(mut self, fact: impl Into<String>) -> Self {
+    pub fn with_fact(mut self, fact: impl Into<String>) -> Self {
         self.evidence.push(fact.into());
         self
     }
 
     /// With what follows.
-    pub fn so(self, consequence: impl Into<String>) -> Self {
+    pub fn with_consequence(self, consequence: impl Into<String>) -> Self {
         Self { consequence: consequence.into(), ..self }
     }
 
     /// With what to do next.
-    pub fn fix(self, remedy: Remedy) -> Self {
+    pub fn with_remedy(self, remedy: Remedy) -> Self {
         Self { remedy, ..self }
     }
 
     /// Whether it counts against the verdict.
-    pub fn counts(&self) -> bool {
+    pub fn affects_verdict(&self) -> bool {
         self.severity > Severity::Info && !self.accepted
     }
 
     /// Returns the code and object of each finding that counts against the verdict.
-    pub fn counted(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
-        let counting = findings.iter().filter(|finding| finding.counts());
+    pub fn verdict_keys(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
+        let counting = findings.iter().filter(|finding| finding.affects_verdict());
         counting.map(|finding| (finding.code, finding.object.clone())).collect()
     }
 
     /// The one that decides the verdict.
-    pub fn deciding(findings: &[Self]) -> Option<&Self> {
-        let open = findings.iter().filter(|finding| finding.counts());
+    pub fn most_severe(findings: &[Self]) -> Option<&Self> {
+        let open = findings.iter().filter(|finding| finding.affects_verdict());
         // What follows from a workload that goes down matters less than the workload.
         let follows = |finding: &Self| {
             matches!(
@@ -334,7 +334,8 @@ impl Finding {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct MissingRight {
+#[cfg_attr(test, schemars(rename = "MissingRight"))]
+pub struct MissingPermission {
     /// The verb, such as `list`.
     pub verb: String,
     /// API group; empty for the core group.
@@ -357,5 +358,5 @@ pub struct NotAssessed {
     /// Whether the check could change the verdict.
     pub affects_verdict: bool,
     /// The permission that the check needs; `null` if no permission is missing.
-    pub missing_right: Option<MissingRight>,
+    pub missing_right: Option<MissingPermission>,
 }

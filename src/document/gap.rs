@@ -1,11 +1,11 @@
 //! What an answer lacks.
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, Reason, Scope};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
 
 /// A class of what is not known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Class {
+pub enum GapClass {
     /// Budgets that were not read, or whose numbers were not.
     Budgets,
     /// Nodes that may take a pod.
@@ -14,7 +14,7 @@ pub enum Class {
     Replacements,
     /// Whether calls reach somebody: webhooks that may be called or may be down, components that
     /// may run.
-    Calls,
+    Webhooks,
 }
 
 /// Something that was not read, or is not modelled, and what depends on it.
@@ -30,9 +30,9 @@ pub struct Gap {
     /// settle the matter.
     pub decisive: bool,
     /// What is played both ways because of it.
-    pub class: Option<Class>,
+    pub class: Option<GapClass>,
     /// Whether `--dry-run=server` decides it.
-    pub dry_run_tells: bool,
+    pub resolved_by_dry_run: bool,
     /// Namespace and name of the pod on which it hangs, which may have decided it a moment later.
     pub pod: Option<(String, String)>,
 }
@@ -46,7 +46,7 @@ impl Gap {
             missing: Some(missing.clone()),
             decisive: false,
             class: None,
-            dry_run_tells: false,
+            resolved_by_dry_run: false,
             pod: None,
         }
     }
@@ -59,25 +59,25 @@ impl Gap {
             missing: None,
             decisive: false,
             class: None,
-            dry_run_tells: false,
+            resolved_by_dry_run: false,
             pod: None,
         }
     }
 
     /// The gap as one that is played both ways.
-    pub fn of(self, class: Class) -> Self {
+    pub fn with_class(self, class: GapClass) -> Self {
         Self { class: Some(class), ..self }
     }
 
     /// Returns the condition under which the gap is harmless, as a clause that follows "provided
     /// that". `evicted` names the affected workloads.
-    pub fn condition(&self, evicted: &str) -> String {
+    pub fn harmless_condition(&self, evicted: &str) -> String {
         let Some(missing) = &self.missing else {
             return match self.class {
-                Some(Class::Budgets) => format!("the PDBs allow the eviction of {evicted}"),
-                Some(Class::Nodes) => "the evicted pods fit on other nodes".to_owned(),
-                Some(Class::Replacements) => "the evicted pods are recreated".to_owned(),
-                Some(Class::Calls) => "webhooks and admission policies allow it".to_owned(),
+                Some(GapClass::Budgets) => format!("the PDBs allow the eviction of {evicted}"),
+                Some(GapClass::Nodes) => "the evicted pods fit on other nodes".to_owned(),
+                Some(GapClass::Replacements) => "the evicted pods are recreated".to_owned(),
+                Some(GapClass::Webhooks) => "webhooks and admission policies allow it".to_owned(),
                 None => "the open checks pass".to_owned(),
             };
         };
@@ -87,10 +87,10 @@ impl Gap {
         };
         match missing.kind {
             Kind::PodDisruptionBudget => format!("no PDB{place} protects {evicted}"),
-            Kind::Pod if missing.reason == Reason::OneNode => {
+            Kind::Pod if missing.reason == NotReadReason::OneNode => {
                 "each evicted workload has a Ready pod on another node".to_owned()
             }
-            Kind::Node if self.class == Some(Class::Nodes) => {
+            Kind::Node if self.class == Some(GapClass::Nodes) => {
                 "the evicted pods fit on other nodes".to_owned()
             }
             Kind::PersistentVolumeClaim

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::document::seconds::Seconds;
+use crate::document::seconds::DurationRange;
 
 /// The kind of harm, in ascending order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,7 +25,7 @@ pub enum HarmClass {
 pub struct Harm {
     pub class: HarmClass,
     /// How long it lasts, if that is known.
-    pub downtime: Option<Seconds>,
+    pub downtime: Option<DurationRange>,
 }
 
 /// The duration in seconds that an unknown one is ranked as. It comes before outages that are known
@@ -41,7 +41,7 @@ impl Harm {
         (self.class, is_certain, self)
     }
 
-    fn key(self) -> (HarmClass, u32, Option<Seconds>) {
+    fn key(self) -> (HarmClass, u32, Option<DurationRange>) {
         (self.class, self.downtime.map_or(RANK_OF_UNKNOWN, |seconds| seconds.most), self.downtime)
     }
 }

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-pub use crate::cluster::snapshot::Assumed;
-use crate::document::provided::Provided;
+pub use crate::cluster::snapshot::Assumption;
+use crate::document::conditional::ConditionalResult;
 
 /// `apiVersion` of every document.
 pub const API_VERSION: &str = "gpustack-ha/v1";
@@ -57,8 +57,8 @@ pub struct Header {
     /// The GPUStack installation; `null` if none was found.
     pub install: Option<InstallInfo>,
     /// Assumptions made about data that was not read.
-    pub assumed: Vec<Assumed>,
+    pub assumed: Vec<Assumption>,
     /// The result if the missing information changes nothing; only for an `unknown` verdict.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub provided: Option<Provided>,
+    pub provided: Option<ConditionalResult>,
 }

@@ -1,24 +1,24 @@
 //! Builds command lines that the user can paste and that target the same cluster as this run.
 
-use crate::text::arguments;
 use crate::text::shell::shell_quote;
+use crate::text::split_arguments;
 
 /// The connection flags and the command of the current run, used to build suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Kubectl {
+pub struct CommandBuilder {
     flags: Vec<String>,
-    question: Vec<String>,
+    invocation: Vec<String>,
 }
 
-impl Kubectl {
+impl CommandBuilder {
     /// Creates a builder from connection flags that are already shell-quoted.
     pub fn new(flags: Vec<String>) -> Self {
-        Self { flags, question: Vec::new() }
+        Self { flags, invocation: Vec::new() }
     }
 
     /// Records the current subcommand and its arguments.
-    pub fn asking(self, question: impl IntoIterator<Item = String>) -> Self {
-        Self { question: question.into_iter().collect(), ..self }
+    pub fn with_invocation(self, question: impl IntoIterator<Item = String>) -> Self {
+        Self { invocation: question.into_iter().collect(), ..self }
     }
 
     /// Returns a command line that takes a snapshot and repeats the current command on it.
@@ -26,7 +26,8 @@ impl Kubectl {
     /// Unlike `kubectl get`, `snapshot` records what it could not read, so a `Forbidden` error
     /// cannot turn into `safe`. The pipe overwrites no file.
     pub fn repeat_on_snapshot(&self) -> String {
-        let question = Vec::from_iter(self.question.iter().map(|word| shell_quote(word))).join(" ");
+        let question =
+            Vec::from_iter(self.invocation.iter().map(|word| shell_quote(word))).join(" ");
         format!("{} | kubectl gpustack-ha {question} -f -", self.snapshot())
     }
 
@@ -38,10 +39,10 @@ impl Kubectl {
 
     /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the
     /// current command is not a preflight, the line runs one for `node`.
-    pub fn dry_run(&self, node: &str) -> String {
+    pub fn repeat_with_dry_run(&self, node: &str) -> String {
         const FLAG: &str = "--dry-run=server";
         let mut words = vec!["kubectl", "gpustack-ha", "drain-preflight"];
-        match self.question.split_first() {
+        match self.invocation.split_first() {
             Some((command, rest)) if command == words[2] => {
                 words.extend(rest.iter().map(String::as_str))
             }
@@ -53,7 +54,7 @@ impl Kubectl {
     }
 
     /// Returns a kubectl command line with the connection flags and the shell-quoted `words`.
-    pub fn line<I: IntoIterator<Item = S>, S: AsRef<str>>(&self, words: I) -> String {
+    pub fn command_line<I: IntoIterator<Item = S>, S: AsRef<str>>(&self, words: I) -> String {
         let mut line = vec!["kubectl".to_owned()];
         line.extend(self.flags.iter().cloned());
         line.extend(words.into_iter().map(|word| shell_quote(word.as_ref())));
@@ -61,16 +62,16 @@ impl Kubectl {
     }
 
     /// Returns `kubectl` followed by the shell-quoted connection flags.
-    pub fn words(&self) -> Vec<String> {
+    pub fn prefix(&self) -> Vec<String> {
         std::iter::once("kubectl".to_owned()).chain(self.flags.iter().cloned()).collect()
     }
 
     /// Returns a command line for the program in `words[0]`, or `None` if `words` is empty. A
     /// program other than kubectl gets the connection flags after its arguments.
-    pub fn program(&self, words: &[String]) -> Option<String> {
+    pub fn program_line(&self, words: &[String]) -> Option<String> {
         let (program, arguments) = words.split_first()?;
         if program == "kubectl" {
-            return Some(self.line(arguments));
+            return Some(self.command_line(arguments));
         }
         let words = words.iter().map(|word| shell_quote(word));
         Some(words.chain(self.flags.iter().cloned()).collect::<Vec<_>>().join(" "))
@@ -78,10 +79,10 @@ impl Kubectl {
 }
 
 /// Merges `scale` commands that differ only in the workload. Other commands are kept as they are.
-pub fn together<'a>(commands: impl Iterator<Item = &'a str>) -> Vec<String> {
+pub fn merge_scale_commands<'a>(commands: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut groups: Vec<(Vec<&str>, usize, Vec<&str>)> = Vec::new();
     for command in commands {
-        let mut words = arguments(command);
+        let mut words = split_arguments(command);
         let place = words.iter().position(|word| *word == "scale").map(|place| place + 1);
         let Some(place) = place.filter(|place| *place < words.len()) else {
             groups.push((words, 0, Vec::new()));

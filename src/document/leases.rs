@@ -5,13 +5,14 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// What `leases` prints.
-pub type LeaseStatus = View<Leases>;
+pub type LeaseStatus = View<LeaseRows>;
 
 /// Leader-election Leases and their holders.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Leases {
+#[cfg_attr(test, schemars(rename = "Leases"))]
+pub struct LeaseRows {
     /// The Leases of GPUStack's components in component order, then the others by name.
     pub leases: Vec<LeaseRow>,
     /// Leases that should exist but do not.
@@ -56,7 +57,7 @@ pub struct LeaseRow {
     /// Nodes of those pods, in the same order.
     pub successor_nodes: Vec<String>,
     /// Pods that could not take over.
-    pub others: Vec<NoSuccessor>,
+    pub others: Vec<IneligibleStandby>,
     /// Minimum and maximum seconds without a leader after a clean exit of the holder; `null` if no
     /// pod could take over.
     pub gap_after_exit: Option<[i64; 2]>,
@@ -80,7 +81,7 @@ pub struct LeaseHolder {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "other"))]
 #[serde(rename_all = "camelCase")]
-pub struct NoSuccessor {
+pub struct IneligibleStandby {
     /// Name of the pod.
     pub pod: String,
     /// The reason.

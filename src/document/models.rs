@@ -44,12 +44,12 @@ pub struct ServedModel {
 
 impl ServedModel {
     /// Returns whether the model is known to have no other replica.
-    pub fn alone(&self) -> bool {
+    pub fn is_only_replica(&self) -> bool {
         self.replicas_on.as_ref().is_some_and(Vec::is_empty)
     }
 
     /// Describes in one sentence where the model runs.
-    pub fn told(&self) -> String {
+    pub fn describe(&self) -> String {
         let spans = match self.spans.as_slice() {
             [] => String::new(),
             nodes => format!(" and {} as one replica", nodes.join(", ")),
@@ -67,7 +67,8 @@ impl ServedModel {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct MovingStep {
+#[cfg_attr(test, schemars(rename = "MovingStep"))]
+pub struct MigrationStep {
     /// Description of the step.
     pub text: String,
     /// Commands to run, in order.

@@ -2,12 +2,12 @@
 
 use serde::Serialize;
 
-use crate::document::action::Command;
+use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::header::Header;
-use crate::document::preflight::Span;
-use crate::document::seconds::Seconds;
+use crate::document::preflight::CountRange;
+use crate::document::seconds::DurationRange;
 
 /// The prediction for nodes that fail together.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -27,10 +27,10 @@ pub struct NodeFailure {
     /// What to do if the failure happens, in order. The first step is a comment that says to make
     /// sure that the machines are off. Empty if no step helps.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub emergency_steps: Vec<Command>,
+    pub emergency_steps: Vec<PlanCommand>,
     /// What to do after the emergency steps, once the machines are repaired.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub after_repair: Vec<Command>,
+    pub after_repair: Vec<PlanCommand>,
     /// Findings, worst first.
     pub findings: Vec<Finding>,
     /// Checks that could not be made.
@@ -46,7 +46,7 @@ pub struct FailureTimers {
     /// defaults of Kubernetes.
     pub read: bool,
     /// When the nodes are marked unreachable and their pods leave Services.
-    pub detection_seconds: Seconds,
+    pub detection_seconds: DurationRange,
     /// For how long a pod without a toleration of its own then stays on its node.
     pub default_toleration_seconds: u32,
     /// The controller that may delete a failed Node by itself, which the prediction does not
@@ -151,17 +151,17 @@ pub struct WorkloadRecovery {
     /// The count at the worst moment.
     pub lowest: i64,
     /// The count in the end, without the emergency steps.
-    pub after: Span,
+    pub after: CountRange,
     /// The worst possible kind of recovery.
     pub recovery: Recovery,
     /// Whether that kind is certain.
     pub certainty: Certainty,
     /// Seconds from the failure until the count is as before; present for `automatic`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub recovery_seconds: Option<Seconds>,
+    pub recovery_seconds: Option<DurationRange>,
     /// For how many seconds the count is 0; absent if it never is, or if it may stay 0.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<Seconds>,
+    pub downtime_seconds: Option<DurationRange>,
     /// Whether the times include the start-up of a new pod. They do not if no pod shows it.
     pub includes_startup: bool,
     /// What decides the recovery.

@@ -5,19 +5,20 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// What `placement` prints.
-pub type Placement = View<Components>;
+pub type PlacementStatus = View<PlacementRows>;
 
 /// The placement of workloads on nodes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Components {
+#[cfg_attr(test, schemars(rename = "Components"))]
+pub struct PlacementRows {
     /// GPUStack's components. With `--all`, every workload except DaemonSets and Jobs.
     pub components: Vec<ComponentPlacement>,
     /// DaemonSets, whose pods a drain does not move.
     pub daemon_sets: Vec<DaemonSetCount>,
     /// Nodes that run replicas.
-    pub nodes: Vec<NodeState>,
+    pub nodes: Vec<ReplicaNode>,
     /// Whether the cluster is known to have exactly one node.
     #[serde(skip)]
     pub single_node: bool,
@@ -127,7 +128,7 @@ impl ReplicaState {
     }
 
     /// What a replica in it does, for a sentence.
-    pub const fn in_words(self) -> &'static str {
+    pub const fn verb_phrase(self) -> &'static str {
         match self {
             Self::Ready => "is Ready",
             Self::NotReady => "is not Ready",
@@ -206,7 +207,7 @@ pub struct DaemonSetCount {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "node"))]
 #[serde(rename_all = "camelCase")]
-pub struct NodeState {
+pub struct ReplicaNode {
     /// Name of the node.
     pub name: String,
     /// Zone of the node; `null` if it has no zone label.

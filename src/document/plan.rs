@@ -3,34 +3,41 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::document::action::{Action, Command};
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing;
 use crate::document::preflight::DrainPreflight;
-use crate::document::words;
 
 /// Longest plan whose commands are listed by default. Longer ones would push the findings off the
 /// screen.
 pub const MAX_LISTED_COMMANDS: usize = 8;
 
 /// What a drain costs apart from downtime: lost work and data, and pods that need help.
-pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
+pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
     let starts_over = |finding: &&Finding| {
         finding.code == Code::JobInterrupted && finding.severity == Severity::Info
     };
     let jobs =
         Vec::from_iter(doc.findings.iter().filter(starts_over).map(|job| job.object.name.clone()));
     let jobs = (!jobs.is_empty()).then(|| {
-        let (job, names) =
-            (words::agreeing(jobs.len(), "Job", "Jobs"), words::some_in_words(&jobs, words::NAMED));
-        format!("{job} {names} {} interrupted", words::agreeing(jobs.len(), "is", "are"))
+        let (job, names) = (
+            phrasing::singular_or_plural(jobs.len(), "Job", "Jobs"),
+            phrasing::abbreviated_sentence_list(&jobs, phrasing::MAX_LISTED_NAMES),
+        );
+        format!(
+            "{job} {names} {} interrupted",
+            phrasing::singular_or_plural(jobs.len(), "is", "are")
+        )
     });
     let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
-        (Code::ReplicaNeverReady, "Pod") => finding.counts() && !is_told_as_outage(doc, finding),
-        (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.counts(),
+        (Code::ReplicaNeverReady, "Pod") => {
+            finding.affects_verdict() && !is_told_as_outage(doc, finding)
+        }
+        (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.affects_verdict(),
         _ => false,
     };
     let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
@@ -39,7 +46,7 @@ pub fn remarks(doc: &DrainPreflight) -> Vec<String> {
 }
 
 /// What the commands do.
-pub fn what_to_do(way: &Way) -> String {
+pub fn describe_steps(way: &Plan) -> String {
     let commands = match way.command_count() {
         1 => "command below".to_owned(),
         count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
@@ -49,18 +56,29 @@ pub fn what_to_do(way: &Way) -> String {
         [] => format!("run the {commands}"),
         [drain] => format!("{drain} ({commands})"),
         [before @ .., drain] if before.len() > 2 => {
-            format!("{}. Then {drain} ({commands})", words::some_in_words(before, before.len()))
+            format!(
+                "{}. Then {drain} ({commands})",
+                phrasing::abbreviated_sentence_list(before, before.len())
+            )
         }
         [before @ .., drain] => format!("{}, then {drain} ({commands})", before.join(", ")),
     }
 }
 
 /// The drain as it was asked for.
-pub fn plain(doc: &DrainPreflight) -> Way {
-    Way {
-        with_pauses: doc.drain_with_pauses.clone(),
-        after: Command::all(&Kubectl::default(), doc.uncordon.clone().map(Action::Shell)),
-        ..Way::of(doc.drain_command.clone(), doc.drain.outcome, doc.drain.certainty, doc.verdict)
+pub fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
+    Plan {
+        drain_with_pauses: doc.drain_with_pauses.clone(),
+        after: PlanCommand::from_actions(
+            &CommandBuilder::default(),
+            doc.uncordon.clone().map(PlanAction::Shell),
+        ),
+        ..Plan::unchanged(
+            doc.drain_command.clone(),
+            doc.drain.outcome,
+            doc.drain.certainty,
+            doc.verdict,
+        )
     }
 }
 
@@ -69,29 +87,29 @@ pub fn plain(doc: &DrainPreflight) -> Way {
 pub struct FewerReplicas {
     pub name: String,
     /// How many, and until when; without its end.
-    pub said: String,
+    pub description: String,
     pub certain: bool,
 }
 
 impl Serialize for FewerReplicas {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&self.said)
+        serializer.serialize_str(&self.description)
     }
 }
 
-impl Way {
+impl Plan {
     /// Returns the number of commands up to and including the drain.
     pub fn command_count(&self) -> usize {
         self.before.iter().filter(|command| !command.is_manual()).count() + 1
     }
 
     /// Returns the drain command for a person to run.
-    pub fn attended_drain(&self) -> &String {
-        self.with_pauses.as_ref().unwrap_or(&self.drain_command)
+    pub fn interactive_drain_command(&self) -> &String {
+        self.drain_with_pauses.as_ref().unwrap_or(&self.drain_command)
     }
 
     /// A drain without any change.
-    pub fn of(
+    pub fn unchanged(
         drain_command: String,
         outcome: DrainOutcome,
         certainty: Certainty,
@@ -101,12 +119,12 @@ impl Way {
             downtime: Vec::new(),
             fewer_replicas: Vec::new(),
             steps: Vec::new(),
-            remarks: Vec::new(),
-            as_it_is: false,
+            side_effects: Vec::new(),
+            is_unchanged_drain: false,
             restarted: Vec::new(),
-            in_two_parts: false,
-            with_pauses: None,
-            remaining: Vec::new(),
+            is_split_drain: false,
+            drain_with_pauses: None,
+            remaining_findings: Vec::new(),
             dry_run: false,
             delete_node: None,
             before: Vec::new(),
@@ -124,7 +142,7 @@ impl Way {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "way"))]
 #[serde(rename_all = "camelCase")]
-pub struct Way {
+pub struct Plan {
     /// What goes down all the same, and until when.
     pub downtime: Vec<Downtime>,
     /// Workloads that run half of their replicas or less for a while, a sentence each.
@@ -135,22 +153,22 @@ pub struct Way {
     pub steps: Vec<String>,
     /// What else it costs, a clause each.
     #[serde(skip)]
-    pub remarks: Vec<String>,
+    pub side_effects: Vec<String>,
     /// Whether it is the drain that was asked about, as no change helps.
     #[serde(skip)]
-    pub as_it_is: bool,
+    pub is_unchanged_drain: bool,
     /// Names of the Deployments that it restarts.
     #[serde(skip)]
     pub restarted: Vec<String>,
     /// Whether a drain of other pods comes before it.
     #[serde(skip)]
-    pub in_two_parts: bool,
+    pub is_split_drain: bool,
     /// The drain command with a pause for the work on each node, if it uncordons them itself.
     #[serde(skip)]
-    pub with_pauses: Option<String>,
+    pub drain_with_pauses: Option<String>,
     /// The findings above `info` that remain with this plan.
     #[serde(skip)]
-    pub remaining: Vec<(Code, ObjectRef)>,
+    pub remaining_findings: Vec<(Code, ObjectRef)>,
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,
@@ -159,12 +177,12 @@ pub struct Way {
     pub delete_node: Option<String>,
     /// Commands before the drain, in their order.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub before: Vec<Command>,
+    pub before: Vec<PlanCommand>,
     /// The drain command.
     pub drain_command: String,
     /// Commands after the work on the nodes, which put everything back.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub after: Vec<Command>,
+    pub after: Vec<PlanCommand>,
     /// What to set where the changes would last, so that no drain needs them again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lasting: Vec<String>,

@@ -9,15 +9,15 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
+use crate::document::drainer_run::OtherDrainer;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::header::Header;
-use crate::document::hindrance::Hindrance;
-use crate::document::models::{MovingStep, ServedModel};
+use crate::document::models::{MigrationStep, ServedModel};
+use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
-use crate::document::plan::Way;
-use crate::document::run::OtherDrainer;
-use crate::document::seconds::Seconds;
+use crate::document::plan::Plan;
+use crate::document::seconds::DurationRange;
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// The outcome of a whole drain.
@@ -55,7 +55,8 @@ pub struct NodeResult {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Action {
+#[cfg_attr(test, schemars(rename = "Action"))]
+pub enum PodAction {
     /// The pod is evicted and removed.
     Evict,
     /// The pod is deleted without checking PDBs.
@@ -70,7 +71,7 @@ pub enum Action {
     Stuck,
 }
 
-impl Action {
+impl PodAction {
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Evict => "evict",
@@ -83,7 +84,7 @@ impl Action {
     }
 
     /// Whether the pod is gone then.
-    pub fn goes(self) -> bool {
+    pub fn removes_pod(self) -> bool {
         matches!(self, Self::Evict | Self::Delete)
     }
 }
@@ -143,7 +144,8 @@ pub struct NodeReason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Replacement {
+#[cfg_attr(test, schemars(rename = "Replacement"))]
+pub struct ReplacementInfo {
     /// The worst possible outcome.
     pub outcome: ReplacementOutcome,
     /// Whether that outcome is certain.
@@ -174,7 +176,7 @@ pub struct EvictionRow {
     pub pod: String,
     /// The original pod, if this one replaced it in an earlier simulated drain.
     #[serde(skip)]
-    pub stands_for: Option<String>,
+    pub original_pod: Option<String>,
     /// Namespace of the pod.
     pub namespace: String,
     /// Node of the pod.
@@ -182,7 +184,7 @@ pub struct EvictionRow {
     /// Controller of the pod; `null` if it has none.
     pub owner: Option<OwnerInfo>,
     /// What the drain does with the pod.
-    pub action: Action,
+    pub action: PodAction,
     /// Whether the same number of the workload's pods get this action in every run. Identical pods
     /// are interchangeable.
     pub certainty: Certainty,
@@ -193,7 +195,7 @@ pub struct EvictionRow {
     #[cfg_attr(test, schemars(range(min = 1)))]
     pub round: Option<u32>,
     /// What happens to its replacement.
-    pub replacement: Replacement,
+    pub replacement: ReplacementInfo,
     /// Whether the pod is stopped but not deleted, and kubectl continues without waiting for it.
     #[serde(skip)]
     pub left_terminating: bool,
@@ -201,14 +203,14 @@ pub struct EvictionRow {
 
 impl EvictionRow {
     /// The name by which the pod, or the one whose place it has taken, was read.
-    pub fn first_name(&self) -> &str {
-        self.stands_for.as_ref().unwrap_or(&self.pod)
+    pub fn original_name(&self) -> &str {
+        self.original_pod.as_ref().unwrap_or(&self.pod)
     }
 
     /// The pod in a cluster, or there the one whose place it has taken since.
-    pub fn pod_in<'s>(&self, snapshot: &'s Snapshot) -> Option<&'s Pod> {
+    pub fn find_pod<'s>(&self, snapshot: &'s Snapshot) -> Option<&'s Pod> {
         let pod = snapshot.pods.find(&self.namespace, &self.pod);
-        pod.or_else(|| snapshot.pods.find(&self.namespace, self.first_name()))
+        pod.or_else(|| snapshot.pods.find(&self.namespace, self.original_name()))
     }
 }
 
@@ -231,7 +233,8 @@ pub enum ServedKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Until {
+#[cfg_attr(test, schemars(rename = "Until"))]
+pub enum OutageEnd {
     /// The outage began before the drain.
     Already,
     /// It ends when a replacement is Ready.
@@ -242,7 +245,7 @@ pub enum Until {
     Never,
 }
 
-impl Until {
+impl OutageEnd {
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Already => "already",
@@ -265,7 +268,7 @@ pub struct UnservedRow {
     /// The backing Service, as `namespace/name`; `null` for a webhook that is called by URL.
     pub service: Option<String>,
     /// How long it is unavailable.
-    pub until: Until,
+    pub until: OutageEnd,
     /// Whether the outage blocks the requests that would end it.
     pub deadlock: bool,
     /// Whether the outage is certain.
@@ -274,7 +277,7 @@ pub struct UnservedRow {
     pub blast: Vec<String>,
     /// Where pods cannot be created during the outage, phrased as the end of a sentence.
     #[serde(skip)]
-    pub no_new_pods: Option<String>,
+    pub pod_creation_outage: Option<String>,
 }
 
 /// A leader on a drained node.
@@ -298,27 +301,28 @@ pub struct LeaderRow {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Span {
+#[cfg_attr(test, schemars(rename = "Span"))]
+pub struct CountRange {
     /// The minimum.
     pub least: i64,
     /// The maximum.
     pub most: i64,
 }
 
-impl Span {
+impl CountRange {
     /// What the numbers lie between; 0 where there are none.
-    pub fn of(numbers: impl Iterator<Item = i64> + Clone) -> Self {
+    pub fn from_values(numbers: impl Iterator<Item = i64> + Clone) -> Self {
         Self { least: numbers.clone().min().unwrap_or(0), most: numbers.max().unwrap_or(0) }
     }
 
     /// What either of the two allows.
-    pub fn or(self, other: Self) -> Self {
+    pub fn union(self, other: Self) -> Self {
         Self { least: self.least.min(other.least), most: self.most.max(other.most) }
     }
 }
 
 /// `3`, or `1 to 4`.
-impl std::fmt::Display for Span {
+impl std::fmt::Display for CountRange {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Self { least, most } = self;
         if least == most {
@@ -331,13 +335,13 @@ impl std::fmt::Display for Span {
 
 /// What makes the outage of a workload worse than its duration says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Impact {
+pub struct OutageImpact {
     /// Whether it serves a webhook, an aggregated API or the cluster's DNS.
     pub is_dependency: bool,
     /// The Services that its evicted pods are endpoints of.
     pub services: Vec<ObjectRef>,
     /// What a person must bring about before a replacement is Ready, such as `it is unsealed`.
-    pub ready_once: Option<&'static str>,
+    pub ready_precondition: Option<&'static str>,
     /// Whether an application's data is deleted or left behind with its pods.
     pub loses_data: bool,
 }
@@ -364,7 +368,7 @@ pub struct WorkloadLoss {
     pub before: i64,
     /// Desired number of pods.
     #[serde(skip)]
-    pub wanted: i64,
+    pub desired: i64,
     /// Lowest number of Ready pods at any moment.
     pub lowest: i64,
     /// Whether every run has a moment without a Ready pod.
@@ -373,13 +377,13 @@ pub struct WorkloadLoss {
     /// The estimated time without a Ready pod. Absent if the workload keeps a Ready pod, if the time
     /// is unknown, or if the outage may not end by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<Seconds>,
+    pub downtime_seconds: Option<DurationRange>,
     #[serde(skip)]
-    pub impact: Impact,
+    pub impact: OutageImpact,
     /// Number of Ready pods once the cluster has settled, before the uncordon.
-    pub after: Span,
+    pub after: CountRange,
     /// Number of Ready pods after the uncordon.
-    pub after_uncordon: Span,
+    pub after_uncordon: CountRange,
     /// Whether a replacement may have to wait for Kueue.
     #[serde(skip)]
     pub gated: bool,
@@ -404,18 +408,19 @@ pub struct NodeLoad {
     /// Upper bound of the percentage once the cluster has settled.
     pub after: i64,
     /// Lower and upper bound of that percentage. The scheduler's choices decide the actual value.
-    pub after_range: Span,
+    pub after_range: CountRange,
 }
 
 /// The state of the cluster after the drain and before any uncordon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct After {
+#[cfg_attr(test, schemars(rename = "After"))]
+pub struct Aftermath {
     /// Workloads with Pending replacements, as `kind/namespace/name`.
     pub pending: Vec<String>,
     /// Number of replacements that fit on no node.
-    pub pending_pods: Span,
+    pub pending_pods: CountRange,
     /// PDBs that allow no further eviction, as `namespace/name`.
     pub exhausted_budgets: Vec<String>,
     /// Whether another node may be drained before the uncordon.
@@ -459,12 +464,12 @@ pub struct DrainPreflight {
     /// Steps that move these models first, so that none is interrupted; absent if each has another
     /// replica.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub moving: Vec<MovingStep>,
+    pub moving: Vec<MigrationStep>,
     /// The load of each node before and after the drain; empty for more than 100 nodes, and if
     /// each node is uncordoned before the next is drained.
     pub node_loads: Vec<NodeLoad>,
     /// The state of the cluster after the drain.
-    pub after: After,
+    pub after: Aftermath,
     /// The effect of a following reboot on the control plane and on GPUStack's models. It does not
     /// affect the drain's verdict.
     pub reboot: Reboot,
@@ -486,9 +491,9 @@ pub struct DrainPreflight {
     pub not_assessed: Vec<NotAssessed>,
     /// Simulated plans that let the drain finish or reduce its downtime, best first. Empty if the
     /// drain is safe.
-    pub ways: Vec<Way>,
+    pub ways: Vec<Plan>,
     /// Reasons why no plan avoids downtime, one sentence each.
-    pub no_way_out: Vec<Hindrance>,
+    pub no_way_out: Vec<NoFixReason>,
     /// Predictions for the tools that usually drain these nodes; absent if none is known.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub other_drainers: Vec<OtherDrainer>,
@@ -512,7 +517,7 @@ impl WorkloadLoss {
 
     /// Returns whether it goes down, and is certain to come back without anyone acting.
     pub fn recovers_by_itself(&self) -> bool {
-        self.is_down() && self.after.least > 0 && self.impact.ready_once.is_none()
+        self.is_down() && self.after.least > 0 && self.impact.ready_precondition.is_none()
     }
 
     /// Returns the harm of its loss of Ready pods, without that of lost data.
@@ -535,25 +540,25 @@ impl WorkloadLoss {
     }
 
     /// Sorts outages before lost replicas, and each by harm. Equal ones keep their order.
-    pub fn sort(all: &mut [Self]) {
+    pub fn sort_by_harm(all: &mut [Self]) {
         all.sort_by_key(|loss| Reverse((loss.is_down(), loss.harm().rank(loss.always_down))));
     }
 
     /// Whether the finding is about the workload.
-    pub fn is(&self, finding: &Finding) -> bool {
+    pub fn matches_finding(&self, finding: &Finding) -> bool {
         let object = &finding.object;
         (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
             == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
     }
 
     /// Whether it is that of the workload.
-    pub fn of(&self, workload: &WorkloadKey) -> bool {
+    pub fn matches_workload(&self, workload: &WorkloadKey) -> bool {
         (&self.kind, &self.namespace, &self.name)
             == (&workload.kind, &workload.namespace, &workload.name)
     }
 
     /// Adds the losses of another drain, or of the same drain on another path.
-    pub fn add(all: &mut Vec<Self>, more: Vec<Self>) {
+    pub fn merge_into(all: &mut Vec<Self>, more: Vec<Self>) {
         for loss in more {
             let same = |known: &&mut Self| {
                 (&known.kind, &known.namespace, &known.name, &known.role)
@@ -564,7 +569,7 @@ impl WorkloadLoss {
                     known.downtime_seconds = match (known.is_down(), loss.is_down()) {
                         (true, true) => {
                             let both = known.downtime_seconds.zip(loss.downtime_seconds);
-                            both.map(|(one, other)| one.or(other))
+                            both.map(|(one, other)| one.union(other))
                         }
                         _ => known.downtime_seconds.or(loss.downtime_seconds),
                     };
@@ -573,38 +578,38 @@ impl WorkloadLoss {
                     known.quorum_loss = known.quorum_loss.max(loss.quorum_loss);
                     known.gated |= loss.gated;
                     known.always_down &= loss.always_down;
-                    known.after = known.after.or(loss.after);
-                    known.after_uncordon = known.after_uncordon.or(loss.after_uncordon);
+                    known.after = known.after.union(loss.after);
+                    known.after_uncordon = known.after_uncordon.union(loss.after_uncordon);
                 }
                 None => all.push(loss),
             }
         }
-        Self::sort(all);
+        Self::sort_by_harm(all);
     }
 }
 
 impl DrainPreflight {
     /// The pods that go.
-    pub fn gone(&self) -> impl Iterator<Item = &EvictionRow> {
-        self.evictions.iter().filter(|row| row.action.goes())
+    pub fn removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
+        self.evictions.iter().filter(|row| row.action.removes_pod())
     }
 
     /// The pods that are evicted unless what may stop that does.
-    pub fn leaving(&self) -> impl Iterator<Item = &EvictionRow> {
+    pub fn possibly_removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
         self.evictions.iter().filter(|row| {
-            row.action.goes()
-                || matches!(row.action, Action::Stuck | Action::Fail)
+            row.action.removes_pod()
+                || matches!(row.action, PodAction::Stuck | PodAction::Fail)
                     && row.certainty == Certainty::Possible
         })
     }
 
     /// Namespace of the install.
-    pub fn home(&self) -> Option<&str> {
+    pub fn install_namespace(&self) -> Option<&str> {
         self.header.install.as_ref().map(|install| install.namespace.as_str())
     }
 
     /// The finding that decides the verdict.
-    pub fn worst(&self) -> Option<&Finding> {
-        Finding::deciding(&self.findings)
+    pub fn deciding_finding(&self) -> Option<&Finding> {
+        Finding::most_severe(&self.findings)
     }
 }

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use crate::document::action::Command;
+use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::header::Header;
-use crate::document::seconds::Seconds;
+use crate::document::seconds::DurationRange;
 
 /// What some rollouts do.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -83,10 +83,10 @@ pub struct RolloutRow {
     /// How long it has no Ready pod; absent if there is no outage, if its duration is unknown, or if
     /// it does not end by itself.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<Seconds>,
+    pub downtime_seconds: Option<DurationRange>,
     /// How long its pods took to become Ready; absent if none shows that.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub startup_seconds: Option<Seconds>,
+    pub startup_seconds: Option<DurationRange>,
     /// Its Ready pods during the worst simulation.
     pub timeline: Vec<TimelinePoint>,
     /// A change with which it finishes; absent if it needs none, or none was found.
@@ -113,10 +113,10 @@ pub struct TimelinePoint {
 pub struct RolloutFix {
     /// The command.
     #[cfg_attr(test, schemars(with = "String"))]
-    pub command: Command,
+    pub command: PlanCommand,
     /// The lowest number of Ready pods with the fix.
     pub lowest: usize,
     /// How long the workload then has no Ready pod; absent if it keeps one, or if that is unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<Seconds>,
+    pub downtime_seconds: Option<DurationRange>,
 }

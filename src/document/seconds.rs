@@ -6,19 +6,20 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use crate::kubernetes::startup::Startup;
+use crate::kubernetes::startup::StartupRange;
 
 /// An estimated duration, as a range of seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct Seconds {
+#[cfg_attr(test, schemars(rename = "Seconds"))]
+pub struct DurationRange {
     /// The shortest expected duration.
     pub least: u32,
     /// The longest expected duration.
     pub most: u32,
 }
 
-impl Seconds {
+impl DurationRange {
     pub const fn new(least: u32, most: u32) -> Self {
         Self { least, most }
     }
@@ -28,56 +29,68 @@ impl Seconds {
     }
 
     /// Returns the range that covers both.
-    pub fn or(self, other: Self) -> Self {
+    pub fn union(self, other: Self) -> Self {
         Self::new(self.least.min(other.least), self.most.max(other.most))
     }
 
     /// Returns the time until both of two parallel waits have ended.
-    pub fn later(self, other: Self) -> Self {
+    pub fn later_of(self, other: Self) -> Self {
         Self::new(self.least.max(other.least), self.most.max(other.most))
     }
 
     /// Returns whether there is a limit, and the whole range is within it.
-    pub fn within(self, limit: Option<Duration>) -> bool {
+    pub fn is_within(self, limit: Option<Duration>) -> bool {
         limit.is_some_and(|limit| Duration::from_secs(self.most.into()) <= limit)
     }
 
     /// Formats the duration for a sentence: `about 11 min`, or `20 s to 3 min` for a wide range.
-    pub fn about(self) -> String {
-        match self.middle() {
-            Some(middle) => format!("about {}", Rounded::new(middle).long()),
-            None if self.least == 0 => format!("up to {}", Rounded::new(self.most).long()),
+    pub fn format_long(self) -> String {
+        match self.midpoint() {
+            Some(middle) => format!("about {}", RoundedDuration::new(middle).format_long()),
+            None if self.least == 0 => {
+                format!("up to {}", RoundedDuration::new(self.most).format_long())
+            }
             None => {
-                format!("{} to {}", Rounded::new(self.least).long(), Rounded::new(self.most).long())
+                format!(
+                    "{} to {}",
+                    RoundedDuration::new(self.least).format_long(),
+                    RoundedDuration::new(self.most).format_long()
+                )
             }
         }
     }
 
     /// Formats the duration for a table cell: `~11m`, or `20s-3m` for a wide range.
-    pub fn short(self) -> String {
-        match self.middle() {
-            Some(middle) => format!("~{}", Rounded::new(middle).short()),
-            None if self.least == 0 => format!("up to {}", Rounded::new(self.most).short()),
+    pub fn format_short(self) -> String {
+        match self.midpoint() {
+            Some(middle) => format!("~{}", RoundedDuration::new(middle).format_short()),
+            None if self.least == 0 => {
+                format!("up to {}", RoundedDuration::new(self.most).format_short())
+            }
             None => {
-                format!("{}-{}", Rounded::new(self.least).short(), Rounded::new(self.most).short())
+                format!(
+                    "{}-{}",
+                    RoundedDuration::new(self.least).format_short(),
+                    RoundedDuration::new(self.most).format_short()
+                )
             }
         }
     }
 
     /// Returns the middle of the range, unless one number would misrepresent it.
-    fn middle(self) -> Option<u32> {
+    fn midpoint(self) -> Option<u32> {
         let narrow = self.most <= self.least.saturating_mul(2).saturating_add(20);
         narrow.then(|| self.least.midpoint(self.most))
     }
 }
 
-impl From<Startup> for Seconds {
-    fn from(startup: Startup) -> Self {
-        Self::new(startup.least, startup.most)
+impl From<StartupRange> for DurationRange {
+    fn from(startup: StartupRange) -> Self {
+        Self::new(startup.min, startup.max)
     }
 }
 
-impl Add for Seconds {
+impl Add for DurationRange {
     type Output = Self;
 
     fn add(self, other: Self) -> Self {
@@ -86,26 +99,26 @@ impl Add for Seconds {
 }
 
 /// Ranges are ordered by their upper end.
-impl Ord for Seconds {
+impl Ord for DurationRange {
     fn cmp(&self, other: &Self) -> Ordering {
         (self.most, self.least).cmp(&(other.most, other.least))
     }
 }
 
-impl PartialOrd for Seconds {
+impl PartialOrd for DurationRange {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
 /// A duration with no more precision than an estimate has.
-enum Rounded {
+enum RoundedDuration {
     Seconds(u32),
     Minutes(u32),
     Hours(u32),
 }
 
-impl Rounded {
+impl RoundedDuration {
     fn new(seconds: u32) -> Self {
         let nearest = |unit: u32| seconds.saturating_add(unit / 2) / unit;
         match seconds {
@@ -116,7 +129,7 @@ impl Rounded {
         }
     }
 
-    fn long(&self) -> String {
+    fn format_long(&self) -> String {
         match self {
             Self::Seconds(count) => format!("{count} s"),
             Self::Minutes(count) => format!("{count} min"),
@@ -124,7 +137,7 @@ impl Rounded {
         }
     }
 
-    fn short(&self) -> String {
+    fn format_short(&self) -> String {
         match self {
             Self::Seconds(count) => format!("{count}s"),
             Self::Minutes(count) => format!("{count}m"),
@@ -147,16 +160,19 @@ mod tests {
             (0, 60, "up to 60 s", "up to 60s"),
             (14_000, 15_000, "about 4 h", "~4h"),
         ] {
-            let range = Seconds::new(least, most);
-            assert_eq!((range.about().as_str(), range.short().as_str()), (about, short));
+            let range = DurationRange::new(least, most);
+            assert_eq!(
+                (range.format_long().as_str(), range.format_short().as_str()),
+                (about, short)
+            );
         }
     }
 
     #[test]
     fn a_limit_must_cover_the_upper_end() {
         let minute = Some(Duration::from_secs(60));
-        assert!(Seconds::new(10, 60).within(minute));
-        assert!(!Seconds::new(10, 61).within(minute));
-        assert!(!Seconds::exactly(0).within(None));
+        assert!(DurationRange::new(10, 60).is_within(minute));
+        assert!(!DurationRange::new(10, 61).is_within(minute));
+        assert!(!DurationRange::exactly(0).is_within(None));
     }
 }

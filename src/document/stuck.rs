@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 
-use crate::document::action::Command;
+use crate::document::action::PlanCommand;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
-use crate::document::hindrance::Hindrance;
-use crate::document::plan::Way;
+use crate::document::no_fix_reason::NoFixReason;
+use crate::document::plan::Plan;
 
 /// The nodes that are being drained, and what blocks them.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -82,20 +82,21 @@ pub struct HeldNode {
     #[serde(skip)]
     pub seconds: Option<i64>,
     /// When the drainer stops waiting; `null` if it never does, or if that is unknown.
-    pub gives_up: Option<GivesUp>,
+    pub gives_up: Option<DrainerTimeout>,
     /// Pods that still have to be evicted.
-    pub left: Vec<LeftPod>,
+    pub left: Vec<RemainingPod>,
     /// Plans that unblock the drain, best first. Empty if the node is not stuck.
-    pub ways: Vec<Way>,
+    pub ways: Vec<Plan>,
     /// Reasons why no plan avoids downtime, one sentence each.
-    pub no_way_out: Vec<Hindrance>,
+    pub no_way_out: Vec<NoFixReason>,
 }
 
 /// The timeout of a drainer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct GivesUp {
+#[cfg_attr(test, schemars(rename = "GivesUp"))]
+pub struct DrainerTimeout {
     /// When the timeout expires (RFC 3339).
     #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub at: String,
@@ -112,7 +113,7 @@ pub struct GivesUp {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "pod"))]
 #[serde(rename_all = "camelCase")]
-pub struct LeftPod {
+pub struct RemainingPod {
     /// Namespace of the pod.
     pub namespace: String,
     /// Name of the pod.
@@ -135,10 +136,10 @@ pub struct FailedNode {
     /// The steps that release these pods. The first is a comment that says to make sure that the
     /// machine is off.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub emergency_steps: Vec<Command>,
+    pub emergency_steps: Vec<PlanCommand>,
     /// What to do after these steps, once the machine is repaired.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    pub after_repair: Vec<Command>,
+    pub after_repair: Vec<PlanCommand>,
 }
 
 /// A pod on a failed node that is still to be replaced.

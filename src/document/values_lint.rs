@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
-use crate::document::words::sentence;
+use crate::document::phrasing::with_period;
 
 /// The problems in Helm values for GPUStack's operator.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -19,7 +19,7 @@ pub struct ValuesLint {
     pub files: Vec<String>,
     /// The summary. It is serialized from the rendered page, as for every document.
     #[serde(skip)]
-    pub headline: Summary,
+    pub headline: LintSummary,
     /// `safe`: every setting takes effect. `at-risk`: a setting has no effect or reduces
     /// availability. `unsafe`: Helm or the API server rejects the values, or they make a drain
     /// hang.
@@ -34,7 +34,7 @@ pub struct ValuesLint {
 
 /// The answer in short.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Summary {
+pub struct LintSummary {
     /// The verdict's reason, in one sentence.
     pub text: String,
     /// What to do; `null` where there is nothing.
@@ -43,7 +43,7 @@ pub struct Summary {
 
 /// How much of the input the linter has checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Checked {
+pub enum LintCoverage {
     /// The files are empty.
     Nothing,
     Everything,
@@ -55,7 +55,7 @@ pub enum Checked {
 
 impl ValuesLint {
     /// Adds the summary.
-    pub fn summarized(mut self, checked: Checked) -> Self {
+    pub fn summarize(mut self, checked: LintCoverage) -> Self {
         let open = || self.findings.iter().filter(|finding| !finding.accepted);
         let worse = open()
             .filter(|finding| finding.severity > crate::document::finding::Severity::Info)
@@ -70,17 +70,18 @@ impl ValuesLint {
             }
         };
         let text = match (
-            Finding::deciding(&self.findings).or_else(|| accepted(&self.findings).next()),
+            Finding::most_severe(&self.findings)
+                .or_else(|| accepted_findings(&self.findings).next()),
             worse,
         ) {
-            (None, _) if checked == Checked::PartOfGpustack => format!(
+            (None, _) if checked == LintCoverage::PartOfGpustack => format!(
                 "{files} is read as values of GPUStack's own chart. No problem was found in what \
                     it sets for the operator"
             ),
-            (None, _) if checked == Checked::PartOfUmbrella => {
+            (None, _) if checked == LintCoverage::PartOfUmbrella => {
                 format!("No problem was found in what {files} sets below gpustack-operator")
             }
-            (None, _) if checked == Checked::Nothing => format!(
+            (None, _) if checked == LintCoverage::Nothing => format!(
                 "{files} sets nothing: the chart's defaults apply, with one replica of each \
                     component"
             ),
@@ -90,7 +91,8 @@ impl ValuesLint {
             (Some(finding), 0 | 1) => format!("{files}: {}", finding.message),
             (Some(finding), worse) => format!("{files}, the worst of {worse}: {}", finding.message),
         };
-        self.headline = Summary { text: sentence(&text), todo: todo.map(|todo| sentence(&todo)) };
+        self.headline =
+            LintSummary { text: with_period(&text), todo: todo.map(|todo| with_period(&todo)) };
         self
     }
 }

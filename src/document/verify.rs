@@ -21,7 +21,7 @@ pub struct Verification {
     /// The same result, in one sentence.
     pub survives: String,
     /// The checks, grouped by component.
-    pub checks: Vec<Check>,
+    pub checks: Vec<VerifyCheck>,
     /// Where the replicas run.
     #[serde(skip)]
     pub components: Vec<ComponentPlacement>,
@@ -35,7 +35,8 @@ pub struct Verification {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct Check {
+#[cfg_attr(test, schemars(rename = "Check"))]
+pub struct VerifyCheck {
     /// The component that was checked.
     pub component: String,
     /// The condition that should hold.
@@ -49,7 +50,7 @@ pub struct Check {
     pub code: Option<Code>,
 }
 
-impl Check {
+impl VerifyCheck {
     /// Whether nothing speaks against it, not even a finding that does not count.
     pub fn passed(&self) -> bool {
         self.state == "ok" && self.code.is_none()

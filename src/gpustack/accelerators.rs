@@ -5,7 +5,7 @@
 //! such as a network device, is treated as ordinary node capacity.
 
 /// Resource names that GPUStack's operator uses for whole devices. Partial devices add a suffix.
-const WHOLE: [&str; 9] = [
+const WHOLE_DEVICE_RESOURCES: [&str; 9] = [
     "nvidia.com/gpu",
     "amd.com/gpu",
     "huawei.com/npu",
@@ -18,11 +18,11 @@ const WHOLE: [&str; 9] = [
 ];
 
 /// Suffixes of resources that count partial devices. Other suffixes measure a share of one device.
-const PARTS: [&str; 3] = [".shared", ".sliced", ".partitioned"];
+const PARTIAL_DEVICE_SUFFIXES: [&str; 3] = [".shared", ".sliced", ".partitioned"];
 
 /// Resource name prefixes of the NVIDIA and Intel device plugins and of HAMi, whose own scheduler
 /// tracks free capacity (`charts/hami/values.yaml`).
-const OTHERS: [&str; 12] = [
+const THIRD_PARTY_PREFIXES: [&str; 12] = [
     "nvidia.com/mig-",
     "gpu.intel.com/i915",
     "gpu.intel.com/xe",
@@ -39,11 +39,11 @@ const OTHERS: [&str; 12] = [
 
 /// Returns whether a resource counts whole or partial accelerators.
 pub fn is_accelerator(resource: &str) -> bool {
-    let of_operator = WHOLE.iter().any(|name| {
+    let of_operator = WHOLE_DEVICE_RESOURCES.iter().any(|name| {
         let rest = resource.strip_prefix(name);
-        rest.is_some_and(|rest| rest.is_empty() || PARTS.contains(&rest))
+        rest.is_some_and(|rest| rest.is_empty() || PARTIAL_DEVICE_SUFFIXES.contains(&rest))
     });
-    of_operator || OTHERS.iter().any(|name| resource.starts_with(name))
+    of_operator || THIRD_PARTY_PREFIXES.iter().any(|name| resource.starts_with(name))
 }
 
 #[cfg(test)]
@@ -51,7 +51,7 @@ mod tests {
     use super::is_accelerator;
 
     #[test]
-    fn told_by_name() {
+    fn recognizes_accelerators_by_name() {
         for name in [
             "nvidia.com/gpu",
             "huawei.com/npu.shared",

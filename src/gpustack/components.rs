@@ -1,7 +1,7 @@
 //! The components of GPUStack's control plane that run as Deployments.
 
 use crate::cluster::objects::Deployment;
-use crate::kubernetes::leases::{HolderForm, sanitized};
+use crate::kubernetes::leases::{HolderFormat, sanitize_name};
 
 /// A component of the control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,9 +24,9 @@ pub enum ComponentId {
 
 /// The impact of losing a component's last replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Loss {
+pub enum LossImpact {
     /// The API server calls the component and rejects requests while it is down.
-    Served,
+    ApiRequests,
     /// Node labels are no longer updated (NFD master).
     FeatureLabels,
     /// Claims are not provisioned, but mounted volumes keep working (CSI controllers).
@@ -43,7 +43,7 @@ pub struct Component {
     /// Display name, for use inside a sentence.
     pub title: &'static str,
     /// The impact of losing its last replica.
-    pub loss: Loss,
+    pub loss: LossImpact,
     /// Values key of the replica count.
     pub replicas_key: &'static str,
     /// Values key of its PDB, and the name of the nested field that enables it. `None` if the chart
@@ -65,7 +65,7 @@ pub struct Component {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
     /// The part of the component that elects a leader, such as `csi-provisioner`.
-    pub of: &'static str,
+    pub elector: &'static str,
     /// Name of the lease.
     pub lease: String,
     /// Namespace of the lease.
@@ -79,7 +79,7 @@ pub struct Election {
     /// Whether the leader clears the holder identity on a clean shutdown.
     pub released_on_exit: bool,
     /// Format of the holder identity.
-    pub holder: HolderForm,
+    pub holder: HolderFormat,
     /// Kind of the lock object. It is `Lease` unless a flag selects `ConfigMap` or `Endpoints`, in
     /// which case no Lease exists.
     pub lock: &'static str,
@@ -103,7 +103,7 @@ impl ComponentId {
             Self::Worker => Component {
                 id: self,
                 title: "the worker",
-                loss: Loss::Served,
+                loss: LossImpact::ApiRequests,
                 replicas_key: "worker.replicas",
                 budget: Some(("worker.podDisruptionBudget", "enabled")),
                 spread_key: Some("worker.topologySpreadConstraints"),
@@ -115,7 +115,7 @@ impl ComponentId {
             Self::Kueue => Component {
                 id: self,
                 title: "Kueue",
-                loss: Loss::Served,
+                loss: LossImpact::ApiRequests,
                 replicas_key: "kueue.controllerManager.replicas",
                 budget: Some(("kueue.controllerManager.podDisruptionBudget", "enabled")),
                 spread_key: Some("kueue.controllerManager.topologySpreadConstraints"),
@@ -127,7 +127,7 @@ impl ComponentId {
             Self::NfdMaster => Component {
                 id: self,
                 title: "the NFD master",
-                loss: Loss::FeatureLabels,
+                loss: LossImpact::FeatureLabels,
                 replicas_key: "node-feature-discovery.master.replicaCount",
                 budget: Some(("node-feature-discovery.master.podDisruptionBudget", "enable")),
                 spread_key: None,
@@ -139,7 +139,7 @@ impl ComponentId {
             Self::NfdGc => Component {
                 id: self,
                 title: "the NFD garbage collector",
-                loss: Loss::Housekeeping,
+                loss: LossImpact::Housekeeping,
                 replicas_key: "node-feature-discovery.gc.replicaCount",
                 budget: Some(("node-feature-discovery.gc.podDisruptionBudget", "enable")),
                 spread_key: None,
@@ -151,7 +151,7 @@ impl ComponentId {
             Self::NfsController => Component {
                 id: self,
                 title: "the NFS CSI controller",
-                loss: Loss::Storage,
+                loss: LossImpact::Storage,
                 replicas_key: "csi-driver-nfs.controller.replicas",
                 budget: None,
                 spread_key: Some("csi-driver-nfs.controller.topologySpreadConstraints"),
@@ -163,7 +163,7 @@ impl ComponentId {
             Self::S3Controller => Component {
                 id: self,
                 title: "the S3 CSI controller",
-                loss: Loss::Storage,
+                loss: LossImpact::Storage,
                 replicas_key: "csi-driver-s3.controller.replicas",
                 budget: None,
                 spread_key: None,
@@ -176,7 +176,7 @@ impl ComponentId {
             Self::SnapshotController => Component {
                 id: self,
                 title: "the CSI snapshot controller",
-                loss: Loss::Storage,
+                loss: LossImpact::Storage,
                 replicas_key: "csi-driver-nfs.externalSnapshotter.controller.replicas",
                 budget: None,
                 spread_key: None,
@@ -190,21 +190,21 @@ impl ComponentId {
 
     /// Identifies the component that a Deployment runs from its pod labels, which the subcharts set
     /// regardless of the release name. A match does not imply that it belongs to GPUStack.
-    pub fn of(deployment: &Deployment) -> Option<Self> {
+    pub fn from_deployment(deployment: &Deployment) -> Option<Self> {
         let pods = &deployment.spec.template.metadata.labels;
-        let is = |key: &str, value: &str| pods.text(key) == Some(value);
-        if is(PART_OF, "gpustack-operator")
-            && matches!(pods.text(COMPONENT), Some("operator" | "worker"))
+        let is = |key: &str, value: &str| pods.get_str(key) == Some(value);
+        if is(PART_OF_LABEL, "gpustack-operator")
+            && matches!(pods.get_str(COMPONENT_LABEL), Some("operator" | "worker"))
         {
             return Some(Self::Worker);
         }
         if is("control-plane", "controller-manager")
-            && (is(NAME, "kueue") || deployment.metadata.name == "kueue-controller-manager")
+            && (is(NAME_LABEL, "kueue") || deployment.metadata.name == "kueue-controller-manager")
         {
             return Some(Self::Kueue);
         }
-        if is(NAME, "node-feature-discovery") {
-            return match pods.text("role") {
+        if is(NAME_LABEL, "node-feature-discovery") {
+            return match pods.get_str("role") {
                 Some("master") => Some(Self::NfdMaster),
                 Some("gc") => Some(Self::NfdGc),
                 _ => None,
@@ -212,7 +212,7 @@ impl ComponentId {
         }
         // Match the snapshot controller first: it ships in the NFS driver's chart and may carry
         // that chart's name label.
-        match (pods.text("app"), pods.text(NAME)) {
+        match (pods.get_str("app"), pods.get_str(NAME_LABEL)) {
             (Some("snapshot-controller"), _) => Some(Self::SnapshotController),
             (Some("csi-nfs-controller"), _) | (_, Some("csi-driver-nfs")) => {
                 Some(Self::NfsController)
@@ -232,9 +232,9 @@ impl ComponentId {
         let namespace = deployment.metadata.namespace.as_str();
         let on_host = deployment.spec.template.spec.host_network;
         let election = |of, lease: String, retry_seconds, released_on_exit, holder| Election {
-            of,
+            elector: of,
             lease,
-            namespace: argument(deployment, None, "leader-election-namespace")
+            namespace: flag_value(deployment, None, "leader-election-namespace")
                 .filter(|text| !text.is_empty())
                 .unwrap_or(namespace)
                 .to_owned(),
@@ -243,20 +243,23 @@ impl ComponentId {
             retry_seconds,
             released_on_exit,
             holder,
-            lock: lock(deployment, of),
+            lock: election_lock_kind(deployment, of),
         };
         // Holder identities use the hostname, which is the node's name under `hostNetwork`.
-        let named = if on_host { HolderForm::NodeAndUuid } else { HolderForm::PodAndUuid };
-        let bare = if on_host { HolderForm::SanitizedNode } else { HolderForm::Pod };
+        let named = if on_host { HolderFormat::NodeAndUuid } else { HolderFormat::PodAndUuid };
+        let bare = if on_host { HolderFormat::SanitizedNode } else { HolderFormat::Pod };
         let elects = |container| {
-            argument(deployment, container, "leader-election").is_some_and(|value| value != "false")
+            flag_value(deployment, container, "leader-election")
+                .is_some_and(|value| value != "false")
         };
         match self {
-            Self::Worker if argument(deployment, None, "kube-leader-election") == Some("false") => {
+            Self::Worker
+                if flag_value(deployment, None, "kube-leader-election") == Some("false") =>
+            {
                 Vec::new()
             }
             Self::Worker => {
-                let lease = argument(deployment, None, "kube-leader-election-id")
+                let lease = flag_value(deployment, None, "kube-leader-election-id")
                     .filter(|id| !id.is_empty())
                     .unwrap_or("worker.gpustack.ai");
                 vec![election("controllers", lease.to_owned(), 2, true, named)]
@@ -265,7 +268,7 @@ impl ComponentId {
                 vec![election("controllers", "c1f6bfd2.kueue.x-k8s.io".to_owned(), 2, true, named)]
             }
             Self::NfdMaster
-                if argument(deployment, None, "enable-leader-election")
+                if flag_value(deployment, None, "enable-leader-election")
                     .is_some_and(|value| value != "false") =>
             {
                 vec![election(
@@ -273,7 +276,7 @@ impl ComponentId {
                     "nfd-master.nfd.kubernetes.io".to_owned(),
                     2,
                     false,
-                    HolderForm::NodeAndUuid,
+                    HolderFormat::NodeAndUuid,
                 )]
             }
             Self::NfdMaster | Self::NfdGc => Vec::new(),
@@ -283,8 +286,8 @@ impl ComponentId {
                 } else {
                     "s3.csi.gpustack.ai"
                 };
-                let driver = sanitized(
-                    argument(deployment, None, "drivername")
+                let driver = sanitize_name(
+                    flag_value(deployment, None, "drivername")
                         .filter(|name| !name.is_empty())
                         .unwrap_or(default),
                 );
@@ -316,9 +319,9 @@ impl ComponentId {
 ///
 /// Programs from before 2021 locked other kinds than Lease, and some flags still select those.
 /// Combined locks (`configmapsleases`) also hold a Lease, so they are reported as `Lease`.
-fn lock(deployment: &Deployment, container: &str) -> &'static str {
+fn election_lock_kind(deployment: &Deployment, container: &str) -> &'static str {
     let flags = ["leader-elect-resource-lock", "leader-election-type"];
-    let names = |container| flags.iter().find_map(|flag| argument(deployment, container, flag));
+    let names = |container| flags.iter().find_map(|flag| flag_value(deployment, container, flag));
     let spec = &deployment.spec.template.spec;
     let named = spec.containers.iter().any(|found| found.name == container).then_some(container);
     match names(named) {
@@ -329,17 +332,17 @@ fn lock(deployment: &Deployment, container: &str) -> &'static str {
 }
 
 /// Label that names the higher-level application an object belongs to.
-pub const PART_OF: &str = "app.kubernetes.io/part-of";
+pub const PART_OF_LABEL: &str = "app.kubernetes.io/part-of";
 /// Label that names the component.
-pub const COMPONENT: &str = "app.kubernetes.io/component";
+pub const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
 /// Label that names the application.
-pub const NAME: &str = "app.kubernetes.io/name";
+pub const NAME_LABEL: &str = "app.kubernetes.io/name";
 /// Label that names the Helm release.
-pub const INSTANCE: &str = "app.kubernetes.io/instance";
+pub const INSTANCE_LABEL: &str = "app.kubernetes.io/instance";
 
 /// Returns a flag's value from the named container, or from any container if none is named. A flag
 /// without a value yields `true`.
-fn argument<'a>(
+fn flag_value<'a>(
     deployment: &'a Deployment,
     container: Option<&str>,
     flag: &str,
@@ -370,14 +373,14 @@ mod tests {
         serde_saphyr::from_str(yaml).unwrap()
     }
 
-    fn with_labels(labels: &str) -> Option<ComponentId> {
-        ComponentId::of(&deployment(&format!(
+    fn component_with_labels(labels: &str) -> Option<ComponentId> {
+        ComponentId::from_deployment(&deployment(&format!(
             "{{metadata: {{name: d}}, spec: {{template: {{metadata: {{labels: {{{labels}}}}}}}}}}}"
         )))
     }
 
     #[test]
-    fn a_lock_that_is_no_lease() {
+    fn detects_locks_other_than_leases() {
         let locks = |arguments: &str| {
             let deployment = deployment(&format!(
                 "{{metadata: {{name: d}}, spec: {{template: {{spec: {{containers: [{{name: \
@@ -393,7 +396,7 @@ mod tests {
         assert_eq!(locks("--leader-elect-resource-lock=configmaps"), ["ConfigMap", "Lease"]);
     }
 
-    fn leases(id: ComponentId, spec: &str) -> Vec<String> {
+    fn lease_names(id: ComponentId, spec: &str) -> Vec<String> {
         let deployment = deployment(&format!(
             "{{metadata: {{name: d, namespace: gpustack-system}}, spec: {{template: {{spec: \
                 {{{spec}}}}}}}}}"
@@ -407,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn told_by_labels() {
+    fn identifies_components_by_labels() {
         let told = [
             (
                 "app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator",
@@ -446,14 +449,14 @@ mod tests {
             ),
         ];
         for (labels, expected) in told {
-            assert_eq!(with_labels(labels), expected, "{labels}");
+            assert_eq!(component_with_labels(labels), expected, "{labels}");
         }
     }
 
     #[test]
     fn elections_of_the_worker_and_kueue() {
         let worker = |arguments: &str| {
-            leases(
+            lease_names(
                 ComponentId::Worker,
                 &format!(
                     "containers: [{{name: main, args: [gpustack-operator, worker{arguments}]}}]"
@@ -464,11 +467,11 @@ mod tests {
         assert_eq!(worker(", --kube-leader-election-id=x"), ["gpustack-system/x PodAndUuid"]);
         assert!(worker(", --kube-leader-election=false").is_empty());
         assert_eq!(
-            leases(ComponentId::Kueue, ""),
+            lease_names(ComponentId::Kueue, ""),
             ["gpustack-system/c1f6bfd2.kueue.x-k8s.io PodAndUuid"]
         );
         assert_eq!(
-            leases(ComponentId::Kueue, "hostNetwork: true"),
+            lease_names(ComponentId::Kueue, "hostNetwork: true"),
             ["gpustack-system/c1f6bfd2.kueue.x-k8s.io NodeAndUuid"]
         );
     }
@@ -476,17 +479,17 @@ mod tests {
     #[test]
     fn elections_of_nfd_need_the_flag() {
         assert!(
-            leases(ComponentId::NfdMaster, "containers: [{name: master, args: [-port=8080]}]")
+            lease_names(ComponentId::NfdMaster, "containers: [{name: master, args: [-port=8080]}]")
                 .is_empty()
         );
         assert_eq!(
-            leases(
+            lease_names(
                 ComponentId::NfdMaster,
                 "containers: [{name: master, args: [-enable-leader-election, -port=8080]}]"
             ),
             ["gpustack-system/nfd-master.nfd.kubernetes.io NodeAndUuid"]
         );
-        assert!(leases(ComponentId::NfdGc, "").is_empty());
+        assert!(lease_names(ComponentId::NfdGc, "").is_empty());
     }
 
     #[test]
@@ -495,7 +498,7 @@ mod tests {
             --leader-election-namespace=other]}, {name: csi-resizer, args: [-leader-election]}, \
             {name: csi-snapshotter, args: ['--leader-election=false']}";
         assert_eq!(
-            leases(
+            lease_names(
                 ComponentId::NfsController,
                 &format!(
                     "hostNetwork: true, containers: [{sidecars}, {{name: nfs, args: \
@@ -508,7 +511,7 @@ mod tests {
             ]
         );
         assert_eq!(
-            leases(
+            lease_names(
                 ComponentId::S3Controller,
                 "containers: [{name: csi-provisioner, args: [--leader-election]}, {name: s3}]"
             ),

@@ -5,22 +5,22 @@ use std::collections::BTreeSet;
 use crate::cluster::objects::{Deployment, Meta};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-use super::components::{COMPONENT, ComponentId, INSTANCE, PART_OF};
+use super::components::{COMPONENT_LABEL, ComponentId, INSTANCE_LABEL, PART_OF_LABEL};
 use super::serving;
-use super::setting::{CARRIED_BELOW, Home, version};
+use super::setting::{SUBCHART_PREFIX, ValuesLocation, parse_chart_version};
 
 /// The release that the worker creates for the other components if no chart release includes them.
-const OWN_RELEASE: &str = "gpustack-operator-device-manager";
+const WORKER_MANAGED_RELEASE: &str = "gpustack-operator-device-manager";
 /// Default namespace of an installation.
 pub const DEFAULT_NAMESPACE: &str = "gpustack-system";
 /// Label that holds the chart's name and version.
-const CHART: &str = "helm.sh/chart";
+const CHART_LABEL: &str = "helm.sh/chart";
 /// Label on the Service that represents workers running outside the cluster.
-const FAKE_ROUTING: &str = "gpustack.ai/fake-routing";
+const FAKE_ROUTING_LABEL: &str = "gpustack.ai/fake-routing";
 
 /// How the worker was deployed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Mode {
+pub enum InstallMode {
     /// The operator chart, with all components in one release.
     Chart,
     /// GPUStack's server renders the worker, which installs the rest. No Helm values can be set.
@@ -39,16 +39,16 @@ pub struct Install<'a> {
     /// Version of the operator chart, if a label records it.
     pub chart_version: Option<String>,
     /// How the worker was deployed.
-    pub mode: Mode,
+    pub mode: InstallMode,
     /// Whether the release is of GPUStack's own chart, which has the operator chart as a subchart.
-    pub carried: bool,
+    pub is_subchart: bool,
     /// The components that run as Deployments, in the order of [`ComponentId::ALL`].
     pub components: Vec<(ComponentId, &'a Deployment)>,
 }
 
 /// The result of searching for installations.
 #[derive(Clone, Debug)]
-pub enum Found<'a> {
+pub enum Installations<'a> {
     /// Exactly one installation.
     One(Install<'a>),
     /// No installation, and enough was read to be sure of that.
@@ -59,9 +59,9 @@ pub enum Found<'a> {
     Unknown(NotRead),
 }
 
-impl<'a> Found<'a> {
+impl<'a> Installations<'a> {
     /// Returns the installation if exactly one was found.
-    pub fn one(&self) -> Option<&Install<'a>> {
+    pub fn single(&self) -> Option<&Install<'a>> {
         match self {
             Self::One(install) => Some(install),
             Self::None | Self::Several(_) | Self::Unknown(_) => None,
@@ -82,57 +82,59 @@ pub fn find<'a>(
     snapshot: &'a Snapshot,
     release: Option<&str>,
     namespace: Option<&str>,
-) -> Found<'a> {
+) -> Installations<'a> {
     let read = match namespace {
         Some(namespace) => snapshot.deployments.in_namespace(namespace).map(|_| ()),
         None => snapshot.deployments.all().map(|_| ()),
     };
     if let Err(missing) = read {
-        return Found::Unknown(missing);
+        return Installations::Unknown(missing);
     }
-    let mut installs: Vec<Install<'a>> = installs(snapshot)
+    let mut installs: Vec<Install<'a>> = find_all(snapshot)
         .into_iter()
         .filter(|install| release.is_none_or(|release| install.release == release))
-        .filter(|install| namespace.is_none_or(|namespace| install.lies_in(namespace)))
+        .filter(|install| namespace.is_none_or(|namespace| install.uses_namespace(namespace)))
         .collect();
     if installs.is_empty() {
         installs.extend(
-            own_chart(snapshot)
+            find_standalone_chart(snapshot)
                 .into_iter()
                 .filter(|install| release.is_none_or(|release| install.release == release))
-                .filter(|install| namespace.is_none_or(|namespace| install.lies_in(namespace))),
+                .filter(|install| {
+                    namespace.is_none_or(|namespace| install.uses_namespace(namespace))
+                }),
         );
     }
     match installs.len() {
-        0 => Found::None,
-        1 => installs.pop().map_or(Found::None, Found::One),
-        _ => Found::Several(installs),
+        0 => Installations::None,
+        1 => installs.pop().map_or(Installations::None, Installations::One),
+        _ => Installations::Several(installs),
     }
 }
 
 /// Finds GPUStack's own chart installed without the operator: the server and its companions.
-fn own_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
-    let (release, namespace) = serving::release(snapshot)?;
+fn find_standalone_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
+    let (release, namespace) = serving::find_release(snapshot)?;
     let components = Vec::new();
     Some(Install {
         release,
         namespace,
         chart_version: None,
-        mode: Mode::Image,
-        carried: true,
+        mode: InstallMode::Image,
+        is_subchart: true,
         components,
     })
 }
 
-fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
+fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
     let deployments: Vec<(ComponentId, &Deployment)> = snapshot
         .deployments
-        .seen()
+        .loaded()
         .iter()
-        .filter_map(|deployment| Some((ComponentId::of(deployment)?, deployment)))
+        .filter_map(|deployment| Some((ComponentId::from_deployment(deployment)?, deployment)))
         .collect();
-    let outside = called_by_address(snapshot)
-        || snapshot.services.seen().iter().any(|service| fake(&service.metadata));
+    let outside = is_called_by_url(snapshot)
+        || snapshot.services.loaded().iter().any(|service| is_fake_routing(&service.metadata));
 
     // The namespace and release of each installation that there is evidence for.
     let mut anchors: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -141,15 +143,23 @@ fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
     }
     let own = deployments
         .iter()
-        .filter(|(_, deployment)| instance(deployment) == Some(OWN_RELEASE))
+        .filter(|(_, deployment)| release_label(deployment) == Some(WORKER_MANAGED_RELEASE))
         .map(|(_, deployment)| &deployment.metadata);
-    let daemons = snapshot.daemon_sets.seen().iter().map(|set| &set.metadata).filter(|meta| {
-        meta.labels.text(PART_OF) == Some("gpustack-operator")
-            && matches!(meta.labels.text(COMPONENT), Some("device-manager" | "model-manager"))
+    let daemons = snapshot.daemon_sets.loaded().iter().map(|set| &set.metadata).filter(|meta| {
+        meta.labels.get_str(PART_OF_LABEL) == Some("gpustack-operator")
+            && matches!(
+                meta.labels.get_str(COMPONENT_LABEL),
+                Some("device-manager" | "model-manager")
+            )
     });
     let rest: Vec<(&str, &str)> = own
         .chain(daemons)
-        .map(|meta| (meta.namespace.as_str(), meta.labels.text(INSTANCE).unwrap_or(OWN_RELEASE)))
+        .map(|meta| {
+            (
+                meta.namespace.as_str(),
+                meta.labels.get_str(INSTANCE_LABEL).unwrap_or(WORKER_MANAGED_RELEASE),
+            )
+        })
         .collect();
     for (namespace, release) in rest {
         // Before the chart had subcharts, the worker installed the components as a second release
@@ -161,37 +171,42 @@ fn installs(snapshot: &Snapshot) -> Vec<Install<'_>> {
     if anchors.is_empty() {
         let fakes = snapshot
             .services
-            .seen()
+            .loaded()
             .iter()
             .map(|service| &service.metadata)
-            .filter(|meta| fake(meta));
-        anchors.extend(fakes.map(|meta| (meta.namespace.as_str(), OWN_RELEASE)));
+            .filter(|meta| is_fake_routing(meta));
+        anchors.extend(fakes.map(|meta| (meta.namespace.as_str(), WORKER_MANAGED_RELEASE)));
         if anchors.is_empty() && outside {
-            anchors.insert((DEFAULT_NAMESPACE, OWN_RELEASE));
+            anchors.insert((DEFAULT_NAMESPACE, WORKER_MANAGED_RELEASE));
         }
     }
 
-    let mut installs: Vec<Install<'_>> =
-        anchors.iter().map(|anchor| assemble(*anchor, &anchors, &deployments, outside)).collect();
+    let mut installs: Vec<Install<'_>> = anchors
+        .iter()
+        .map(|anchor| assemble_install(*anchor, &anchors, &deployments, outside))
+        .collect();
     for install in &mut installs {
-        install.carried = install.carried || beside_gpustack(snapshot, install);
+        install.is_subchart = install.is_subchart || has_gpustack_chart_objects(snapshot, install);
     }
     installs
 }
 
 /// Returns whether any object of the release was rendered by GPUStack's own chart.
-fn beside_gpustack(snapshot: &Snapshot, install: &Install<'_>) -> bool {
-    let sets = snapshot.stateful_sets.seen().iter().map(|set| &set.metadata);
-    let daemons = snapshot.daemon_sets.seen().iter().map(|set| &set.metadata);
-    let services = snapshot.services.seen().iter().map(|service| &service.metadata);
+fn has_gpustack_chart_objects(snapshot: &Snapshot, install: &Install<'_>) -> bool {
+    let sets = snapshot.stateful_sets.loaded().iter().map(|set| &set.metadata);
+    let daemons = snapshot.daemon_sets.loaded().iter().map(|set| &set.metadata);
+    let services = snapshot.services.loaded().iter().map(|service| &service.metadata);
     sets.chain(daemons).chain(services).any(|meta| {
         meta.namespace == install.namespace
-            && meta.labels.text(INSTANCE) == Some(install.release)
-            && meta.labels.text(CHART).is_some_and(|chart| chart.starts_with("gpustack-chart-"))
+            && meta.labels.get_str(INSTANCE_LABEL) == Some(install.release)
+            && meta
+                .labels
+                .get_str(CHART_LABEL)
+                .is_some_and(|chart| chart.starts_with("gpustack-chart-"))
     })
 }
 
-fn assemble<'a>(
+fn assemble_install<'a>(
     (namespace, release): (&'a str, &'a str),
     anchors: &BTreeSet<(&str, &str)>,
     deployments: &[(ComponentId, &'a Deployment)],
@@ -204,9 +219,11 @@ fn assemble<'a>(
         .filter(|(id, deployment)| {
             let here = deployment.metadata.namespace == namespace;
             let elsewhere = anchors.iter().any(|anchor| anchor.0 == deployment.metadata.namespace);
-            match (id, instance(deployment)) {
+            match (id, release_label(deployment)) {
                 (ComponentId::Worker, _) => here && release_of_worker(deployment) == release,
-                (_, Some(instance)) if here => instance == release || instance == OWN_RELEASE,
+                (_, Some(instance)) if here => {
+                    instance == release || instance == WORKER_MANAGED_RELEASE
+                }
                 (_, Some(instance)) => instance == release && alone && !elsewhere,
                 // Some templates do not set the release label.
                 (_, None) => here,
@@ -221,17 +238,17 @@ fn assemble<'a>(
         .find(|(id, _)| *id == ComponentId::Worker)
         .map(|(_, deployment)| *deployment);
     let mode = match worker {
-        _ if outside => Mode::Outside,
-        Some(worker) if rendered(worker) => Mode::Image,
-        None if release == OWN_RELEASE => Mode::Image,
-        _ => Mode::Chart,
+        _ if outside => InstallMode::Outside,
+        Some(worker) if is_rendered_by_gpustack(worker) => InstallMode::Image,
+        None if release == WORKER_MANAGED_RELEASE => InstallMode::Image,
+        _ => InstallMode::Chart,
     };
     let chart_version = worker
-        .and_then(|worker| worker.metadata.labels.text(CHART))
+        .and_then(|worker| worker.metadata.labels.get_str(CHART_LABEL))
         .and_then(|chart| chart.strip_prefix("gpustack-operator-"))
         .map(str::to_owned);
-    let carried = worker.is_some_and(|worker| carried(worker, release));
-    Install { release, namespace, chart_version, mode, carried, components }
+    let carried = worker.is_some_and(|worker| is_subchart_worker(worker, release));
+    Install { release, namespace, chart_version, mode, is_subchart: carried, components }
 }
 
 /// Returns whether the worker's name shows that the operator chart was installed as a subchart of
@@ -239,7 +256,7 @@ fn assemble<'a>(
 ///
 /// As a subchart it is named `operator`. In both cases the release name is prepended to the chart
 /// name unless it already contains it (`gpustack-operator.fullname` in the chart's `_helpers.tpl`).
-fn carried(worker: &Deployment, release: &str) -> bool {
+fn is_subchart_worker(worker: &Deployment, release: &str) -> bool {
     let named = |chart: &str| match release.contains(chart) {
         true => format!("{release}-worker"),
         false => format!("{release}-{chart}-worker"),
@@ -250,47 +267,47 @@ fn carried(worker: &Deployment, release: &str) -> bool {
 
 /// Returns whether GPUStack's server, or a Job of its chart, rendered the worker. The evidence is
 /// the component label, or the absence of any Helm metadata.
-fn rendered(worker: &Deployment) -> bool {
+fn is_rendered_by_gpustack(worker: &Deployment) -> bool {
     let (own, pods) = (&worker.metadata, &worker.spec.template.metadata);
-    let chart = own.labels.text(CHART).or_else(|| pods.labels.text(CHART));
-    pods.labels.text(COMPONENT) == Some("worker")
-        || instance(worker).is_none()
+    let chart = own.labels.get_str(CHART_LABEL).or_else(|| pods.labels.get_str(CHART_LABEL));
+    pods.labels.get_str(COMPONENT_LABEL) == Some("worker")
+        || release_label(worker).is_none()
             && chart.is_none()
-            && own.annotations.text("meta.helm.sh/release-name").is_none()
+            && own.annotations.get_str("meta.helm.sh/release-name").is_none()
 }
 
 /// Returns the release that contains the worker's components.
 fn release_of_worker(worker: &Deployment) -> &str {
-    match instance(worker) {
-        _ if rendered(worker) => OWN_RELEASE,
+    match release_label(worker) {
+        _ if is_rendered_by_gpustack(worker) => WORKER_MANAGED_RELEASE,
         Some(instance) => instance,
         None => worker
             .metadata
             .annotations
-            .text("meta.helm.sh/release-name")
+            .get_str("meta.helm.sh/release-name")
             .unwrap_or("gpustack-operator"),
     }
 }
 
 /// Returns the release label of the Deployment, falling back to its pod template because the S3
 /// driver's Deployment has no such label.
-fn instance(deployment: &Deployment) -> Option<&str> {
+fn release_label(deployment: &Deployment) -> Option<&str> {
     deployment
         .metadata
         .labels
-        .text(INSTANCE)
-        .or_else(|| deployment.spec.template.metadata.labels.text(INSTANCE))
+        .get_str(INSTANCE_LABEL)
+        .or_else(|| deployment.spec.template.metadata.labels.get_str(INSTANCE_LABEL))
 }
 
-fn fake(meta: &Meta) -> bool {
-    meta.labels.text(FAKE_ROUTING) == Some("true")
+fn is_fake_routing(meta: &Meta) -> bool {
+    meta.labels.get_str(FAKE_ROUTING_LABEL) == Some("true")
 }
 
 /// Returns whether any of the worker's webhooks is called by URL, which indicates that the worker
 /// runs outside the cluster.
-pub fn called_by_address(snapshot: &Snapshot) -> bool {
+pub fn is_called_by_url(snapshot: &Snapshot) -> bool {
     let configurations =
-        snapshot.mutating_webhooks.seen().iter().chain(snapshot.validating_webhooks.seen());
+        snapshot.mutating_webhooks.loaded().iter().chain(snapshot.validating_webhooks.loaded());
     configurations
         .filter(|configuration| is_worker_configuration(&configuration.metadata.name))
         .flat_map(|configuration| &configuration.webhooks)
@@ -301,16 +318,16 @@ pub fn called_by_address(snapshot: &Snapshot) -> bool {
 
 impl<'a> Install<'a> {
     /// Returns where this installation's Helm values are set, or `None` if values do not apply.
-    pub fn home(&self) -> Option<Home> {
-        let below = if self.carried { CARRIED_BELOW } else { "" };
-        let version = self.chart_version.as_deref().and_then(version);
-        (self.mode == Mode::Chart).then_some(Home { below, version })
+    pub fn values_location(&self) -> Option<ValuesLocation> {
+        let below = if self.is_subchart { SUBCHART_PREFIX } else { "" };
+        let version = self.chart_version.as_deref().and_then(parse_chart_version);
+        (self.mode == InstallMode::Chart).then_some(ValuesLocation { prefix: below, version })
     }
 
     /// Returns whether a GPUStack server in another cluster installed the chart here
     /// (`gpustack/k8s/values.py`, `_merge_helm_values`).
-    pub fn registered(&self, snapshot: &Snapshot) -> bool {
-        self.carried && serving::release(snapshot).is_none()
+    pub fn is_registered_remotely(&self, snapshot: &Snapshot) -> bool {
+        self.is_subchart && serving::find_release(snapshot).is_none()
     }
 
     /// Returns the Deployment of a component, if the installation has it.
@@ -329,7 +346,7 @@ impl<'a> Install<'a> {
     }
 
     /// Returns whether the installation or any of its components is in the namespace.
-    pub fn lies_in(&self, namespace: &str) -> bool {
+    pub fn uses_namespace(&self, namespace: &str) -> bool {
         self.namespace == namespace
             || self
                 .components
@@ -374,7 +391,7 @@ pub fn is_kueue_or_worker_service(
             .any(|deployment| {
                 deployment.metadata.namespace == namespace
                     && selector.iter().all(|(key, value)| {
-                        deployment.spec.template.metadata.labels.text(key) == Some(value)
+                        deployment.spec.template.metadata.labels.get_str(key) == Some(value)
                     })
             })
 }
@@ -388,7 +405,7 @@ pub fn is_worker_configuration(name: &str) -> bool {
 mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::kubernetes::testing::{snapshot, without};
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     fn worker(namespace: &str, release: &str, component: &str) -> String {
         let labels = format!(
@@ -423,7 +440,11 @@ mod tests {
         )
     }
 
-    fn told(snapshot: &Snapshot, release: Option<&str>, namespace: Option<&str>) -> Vec<String> {
+    fn describe_installs(
+        snapshot: &Snapshot,
+        release: Option<&str>,
+        namespace: Option<&str>,
+    ) -> Vec<String> {
         let tell = |install: &Install<'_>| {
             let components: Vec<String> = install
                 .components
@@ -439,15 +460,15 @@ mod tests {
             )
         };
         match find(snapshot, release, namespace) {
-            Found::None => vec!["none".to_owned()],
-            Found::One(install) => vec![tell(&install)],
-            Found::Several(installs) => installs.iter().map(tell).collect(),
-            Found::Unknown(missing) => vec![format!("unknown {}", missing.kind)],
+            Installations::None => vec!["none".to_owned()],
+            Installations::One(install) => vec![tell(&install)],
+            Installations::Several(installs) => installs.iter().map(tell).collect(),
+            Installations::Unknown(missing) => vec![format!("unknown {}", missing.kind)],
         }
     }
 
     #[test]
-    fn the_chart() {
+    fn finds_the_operator_chart() {
         let cluster = snapshot(
             &(worker("ai", "my-rel", "operator")
                 + &kueue("ai", "my-rel")
@@ -455,28 +476,30 @@ mod tests {
                 + &csi("kube-system", "csi-nfs-controller", "nfs")),
         );
         assert_eq!(
-            told(&cluster, None, None),
+            describe_installs(&cluster, None, None),
             ["ai/my-rel Chart Worker@ai Kueue@ai S3Controller@ai"]
         );
         assert_eq!(
-            told(&cluster, Some("my-rel"), Some("ai")),
+            describe_installs(&cluster, Some("my-rel"), Some("ai")),
             ["ai/my-rel Chart Worker@ai Kueue@ai S3Controller@ai"]
         );
-        assert_eq!(told(&cluster, Some("other"), None), ["none"]);
-        assert_eq!(told(&cluster, None, Some("gpustack-system")), ["none"]);
+        assert_eq!(describe_installs(&cluster, Some("other"), None), ["none"]);
+        assert_eq!(describe_installs(&cluster, None, Some("gpustack-system")), ["none"]);
         match find(&cluster, None, None) {
-            Found::One(install) => assert_eq!(install.chart_version.as_deref(), Some("0.11.2")),
+            Installations::One(install) => {
+                assert_eq!(install.chart_version.as_deref(), Some("0.11.2"))
+            }
             other => panic!("{other:?}"),
         }
     }
 
     #[test]
-    fn the_chart_within_gpustacks_own() {
+    fn finds_the_operator_as_a_subchart() {
         let below = |release: &str, name: &str| {
             let text = worker("ai", release, "operator").replace("gpustack-operator-worker", name);
             let cluster = snapshot(&text);
-            let Found::One(install) = find(&cluster, None, None) else { panic!("{name}") };
-            install.home().map(|home| home.below)
+            let Installations::One(install) = find(&cluster, None, None) else { panic!("{name}") };
+            install.values_location().map(|home| home.prefix)
         };
         assert_eq!(below("gpustack", "gpustack-operator-worker"), Some("gpustack-operator."));
         assert_eq!(below("my-operator", "my-operator-worker"), Some("gpustack-operator."));
@@ -491,31 +514,34 @@ mod tests {
             labels: {helm.sh/chart: gpustack-chart-2.3.1, app.kubernetes.io/instance: \
             gpustack-operator}}}";
         let cluster = snapshot(&(worker("ai", "gpustack-operator", "operator") + server));
-        let Found::One(install) = find(&cluster, None, None) else { panic!() };
-        assert_eq!(install.home().unwrap().below, "gpustack-operator.");
+        let Installations::One(install) = find(&cluster, None, None) else { panic!() };
+        assert_eq!(install.values_location().unwrap().prefix, "gpustack-operator.");
     }
 
     #[test]
-    fn no_values_reach_what_helm_did_not_render() {
+    fn values_do_not_apply_without_helm() {
         let labels = "labels: {app.kubernetes.io/part-of: gpustack-operator, \
             app.kubernetes.io/component: operator}";
         let cluster = snapshot(&format!(
             "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: gpustack-operator, \
                 namespace: ai, {labels}}}, spec: {{template: {{metadata: {{{labels}}}}}}}}}"
         ));
-        let Found::One(install) = find(&cluster, None, None) else { panic!() };
-        assert_eq!((install.mode, install.home()), (Mode::Image, None));
+        let Installations::One(install) = find(&cluster, None, None) else { panic!() };
+        assert_eq!((install.mode, install.values_location()), (InstallMode::Image, None));
     }
 
     #[test]
-    fn somebodys_own_kueue_is_no_install() {
-        assert_eq!(told(&snapshot(&kueue("kueue-system", "kueue")), None, None), ["none"]);
+    fn standalone_kueue_is_not_an_install() {
+        assert_eq!(
+            describe_installs(&snapshot(&kueue("kueue-system", "kueue")), None, None),
+            ["none"]
+        );
         let beside = snapshot(
             &(kueue("kueue-system", "kueue")
                 + &worker("gpustack-system", "gpustack-operator", "operator")),
         );
         assert_eq!(
-            told(&beside, None, None),
+            describe_installs(&beside, None, None),
             ["gpustack-system/gpustack-operator Chart Worker@gpustack-system"]
         );
     }
@@ -523,12 +549,18 @@ mod tests {
     #[test]
     fn a_namespace_override_moves_the_worker_alone() {
         let cluster = snapshot(&(worker("other", "r", "operator") + &kueue("ai", "r")));
-        assert_eq!(told(&cluster, None, None), ["other/r Chart Worker@other Kueue@ai"]);
-        assert_eq!(told(&cluster, None, Some("ai")), ["other/r Chart Worker@other Kueue@ai"]);
+        assert_eq!(
+            describe_installs(&cluster, None, None),
+            ["other/r Chart Worker@other Kueue@ai"]
+        );
+        assert_eq!(
+            describe_installs(&cluster, None, Some("ai")),
+            ["other/r Chart Worker@other Kueue@ai"]
+        );
     }
 
     #[test]
-    fn several() {
+    fn finds_several_installs() {
         let cluster = snapshot(
             &(worker("a", "r", "operator")
                 + &kueue("a", "r")
@@ -536,45 +568,47 @@ mod tests {
                 + &kueue("b", "r")),
         );
         assert_eq!(
-            told(&cluster, None, None),
+            describe_installs(&cluster, None, None),
             ["a/r Chart Worker@a Kueue@a", "b/r Chart Worker@b Kueue@b"]
         );
-        assert_eq!(told(&cluster, None, Some("b")), ["b/r Chart Worker@b Kueue@b"]);
+        assert_eq!(describe_installs(&cluster, None, Some("b")), ["b/r Chart Worker@b Kueue@b"]);
     }
 
     #[test]
-    fn the_other_topologies() {
+    fn finds_image_and_external_modes() {
         let image = snapshot(
-            &(worker("gpustack-system", "x", "worker") + &kueue("gpustack-system", OWN_RELEASE)),
+            &(worker("gpustack-system", "x", "worker")
+                + &kueue("gpustack-system", WORKER_MANAGED_RELEASE)),
         );
         assert_eq!(
-            told(&image, None, None),
+            describe_installs(&image, None, None),
             [format!(
-                "gpustack-system/{OWN_RELEASE} Image Worker@gpustack-system Kueue@gpustack-system"
+                "gpustack-system/{WORKER_MANAGED_RELEASE} Image Worker@gpustack-system Kueue@gpustack-system"
             )]
         );
 
         let fake = "{apiVersion: v1, kind: Service, metadata: {name: gpustack-operator-worker, \
             namespace: gpustack-system, labels: {gpustack.ai/fake-routing: 'true'}}}";
-        let outside = snapshot(&(kueue("gpustack-system", OWN_RELEASE) + fake));
+        let outside = snapshot(&(kueue("gpustack-system", WORKER_MANAGED_RELEASE) + fake));
         assert_eq!(
-            told(&outside, None, None),
-            [format!("gpustack-system/{OWN_RELEASE} Outside Kueue@gpustack-system")]
+            describe_installs(&outside, None, None),
+            [format!("gpustack-system/{WORKER_MANAGED_RELEASE} Outside Kueue@gpustack-system")]
         );
 
         let address = "{apiVersion: admissionregistration.k8s.io/v1, kind: \
             MutatingWebhookConfiguration, metadata: {name: gpustack-worker-mutation}, webhooks: \
             [{name: a, clientConfig: {url: 'https://10.0.0.7:31443/'}}]}";
         assert_eq!(
-            told(&snapshot(address), None, None),
-            [format!("gpustack-system/{OWN_RELEASE} Outside ")]
+            describe_installs(&snapshot(address), None, None),
+            [format!("gpustack-system/{WORKER_MANAGED_RELEASE} Outside ")]
         );
     }
 
     #[test]
     fn the_components_may_be_a_release_of_their_own() {
-        let cluster = snapshot(&(worker("ai", "r", "operator") + &kueue("ai", OWN_RELEASE)));
-        assert_eq!(told(&cluster, None, None), ["ai/r Chart Worker@ai Kueue@ai"]);
+        let cluster =
+            snapshot(&(worker("ai", "r", "operator") + &kueue("ai", WORKER_MANAGED_RELEASE)));
+        assert_eq!(describe_installs(&cluster, None, None), ["ai/r Chart Worker@ai Kueue@ai"]);
     }
 
     #[test]
@@ -583,16 +617,16 @@ mod tests {
             labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: \
             device-manager, app.kubernetes.io/instance: r}}}";
         assert_eq!(
-            told(&snapshot(&(kueue("ai", "r") + daemons)), None, None),
+            describe_installs(&snapshot(&(kueue("ai", "r") + daemons)), None, None),
             ["ai/r Chart Kueue@ai"]
         );
     }
 
     #[test]
-    fn what_was_not_read() {
-        let unread = without(&[Kind::Deployment], "");
-        assert_eq!(told(&unread, None, None), ["unknown deployments"]);
-        assert_eq!(told(&unread, None, Some("ai")), ["unknown deployments"]);
+    fn unread_objects_give_unknown() {
+        let unread = snapshot_without(&[Kind::Deployment], "");
+        assert_eq!(describe_installs(&unread, None, None), ["unknown deployments"]);
+        assert_eq!(describe_installs(&unread, None, Some("ai")), ["unknown deployments"]);
     }
 
     #[test]
@@ -610,7 +644,7 @@ mod tests {
                 + &service("renamed")
                 + &service("kueue-visibility-server")),
         );
-        let Found::One(install) = find(&cluster, None, None) else { panic!() };
+        let Installations::One(install) = find(&cluster, None, None) else { panic!() };
         let is = |namespace, name| is_kueue_or_worker_service(&cluster, &install, namespace, name);
         assert!(
             is("ai", "kueue-webhook-service")

@@ -10,10 +10,10 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// Label that GPUStack sets on the pods it creates. The value is the instance name.
-pub const WORKLOAD: &str = "runtime.gpustack.ai/workload";
+pub const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
 /// Pod selector that excludes the pods GPUStack creates from a drain.
-pub const ALL_OTHERS: &str = "!runtime.gpustack.ai/workload";
-const HOST: &str = "kubernetes.io/hostname";
+pub const NON_GPUSTACK_SELECTOR: &str = "!runtime.gpustack.ai/workload";
+const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// A pod that serves a model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +27,8 @@ pub struct ModelPod<'a> {
 }
 
 /// Parses the model and instance from a pod's labels. Returns `None` if it is not a model pod.
-pub fn of(pod: &Pod) -> Option<ModelPod<'_>> {
-    let name = made_by_gpustack(pod)?;
+pub fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
+    let name = gpustack_workload_name(pod)?;
     if pod.metadata.labels.contains_key("type") {
         return None;
     }
@@ -51,17 +51,17 @@ pub fn of(pod: &Pod) -> Option<ModelPod<'_>> {
 
 /// Returns whether GPUStack created the pod for a benchmark or auxiliary service instead of a
 /// model.
-pub fn is_by_work(pod: &Pod) -> bool {
-    made_by_gpustack(pod).is_some() && of(pod).is_none()
+pub fn is_auxiliary_pod(pod: &Pod) -> bool {
+    gpustack_workload_name(pod).is_some() && parse_model_pod(pod).is_none()
 }
 
 /// Returns whether GPUStack created the pod, for any purpose.
 pub fn is_made_by_gpustack(pod: &Pod) -> bool {
-    made_by_gpustack(pod).is_some()
+    gpustack_workload_name(pod).is_some()
 }
 
-fn made_by_gpustack(pod: &Pod) -> Option<&str> {
-    let name = pod.metadata.labels.text(WORKLOAD).filter(|name| !name.is_empty())?;
+fn gpustack_workload_name(pod: &Pod) -> Option<&str> {
+    let name = pod.metadata.labels.get_str(WORKLOAD_LABEL).filter(|name| !name.is_empty())?;
     pod.metadata.controller().is_none().then_some(name)
 }
 
@@ -69,23 +69,23 @@ fn made_by_gpustack(pod: &Pod) -> Option<&str> {
 /// controller is also called "worker", but no DaemonSet owns it.
 pub fn is_worker(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
-    let named = labels.text("app").is_some_and(|app| app.starts_with("gpustack-worker"))
+    let named = labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
         || labels.contains_key("gpustack.io/runtime")
         || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
     named && pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
 }
 
 /// Returns the running GPUStack worker on a node, if any.
-pub fn worker<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
-    snapshot
-        .pods
-        .seen_on(node)
-        .find(|pod| is_worker(pod) && pod.status.phase == "Running" && !pod.metadata.terminating())
+pub fn worker_on_node<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
+    snapshot.pods.loaded_on_node(node).find(|pod| {
+        is_worker(pod) && pod.status.phase == "Running" && !pod.metadata.is_terminating()
+    })
 }
 
 /// Returns whether this is a model pod that a worker will recreate on the same node.
-pub fn returns(snapshot: &Snapshot, pod: &Pod) -> bool {
-    of(pod).is_some() && pod.node().is_some_and(|node| worker(snapshot, node).is_some())
+pub fn is_recreated_in_place(snapshot: &Snapshot, pod: &Pod) -> bool {
+    parse_model_pod(pod).is_some()
+        && pod.node().is_some_and(|node| worker_on_node(snapshot, node).is_some())
 }
 
 /// Returns whether the replacement pod stays Pending until the node is uncordoned.
@@ -93,11 +93,11 @@ pub fn returns(snapshot: &Snapshot, pod: &Pod) -> bool {
 /// Newer releases pin the pod with a node selector instead of `spec.nodeName` so that Kueue can
 /// admit it. Such a pod goes through the scheduler, which respects the cordon.
 pub fn waits_for_uncordon(pod: &Pod) -> bool {
-    pod.spec.node_selector.contains_key(HOST)
+    pod.spec.node_selector.contains_key(HOSTNAME_LABEL)
 }
 
 /// Returns the labels and spec of the replacement pod that the worker creates.
-pub fn template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
+pub fn replacement_template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
     labels.remove("kueue.x-k8s.io/managed");
     let mut spec = (*pod.spec).clone();
@@ -107,12 +107,12 @@ pub fn template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
 }
 
 /// Returns the other pods of the same instance. Losing one of them terminates them all.
-pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
-    let Some(own) = of(pod) else { return Vec::new() };
-    let pods = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
+pub fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
+    let Some(own) = parse_model_pod(pod) else { return Vec::new() };
+    let pods = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
     pods.filter(|other| {
         other.metadata.name != pod.metadata.name
-            && of(other).is_some_and(|other| other.instance == own.instance)
+            && parse_model_pod(other).is_some_and(|other| other.instance == own.instance)
     })
     .collect()
 }
@@ -122,21 +122,25 @@ pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
 ///
 /// # Errors
 /// The namespace's pods were not read.
-pub fn elsewhere(snapshot: &Snapshot, pod: &Pod, without: &[&str]) -> Result<Vec<String>, NotRead> {
-    let Some(own) = of(pod) else { return Ok(Vec::new()) };
+pub fn nodes_with_other_instances(
+    snapshot: &Snapshot,
+    pod: &Pod,
+    without: &[&str],
+) -> Result<Vec<String>, NotRead> {
+    let Some(own) = parse_model_pod(pod) else { return Ok(Vec::new()) };
     let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
     let stays = |pod: &Pod| {
         let node = pod.node().unwrap_or_default();
         pod.status.phase == "Running"
-            && !pod.metadata.terminating()
+            && !pod.metadata.is_terminating()
             && !node.is_empty()
             && !without.contains(&node)
     };
     let other = |pod: &&Pod| {
-        of(pod).is_some_and(|other| {
+        parse_model_pod(pod).is_some_and(|other| {
             other.model == own.model && other.instance != own.instance && !other.follower
         }) && stays(pod)
-            && members(snapshot, pod).into_iter().all(stays)
+            && instance_peers(snapshot, pod).into_iter().all(stays)
     };
     let mut nodes: Vec<String> =
         pods.iter().filter(other).filter_map(|pod| pod.node()).map(str::to_owned).collect();
@@ -168,11 +172,12 @@ mod tests {
     }
 
     #[test]
-    fn told_by_the_label() {
+    fn identifies_model_pods_by_label() {
         let told = |instance: &str, more: &str| {
             let cluster = snapshot(&model("p", instance, "n", more));
             let pod = cluster.pods.find("gpustack-system", "p").unwrap();
-            of(pod).map(|pod| format!("{} {} {}", pod.model, pod.instance, pod.follower))
+            parse_model_pod(pod)
+                .map(|pod| format!("{} {} {}", pod.model, pod.instance, pod.follower))
         };
         for (instance, expected) in [
             ("qwen3-32b-x7k2p", "qwen3-32b qwen3-32b-x7k2p false"),
@@ -187,22 +192,23 @@ mod tests {
     }
 
     #[test]
-    fn a_worker_on_its_node_starts_it_again() {
+    fn worker_recreates_the_pod_on_its_node() {
         let pods = model("a", "qwen-aaaaa", "gpu-1", "") + &model("b", "qwen-bbbbb", "gpu-2", "");
         for labels in ["app: gpustack-worker", "app: ai-worker-nvidia, gpustack.io/runtime: nvidia"]
         {
             let cluster = snapshot(&(pods.clone() + &worker_on("gpu-1", labels)));
-            let returns =
-                |name: &str| returns(&cluster, cluster.pods.find("gpustack-system", name).unwrap());
+            let returns = |name: &str| {
+                is_recreated_in_place(&cluster, cluster.pods.find("gpustack-system", name).unwrap())
+            };
             assert!(returns("a") && !returns("b"), "{labels}");
         }
         let other = "app.kubernetes.io/component: worker";
         let cluster = snapshot(&(pods + &worker_on("gpu-1", other)));
-        assert!(worker(&cluster, "gpu-1").is_none());
+        assert!(worker_on_node(&cluster, "gpu-1").is_none());
     }
 
     #[test]
-    fn replicas_elsewhere_are_other_instances_that_stay_as_a_whole() {
+    fn only_fully_undrained_instances_count_as_replicas() {
         let cluster = snapshot(
             &(model("a", "qwen-aaaaa", "gpu-1", "")
                 + &model("b", "qwen-bbbbb", "gpu-2", "")
@@ -212,7 +218,7 @@ mod tests {
         );
         let of = |name: &str, without: &[&str]| {
             let pod = cluster.pods.find("gpustack-system", name).unwrap();
-            elsewhere(&cluster, pod, without).unwrap()
+            nodes_with_other_instances(&cluster, pod, without).unwrap()
         };
         assert_eq!(of("a", &["gpu-1"]), ["gpu-2"]);
         assert_eq!(of("a", &["gpu-1", "gpu-2"]), [""; 0]);

@@ -5,12 +5,12 @@ use crate::cluster::objects::{Meta, Pod, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::WorkloadKey;
 
-use super::components::INSTANCE;
+use super::components::INSTANCE_LABEL;
 use super::models;
 
 /// A GPUStack service shared by all models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Part {
+pub enum ServingComponent {
     /// The server: UI, API and scheduler, with its database.
     Server {
         /// Whether model requests are routed through the server, if known.
@@ -24,9 +24,9 @@ pub enum Part {
     PluginServer,
 }
 
-impl Part {
+impl ServingComponent {
     /// Describes what stops working while no replica is Ready, and for how long.
-    pub const fn stops(self) -> &'static str {
+    pub const fn describe_outage(self) -> &'static str {
         match self {
             Self::Server { routes: None } => {
                 "GPUStack's UI, API and scheduler stop for minutes. Up to version 2.2 no model \
@@ -57,45 +57,46 @@ impl Part {
 }
 
 /// Returns the GPUStack service that a workload runs, if any.
-pub fn part(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Part> {
+pub fn identify_component(snapshot: &Snapshot, key: &WorkloadKey) -> Option<ServingComponent> {
     let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
     match key.kind.as_str() {
         "StatefulSet" => {
             let set = snapshot.stateful_sets.find(namespace, name)?;
             let template = &set.spec.template;
-            is_server(&set.metadata, template).then(|| Part::Server { routes: routes(template) })
+            is_server(&set.metadata, template)
+                .then(|| ServingComponent::Server { routes: server_routes_requests(template) })
         }
         "Deployment" => {
             let deployment = snapshot.deployments.find(namespace, name)?;
             if is_plugin_server(&deployment.metadata, &deployment.spec.template) {
-                return Some(Part::PluginServer);
+                return Some(ServingComponent::PluginServer);
             }
-            let part = match deployment.spec.template.metadata.labels.text("app") {
-                Some("higress-gateway") => Part::Gateway,
-                Some("higress-controller") => Part::Controller,
+            let part = match deployment.spec.template.metadata.labels.get_str("app") {
+                Some("higress-gateway") => ServingComponent::Gateway,
+                Some("higress-controller") => ServingComponent::Controller,
                 _ => return None,
             };
             // Higress is also used without GPUStack, so require GPUStack in the same namespace.
-            anchors(snapshot).any(|meta| meta.namespace == namespace).then_some(part)
+            chart_only_workloads(snapshot).any(|meta| meta.namespace == namespace).then_some(part)
         }
         _ => None,
     }
 }
 
-fn of_chart(meta: &Meta) -> bool {
-    meta.labels.text("helm.sh/chart").is_some_and(|chart| chart.starts_with("gpustack-chart-"))
+fn is_from_chart(meta: &Meta) -> bool {
+    meta.labels.get_str("helm.sh/chart").is_some_and(|chart| chart.starts_with("gpustack-chart-"))
 }
 
-fn runs(template: &PodTemplate, container: &str) -> bool {
+fn has_container(template: &PodTemplate, container: &str) -> bool {
     template.spec.containers.iter().any(|found| found.name == container)
 }
 
 fn is_server(meta: &Meta, template: &PodTemplate) -> bool {
-    of_chart(meta) || runs(template, "gpustack-server")
+    is_from_chart(meta) || has_container(template, "gpustack-server")
 }
 
 /// Infers from the image tag whether model requests go through the server (true up to version 2.2).
-fn routes(template: &PodTemplate) -> Option<bool> {
+fn server_routes_requests(template: &PodTemplate) -> Option<bool> {
     let server = template.spec.containers.first()?;
     let tag = server.image.rsplit_once(':')?.1.trim_start_matches('v');
     let mut numbers = tag.split('.').map_while(|number| number.parse::<u32>().ok());
@@ -103,32 +104,34 @@ fn routes(template: &PodTemplate) -> Option<bool> {
 }
 
 fn is_plugin_server(meta: &Meta, template: &PodTemplate) -> bool {
-    meta.name.ends_with("higress-plugins") && (of_chart(meta) || runs(template, "higress-plugins"))
+    meta.name.ends_with("higress-plugins")
+        && (is_from_chart(meta) || has_container(template, "higress-plugins"))
 }
 
 /// Returns the workloads that only GPUStack's chart deploys: servers and plugin servers.
-fn anchors(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
-    let servers = snapshot.stateful_sets.seen().iter();
+fn chart_only_workloads(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
+    let servers = snapshot.stateful_sets.loaded().iter();
     let servers = servers.filter(|set| is_server(&set.metadata, &set.spec.template));
-    let plugins = snapshot.deployments.seen().iter();
+    let plugins = snapshot.deployments.loaded().iter();
     let plugins = plugins
         .filter(|deployment| is_plugin_server(&deployment.metadata, &deployment.spec.template));
     servers.map(|set| &set.metadata).chain(plugins.map(|deployment| &deployment.metadata))
 }
 
 /// Returns the release and namespace of GPUStack's own chart, if it is installed.
-pub fn release(snapshot: &Snapshot) -> Option<(&str, &str)> {
-    let first = anchors(snapshot).next()?;
-    let named = first.labels.text(INSTANCE);
-    let release =
-        named.or_else(|| first.annotations.text("meta.helm.sh/release-name")).unwrap_or("gpustack");
+pub fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
+    let first = chart_only_workloads(snapshot).next()?;
+    let named = first.labels.get_str(INSTANCE_LABEL);
+    let release = named
+        .or_else(|| first.annotations.get_str("meta.helm.sh/release-name"))
+        .unwrap_or("gpustack");
     Some((release, first.namespace.as_str()))
 }
 
 /// Returns whether any part of GPUStack runs in the cluster, even just a worker of a remote server.
-pub fn is_there(snapshot: &Snapshot) -> bool {
-    let made = |pod: &Pod| models::of(pod).is_some() || models::is_worker(pod);
-    anchors(snapshot).next().is_some() || snapshot.pods.seen().iter().any(made)
+pub fn is_gpustack_present(snapshot: &Snapshot) -> bool {
+    let made = |pod: &Pod| models::parse_model_pod(pod).is_some() || models::is_worker(pod);
+    chart_only_workloads(snapshot).next().is_some() || snapshot.pods.loaded().iter().any(made)
 }
 
 #[cfg(test)]
@@ -146,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_by_their_labels() {
+    fn identifies_components_by_labels() {
         let server = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s, namespace: ai, \
             labels: {helm.sh/chart: gpustack-chart-2.2.3, app.kubernetes.io/instance: mine}}}";
         let cluster = snapshot(
@@ -161,9 +164,9 @@ mod tests {
                 namespace: namespace.to_owned(),
                 name: name.to_owned(),
             };
-            part(&cluster, &key)
+            identify_component(&cluster, &key)
         };
-        assert_eq!(part("StatefulSet", "ai", "s"), Some(Part::Server { routes: None }));
+        assert_eq!(part("StatefulSet", "ai", "s"), Some(ServingComponent::Server { routes: None }));
         for (tag, routes) in [
             (":v2.2.3", Some(true)),
             (":2.0.0rc1", Some(true)),
@@ -176,13 +179,16 @@ mod tests {
             let image = format!("gpustack/gpustack{tag}").into();
             let server = Container { image, ..Container::default() };
             template.spec.containers = vec![server].into();
-            assert_eq!(super::routes(&template), routes, "{tag}");
+            assert_eq!(super::server_routes_requests(&template), routes, "{tag}");
         }
-        assert_eq!(part("Deployment", "ai", "higress-gateway"), Some(Part::Gateway));
+        assert_eq!(part("Deployment", "ai", "higress-gateway"), Some(ServingComponent::Gateway));
         assert_eq!(part("Deployment", "web", "higress-gateway"), None);
-        assert_eq!(part("Deployment", "ai", "mine-higress-plugins"), Some(Part::PluginServer));
-        assert_eq!(release(&cluster), Some(("mine", "ai")));
+        assert_eq!(
+            part("Deployment", "ai", "mine-higress-plugins"),
+            Some(ServingComponent::PluginServer)
+        );
+        assert_eq!(find_release(&cluster), Some(("mine", "ai")));
         let others = snapshot(&deployment("higress-gateway", "web", "higress-gateway"));
-        assert!(!is_there(&others) && release(&others).is_none());
+        assert!(!is_gpustack_present(&others) && find_release(&others).is_none());
     }
 }

@@ -7,12 +7,12 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 /// The finalizer that Kueue sets on the pods that it admits.
 pub const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 /// The label that submits a pod to a Kueue queue.
-pub const QUEUE_NAME: &str = "kueue.x-k8s.io/queue-name";
+pub const QUEUE_NAME_LABEL: &str = "kueue.x-k8s.io/queue-name";
 /// The label that Kueue sets on the pods that it admits.
-const MANAGED: &str = "kueue.x-k8s.io/managed";
+const KUEUE_MANAGED_LABEL: &str = "kueue.x-k8s.io/managed";
 /// The annotation of the master of an elastic expert-parallel deployment, whose pods are all one
 /// serving instance (gpustack/gpustack-operator: `docs/modules/model-deployment/elastic-ep.md`).
-const ELASTIC_MASTER: &str = "worker.gpustack.ai/elastic-boot-width";
+const ELASTIC_MASTER_ANNOTATION: &str = "worker.gpustack.ai/elastic-boot-width";
 
 /// A GPUStack custom resource kind that owns pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -29,7 +29,7 @@ pub enum TenantOwner {
 
 /// How a tenant pod is recreated after it is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Recreation {
+pub enum TenantRecreation {
     /// The worker's leader creates a pod with the same name once the old one is gone.
     SameName,
     /// The worker's leader creates a pod once the ordinal is free. It must be admitted again.
@@ -52,7 +52,7 @@ impl TenantOwner {
         }
     }
 
-    fn of(owner: &OwnerReference) -> Option<Self> {
+    fn from_reference(owner: &OwnerReference) -> Option<Self> {
         let all =
             [Self::Instance, Self::ModelDeployment, Self::ModelPrefetch, Self::KvCacheBackend];
         all.into_iter().find(|candidate| {
@@ -64,7 +64,7 @@ impl TenantOwner {
 /// Whether the worker deletes ("sweeps") the Kueue Workload of terminating pods, as newer releases
 /// do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Sweep {
+pub enum WorkloadCleanup {
     /// The worker deletes the Workload.
     Present,
     /// The Workload must be deleted manually.
@@ -75,13 +75,13 @@ pub enum Sweep {
 
 /// The controllers that must be running for a terminating pod to be removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Release {
+pub enum FinalizerRelease {
     /// No controller is needed, because the pod has no Kueue finalizer.
     Free,
     /// Kueue's leader is needed, and its pod update webhook must be available.
     KueueLeader,
     /// Kueue is needed, and so is the worker's leader if it deletes the Workload.
-    WorkerAndKueue(Sweep),
+    WorkerAndKueue(WorkloadCleanup),
 }
 
 /// A pod owned by a GPUStack custom resource.
@@ -92,41 +92,41 @@ pub struct Tenant<'a> {
     /// Name of the owner.
     pub name: &'a str,
     /// How the pod is recreated.
-    pub recreation: Recreation,
+    pub recreation: TenantRecreation,
     /// Whether its replacement waits for Kueue's admission.
     pub gated: bool,
     /// The controllers that must be running for the pod to be removed.
-    pub release: Release,
+    pub release: FinalizerRelease,
     /// The pod's finalizers other than Kueue's.
     pub other_finalizers: Vec<&'a str>,
 }
 
 /// Classifies a pod as a tenant, if it is one. Pods of a Deployment or DaemonSet that a custom
 /// resource created (a router, or a cache's leader and members) are ordinary pods.
-pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
+pub fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
     let found = pod
         .metadata
         .owner_references
         .iter()
-        .find_map(|reference| Some((reference, TenantOwner::of(reference)?)));
+        .find_map(|reference| Some((reference, TenantOwner::from_reference(reference)?)));
     let (reference, owner) = match pod.metadata.controller() {
-        Some(controller) => (controller, TenantOwner::of(controller)?),
+        Some(controller) => (controller, TenantOwner::from_reference(controller)?),
         // A cache's cleanup pods have an owner reference but no controller.
         None => found?,
     };
     let recreation = match owner {
-        _ if !reference.controller => Recreation::NotKnown,
-        TenantOwner::Instance => Recreation::SameName,
-        TenantOwner::ModelDeployment => Recreation::SameOrdinal,
-        TenantOwner::ModelPrefetch => Recreation::SameNode,
-        TenantOwner::KvCacheBackend => Recreation::NotKnown,
+        _ if !reference.controller => TenantRecreation::NotKnown,
+        TenantOwner::Instance => TenantRecreation::SameName,
+        TenantOwner::ModelDeployment => TenantRecreation::SameOrdinal,
+        TenantOwner::ModelPrefetch => TenantRecreation::SameNode,
+        TenantOwner::KvCacheBackend => TenantRecreation::NotKnown,
     };
     let release = match owner {
-        _ if !held_by_kueue(pod) => Release::Free,
+        _ if !has_kueue_finalizer(pod) => FinalizerRelease::Free,
         // A serving pod group never finishes, so Kueue releases its pods only when the Workload is
         // deleted.
-        TenantOwner::ModelDeployment => Release::WorkerAndKueue(sweep(pod)),
-        _ => Release::KueueLeader,
+        TenantOwner::ModelDeployment => FinalizerRelease::WorkerAndKueue(workload_cleanup(pod)),
+        _ => FinalizerRelease::KueueLeader,
     };
     let other_finalizers = pod
         .metadata
@@ -139,22 +139,22 @@ pub fn tenant(pod: &Pod) -> Option<Tenant<'_>> {
         owner,
         name: &reference.name,
         recreation,
-        gated: admitted_by_kueue(pod),
+        gated: is_managed_by_kueue(pod),
         release,
         other_finalizers,
     })
 }
 
 /// Returns whether the pod has Kueue's finalizer.
-pub fn held_by_kueue(pod: &Pod) -> bool {
+pub fn has_kueue_finalizer(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == KUEUE_FINALIZER)
 }
 
 /// Returns whether Kueue decides when the pod may be scheduled.
-pub fn admitted_by_kueue(pod: &Pod) -> bool {
+pub fn is_managed_by_kueue(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
-    labels.get(QUEUE_NAME).is_some_and(|queue| !queue.is_empty())
-        || labels.get(MANAGED).is_some_and(|value| value == "true")
+    labels.get(QUEUE_NAME_LABEL).is_some_and(|queue| !queue.is_empty())
+        || labels.get(KUEUE_MANAGED_LABEL).is_some_and(|value| value == "true")
 }
 
 /// Infers from a ModelDeployment's pod whether its worker deletes Workloads.
@@ -162,22 +162,22 @@ pub fn admitted_by_kueue(pod: &Pod) -> bool {
 /// Without an ordinal label, one Kueue group spans the whole deployment, and those worker versions
 /// do not delete Workloads. The member index label on single-pod replicas was introduced together
 /// with the deletion. Multi-pod replicas always had that label, so it proves nothing for them.
-fn sweep(pod: &Pod) -> Sweep {
+fn workload_cleanup(pod: &Pod) -> WorkloadCleanup {
     let has = |label: &str| pod.metadata.labels.contains_key(label);
     if !has("modeldeployment.gpustack.ai/pod-ordinal") {
-        Sweep::Absent
+        WorkloadCleanup::Absent
     } else if has("modeldeployment.gpustack.ai/member-index")
-        && replica(&pod.metadata.name).is_none()
+        && replica_prefix(&pod.metadata.name).is_none()
     {
-        Sweep::Present
+        WorkloadCleanup::Present
     } else {
-        Sweep::Unsure
+        WorkloadCleanup::Unsure
     }
 }
 
 /// Returns the name prefix shared by all members of a replica: `llama-worker-r0` for
 /// `llama-worker-r0-m1`. Returns `None` for a single-pod replica, which has a generated name.
-fn replica(name: &str) -> Option<&str> {
+fn replica_prefix(name: &str) -> Option<&str> {
     let numbered = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let (replica, member) = name.rsplit_once("-m")?;
     let (_, index) = replica.rsplit_once("-r")?;
@@ -188,16 +188,18 @@ fn replica(name: &str) -> Option<&str> {
 ///
 /// # Errors
 /// The namespace's pods were not read.
-pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, NotRead> {
-    let is_model = |owner: &&_| TenantOwner::of(owner) == Some(TenantOwner::ModelDeployment);
+pub fn replica_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, NotRead> {
+    let is_model =
+        |owner: &&_| TenantOwner::from_reference(owner) == Some(TenantOwner::ModelDeployment);
     let Some(owner) = pod.metadata.controller().filter(is_model) else { return Ok(Vec::new()) };
     let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
     let mut pods = Vec::from_iter(pods.iter().filter(|it| it.metadata.controller() == Some(owner)));
-    let elastic = pods.iter().any(|pod| pod.metadata.annotations.contains_key(ELASTIC_MASTER));
-    let prefix = replica(&pod.metadata.name);
+    let elastic =
+        pods.iter().any(|pod| pod.metadata.annotations.contains_key(ELASTIC_MASTER_ANNOTATION));
+    let prefix = replica_prefix(&pod.metadata.name);
     pods.retain(|other| {
         other.metadata.name != pod.metadata.name
-            && (elastic || prefix.is_some() && replica(&other.metadata.name) == prefix)
+            && (elastic || prefix.is_some() && replica_prefix(&other.metadata.name) == prefix)
     });
     Ok(pods)
 }
@@ -217,18 +219,21 @@ pub fn members<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, No
 ///   taints present on the nodes. The taints of cordoned and unresponsive nodes are excluded,
 ///   because Kueue's topology-aware scheduling skips those nodes. Without topology-aware scheduling
 ///   a replacement may return to the drained node, but only the flavor would show that.
-pub fn template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) {
+pub fn replacement_template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
-    labels.remove(MANAGED);
+    labels.remove(KUEUE_MANAGED_LABEL);
     let mut spec = (*pod.spec).clone();
     spec.scheduling_gates.clear();
-    if tenant(pod).is_some_and(|tenant| tenant.recreation == Recreation::SameNode) {
+    if classify_tenant(pod).is_some_and(|tenant| tenant.recreation == TenantRecreation::SameNode) {
         spec.node_name = pod.node().map(str::to_owned);
     }
-    if admitted_by_kueue(pod) || held_by_kueue(pod) {
+    if is_managed_by_kueue(pod) || has_kueue_finalizer(pod) {
         spec.node_selector.clear();
-        let narrowed: Vec<Toleration> =
-            spec.tolerations.iter().flat_map(|toleration| narrowed(snapshot, toleration)).collect();
+        let narrowed: Vec<Toleration> = spec
+            .tolerations
+            .iter()
+            .flat_map(|toleration| expand_wildcard_toleration(snapshot, toleration))
+            .collect();
         spec.tolerations = narrowed.into();
     }
     (labels, spec)
@@ -236,13 +241,13 @@ pub fn template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) 
 
 /// Expands a wildcard toleration into one per taint key in the cluster, except the taints of
 /// cordoned and unresponsive nodes. Other tolerations are returned unchanged.
-fn narrowed(snapshot: &Snapshot, toleration: &Toleration) -> Vec<Toleration> {
+fn expand_wildcard_toleration(snapshot: &Snapshot, toleration: &Toleration) -> Vec<Toleration> {
     if !toleration.key.is_empty() {
         return vec![toleration.clone()];
     }
     let mut keys: Vec<&str> = snapshot
         .nodes
-        .seen()
+        .loaded()
         .iter()
         .flat_map(|node| &node.spec.taints)
         .map(|taint| taint.key.as_str())
@@ -266,7 +271,7 @@ fn narrowed(snapshot: &Snapshot, toleration: &Toleration) -> Vec<Toleration> {
 mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::kubernetes::testing::{snapshot, without};
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     fn owned(name: &str, kind: &str, labels: &str, more: &str) -> String {
         format!(
@@ -280,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn an_instance() {
+    fn classifies_instance_pods() {
         let pod = pod(&owned(
             "dev",
             "Instance",
@@ -290,53 +295,69 @@ mod tests {
         let expected = Tenant {
             owner: TenantOwner::Instance,
             name: "owner",
-            recreation: Recreation::SameName,
+            recreation: TenantRecreation::SameName,
             gated: true,
-            release: Release::KueueLeader,
+            release: FinalizerRelease::KueueLeader,
             other_finalizers: Vec::new(),
         };
-        assert_eq!(tenant(&pod), Some(expected));
+        assert_eq!(classify_tenant(&pod), Some(expected));
     }
 
     #[test]
-    fn what_a_model_deployments_pod_tells_of_the_sweep() {
+    fn infers_workload_cleanup_from_the_pod() {
         let sweep = |name: &str, labels: &str| {
-            tenant(&pod(&owned(name, "ModelDeployment", labels, ""))).map(|tenant| tenant.release)
+            classify_tenant(&pod(&owned(name, "ModelDeployment", labels, "")))
+                .map(|tenant| tenant.release)
         };
         let ordinal = "modeldeployment.gpustack.ai/pod-ordinal: '0'";
         let both = "modeldeployment.gpustack.ai/pod-ordinal: '0', \
             modeldeployment.gpustack.ai/member-index: '0'";
-        assert_eq!(sweep("llama-x7k2p", ""), Some(Release::WorkerAndKueue(Sweep::Absent)));
-        assert_eq!(sweep("llama-x7k2p", ordinal), Some(Release::WorkerAndKueue(Sweep::Unsure)));
-        assert_eq!(sweep("llama-x7k2p", both), Some(Release::WorkerAndKueue(Sweep::Present)));
-        assert_eq!(sweep("llama-worker-r0-m1", both), Some(Release::WorkerAndKueue(Sweep::Unsure)));
-        assert_eq!(sweep("llama-r-m1", both), Some(Release::WorkerAndKueue(Sweep::Present)));
+        assert_eq!(
+            sweep("llama-x7k2p", ""),
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Absent))
+        );
+        assert_eq!(
+            sweep("llama-x7k2p", ordinal),
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Unsure))
+        );
+        assert_eq!(
+            sweep("llama-x7k2p", both),
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Present))
+        );
+        assert_eq!(
+            sweep("llama-worker-r0-m1", both),
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Unsure))
+        );
+        assert_eq!(
+            sweep("llama-r-m1", both),
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Present))
+        );
     }
 
     #[test]
-    fn other_kinds() {
+    fn classifies_other_owner_kinds() {
         let mut prefetch = pod(&owned("warm", "ModelPrefetch", "", ""));
         prefetch.metadata.finalizers = vec!["example.org/hold".to_owned()].into();
-        let told = tenant(&prefetch).unwrap();
+        let told = classify_tenant(&prefetch).unwrap();
         assert_eq!(
             (told.recreation, told.gated, told.release, told.other_finalizers),
-            (Recreation::SameNode, false, Release::Free, vec!["example.org/hold"])
+            (TenantRecreation::SameNode, false, FinalizerRelease::Free, vec!["example.org/hold"])
         );
 
         let mut cleanup = pod(&owned("cleanup", "KVCacheBackend", "", ""));
         cleanup.metadata.owner_references[0].controller = false;
         assert_eq!(
-            tenant(&cleanup).map(|tenant| (tenant.owner, tenant.recreation)),
-            Some((TenantOwner::KvCacheBackend, Recreation::NotKnown))
+            classify_tenant(&cleanup).map(|tenant| (tenant.owner, tenant.recreation)),
+            Some((TenantOwner::KvCacheBackend, TenantRecreation::NotKnown))
         );
 
         let mut router = pod(&owned("router", "ModelDeployment", "", ""));
         router.metadata.owner_references[0].api_version = "apps/v1".to_owned();
         router.metadata.owner_references[0].kind = "ReplicaSet".to_owned();
-        assert_eq!(tenant(&router), None);
+        assert_eq!(classify_tenant(&router), None);
         let mut foreign = pod(&owned("dev", "Instance", "", ""));
         foreign.metadata.owner_references[0].api_version = "example.org/v1".to_owned();
-        assert_eq!(tenant(&foreign), None);
+        assert_eq!(classify_tenant(&foreign), None);
     }
 
     #[test]
@@ -348,19 +369,20 @@ mod tests {
             + &owned("llama-worker-r0-m2", "Instance", "", "");
         let cluster = snapshot(&yaml);
         let of = |name: &str| {
-            let found = members(&cluster, cluster.pods.find("team", name).unwrap()).unwrap();
+            let found = replica_peers(&cluster, cluster.pods.find("team", name).unwrap()).unwrap();
             found.iter().map(|pod| pod.metadata.name.as_str()).collect::<Vec<_>>()
         };
         assert_eq!(of("llama-worker-r0-m0"), ["llama-worker-r0-m1"]);
         assert!(of("llama-worker-r1-m0").is_empty() && of("llama-x7k2p").is_empty());
-        let unread = without(&[Kind::Pod], &yaml);
+        let unread = snapshot_without(&[Kind::Pod], &yaml);
         assert!(
-            members(&unread, cluster.pods.find("team", "llama-worker-r0-m0").unwrap()).is_err()
+            replica_peers(&unread, cluster.pods.find("team", "llama-worker-r0-m0").unwrap())
+                .is_err()
         );
     }
 
     #[test]
-    fn the_stand_in_for_a_template() {
+    fn approximates_the_replacement_template() {
         let cluster = snapshot(
             "{apiVersion: v1, kind: Node, metadata: {name: gpu-1}, spec: {taints: [{key: gpu, \
                 effect: NoSchedule}, {key: node.kubernetes.io/unschedulable, effect: \
@@ -374,7 +396,7 @@ mod tests {
                 {kubernetes.io/hostname: gpu-1}, tolerations: [{operator: Exists}, {key: mine, \
                 operator: Exists}]",
         ));
-        let (labels, spec) = template(&cluster, &queued);
+        let (labels, spec) = replacement_template(&cluster, &queued);
         assert_eq!(labels.keys().collect::<Vec<_>>(), ["app", "kueue.x-k8s.io/queue-name"]);
         assert!(
             spec.node_name.is_none()
@@ -388,7 +410,7 @@ mod tests {
 
         let mut prefetch = pod(&owned("warm", "ModelPrefetch", "", ", nodeSelector: {a: b}"));
         prefetch.metadata.finalizers.clear();
-        let (_, spec) = template(&cluster, &prefetch);
+        let (_, spec) = replacement_template(&cluster, &prefetch);
         assert_eq!((spec.node_name.as_deref(), spec.node_selector.len()), (Some("gpu-1"), 1));
     }
 }

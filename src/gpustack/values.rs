@@ -4,15 +4,15 @@
 //! Functions return `None` if the chart has no such key.
 
 use crate::cluster::objects::{Deployment, Taint, TopologySpreadConstraint, from_json};
-use crate::gpustack::setting::{Home, Setting, Value, map};
+use crate::gpustack::setting::{HelmSetting, HelmValue, ValuesLocation, ordered_map};
 
 use super::components::ComponentId;
 
 /// Topology key that identifies a node.
-pub const HOST_NAME: &str = "kubernetes.io/hostname";
+pub const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// Keys of the control-plane node taints that the chart's components tolerate.
-pub const TOLERATED: [&str; 4] = [
+pub const CONTROL_PLANE_TAINTS: [&str; 4] = [
     "node-role.kubernetes.io/master",
     "node-role.kubernetes.io/controlplane",
     "node-role.kubernetes.io/control-plane",
@@ -21,17 +21,17 @@ pub const TOLERATED: [&str; 4] = [
 
 /// Sets the replica count, such as `kueue.controllerManager.replicas: 3`. NFD's garbage collector
 /// has no leader election, so it is never scaled above one.
-pub fn replicas(home: Home, id: ComponentId, replicas: u32) -> Option<String> {
+pub fn replicas_advice(home: ValuesLocation, id: ComponentId, replicas: u32) -> Option<String> {
     let sensible = id != ComponentId::NfdGc || replicas < 2;
-    written(home, sensible.then(|| replicas_setting(id, replicas)))
+    format_setting(home, sensible.then(|| replicas_setting(id, replicas)))
 }
 
 /// Adds standby replicas to a component.
 ///
 /// NFS controllers bind a host port, so they also need a spread constraint. Without a spare node,
 /// an upgrade must stop the old pods first.
-pub fn standbys(
-    home: Home,
+pub fn standbys_advice(
+    home: ValuesLocation,
     id: ComponentId,
     deployment: &Deployment,
     wanted: u32,
@@ -39,51 +39,57 @@ pub fn standbys(
 ) -> Option<String> {
     let info = id.info();
     let (Some(_), Some(spread)) = (info.health_port_key, info.spread_key) else {
-        return replicas(home, id, wanted);
+        return replicas_advice(home, id, wanted);
     };
     // Older charts have no way to keep the replicas on different nodes.
-    let (above, _) = home.since(spread).is_none().then(|| info.replicas_key.rsplit_once('.'))??;
-    let constraint = constraint(HOST_NAME, "DoNotSchedule", Some(own(deployment)?));
+    let (above, _) =
+        home.required_version(spread).is_none().then(|| info.replicas_key.rsplit_once('.'))??;
+    let constraint =
+        spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", Some(own_selector(deployment)?));
     let strategy = if nodes > wanted as usize { "RollingUpdate" } else { "Recreate" };
-    let together = map([
+    let together = ordered_map([
         ("replicas", wanted.into()),
         ("strategyType", strategy.into()),
         ("topologySpreadConstraints", vec![constraint].into()),
     ]);
-    written(home, Some(Setting::new(above, together)))
+    format_setting(home, Some(HelmSetting::new(above, together)))
 }
 
 /// Enables the PDB, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.
-pub fn budget(home: Home, id: ComponentId, min_available: u32) -> Option<String> {
-    written(home, budget_setting(id, min_available))
+pub fn budget_advice(home: ValuesLocation, id: ComponentId, min_available: u32) -> Option<String> {
+    format_setting(home, budget_setting(id, min_available))
 }
 
 /// Spreads replicas across nodes, with a spread constraint if the chart renders one and a preferred
 /// anti-affinity otherwise. Uses the Deployment's own selector, because the chart adds a selector
 /// only to the worker's constraint.
-pub fn spread(home: Home, id: ComponentId, deployment: &Deployment) -> Option<String> {
-    written(home, spread_setting(id, own(deployment)?))
+pub fn spread_advice(
+    home: ValuesLocation,
+    id: ComponentId,
+    deployment: &Deployment,
+) -> Option<String> {
+    format_setting(home, spread_setting(id, own_selector(deployment)?))
 }
 
 /// Sets a component's spread constraints.
 pub fn spread_constraints(
-    home: Home,
+    home: ValuesLocation,
     id: ComponentId,
     constraints: &[TopologySpreadConstraint],
 ) -> Option<String> {
     let value = from_json_value(&from_json(&constraints).ok()?)?;
-    written(home, Some(Setting::new(id.info().spread_key?, value)))
+    format_setting(home, Some(HelmSetting::new(id.info().spread_key?, value)))
 }
 
-fn from_json_value(json: &serde_json::Value) -> Option<Value> {
+fn from_json_value(json: &serde_json::Value) -> Option<HelmValue> {
     use serde_json::Value as Json;
     Some(match json {
         Json::Null => return None,
-        Json::Bool(flag) => Value::Flag(*flag),
-        Json::Number(number) => Value::Count(number.as_u64()?.try_into().ok()?),
-        Json::String(text) => Value::Text(text.clone()),
-        Json::Array(items) => Value::List(items.iter().filter_map(from_json_value).collect()),
-        Json::Object(fields) => Value::Map(
+        Json::Bool(flag) => HelmValue::Bool(*flag),
+        Json::Number(number) => HelmValue::Count(number.as_u64()?.try_into().ok()?),
+        Json::String(text) => HelmValue::Text(text.clone()),
+        Json::Array(items) => HelmValue::List(items.iter().filter_map(from_json_value).collect()),
+        Json::Object(fields) => HelmValue::Map(
             fields
                 .iter()
                 .filter_map(|(key, it)| Some((key.clone(), from_json_value(it)?)))
@@ -93,113 +99,127 @@ fn from_json_value(json: &serde_json::Value) -> Option<Value> {
 }
 
 /// Builds a label selector from the Deployment's `matchLabels`, if it has any.
-fn own(deployment: &Deployment) -> Option<Value> {
+fn own_selector(deployment: &Deployment) -> Option<HelmValue> {
     let labels = &deployment.spec.selector.match_labels;
     let own = labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
-    (!labels.is_empty()).then(|| selector(own))
+    (!labels.is_empty()).then(|| match_labels_selector(own))
 }
 
 /// Sets the type of the rollout strategy, such as `worker.strategyType: RollingUpdate`.
-pub fn strategy(home: Home, id: ComponentId, kind: &str) -> Option<String> {
-    written(home, id.info().strategy_key.map(|key| Setting::new(key, kind)))
+pub fn strategy_advice(home: ValuesLocation, id: ComponentId, kind: &str) -> Option<String> {
+    format_setting(home, id.info().strategy_key.map(|key| HelmSetting::new(key, kind)))
 }
 
 /// Restores the chart's default tolerations, which cover only control-plane nodes.
-pub fn tolerations(home: Home, id: ComponentId) -> Option<String> {
-    written(home, Some(tolerations_setting(id)))
+pub fn tolerations_advice(home: ValuesLocation, id: ComponentId) -> Option<String> {
+    format_setting(home, Some(tolerations_setting(id)))
 }
 
 /// Changes the host port that the liveness probe binds.
-pub fn health_port(home: Home, id: ComponentId, port: u16) -> Option<String> {
-    written(home, id.info().health_port_key.map(|key| Setting::new(key, u32::from(port))))
+pub fn health_port_advice(home: ValuesLocation, id: ComponentId, port: u16) -> Option<String> {
+    format_setting(
+        home,
+        id.info().health_port_key.map(|key| HelmSetting::new(key, u32::from(port))),
+    )
 }
 
 /// Formats a setting as one line of a remedy.
-fn written(home: Home, setting: Option<Setting>) -> Option<String> {
-    home.setting(&setting?)
+fn format_setting(home: ValuesLocation, setting: Option<HelmSetting>) -> Option<String> {
+    home.format_setting(&setting?)
 }
 
 /// Builds the setting for the replica count.
-pub fn replicas_setting(id: ComponentId, replicas: u32) -> Setting {
-    Setting::new(id.info().replicas_key, replicas)
+pub fn replicas_setting(id: ComponentId, replicas: u32) -> HelmSetting {
+    HelmSetting::new(id.info().replicas_key, replicas)
 }
 
 /// Builds the setting that enables the PDB.
-pub fn budget_setting(id: ComponentId, min_available: u32) -> Option<Setting> {
+pub fn budget_setting(id: ComponentId, min_available: u32) -> Option<HelmSetting> {
     let (key, switch) = id.info().budget?;
-    Some(Setting::new(key, map([(switch, true.into()), ("minAvailable", min_available.into())])))
+    Some(HelmSetting::new(
+        key,
+        ordered_map([(switch, true.into()), ("minAvailable", min_available.into())]),
+    ))
 }
 
 /// Builds the setting that spreads the selected pods across nodes: a hard spread constraint if the
 /// chart renders one, otherwise a preferred anti-affinity. A required anti-affinity would exclude
 /// the first new pod of a rollout from every node that runs an old one.
-pub fn spread_setting(id: ComponentId, selector: Value) -> Option<Setting> {
+pub fn spread_setting(id: ComponentId, selector: HelmValue) -> Option<HelmSetting> {
     let component = id.info();
     if let Some(key) = component.spread_key {
-        return Some(Setting::new(
+        return Some(HelmSetting::new(
             key,
-            vec![constraint(HOST_NAME, "DoNotSchedule", Some(selector))],
+            vec![spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", Some(selector))],
         ));
     }
-    affinity_setting(id, preferred_apart(selector))
+    affinity_setting(id, preferred_anti_affinity(selector))
 }
 
 /// Builds an anti-affinity setting in the form that the component's template requires.
-pub fn affinity_setting(id: ComponentId, anti_affinity: Value) -> Option<Setting> {
+pub fn affinity_setting(id: ComponentId, anti_affinity: HelmValue) -> Option<HelmSetting> {
     let apart = ("podAntiAffinity", anti_affinity);
     // The CSI drivers' templates drop the whole affinity unless it has `nodeSelectorTerms`.
     let value = match id {
         ComponentId::NfsController
         | ComponentId::S3Controller
-        | ComponentId::SnapshotController => map([("nodeAffinity", on_linux()), apart]),
-        _ => map([apart]),
+        | ComponentId::SnapshotController => {
+            ordered_map([("nodeAffinity", linux_node_affinity()), apart])
+        }
+        _ => ordered_map([apart]),
     };
-    id.info().affinity_key.map(|key| Setting::new(key, value))
+    id.info().affinity_key.map(|key| HelmSetting::new(key, value))
 }
 
 /// Builds a node affinity for Linux, which matches every node that can run the chart's pods.
-pub fn on_linux() -> Value {
-    let linux = map([
+pub fn linux_node_affinity() -> HelmValue {
+    let linux = ordered_map([
         ("key", "kubernetes.io/os".into()),
         ("operator", "In".into()),
         ("values", vec!["linux"].into()),
     ]);
-    let terms =
-        map([("nodeSelectorTerms", vec![map([("matchExpressions", vec![linux].into())])].into())]);
-    map([("requiredDuringSchedulingIgnoredDuringExecution", terms)])
+    let terms = ordered_map([(
+        "nodeSelectorTerms",
+        vec![ordered_map([("matchExpressions", vec![linux].into())])].into(),
+    )]);
+    ordered_map([("requiredDuringSchedulingIgnoredDuringExecution", terms)])
 }
 
 /// Builds an anti-affinity that prefers different nodes for the selected pods.
-pub fn preferred_apart(selector: Value) -> Value {
-    let term = map([("topologyKey", HOST_NAME.into()), ("labelSelector", selector)]);
-    let preferred = vec![map([("weight", 100.into()), ("podAffinityTerm", term)])];
-    map([("preferredDuringSchedulingIgnoredDuringExecution", preferred.into())])
+pub fn preferred_anti_affinity(selector: HelmValue) -> HelmValue {
+    let term = ordered_map([("topologyKey", HOSTNAME_LABEL.into()), ("labelSelector", selector)]);
+    let preferred = vec![ordered_map([("weight", 100.into()), ("podAffinityTerm", term)])];
+    ordered_map([("preferredDuringSchedulingIgnoredDuringExecution", preferred.into())])
 }
 
 /// Builds a topology spread constraint. Pass no selector if the chart adds its own.
-pub fn constraint(topology_key: &str, when_unsatisfiable: &str, selector: Option<Value>) -> Value {
+pub fn spread_constraint(
+    topology_key: &str,
+    when_unsatisfiable: &str,
+    selector: Option<HelmValue>,
+) -> HelmValue {
     let fields = [
         ("maxSkew", 1.into()),
         ("topologyKey", topology_key.into()),
         ("whenUnsatisfiable", when_unsatisfiable.into()),
     ];
     let selector = selector.map(|selector| ("labelSelector", selector));
-    map(fields.into_iter().chain(selector))
+    ordered_map(fields.into_iter().chain(selector))
 }
 
 /// Builds a `matchLabels` selector.
-pub fn selector(labels: impl IntoIterator<Item = (String, String)>) -> Value {
-    let labels = labels.into_iter().map(|(key, value)| (key, Value::Text(value)));
-    map([("matchLabels", Value::Map(labels.collect()))])
+pub fn match_labels_selector(labels: impl IntoIterator<Item = (String, String)>) -> HelmValue {
+    let labels = labels.into_iter().map(|(key, value)| (key, HelmValue::Text(value)));
+    ordered_map([("matchLabels", HelmValue::Map(labels.collect()))])
 }
 
 /// Builds the setting for the chart's default tolerations.
-pub fn tolerations_setting(id: ComponentId) -> Setting {
-    Setting::new(id.info().tolerations_key, tolerations_value(None))
+pub fn tolerations_setting(id: ComponentId) -> HelmSetting {
+    HelmSetting::new(id.info().tolerations_key, tolerations_value(None))
 }
 
 /// Builds the list of default tolerations, plus one for the `dedicated` taint if given.
-pub fn tolerations_value(dedicated: Option<&Taint>) -> Value {
+pub fn tolerations_value(dedicated: Option<&Taint>) -> HelmValue {
     let own = dedicated.map(|taint| {
         let operator = if taint.value.is_empty() { "Exists" } else { "Equal" };
         let value = Some(("value", taint.value.as_str())).filter(|(_, value)| !value.is_empty());
@@ -208,20 +228,26 @@ pub fn tolerations_value(dedicated: Option<&Taint>) -> Value {
             ("operator", operator),
             ("effect", taint.effect.as_str()),
         ];
-        map(fields.into_iter().chain(value).map(|(key, value)| (key, value.into())))
+        ordered_map(fields.into_iter().chain(value).map(|(key, value)| (key, value.into())))
     });
-    Value::List(TOLERATED.into_iter().map(toleration).chain(own).collect())
+    HelmValue::List(
+        CONTROL_PLANE_TAINTS.into_iter().map(no_schedule_toleration).chain(own).collect(),
+    )
 }
 
 /// Builds a toleration for any `NoSchedule` taint with this key.
-fn toleration(key: &str) -> Value {
-    map([("key", key.into()), ("operator", "Exists".into()), ("effect", "NoSchedule".into())])
+fn no_schedule_toleration(key: &str) -> HelmValue {
+    ordered_map([
+        ("key", key.into()),
+        ("operator", "Exists".into()),
+        ("effect", "NoSchedule".into()),
+    ])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::gpustack::setting::CARRIED_BELOW;
+    use crate::gpustack::setting::SUBCHART_PREFIX;
 
     fn deployment(labels: &str) -> Deployment {
         serde_saphyr::from_str(&format!("{{spec: {{selector: {{matchLabels: {{{labels}}}}}}}}}"))
@@ -229,48 +255,56 @@ mod tests {
     }
 
     #[test]
-    fn keys_of_the_chart() {
+    fn settings_use_the_chart_keys() {
         assert_eq!(
-            replicas(Home::default(), ComponentId::Kueue, 3).as_deref(),
+            replicas_advice(ValuesLocation::default(), ComponentId::Kueue, 3).as_deref(),
             Some("kueue.controllerManager.replicas: 3")
         );
         assert_eq!(
-            budget(Home::default(), ComponentId::Worker, 2).as_deref(),
+            budget_advice(ValuesLocation::default(), ComponentId::Worker, 2).as_deref(),
             Some("worker.podDisruptionBudget: {enabled: true, minAvailable: 2}")
         );
         assert_eq!(
-            budget(Home::default(), ComponentId::NfdMaster, 2).as_deref(),
+            budget_advice(ValuesLocation::default(), ComponentId::NfdMaster, 2).as_deref(),
             Some(
                 "node-feature-discovery.master.podDisruptionBudget: {enable: true, minAvailable: 2}"
             )
         );
-        assert_eq!(budget(Home::default(), ComponentId::NfsController, 1), None);
+        assert_eq!(budget_advice(ValuesLocation::default(), ComponentId::NfsController, 1), None);
         assert_eq!(
-            strategy(Home::default(), ComponentId::S3Controller, "RollingUpdate").as_deref(),
+            strategy_advice(ValuesLocation::default(), ComponentId::S3Controller, "RollingUpdate")
+                .as_deref(),
             Some("csi-driver-s3.controller.strategyType: RollingUpdate")
         );
-        assert_eq!(strategy(Home::default(), ComponentId::Kueue, "RollingUpdate"), None);
-        let carried = Home { below: CARRIED_BELOW, version: None };
         assert_eq!(
-            replicas(carried, ComponentId::Kueue, 3).as_deref(),
+            strategy_advice(ValuesLocation::default(), ComponentId::Kueue, "RollingUpdate"),
+            None
+        );
+        let carried = ValuesLocation { prefix: SUBCHART_PREFIX, version: None };
+        assert_eq!(
+            replicas_advice(carried, ComponentId::Kueue, 3).as_deref(),
             Some("gpustack-operator.kueue.controllerManager.replicas: 3")
         );
     }
 
     #[test]
-    fn what_keeps_replicas_apart_is_yaml_with_the_selector() {
+    fn spread_settings_are_yaml_with_the_selector() {
         for (id, path) in [
             (ComponentId::NfsController, "csi-driver-nfs.controller.topologySpreadConstraints"),
             (ComponentId::S3Controller, "csi-driver-s3.controller.affinity"),
             (ComponentId::NfdMaster, "node-feature-discovery.master.affinity"),
         ] {
-            let text = spread(Home::default(), id, &deployment("app: 'true'")).unwrap();
+            let text =
+                spread_advice(ValuesLocation::default(), id, &deployment("app: 'true'")).unwrap();
             let parsed: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
             let value = parsed.get(path).unwrap();
             let rendered = serde_yaml::to_string(value).unwrap();
             assert!(rendered.contains("app: 'true'"), "{rendered}");
             assert_eq!(rendered.contains("nodeSelectorTerms"), id == ComponentId::S3Controller);
         }
-        assert_eq!(spread(Home::default(), ComponentId::Kueue, &deployment("")), None);
+        assert_eq!(
+            spread_advice(ValuesLocation::default(), ComponentId::Kueue, &deployment("")),
+            None
+        );
     }
 }

@@ -7,45 +7,48 @@ use crate::cluster::objects::{
     Meta, ObjectMeta, PriorityClass, RuntimeClass, RuntimeOverhead, ServiceAccount,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::creation::{lacks_accounts, named_account};
+use crate::kubernetes::pod_admission::{lacks_accounts, uses_custom_account};
 use crate::kubernetes::workloads;
 
 use super::permanent_read_failure;
 
 /// Adds the unread service accounts, priority classes and runtime classes that pods refer to.
-pub(super) fn from_pods(snapshot: &mut Snapshot) {
-    let accounts = service_accounts(snapshot);
+pub(super) fn infer_from_pods(snapshot: &mut Snapshot) {
+    let accounts = infer_service_accounts(snapshot);
     let priorities = match permanent_read_failure(snapshot, Kind::PriorityClass) {
-        Some(_) => priority_classes(snapshot),
+        Some(_) => infer_priority_classes(snapshot),
         None => Vec::new(),
     };
     let runtimes = match permanent_read_failure(snapshot, Kind::RuntimeClass) {
-        Some(_) => runtime_classes(snapshot),
+        Some(_) => infer_runtime_classes(snapshot),
         None => Vec::new(),
     };
     accounts.into_iter().for_each(|account| snapshot.objects.service_accounts.insert(account));
     priorities.into_iter().for_each(|class| snapshot.objects.priority_classes.insert(class));
     runtimes.into_iter().for_each(|class| snapshot.objects.runtime_classes.insert(class));
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
 }
 
 /// Returns whether a pod's service account is missing from files that hold others of its namespace,
 /// but not all. A must-gather has only those that an operator names.
 pub(super) fn has_some_service_accounts(snapshot: &Snapshot) -> bool {
     let known = &snapshot.service_accounts;
-    let accounts = service_accounts(snapshot);
-    accounts.iter().any(|account| !known.seen_in(&account.metadata.namespace).is_empty())
+    let accounts = infer_service_accounts(snapshot);
+    accounts
+        .iter()
+        .any(|account| !known.loaded_in_namespace(&account.metadata.namespace).is_empty())
 }
 
 /// Infers the service accounts that pods use, in namespaces whose accounts were not all read.
-fn service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
+fn infer_service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
     let known = &snapshot.service_accounts;
     let mut found: BTreeMap<(&str, &str), ServiceAccount> = BTreeMap::new();
-    for pod in snapshot.pods.seen() {
+    for pod in snapshot.pods.loaded() {
         let (namespace, _) = pod.key();
-        let name = pod.spec.service_account_name.as_deref().filter(|name| named_account(name));
+        let name =
+            pod.spec.service_account_name.as_deref().filter(|name| uses_custom_account(name));
         let unread = known.in_namespace(namespace).is_err()
-            || known.seen_in(namespace).is_empty()
+            || known.loaded_in_namespace(namespace).is_empty()
             || lacks_accounts(snapshot, namespace);
         if let Some(name) = name.filter(|name| unread && known.find(namespace, name).is_none()) {
             found.entry((namespace, name)).or_insert_with(|| ServiceAccount {
@@ -60,9 +63,9 @@ fn service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
     found.into_values().collect()
 }
 
-fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
+fn infer_priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
     let mut found: BTreeMap<&str, PriorityClass> = BTreeMap::new();
-    for pod in snapshot.pods.seen() {
+    for pod in snapshot.pods.loaded() {
         let Some(name) = pod.spec.priority_class_name.as_deref().filter(|name| !name.is_empty())
         else {
             continue;
@@ -72,7 +75,7 @@ fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
         }
         found.entry(name).or_insert_with(|| {
             // If the template names no class but the pod has one, it is the global default.
-            let owner = workloads::owner(snapshot, pod);
+            let owner = workloads::resolve_owner(snapshot, pod);
             let unnamed = |template: &crate::cluster::objects::PodTemplate| {
                 template.spec.priority_class_name.as_deref().unwrap_or("").is_empty()
             };
@@ -87,9 +90,9 @@ fn priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
     found.into_values().collect()
 }
 
-fn runtime_classes(snapshot: &Snapshot) -> Vec<RuntimeClass> {
+fn infer_runtime_classes(snapshot: &Snapshot) -> Vec<RuntimeClass> {
     let mut found: BTreeMap<&str, RuntimeClass> = BTreeMap::new();
-    for pod in snapshot.pods.seen() {
+    for pod in snapshot.pods.loaded() {
         if let Some(name) = pod.spec.runtime_class_name.as_deref().filter(|name| !name.is_empty()) {
             found.entry(name).or_insert_with(|| RuntimeClass {
                 metadata: meta_with_name(name),

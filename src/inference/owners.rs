@@ -29,14 +29,14 @@ const PER_POD_LABELS: [&str; 5] = [
 ];
 
 /// Adds the controllers that pods refer to, for the kinds in `unread`.
-pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
+pub(super) fn infer_from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let mut owned: BTreeMap<(Kind, String, String), Vec<&Pod>> = BTreeMap::new();
-    for pod in snapshot.pods.seen().iter().filter(|pod| !pod.finished()) {
+    for pod in snapshot.pods.loaded().iter().filter(|pod| !pod.is_finished()) {
         let Some(reference) = pod.metadata.controller() else { continue };
         let known = |kind: Kind| {
             snapshot.objects.covered(kind, &Scope::Namespace(pod.metadata.namespace.to_string()))
         };
-        let kind = Kind::of(&reference.api_version, &reference.kind)
+        let kind = Kind::from_type_meta(&reference.api_version, &reference.kind)
             .filter(|kind| unread.contains(kind) && !known(*kind));
         if let Some(kind) = kind {
             let key = (kind, pod.metadata.namespace.to_string(), reference.name.clone());
@@ -45,7 +45,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     }
     // Files may hold some controllers of a kind that does not count as read.
     owned.retain(|(kind, namespace, name), _| {
-        snapshot.objects.json(*kind, namespace, name).is_none()
+        snapshot.objects.to_json(*kind, namespace, name).is_none()
     });
     let mut made = InferredControllers::default();
     for ((kind, _, name), pods) in &owned {
@@ -54,7 +54,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     let inferred =
         owned.into_keys().filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet));
     let inferred = Vec::from_iter(inferred);
-    let sets = made.replica_sets.iter().chain(snapshot.replica_sets.seen());
+    let sets = made.replica_sets.iter().chain(snapshot.replica_sets.loaded());
     let deployments = match unread.contains(&Kind::Deployment) {
         true => infer_deployments(sets, snapshot),
         false => Vec::new(),
@@ -79,7 +79,7 @@ pub(super) fn from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
     made.daemon_sets.into_iter().for_each(|set| snapshot.objects.daemon_sets.insert(set));
     made.jobs.into_iter().for_each(|job| snapshot.objects.jobs.insert(job));
     deployments.into_iter().for_each(|deployment| snapshot.objects.deployments.insert(deployment));
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
 }
 
 #[derive(Default)]
@@ -94,7 +94,7 @@ struct InferredControllers {
 impl InferredControllers {
     fn add(&mut self, snapshot: &Snapshot, kind: Kind, name: &str, pods: &[&Pod]) {
         // A Terminating pod has already been replaced or is no longer wanted.
-        let active = Vec::from_iter(pods.iter().filter(|pod| !pod.metadata.terminating()));
+        let active = Vec::from_iter(pods.iter().filter(|pod| !pod.metadata.is_terminating()));
         let first = match kind {
             Kind::StatefulSet => newest_revision_pod(pods),
             _ => active.first().map_or(pods[0], |pod| **pod),
@@ -103,14 +103,14 @@ impl InferredControllers {
         let template = template_from_pod(first);
         match kind {
             Kind::ReplicaSet | Kind::ReplicationController => {
-                let deployment = deployment_of(snapshot, first, name);
+                let deployment = deployment_name(snapshot, first, name);
                 let deployment =
                     deployment.map(|name| controller_reference("apps/v1", "Deployment", &name));
                 let set = ReplicaSet {
                     metadata: controller_meta(
                         first,
                         name,
-                        deployment.or_else(|| rollout_of(first, name)),
+                        deployment.or_else(|| infer_argo_rollout(first, name)),
                     ),
                     spec: ReplicaSetSpec { replicas: Some(count), template },
                     ..ReplicaSet::default()
@@ -167,7 +167,7 @@ fn infer_deployment(
     name: String,
     sets: &[&ReplicaSet],
 ) -> Deployment {
-    let pods = snapshot.pods.seen_in(&namespace);
+    let pods = snapshot.pods.loaded_in_namespace(&namespace);
     let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
     let wanted = if sets.len() > 1 {
         replicas_from_pdb(snapshot, &namespace, sets).unwrap_or(all)
@@ -177,7 +177,7 @@ fn infer_deployment(
     let labels = without_labels(&sets[0].spec.template.metadata.labels, &[TEMPLATE_HASH_LABEL]);
     let own = |pod: &&Pod| {
         let owner = pod.metadata.controller();
-        pod.ready()
+        pod.is_ready()
             && owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
     };
     Deployment {
@@ -212,10 +212,10 @@ fn replicas_from_pdb(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet])
         let owner = pod.metadata.controller();
         owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
     };
-    let budget = snapshot.budgets.seen_in(namespace).iter().find(|budget| {
-        let pods = snapshot.pods.seen_in(namespace);
+    let budget = snapshot.budgets.loaded_in_namespace(namespace).iter().find(|budget| {
+        let pods = snapshot.pods.loaded_in_namespace(namespace);
         let mut under = pods
-            .filter(|pod| replica_set::active(pod) && eviction::selects(budget, pod))
+            .filter(|pod| replica_set::is_active(pod) && eviction::selects(budget, pod))
             .peekable();
         !matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)))
             && under.peek().is_some()
@@ -226,8 +226,8 @@ fn replicas_from_pdb(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet])
 
 /// Derives the owning Argo Rollout from a ReplicaSet's name (argoproj/argo-rollouts:
 /// `rollout/sync.go`).
-fn rollout_of(pod: &Pod, set: &str) -> Option<OwnerReference> {
-    let hash = pod.metadata.labels.text("rollouts-pod-template-hash")?;
+fn infer_argo_rollout(pod: &Pod, set: &str) -> Option<OwnerReference> {
+    let hash = pod.metadata.labels.get_str("rollouts-pod-template-hash")?;
     Some(controller_reference(
         "argoproj.io/v1alpha1",
         "Rollout",
@@ -242,12 +242,12 @@ fn controller_reference(api_version: &str, kind: &str, name: &str) -> OwnerRefer
 
 /// Returns the name of the Deployment that owns a pod's ReplicaSet. If none was read, derives it
 /// from the ReplicaSet's name.
-fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
-    let key = workloads::key(snapshot, pod).filter(|key| key.kind == "Deployment");
+fn deployment_name(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
+    let key = workloads::workload_key(snapshot, pod).filter(|key| key.kind == "Deployment");
     if let Some(key) = key {
         return Some(key.name);
     }
-    let hash = pod.metadata.labels.text(TEMPLATE_HASH_LABEL)?;
+    let hash = pod.metadata.labels.get_str(TEMPLATE_HASH_LABEL)?;
     let name = set.strip_suffix(hash)?.strip_suffix('-')?;
     Some(name.to_owned())
 }
@@ -257,7 +257,7 @@ fn deployment_of(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
 fn newest_revision_pod<'a>(pods: &[&'a Pod]) -> &'a Pod {
     let mut revisions: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for pod in pods {
-        revisions.entry(stateful_set::revision(pod)).or_default().push(pod);
+        revisions.entry(stateful_set::pod_revision(pod)).or_default().push(pod);
     }
     let newest = revisions.into_values().max_by_key(|pods| {
         let starts = pods.iter().map(|pod| pod.status.start_time.get().unwrap_or(Timestamp::MAX));
@@ -275,9 +275,11 @@ fn infer_stateful_set(
 ) -> StatefulSet {
     let ordinals = || pods.iter().filter_map(|pod| stateful_set::ordinal(&pod.metadata.name));
     let start = ordinals().min().unwrap_or(0);
-    let update = stateful_set::revision(first);
-    let older =
-        pods.iter().filter_map(|pod| stateful_set::revision(pod)).find(|it| Some(*it) != update);
+    let update = stateful_set::pod_revision(first);
+    let older = pods
+        .iter()
+        .filter_map(|pod| stateful_set::pod_revision(pod))
+        .find(|it| Some(*it) != update);
     let status = older.zip(update).map(|(older, update)| StatefulSetStatus {
         current_revision: older.to_owned(),
         update_revision: update.to_owned(),
@@ -344,5 +346,5 @@ fn without_labels(labels: &StringMap, names: &[&str]) -> StringMap {
 }
 
 fn count_ready(pods: &[&Pod]) -> i64 {
-    i64::try_from(pods.iter().filter(|pod| pod.ready()).count()).unwrap_or(i64::MAX)
+    i64::try_from(pods.iter().filter(|pod| pod.is_ready()).count()).unwrap_or(i64::MAX)
 }

@@ -1,5 +1,5 @@
 use crate::cluster::kinds::Kind;
-use crate::kubernetes::testing::without;
+use crate::kubernetes::testing::snapshot_without;
 
 use super::*;
 
@@ -17,22 +17,23 @@ const PODS: &str = "
 {apiVersion: v1, kind: Pod, metadata: {name: kueue-controller-manager-x-1, namespace: sys, labels: {app.kubernetes.io/name: kueue, control-plane: controller-manager, pod-template-hash: x}, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: kueue-controller-manager-x, controller: true}]}, spec: {nodeName: a}, status: {phase: Running}}
 ";
 
-const READ: [Kind; 3] = [Kind::Node, Kind::Pod, Kind::PodDisruptionBudget];
+const READ_KINDS: [Kind; 3] = [Kind::Node, Kind::Pod, Kind::PodDisruptionBudget];
 
-fn dump() -> Snapshot {
-    let unread: Vec<Kind> = Kind::ALL.iter().copied().filter(|kind| !READ.contains(kind)).collect();
-    let mut snapshot = without(&unread, PODS);
+fn pod_only_snapshot() -> Snapshot {
+    let unread: Vec<Kind> =
+        Kind::ALL.iter().copied().filter(|kind| !READ_KINDS.contains(kind)).collect();
+    let mut snapshot = snapshot_without(&unread, PODS);
     for kind in unread {
-        let missing = NotRead { kind, scope: Scope::Cluster, reason: Reason::NotInFiles };
-        snapshot.objects.cover(kind, Scope::Cluster, Err(missing));
+        let missing = NotRead { kind, scope: Scope::Cluster, reason: NotReadReason::NotInFiles };
+        snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing));
     }
     snapshot
 }
 
 #[test]
 fn infers_controllers_from_pods() {
-    let mut snapshot = dump();
-    assume(&mut snapshot);
+    let mut snapshot = pod_only_snapshot();
+    infer_unread_kinds(&mut snapshot);
     let web = snapshot.deployments.find("app", "web").unwrap();
     assert_eq!((web.spec.replicas, web.status.ready_replicas), (Some(2), 1));
     for own in ["pod-template-hash", "topology.kubernetes.io/zone"] {
@@ -49,8 +50,8 @@ fn infers_controllers_from_pods() {
 
 #[test]
 fn infers_admission_objects_from_pods() {
-    let mut snapshot = dump();
-    assume(&mut snapshot);
+    let mut snapshot = pod_only_snapshot();
+    infer_unread_kinds(&mut snapshot);
     assert_eq!(snapshot.priority_classes.find("", "high").unwrap().value, 7);
     assert!(snapshot.service_accounts.get("app", "web").unwrap().is_some());
     assert!(snapshot.quotas.all().unwrap().is_empty());
@@ -58,8 +59,8 @@ fn infers_admission_objects_from_pods() {
 
 #[test]
 fn infers_webhooks_from_chart_components() {
-    let mut snapshot = dump();
-    assume(&mut snapshot);
+    let mut snapshot = pod_only_snapshot();
+    infer_unread_kinds(&mut snapshot);
     let webhooks = snapshot.validating_webhooks.all().unwrap();
     assert_eq!(webhooks[0].webhooks.len(), 4);
     assert!(snapshot.services.find("sys", "kueue-webhook-service").is_some());
@@ -67,15 +68,16 @@ fn infers_webhooks_from_chart_components() {
 
 #[test]
 fn leaves_read_and_uninferable_kinds_unchanged() {
-    let mut snapshot = dump();
-    snapshot.objects.cover(Kind::Deployment, Scope::Cluster, Ok(()));
-    assume(&mut snapshot);
-    assert!(snapshot.deployments.seen().is_empty());
+    let mut snapshot = pod_only_snapshot();
+    snapshot.objects.record_coverage(Kind::Deployment, Scope::Cluster, Ok(()));
+    infer_unread_kinds(&mut snapshot);
+    assert!(snapshot.deployments.loaded().is_empty());
     assert!(snapshot.claims.all().is_err() && snapshot.namespaces.all().is_err());
-    let named =
-        |kind: Kind| snapshot.assumed.iter().any(|assumed| assumed.why.contains(&kind.resource()));
+    let named = |kind: Kind| {
+        snapshot.assumptions.iter().any(|assumed| assumed.why.contains(&kind.resource()))
+    };
     assert!(named(Kind::ReplicaSet) && !named(Kind::Deployment) && !named(Kind::Namespace));
     let mut whole = crate::kubernetes::testing::snapshot(PODS);
-    assume(&mut whole);
-    assert!(whole.assumed.is_empty() && whole.replica_sets.seen().is_empty());
+    infer_unread_kinds(&mut whole);
+    assert!(whole.assumptions.is_empty() && whole.replica_sets.loaded().is_empty());
 }

@@ -7,7 +7,7 @@ use crate::cluster::objects::{
     LabelSelector, Namespace, StringMap, Webhook, WebhookClientConfig, WebhookConfiguration,
     WebhookRule,
 };
-use crate::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 
 use super::selectors::matches;
 
@@ -17,16 +17,16 @@ const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A webhook together with the configuration that defines it.
 #[derive(Clone, Copy, Debug)]
-pub struct Configured<'a> {
+pub struct ConfiguredWebhook<'a> {
     /// Whether the configuration is a MutatingWebhookConfiguration.
     pub mutating: bool,
     pub configuration: &'a WebhookConfiguration,
     pub webhook: &'a Webhook,
 }
 
-impl Configured<'_> {
+impl ConfiguredWebhook<'_> {
     /// Returns the Kubernetes kind of the configuration.
-    pub fn kind(&self) -> &'static str {
+    pub fn configuration_kind(&self) -> &'static str {
         if self.mutating {
             "MutatingWebhookConfiguration"
         } else {
@@ -37,15 +37,15 @@ impl Configured<'_> {
 
 /// Returns all webhooks in the snapshot, and the configuration lists that could not be read. An
 /// unread configuration could reject any request.
-pub fn webhooks(snapshot: &Snapshot) -> (Vec<Configured<'_>>, Vec<NotRead>) {
+pub fn all_webhooks(snapshot: &Snapshot) -> (Vec<ConfiguredWebhook<'_>>, Vec<NotRead>) {
     let mut found = Vec::new();
     let mut missing = Vec::new();
     for (mutating, listing) in
         [(true, &snapshot.mutating_webhooks), (false, &snapshot.validating_webhooks)]
     {
         missing.extend(listing.all().err());
-        for configuration in listing.seen() {
-            found.extend(configuration.webhooks.iter().map(|webhook| Configured {
+        for configuration in listing.loaded() {
+            found.extend(configuration.webhooks.iter().map(|webhook| ConfiguredWebhook {
                 mutating,
                 configuration,
                 webhook,
@@ -82,7 +82,7 @@ impl Operation {
 
 /// The attributes of an API request that admission webhooks match on.
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'a> {
+pub struct AdmissionRequest<'a> {
     pub operation: Operation,
     /// API group; empty for the core group.
     pub group: &'a str,
@@ -97,9 +97,9 @@ pub struct Request<'a> {
     pub labels: &'a StringMap,
 }
 
-impl<'a> Request<'a> {
+impl<'a> AdmissionRequest<'a> {
     /// Builds a request for a pod or one of its subresources.
-    pub fn pod(
+    pub fn for_pod(
         operation: Operation,
         subresource: &'a str,
         namespace: &'a str,
@@ -119,7 +119,7 @@ impl<'a> Request<'a> {
 
 /// Whether the API server calls a webhook for a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Called {
+pub enum WebhookMatch {
     Yes,
     No,
     /// The result depends on `matchConditions`, which are not evaluated. Holds the explanation.
@@ -133,31 +133,35 @@ pub enum Called {
 ///
 /// With `matchPolicy: Equivalent`, all versions of a resource match. Equivalence across API groups,
 /// which only applies to events, is not modeled.
-pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> Called {
+pub fn matches_request(
+    snapshot: &Snapshot,
+    webhook: &Webhook,
+    request: &AdmissionRequest<'_>,
+) -> WebhookMatch {
     if is_exempt(request)
         || !webhook
             .rules
             .iter()
             .any(|rule| rule_matches(rule, request, requires_exact_version(webhook)))
     {
-        return Called::No;
+        return WebhookMatch::No;
     }
     // An empty selector matches even without an object. Any other selector is matched against the
     // object's labels (`predicates/object/matcher.go`).
     if webhook.object_selector.as_ref().is_some_and(|selector| !matches(selector, request.labels)) {
-        return Called::No;
+        return WebhookMatch::No;
     }
     match namespace_matches(snapshot, webhook.namespace_selector.as_ref(), request) {
-        Ok(false) => return Called::No,
-        Err(missing) => return Called::Unknown(missing),
+        Ok(false) => return WebhookMatch::No,
+        Err(missing) => return WebhookMatch::Unknown(missing),
         Ok(true) => {}
     }
     match webhook.match_conditions.as_slice() {
-        [] => Called::Yes,
+        [] => WebhookMatch::Yes,
         conditions => {
             let names: Vec<&str> =
                 conditions.iter().map(|condition| condition.name.as_str()).collect();
-            Called::Possibly(format!(
+            WebhookMatch::Possibly(format!(
                 "its matchConditions ({}) are not evaluated here",
                 names.join(", ")
             ))
@@ -167,7 +171,7 @@ pub fn called(snapshot: &Snapshot, webhook: &Webhook, request: &Request<'_>) -> 
 
 /// Returns whether the request is for admission configuration. The API server never sends those to
 /// webhooks, so that a broken webhook can be repaired (`predicates/rules/rules.go`).
-fn is_exempt(request: &Request<'_>) -> bool {
+fn is_exempt(request: &AdmissionRequest<'_>) -> bool {
     request.group == "admissionregistration.k8s.io"
         && matches!(
             request.resource,
@@ -186,7 +190,7 @@ fn requires_exact_version(webhook: &Webhook) -> bool {
 
 /// Returns whether a rule matches the request
 /// (`k8s.io/apiserver/pkg/admission/plugin/webhook/predicates/rules/rules.go`).
-fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) -> bool {
+fn rule_matches(rule: &WebhookRule, request: &AdmissionRequest<'_>, exact_version: bool) -> bool {
     let listed =
         |items: &[String], wanted: &str| items.iter().any(|item| item == "*" || item == wanted);
     let scope = match rule.scope.as_deref() {
@@ -206,7 +210,7 @@ fn rule_matches(rule: &WebhookRule, request: &Request<'_>, exact_version: bool) 
         })
 }
 
-fn is_cluster_scoped(request: &Request<'_>) -> bool {
+fn is_cluster_scoped(request: &AdmissionRequest<'_>) -> bool {
     request.namespace.is_none_or(str::is_empty)
         || request.group.is_empty() && request.resource == "namespaces"
 }
@@ -216,9 +220,9 @@ fn is_cluster_scoped(request: &Request<'_>) -> bool {
 fn namespace_matches(
     snapshot: &Snapshot,
     selector: Option<&LabelSelector>,
-    request: &Request<'_>,
+    request: &AdmissionRequest<'_>,
 ) -> Result<bool, NotRead> {
-    let Some(selector) = selector.filter(|selector| !empty(selector)) else {
+    let Some(selector) = selector.filter(|selector| !is_empty_selector(selector)) else {
         return Ok(true);
     };
     let name = request.namespace.unwrap_or_default();
@@ -253,11 +257,11 @@ fn selects_namespace(
     name: &str,
 ) -> Result<bool, NotRead> {
     let missing = match snapshot.namespaces.get("", name) {
-        Ok(Some(namespace)) => return Ok(matches(selector, &labels(namespace))),
+        Ok(Some(namespace)) => return Ok(matches(selector, &namespace_labels(namespace))),
         Ok(None) => NotRead {
             kind: Kind::Namespace,
             scope: Scope::Cluster,
-            reason: Reason::Failed(format!("namespace {name} is not among them")),
+            reason: NotReadReason::Failed(format!("namespace {name} is not among them")),
         },
         Err(missing) => missing,
     };
@@ -294,13 +298,13 @@ fn selects_namespace(
 }
 
 /// Returns a namespace's labels, including the automatic name label.
-fn labels(namespace: &Namespace) -> StringMap {
+fn namespace_labels(namespace: &Namespace) -> StringMap {
     let mut labels = (*namespace.metadata.labels).clone();
     labels.insert(NAMESPACE_NAME_LABEL.into(), namespace.metadata.name.as_str().into());
     labels
 }
 
-fn empty(selector: &LabelSelector) -> bool {
+fn is_empty_selector(selector: &LabelSelector) -> bool {
     selector.match_labels.is_empty() && selector.match_expressions.is_empty()
 }
 
@@ -314,7 +318,7 @@ const DRAIN_API_GROUPS: [&str; 6] = ["*", "", "apps", "batch", "discovery.k8s.io
 
 /// Returns whether the webhook matches an API group that a drain writes to. Other webhooks cannot
 /// delay any pod.
-pub fn concerns_drains(webhook: &Webhook) -> bool {
+pub fn affects_drains(webhook: &Webhook) -> bool {
     let mut groups = webhook.rules.iter().flat_map(|rule| &rule.api_groups);
     groups.any(|group| DRAIN_API_GROUPS.contains(&group.as_str()))
 }
@@ -322,8 +326,8 @@ pub fn concerns_drains(webhook: &Webhook) -> bool {
 /// Returns whether an outage of the webhook rejects every pod CREATE or every pod UPDATE in at
 /// least one namespace. That requires failing closed, with no object selector and no match
 /// conditions. If Namespaces were not read, the namespace selector is assumed to match one.
-pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
-    let pods = |operation| Request {
+pub fn blocks_all_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
+    let pods = |operation| AdmissionRequest {
         operation,
         group: "",
         version: "v1",
@@ -334,7 +338,7 @@ pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
     };
     fails_closed(webhook)
         && webhook.match_conditions.is_empty()
-        && webhook.object_selector.as_ref().is_none_or(empty)
+        && webhook.object_selector.as_ref().is_none_or(is_empty_selector)
         && [Operation::Create, Operation::Update].into_iter().any(|operation| {
             webhook
                 .rules
@@ -343,7 +347,8 @@ pub fn covers_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
         })
         && webhook.namespace_selector.as_ref().is_none_or(|selector| {
             snapshot.namespaces.all().map_or(true, |all| {
-                all.is_empty() || all.iter().any(|namespace| matches(selector, &labels(namespace)))
+                all.is_empty()
+                    || all.iter().any(|namespace| matches(selector, &namespace_labels(namespace)))
             })
         })
 }
@@ -400,15 +405,16 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
 
 /// Returns a sentence suffix naming the namespaces in which every new pod is rejected while the
 /// webhooks have no ready endpoint. Returns `None` if no pod is rejected, or only some pods are.
-pub fn no_new_pods(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String> {
+pub fn pod_creation_outage_scope(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String> {
     let all = snapshot.namespaces.all().ok()?;
     let unlabelled = StringMap::default();
     let refused = all.iter().filter(|namespace| {
-        let create = Request::pod(Operation::Create, "", &namespace.metadata.name, &unlabelled);
+        let create =
+            AdmissionRequest::for_pod(Operation::Create, "", &namespace.metadata.name, &unlabelled);
         webhooks.iter().any(|webhook| {
             fails_closed(webhook)
-                && webhook.object_selector.as_ref().is_none_or(empty)
-                && called(snapshot, webhook, &create) == Called::Yes
+                && webhook.object_selector.as_ref().is_none_or(is_empty_selector)
+                && matches_request(snapshot, webhook, &create) == WebhookMatch::Yes
         })
     });
     let refused: Vec<&str> = refused.map(|namespace| namespace.metadata.name.as_str()).collect();
@@ -457,18 +463,21 @@ fn resource_name(group: &str, resource: &str) -> String {
 fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) -> Option<String> {
     let scope = rule.scope.as_deref();
     let mut text = String::new();
-    if let Some(selector) = webhook.object_selector.as_ref().filter(|selector| !empty(selector)) {
+    if let Some(selector) =
+        webhook.object_selector.as_ref().filter(|selector| !is_empty_selector(selector))
+    {
         text.push_str(&format!(" that match {}", selector_text(selector)));
     }
     if let Some(selector) = webhook
         .namespace_selector
         .as_ref()
-        .filter(|selector| scope != Some("Cluster") && !empty(selector))
+        .filter(|selector| scope != Some("Cluster") && !is_empty_selector(selector))
     {
         match snapshot.namespaces.all() {
             Ok(all) if !all.is_empty() => {
-                let (inside, outside): (Vec<_>, Vec<_>) =
-                    all.iter().partition(|namespace| matches(selector, &labels(namespace)));
+                let (inside, outside): (Vec<_>, Vec<_>) = all
+                    .iter()
+                    .partition(|namespace| matches(selector, &namespace_labels(namespace)));
                 let names = |namespaces: &[&Namespace]| {
                     abbreviated_list(
                         &namespaces
@@ -522,7 +531,7 @@ fn selector_text(selector: &LabelSelector) -> String {
 
 /// The target of a webhook's `clientConfig`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Endpoint<'a> {
+pub enum WebhookTarget<'a> {
     /// A Service in the cluster.
     Service {
         namespace: &'a str,
@@ -542,31 +551,31 @@ pub enum Endpoint<'a> {
 
 /// Returns the target that the API server calls. A Service takes precedence over a URL
 /// (`k8s.io/apiserver/pkg/util/webhook/client.go`).
-pub fn endpoint(config: &WebhookClientConfig) -> Endpoint<'_> {
+pub fn webhook_target(config: &WebhookClientConfig) -> WebhookTarget<'_> {
     if let Some(service) = &config.service {
-        return Endpoint::Service {
+        return WebhookTarget::Service {
             namespace: &service.namespace,
             name: &service.name,
             port: service.port,
         };
     }
     let Some(url) = config.url.as_deref() else {
-        return Endpoint::Broken;
+        return WebhookTarget::Broken;
     };
     let host = url
         .parse::<http::Uri>()
         .ok()
         .and_then(|parsed| parsed.host().map(|host| host.trim_matches(['[', ']']).to_owned()));
     match host {
-        Some(host) if !host.is_empty() => Endpoint::Url { url, host },
-        _ => Endpoint::Broken,
+        Some(host) if !host.is_empty() => WebhookTarget::Url { url, host },
+        _ => WebhookTarget::Broken,
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kubernetes::testing::{snapshot, without};
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     const NAMESPACES: &str = "
 {apiVersion: v1, kind: Namespace, metadata: {name: default}}
@@ -593,8 +602,8 @@ mod tests {
         resource: &'a str,
         subresource: &'a str,
         labels: &'a StringMap,
-    ) -> Request<'a> {
-        Request {
+    ) -> AdmissionRequest<'a> {
+        AdmissionRequest {
             operation,
             group: "",
             version: "v1",
@@ -607,15 +616,15 @@ mod tests {
 
     fn is_called(resources: &str, resource: &str, subresource: &str) -> bool {
         let webhook = hook("CREATE", "", resources, "");
-        called(
+        matches_request(
             &Snapshot::default(),
             &webhook,
             &request(Operation::Create, resource, subresource, &StringMap::new()),
-        ) == Called::Yes
+        ) == WebhookMatch::Yes
     }
 
     #[test]
-    fn resources_and_subresources() {
+    fn matches_resources_and_subresources() {
         assert!(is_called("pods", "pods", ""));
         for rule in ["pods", "'*'", "pods/status"] {
             assert!(!is_called(rule, "pods", "eviction"), "{rule}");
@@ -630,20 +639,20 @@ mod tests {
     }
 
     #[test]
-    fn operations_groups_and_versions() {
+    fn matches_operations_groups_and_versions() {
         let labels = StringMap::new();
-        let ask = |webhook: &Webhook, request: Request<'_>| {
-            called(&Snapshot::default(), webhook, &request) == Called::Yes
+        let ask = |webhook: &Webhook, request: AdmissionRequest<'_>| {
+            matches_request(&Snapshot::default(), webhook, &request) == WebhookMatch::Yes
         };
         let create = request(Operation::Create, "pods", "", &labels);
         assert!(!ask(&hook("UPDATE", "", "pods", ""), create));
         assert!(ask(&hook("'*'", "", "pods", ""), create));
         assert!(!ask(&hook("CREATE", "apps", "pods", ""), create));
         assert!(ask(&hook("CREATE", "*", "pods", ""), create));
-        let newer = Request { version: "v2", ..create };
+        let newer = AdmissionRequest { version: "v2", ..create };
         assert!(ask(&hook("CREATE", "", "pods", ""), newer));
         assert!(!ask(&hook("CREATE", "", "pods", "matchPolicy: Exact"), newer));
-        let own = Request {
+        let own = AdmissionRequest {
             group: "admissionregistration.k8s.io",
             resource: "mutatingwebhookconfigurations",
             namespace: None,
@@ -653,16 +662,17 @@ mod tests {
     }
 
     #[test]
-    fn scope() {
+    fn matches_scope() {
         let labels = StringMap::new();
-        let scoped = |scope: &str, request: &Request<'_>| {
+        let scoped = |scope: &str, request: &AdmissionRequest<'_>| {
             let mut webhook = hook("CREATE", "", "'*'", "");
             webhook.rules[0].scope = Some(scope.to_owned());
-            called(&Snapshot::default(), &webhook, request) == Called::Yes
+            matches_request(&Snapshot::default(), &webhook, request) == WebhookMatch::Yes
         };
         let pod = request(Operation::Create, "pods", "", &labels);
-        let node = Request { namespace: None, resource: "nodes", ..pod };
-        let namespace = Request { namespace: Some("default"), resource: "namespaces", ..pod };
+        let node = AdmissionRequest { namespace: None, resource: "nodes", ..pod };
+        let namespace =
+            AdmissionRequest { namespace: Some("default"), resource: "namespaces", ..pod };
         assert!(
             scoped("Namespaced", &pod)
                 && !scoped("Namespaced", &node)
@@ -680,36 +690,58 @@ mod tests {
         let webhook = hook("CREATE", "", "pods, nodes", &format!("namespaceSelector: {EXCLUDED}"));
         let labels = StringMap::new();
         let pod = request(Operation::Create, "pods", "", &labels);
-        let in_namespace = |namespace| Request { namespace: Some(namespace), ..pod };
-        assert_eq!(called(&cluster, &webhook, &in_namespace("default")), Called::Yes);
-        assert_eq!(called(&cluster, &webhook, &in_namespace("gpustack-system")), Called::No);
+        let in_namespace = |namespace| AdmissionRequest { namespace: Some(namespace), ..pod };
         assert_eq!(
-            called(&cluster, &webhook, &Request { namespace: None, resource: "nodes", ..pod }),
-            Called::Yes
+            matches_request(&cluster, &webhook, &in_namespace("default")),
+            WebhookMatch::Yes
+        );
+        assert_eq!(
+            matches_request(&cluster, &webhook, &in_namespace("gpustack-system")),
+            WebhookMatch::No
+        );
+        assert_eq!(
+            matches_request(
+                &cluster,
+                &webhook,
+                &AdmissionRequest { namespace: None, resource: "nodes", ..pod }
+            ),
+            WebhookMatch::Yes
         );
 
         // Selectors on the name label work even if Namespaces were not read.
-        let unread = without(&[Kind::Namespace], "");
-        assert_eq!(called(&unread, &webhook, &in_namespace("default")), Called::Yes);
-        assert_eq!(called(&unread, &webhook, &in_namespace("kube-system")), Called::No);
+        let unread = snapshot_without(&[Kind::Namespace], "");
+        assert_eq!(matches_request(&unread, &webhook, &in_namespace("default")), WebhookMatch::Yes);
+        assert_eq!(
+            matches_request(&unread, &webhook, &in_namespace("kube-system")),
+            WebhookMatch::No
+        );
 
         let by_label =
             hook("CREATE", "", "pods", "namespaceSelector: {matchLabels: {queued: 'yes'}}");
-        assert_eq!(called(&cluster, &by_label, &in_namespace("team")), Called::Yes);
-        assert_eq!(called(&cluster, &by_label, &in_namespace("default")), Called::No);
-        assert!(matches!(called(&unread, &by_label, &in_namespace("team")), Called::Unknown(_)));
+        assert_eq!(matches_request(&cluster, &by_label, &in_namespace("team")), WebhookMatch::Yes);
+        assert_eq!(
+            matches_request(&cluster, &by_label, &in_namespace("default")),
+            WebhookMatch::No
+        );
+        assert!(matches!(
+            matches_request(&unread, &by_label, &in_namespace("team")),
+            WebhookMatch::Unknown(_)
+        ));
         let asks = |webhook: &Webhook| needs_labels(webhook.namespace_selector.as_ref().unwrap());
         assert!(!asks(&webhook) && asks(&by_label));
-        assert!(matches!(called(&cluster, &by_label, &in_namespace("absent")), Called::Unknown(_)));
+        assert!(matches!(
+            matches_request(&cluster, &by_label, &in_namespace("absent")),
+            WebhookMatch::Unknown(_)
+        ));
 
-        let node = Request { namespace: None, resource: "nodes", ..pod };
+        let node = AdmissionRequest { namespace: None, resource: "nodes", ..pod };
         assert_eq!(
-            called(
+            matches_request(
                 &cluster,
                 &hook("CREATE", "", "nodes", "namespaceSelector: {matchLabels: {queued: 'yes'}}"),
                 &node
             ),
-            Called::Yes
+            WebhookMatch::Yes
         );
 
         let label_first = hook(
@@ -719,15 +751,21 @@ mod tests {
             "namespaceSelector: {matchExpressions: [{key: a, operator: Exists}, {key: \
                 kubernetes.io/metadata.name, operator: In, values: [team]}]}",
         );
-        assert_eq!(called(&unread, &label_first, &in_namespace("default")), Called::No);
+        assert_eq!(
+            matches_request(&unread, &label_first, &in_namespace("default")),
+            WebhookMatch::No
+        );
         let both = hook(
             "CREATE",
             "",
             "pods",
             "namespaceSelector: {matchLabels: {queued: 'yes', kubernetes.io/metadata.name: team}}",
         );
-        assert_eq!(called(&unread, &both, &in_namespace("default")), Called::No);
-        assert!(matches!(called(&unread, &both, &in_namespace("team")), Called::Unknown(_)));
+        assert_eq!(matches_request(&unread, &both, &in_namespace("default")), WebhookMatch::No);
+        assert!(matches!(
+            matches_request(&unread, &both, &in_namespace("team")),
+            WebhookMatch::Unknown(_)
+        ));
     }
 
     #[test]
@@ -740,19 +778,23 @@ mod tests {
             "namespaceSelector: {matchLabels: {queued: 'yes'}}",
         );
         let labels = StringMap::from([("queued".to_owned(), "yes".to_owned())]);
-        let create = Request {
+        let create = AdmissionRequest {
             namespace: Some("default"),
             ..request(Operation::Create, "namespaces", "", &labels)
         };
-        assert_eq!(called(&cluster, &webhook, &create), Called::Yes);
+        assert_eq!(matches_request(&cluster, &webhook, &create), WebhookMatch::Yes);
         assert_eq!(
-            called(&cluster, &webhook, &Request { operation: Operation::Delete, ..create }),
-            Called::No
+            matches_request(
+                &cluster,
+                &webhook,
+                &AdmissionRequest { operation: Operation::Delete, ..create }
+            ),
+            WebhookMatch::No
         );
     }
 
     #[test]
-    fn objects_and_conditions() {
+    fn matches_object_selectors_and_conditions() {
         let labels = StringMap::from([("kueue.x-k8s.io/queue-name".to_owned(), "q".to_owned())]);
         let queued = hook(
             "CREATE",
@@ -763,21 +805,29 @@ mod tests {
         );
         let none = StringMap::new();
         assert_eq!(
-            called(&Snapshot::default(), &queued, &request(Operation::Create, "pods", "", &labels)),
-            Called::Yes
+            matches_request(
+                &Snapshot::default(),
+                &queued,
+                &request(Operation::Create, "pods", "", &labels)
+            ),
+            WebhookMatch::Yes
         );
         assert_eq!(
-            called(&Snapshot::default(), &queued, &request(Operation::Create, "pods", "", &none)),
-            Called::No
+            matches_request(
+                &Snapshot::default(),
+                &queued,
+                &request(Operation::Create, "pods", "", &none)
+            ),
+            WebhookMatch::No
         );
         let conditional =
             hook("CREATE", "", "pods", "matchConditions: [{name: queued, expression: 'true'}]");
-        match called(
+        match matches_request(
             &Snapshot::default(),
             &conditional,
             &request(Operation::Create, "pods", "", &none),
         ) {
-            Called::Possibly(why) => assert!(why.contains("queued")),
+            WebhookMatch::Possibly(why) => assert!(why.contains("queued")),
             other => panic!("{other:?}"),
         }
     }
@@ -785,7 +835,7 @@ mod tests {
     #[test]
     fn detects_webhooks_that_block_all_pods() {
         let cluster = snapshot(NAMESPACES);
-        let covers = |more: &str| covers_pods(&cluster, &hook("UPDATE", "", "pods", more));
+        let covers = |more: &str| blocks_all_pods(&cluster, &hook("UPDATE", "", "pods", more));
         assert!(covers(""));
         assert!(covers("failurePolicy: Fail\nobjectSelector: {}"));
         assert!(!covers("failurePolicy: Ignore"));
@@ -793,10 +843,10 @@ mod tests {
         assert!(!covers("matchConditions: [{name: a}]"));
         assert!(covers("namespaceSelector: {matchLabels: {queued: 'yes'}}"));
         assert!(!covers("namespaceSelector: {matchLabels: {queued: 'no'}}"));
-        assert!(!covers_pods(&cluster, &hook("DELETE", "", "pods", "")));
-        assert!(!covers_pods(&cluster, &hook("CREATE", "", "pods/status", "")));
-        assert!(covers_pods(
-            &without(&[Kind::Namespace], ""),
+        assert!(!blocks_all_pods(&cluster, &hook("DELETE", "", "pods", "")));
+        assert!(!blocks_all_pods(&cluster, &hook("CREATE", "", "pods/status", "")));
+        assert!(blocks_all_pods(
+            &snapshot_without(&[Kind::Namespace], ""),
             &hook("CREATE", "", "pods", "namespaceSelector: {matchLabels: {queued: 'no'}}")
         ));
     }
@@ -830,7 +880,7 @@ mod tests {
                     gpustack-system, kube-system)",
             ]
         );
-        for unread in [without(&[Kind::Namespace], ""), snapshot("")] {
+        for unread in [snapshot_without(&[Kind::Namespace], ""), snapshot("")] {
             assert_eq!(
                 affected_requests(&unread, &hooks[..1]),
                 ["create pods in namespaces that match kubernetes.io/metadata.name notin \
@@ -901,29 +951,32 @@ mod tests {
     }
 
     #[test]
-    fn endpoints() {
+    fn resolves_webhook_targets() {
         let parse = |yaml: &str| serde_saphyr::from_str::<WebhookClientConfig>(yaml).unwrap();
         let config = parse("{service: {namespace: n, name: s}}");
-        assert_eq!(endpoint(&config), Endpoint::Service { namespace: "n", name: "s", port: None });
-        let host = |url: &str| match endpoint(&parse(&format!("{{url: '{url}'}}"))) {
-            Endpoint::Url { host, .. } => Some(host),
+        assert_eq!(
+            webhook_target(&config),
+            WebhookTarget::Service { namespace: "n", name: "s", port: None }
+        );
+        let host = |url: &str| match webhook_target(&parse(&format!("{{url: '{url}'}}"))) {
+            WebhookTarget::Url { host, .. } => Some(host),
             _ => None,
         };
         assert_eq!(host("https://10.0.0.7:31443/mutate").as_deref(), Some("10.0.0.7"));
         assert_eq!(host("https://[fd00::1]:443/x").as_deref(), Some("fd00::1"));
         assert_eq!(host("not a url"), None);
         assert_eq!(host("https://[]:443/x"), None);
-        assert_eq!(endpoint(&WebhookClientConfig::default()), Endpoint::Broken);
+        assert_eq!(webhook_target(&WebhookClientConfig::default()), WebhookTarget::Broken);
     }
 
     #[test]
     fn unread_configurations_are_reported() {
-        let cluster = without(
+        let cluster = snapshot_without(
             &[Kind::ValidatingWebhookConfiguration],
             "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, \
                 metadata: {name: m}, webhooks: [{name: a}, {name: b}]}",
         );
-        let (found, missing) = webhooks(&cluster);
+        let (found, missing) = all_webhooks(&cluster);
         assert_eq!(found.len(), 2);
         assert!(found.iter().all(|configured| configured.mutating));
         assert_eq!(missing.len(), 1);
@@ -937,23 +990,27 @@ mod tests {
             ("admissionregistration.k8s.io", "others", true),
             ("example.com", "validatingwebhookconfigurations", true),
         ] {
-            let request = Request {
+            let request = AdmissionRequest {
                 group,
                 namespace: None,
                 ..request(Operation::Create, resource, "", &none)
             };
-            let exempt =
-                super::called(&Snapshot::default(), &hook("'*'", "*", "'*/*'", ""), &request);
-            assert_eq!(exempt == Called::Yes, called, "{group} {resource}");
+            let exempt = super::matches_request(
+                &Snapshot::default(),
+                &hook("'*'", "*", "'*/*'", ""),
+                &request,
+            );
+            assert_eq!(exempt == WebhookMatch::Yes, called, "{group} {resource}");
         }
     }
 
     #[test]
-    fn kinds_of_configurations() {
+    fn reports_the_configuration_kind() {
         let configuration = WebhookConfiguration::default();
         let webhook = Webhook::default();
         let kind = |mutating| {
-            Configured { mutating, configuration: &configuration, webhook: &webhook }.kind()
+            ConfiguredWebhook { mutating, configuration: &configuration, webhook: &webhook }
+                .configuration_kind()
         };
         assert_eq!(
             (kind(true), kind(false)),

@@ -10,8 +10,8 @@ const CLUSTER_AUTOSCALER: &str = "cluster-autoscaler";
 ///
 /// Cluster Autoscaler is recognized by a Deployment's name, labels or image, and Karpenter by its
 /// CRDs. An autoscaler that the provider runs outside the cluster cannot be detected.
-pub fn autoscaler(snapshot: &Snapshot) -> Option<String> {
-    let scaler = snapshot.deployments.seen().iter().find(|deployment| is_autoscaler(deployment));
+pub fn detect_autoscaler(snapshot: &Snapshot) -> Option<String> {
+    let scaler = snapshot.deployments.loaded().iter().find(|deployment| is_autoscaler(deployment));
     if let Some(scaler) = scaler {
         return Some(format!("Deployment {}/{}", scaler.metadata.namespace, scaler.metadata.name));
     }
@@ -54,13 +54,13 @@ mod tests {
     use crate::kubernetes::testing::snapshot;
 
     #[test]
-    fn by_name_label_image_or_custom_resource() {
+    fn detects_by_name_label_image_or_custom_resource() {
         let deployment = |meta: &str, replicas: i64, spec: &str| {
             let text = format!(
                 "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{namespace: kube-system, \
                     {meta}}}\nspec: {{replicas: {replicas}, template: {spec}}}"
             );
-            autoscaler(&snapshot(&text))
+            detect_autoscaler(&snapshot(&text))
         };
         let image =
             |image: &str| format!("{{spec: {{containers: [{{name: c, image: '{image}'}}]}}}}");
@@ -91,7 +91,7 @@ mod tests {
         );
         assert_eq!(deployment("name: x", 1, &image("example/vertical-pod-autoscaler:1")), None);
         let resource = |name: &str| {
-            autoscaler(&snapshot(&format!(
+            detect_autoscaler(&snapshot(&format!(
                 "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: \
                     {{name: {name}}}"
             )))

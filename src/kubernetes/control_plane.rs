@@ -7,8 +7,8 @@
 use std::net::IpAddr;
 
 use crate::cluster::objects::{Condition, EtcdMember, Meta, Node, Pod};
-use crate::cluster::pods::Pods;
-use crate::cluster::snapshot::{NotRead, Snapshot, Source};
+use crate::cluster::pods::PodRange;
+use crate::cluster::snapshot::{NotRead, Snapshot, SnapshotSource};
 
 /// Annotation that marks the mirror pod of a static pod.
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
@@ -19,7 +19,7 @@ const EMBEDDED_ETCD_ANNOTATIONS: [&str; 2] =
 
 /// The API servers' storage backend.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Store {
+pub enum Datastore {
     /// etcd running on nodes of this cluster.
     Etcd,
     /// External etcd at these hosts.
@@ -34,30 +34,30 @@ pub enum Store {
 
 /// A node that runs a voting etcd member.
 #[derive(Clone, Debug)]
-pub struct Voter<'a> {
+pub struct EtcdVoter<'a> {
     pub node: &'a Node,
     /// Whether the member is healthy, judging by the status of its node and pod.
-    pub up: bool,
+    pub healthy: bool,
 }
 
 /// An API server.
 #[derive(Clone, Debug)]
-pub struct Server<'a> {
+pub struct ApiServer<'a> {
     /// The server's address, or empty if only its pod is known.
     pub address: String,
     /// The node that it runs on, if that node belongs to this cluster.
     pub node: Option<&'a Node>,
     /// Whether the server is healthy, judging by the status of its node and pod.
-    pub up: bool,
+    pub healthy: bool,
 }
 
 /// The cluster's datastore and API servers.
 #[derive(Clone, Debug)]
 pub struct ControlPlane<'a> {
-    pub store: Store,
+    pub store: Datastore,
     /// Nodes with a voting etcd member, sorted by name.
-    pub voters: Vec<Voter<'a>>,
-    pub servers: Vec<Server<'a>>,
+    pub voters: Vec<EtcdVoter<'a>>,
+    pub servers: Vec<ApiServer<'a>>,
 }
 
 impl<'a> ControlPlane<'a> {
@@ -68,10 +68,11 @@ impl<'a> ControlPlane<'a> {
     pub fn find(snapshot: &'a Snapshot) -> Result<Self, NotRead> {
         snapshot.nodes.all()?;
         // A managed control plane has no pods to look for, so partial files are enough.
-        if snapshot.source == Source::Files && is_managed(snapshot.nodes.seen()) {
-            let servers = find_api_servers(snapshot, &snapshot.pods.seen_in("kube-system"));
+        if snapshot.source == SnapshotSource::Files && is_managed(snapshot.nodes.loaded()) {
+            let servers =
+                find_api_servers(snapshot, &snapshot.pods.loaded_in_namespace("kube-system"));
             if servers.iter().all(|server| server.node.is_none()) {
-                return Ok(Self { store: Store::Provider, voters: Vec::new(), servers });
+                return Ok(Self { store: Datastore::Provider, voters: Vec::new(), servers });
             }
         }
         // If listing pods cluster-wide was denied, report that as the missing permission.
@@ -85,8 +86,8 @@ impl<'a> ControlPlane<'a> {
     }
 
     /// Returns the number of healthy voting members.
-    pub fn up(&self) -> usize {
-        self.voters.iter().filter(|voter| voter.up).count()
+    pub fn healthy_voters(&self) -> usize {
+        self.voters.iter().filter(|voter| voter.healthy).count()
     }
 
     /// Returns the number of members that etcd needs for a quorum.
@@ -95,12 +96,12 @@ impl<'a> ControlPlane<'a> {
     }
 
     /// Returns the voting member on a node.
-    pub fn voter(&self, node: &str) -> Option<&Voter<'a>> {
+    pub fn voter_on(&self, node: &str) -> Option<&EtcdVoter<'a>> {
         self.voters.iter().find(|voter| voter.node.metadata.name == node)
     }
 
     /// Returns the API server on a node.
-    pub fn server(&self, node: &str) -> Option<&Server<'a>> {
+    pub fn server_on(&self, node: &str) -> Option<&ApiServer<'a>> {
         self.servers
             .iter()
             .find(|server| server.node.is_some_and(|found| found.metadata.name == node))
@@ -135,24 +136,24 @@ fn has_role_label(node: &Node) -> bool {
 
 /// Returns whether a node appears to run a control plane component. This is the fallback when there
 /// is too little data for [`ControlPlane::find`].
-pub fn may_belong(snapshot: &Snapshot, node: &str) -> bool {
+pub fn looks_like_control_plane(snapshot: &Snapshot, node: &str) -> bool {
     let part =
         |pod: &Pod| ["etcd", "kube-apiserver"].iter().any(|component| is_component(pod, component));
     snapshot.nodes.find("", node).is_some_and(has_role_label)
-        || snapshot.pods.seen_on(node).any(part)
+        || snapshot.pods.loaded_on_node(node).any(part)
 }
 
 /// Returns the node with the given address or name.
-pub fn node_at<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
+pub fn node_by_address<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
     let at = |node: &&Node| {
         let mut addresses = node.status.addresses.iter();
         node.metadata.name == host || addresses.any(|address| address.address == host)
     };
-    snapshot.nodes.seen().iter().find(at).filter(|_| !host.is_empty())
+    snapshot.nodes.loaded().iter().find(at).filter(|_| !host.is_empty())
 }
 
 /// Extracts the host from a URL or from `host:port`.
-pub fn host(address: &str) -> &str {
+pub fn extract_host(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let rest = rest.split('/').next().unwrap_or_default();
     if let Some(inside) = rest.strip_prefix('[') {
@@ -165,13 +166,13 @@ pub fn host(address: &str) -> &str {
 }
 
 /// Returns whether the host is `localhost` or a loopback address.
-pub fn loopback(host: &str) -> bool {
+pub fn is_loopback(host: &str) -> bool {
     host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
 /// Returns whether the pod is a static pod with the `component` label of kubeadm and RKE2.
 fn is_component(pod: &Pod, component: &str) -> bool {
-    is_static(&pod.metadata) && pod.metadata.labels.text("component") == Some(component)
+    is_static(&pod.metadata) && pod.metadata.labels.get_str("component") == Some(component)
 }
 
 fn is_static(meta: &Meta) -> bool {
@@ -182,21 +183,21 @@ fn is_static(meta: &Meta) -> bool {
 /// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server
 /// renews its own entry (`pkg/controlplane/reconcilers/lease.go`). Falls back to their pods,
 /// and then to the labels of nodes.
-fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'a>> {
-    let slices = snapshot.endpoint_slices.seen_in("default").iter();
+fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &PodRange<'a>) -> Vec<ApiServer<'a>> {
+    let slices = snapshot.endpoint_slices.loaded_in_namespace("default").iter();
     let ours = slices.filter(|slice| {
-        slice.metadata.labels.text("kubernetes.io/service-name") == Some("kubernetes")
+        slice.metadata.labels.get_str("kubernetes.io/service-name") == Some("kubernetes")
             || slice.metadata.name == "kubernetes"
     });
     let addresses: Vec<&String> =
         ours.flat_map(|slice| &slice.endpoints).flat_map(|endpoint| &endpoint.addresses).collect();
     if !addresses.is_empty() {
         let server = |address: &String| {
-            let node = node_at(snapshot, address);
-            Server {
+            let node = node_by_address(snapshot, address);
+            ApiServer {
                 address: address.clone(),
                 node,
-                up: node.is_none_or(|node| api_server_is_up(node, pods)),
+                healthy: node.is_none_or(|node| api_server_is_up(node, pods)),
             }
         };
         return addresses.into_iter().map(server).collect();
@@ -204,14 +205,14 @@ fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &Pods<'a>) -> Vec<Server<'
     let found = pods.iter().filter(|pod| is_component(pod, "kube-apiserver"));
     let mut nodes = Vec::from_iter(found.filter_map(|pod| snapshot.nodes.find("", pod.node()?)));
     if nodes.is_empty() {
-        nodes.extend(snapshot.nodes.seen().iter().filter(|node| embeds_api_server(node)));
+        nodes.extend(snapshot.nodes.loaded().iter().filter(|node| embeds_api_server(node)));
     }
     nodes
         .into_iter()
-        .map(|node| Server {
+        .map(|node| ApiServer {
             address: String::new(),
             node: Some(node),
-            up: api_server_is_up(node, pods),
+            healthy: api_server_is_up(node, pods),
         })
         .collect()
 }
@@ -226,70 +227,73 @@ fn embeds_api_server(node: &Node) -> bool {
 }
 
 fn runs_k3s(node: &Node) -> bool {
-    node.metadata.labels.text("node.kubernetes.io/instance-type") == Some("k3s")
+    node.metadata.labels.get_str("node.kubernetes.io/instance-type") == Some("k3s")
         || node.status.node_info.kubelet_version.contains("+k3s")
 }
 
 /// Returns whether the node is reachable and its API server pod, if it has one, is Ready.
-fn api_server_is_up(node: &Node, pods: &Pods<'_>) -> bool {
+fn api_server_is_up(node: &Node, pods: &PodRange<'_>) -> bool {
     let here =
         |pod: &&Pod| is_component(pod, "kube-apiserver") && pod.node() == Some(&node.metadata.name);
-    node.answers() && pods.iter().find(here).is_none_or(Pod::ready)
+    node.is_reachable() && pods.iter().find(here).is_none_or(Pod::is_ready)
 }
 
 /// Detects the storage backend and the nodes that run its voting members.
 fn find_store_and_voters<'a>(
     snapshot: &'a Snapshot,
-    pods: &Pods<'a>,
-    servers: &[Server<'a>],
-) -> Result<(Store, Vec<Voter<'a>>), NotRead> {
-    let nodes = snapshot.nodes.seen();
+    pods: &PodRange<'a>,
+    servers: &[ApiServer<'a>],
+) -> Result<(Datastore, Vec<EtcdVoter<'a>>), NotRead> {
+    let nodes = snapshot.nodes.loaded();
     // Look for etcd pods as labeled by kubeadm (and its derivatives and RKE2), kOps and OpenShift.
     let kops = |pod: &&Pod| {
-        is_static(&pod.metadata) && pod.metadata.labels.text("k8s-app") == Some("etcd-manager-main")
+        is_static(&pod.metadata)
+            && pod.metadata.labels.get_str("k8s-app") == Some("etcd-manager-main")
     };
-    let openshift = snapshot.pods.seen_in("openshift-etcd").iter();
+    let openshift = snapshot.pods.loaded_in_namespace("openshift-etcd").iter();
     let pods_of = [
         pods.iter().filter(|pod| is_component(pod, "etcd")).collect::<Vec<_>>(),
         pods.iter().filter(kops).collect(),
-        openshift.filter(|pod| pod.metadata.labels.text("app") == Some("etcd")).collect(),
+        openshift.filter(|pod| pod.metadata.labels.get_str("app") == Some("etcd")).collect(),
     ];
     if let Some(found) = pods_of.into_iter().find(|found| !found.is_empty()) {
         let voters = found
             .into_iter()
-            .filter_map(|pod| voter(snapshot.nodes.find("", pod.node()?)?, Some(pod)));
-        return Ok((Store::Etcd, voters.collect()));
+            .filter_map(|pod| as_voter(snapshot.nodes.find("", pod.node()?)?, Some(pod)));
+        return Ok((Datastore::Etcd, voters.collect()));
     }
     let embedded = |node: &&Node| {
         EMBEDDED_ETCD_ANNOTATIONS
             .iter()
             .any(|annotation| node.metadata.annotations.contains_key(*annotation))
     };
-    let found: Vec<Voter<'a>> =
-        nodes.iter().filter(embedded).filter_map(|node| voter(node, None)).collect();
+    let found: Vec<EtcdVoter<'a>> =
+        nodes.iter().filter(embedded).filter_map(|node| as_voter(node, None)).collect();
     if !found.is_empty() {
-        return Ok((Store::Etcd, found));
+        return Ok((Datastore::Etcd, found));
     }
     let hosts = etcd_hosts(pods);
     if !hosts.is_empty() {
-        if hosts.iter().all(|host| loopback(host)) {
+        if hosts.iter().all(|host| is_loopback(host)) {
             // Each API server uses the member on its own host.
-            let here = servers.iter().filter_map(|server| voter(server.node?, None));
-            return Ok((Store::Etcd, here.collect()));
+            let here = servers.iter().filter_map(|server| as_voter(server.node?, None));
+            return Ok((Datastore::Etcd, here.collect()));
         }
-        let here: Vec<Voter<'a>> =
-            hosts.iter().filter_map(|host| voter(node_at(snapshot, host)?, None)).collect();
+        let here: Vec<EtcdVoter<'a>> = hosts
+            .iter()
+            .filter_map(|host| as_voter(node_by_address(snapshot, host)?, None))
+            .collect();
         return Ok(match here.is_empty() {
-            true => (Store::External(hosts), here),
-            false => (Store::Etcd, here),
+            true => (Datastore::External(hosts), here),
+            false => (Datastore::Etcd, here),
         });
     }
-    if k0s(snapshot) && servers.iter().any(|server| server.node.is_some()) {
-        return members_of_k0s(snapshot);
+    if is_k0s(snapshot) && servers.iter().any(|server| server.node.is_some()) {
+        return k0s_members(snapshot);
     }
     if nodes.iter().any(|node| node.metadata.labels.contains_key(MICROK8S_ROLE)) {
         return Ok((
-            Store::Unknown("MicroK8s does not show which nodes vote in its dqlite"),
+            Datastore::Unknown("MicroK8s does not show which nodes vote in its dqlite"),
             Vec::new(),
         ));
     }
@@ -297,42 +301,48 @@ fn find_store_and_voters<'a>(
         // Every API server publishes an endpoint, so the EndpointSlices were not read. Servers that
         // are not pods appear nowhere else. The absence of labeled nodes implies a managed control
         // plane only if the snapshot covers the whole cluster.
-        [] if snapshot.whole() && !nodes.is_empty() && !nodes.iter().any(has_role_label) => {
-            Store::Provider
+        [] if snapshot.is_authoritative()
+            && !nodes.is_empty()
+            && !nodes.iter().any(has_role_label) =>
+        {
+            Datastore::Provider
         }
         [] => {
             snapshot.endpoint_slices.in_namespace("default")?;
-            Store::Unknown("what was read shows no API server")
+            Datastore::Unknown("what was read shows no API server")
         }
-        servers if servers.iter().all(|server| server.node.is_none()) => Store::Provider,
-        _ if nodes.iter().any(runs_k3s) => Store::Other("SQLite or a database"),
-        _ => Store::Unknown("no pod, label or argument shows where etcd runs"),
+        servers if servers.iter().all(|server| server.node.is_none()) => Datastore::Provider,
+        _ if nodes.iter().any(runs_k3s) => Datastore::Other("SQLite or a database"),
+        _ => Datastore::Unknown("no pod, label or argument shows where etcd runs"),
     };
     Ok((store, Vec::new()))
 }
 
 /// Returns whether any node runs k0s, which adds `+k0s` to the kubelet version.
-pub fn k0s(snapshot: &Snapshot) -> bool {
-    let mut nodes = snapshot.nodes.seen().iter();
+pub fn is_k0s(snapshot: &Snapshot) -> bool {
+    let mut nodes = snapshot.nodes.loaded().iter();
     nodes.any(|node| node.status.node_info.kubelet_version.contains("+k0s"))
 }
 
 /// Reads the members from k0s's EtcdMember objects. A k0s controller is only a node if it is also
 /// configured as a worker.
-fn members_of_k0s(snapshot: &Snapshot) -> Result<(Store, Vec<Voter<'_>>), NotRead> {
+fn k0s_members(snapshot: &Snapshot) -> Result<(Datastore, Vec<EtcdVoter<'_>>), NotRead> {
     let gone = |condition: &Condition| *condition.kind == "Joined" && *condition.status == "False";
     let members = snapshot.etcd_members.all()?.iter();
     let members: Vec<&EtcdMember> =
         members.filter(|member| !member.status.conditions.iter().any(gone)).collect();
-    let of_node =
-        |member: &&EtcdMember| voter(node_at(snapshot, &member.status.peer_address)?, None);
-    let here: Vec<Voter<'_>> = members.iter().filter_map(of_node).collect();
+    let of_node = |member: &&EtcdMember| {
+        as_voter(node_by_address(snapshot, &member.status.peer_address)?, None)
+    };
+    let here: Vec<EtcdVoter<'_>> = members.iter().filter_map(of_node).collect();
     let store = match (members.len(), here.len()) {
-        (0, _) => Store::Other("SQLite or a database"),
-        (all, known) if all == known => Store::Etcd,
+        (0, _) => Datastore::Other("SQLite or a database"),
+        (all, known) if all == known => Datastore::Etcd,
         _ => {
             return Ok((
-                Store::Unknown("some members of etcd are on controllers of k0s that are no nodes"),
+                Datastore::Unknown(
+                    "some members of etcd are on controllers of k0s that are no nodes",
+                ),
                 Vec::new(),
             ));
         }
@@ -342,19 +352,20 @@ fn members_of_k0s(snapshot: &Snapshot) -> Result<(Store, Vec<Voter<'_>>), NotRea
 
 /// Returns the node as a voter, or `None` if k3s or RKE2 reports that its member has no vote yet
 /// (`pkg/etcd/etcd.go`).
-fn voter<'a>(node: &'a Node, pod: Option<&Pod>) -> Option<Voter<'a>> {
+fn as_voter<'a>(node: &'a Node, pod: Option<&Pod>) -> Option<EtcdVoter<'a>> {
     let votes = node
         .status
         .conditions
         .iter()
         .find(|condition| *condition.kind == "EtcdIsVoter" && *condition.status == "False");
     let reason = votes.map(|condition| condition.reason.as_str());
-    let up = node.answers() && reason.is_none() && pod.is_none_or(Pod::ready);
-    (!matches!(reason, Some("MemberIsLearner" | "NotAMember"))).then_some(Voter { node, up })
+    let up = node.is_reachable() && reason.is_none() && pod.is_none_or(Pod::is_ready);
+    (!matches!(reason, Some("MemberIsLearner" | "NotAMember")))
+        .then_some(EtcdVoter { node, healthy: up })
 }
 
 /// Returns the hosts in the `--etcd-servers` flag of the API server pods.
-fn etcd_hosts(pods: &Pods<'_>) -> Vec<String> {
+fn etcd_hosts(pods: &PodRange<'_>) -> Vec<String> {
     let containers = pods
         .iter()
         .filter(|pod| is_component(pod, "kube-apiserver"))
@@ -364,7 +375,7 @@ fn etcd_hosts(pods: &Pods<'_>) -> Vec<String> {
     let servers = arguments.filter_map(|argument| argument.strip_prefix("--etcd-servers="));
     let mut hosts: Vec<String> = servers
         .flat_map(|servers| servers.split(','))
-        .map(|server| host(server).to_owned())
+        .map(|server| extract_host(server).to_owned())
         .collect();
     hosts.sort();
     hosts.dedup();
@@ -375,18 +386,18 @@ fn etcd_hosts(pods: &Pods<'_>) -> Vec<String> {
 mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::cluster::snapshot::Source;
+    use crate::cluster::snapshot::SnapshotSource;
     use crate::kubernetes::testing;
 
     #[test]
     fn missing_role_labels_imply_a_provider_only_in_a_complete_snapshot() {
-        let mut snapshot = testing::without(
+        let mut snapshot = testing::snapshot_without(
             &[Kind::EndpointSlice],
             "{apiVersion: v1, kind: Node, metadata: {name: n1}}",
         );
         assert_eq!(ControlPlane::find(&snapshot).unwrap_err().kind, Kind::EndpointSlice);
-        snapshot.source = Source::Live;
-        assert_eq!(ControlPlane::find(&snapshot).unwrap().store, Store::Provider);
+        snapshot.source = SnapshotSource::Live;
+        assert_eq!(ControlPlane::find(&snapshot).unwrap().store, Datastore::Provider);
     }
 
     #[test]
@@ -403,8 +414,8 @@ mod tests {
             );
             ControlPlane::find(&testing::snapshot(&text)).unwrap().store
         };
-        assert!(matches!(controllers("10.0.0.2"), Store::Unknown(_)));
-        assert_eq!(controllers("10.0.0.1"), Store::Etcd);
+        assert!(matches!(controllers("10.0.0.2"), Datastore::Unknown(_)));
+        assert_eq!(controllers("10.0.0.1"), Datastore::Etcd);
     }
 
     #[test]
@@ -417,13 +428,13 @@ mod tests {
             ("fd00::1", "fd00::1"),
             ("", ""),
         ] {
-            assert_eq!(host(address), expected);
+            assert_eq!(extract_host(address), expected);
         }
         assert!(
-            loopback("127.0.0.1")
-                && loopback("::1")
-                && loopback("localhost")
-                && !loopback("10.0.0.1")
+            is_loopback("127.0.0.1")
+                && is_loopback("::1")
+                && is_loopback("localhost")
+                && !is_loopback("10.0.0.1")
         );
     }
 }

@@ -10,7 +10,7 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// A pod that counts toward a PDB.
 #[derive(Clone, Debug)]
-pub struct Counted<'a> {
+pub struct BudgetPod<'a> {
     pub namespace: &'a str,
     /// Pod name, used in messages.
     pub name: &'a str,
@@ -21,7 +21,7 @@ pub struct Counted<'a> {
 
 /// The status that the disruption controller writes to a PDB.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum BudgetStatus {
     /// The controller computed the status successfully.
     Computed {
         /// `currentHealthy`.
@@ -36,9 +36,9 @@ pub enum Status {
     Failed(String),
 }
 
-impl Status {
+impl BudgetStatus {
     /// Returns `disruptionsAllowed`.
-    pub fn allowed(&self) -> i64 {
+    pub fn disruptions_allowed(&self) -> i64 {
         // Upstream allows no disruption when no pods are expected.
         match self {
             Self::Computed { healthy, desired, expected } if *expected > 0 => {
@@ -51,9 +51,9 @@ impl Status {
 
 /// The result of looking up a controller's scale.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Scale {
+enum ScaleLookup {
     /// The controller's `Kind/name` and its desired replica count.
-    Of(String, i64),
+    Found(String, i64),
     /// The controller has no scale. Holds the reason.
     None(String),
 }
@@ -62,39 +62,43 @@ enum Scale {
 ///
 /// # Errors
 /// Fails if the result depends on the scale of a controller that was not read.
-pub fn status(
+pub fn compute_status(
     snapshot: &Snapshot,
     budget: &PodDisruptionBudget,
-    pods: &[Counted<'_>],
-) -> Result<Status, NotRead> {
-    let healthy = count(pods.iter().filter(|pod| pod.healthy).count());
+    pods: &[BudgetPod<'_>],
+) -> Result<BudgetStatus, NotRead> {
+    let healthy = saturating_i64(pods.iter().filter(|pod| pod.healthy).count());
     let spec = &budget.spec;
     let (share, at_least) = match (&spec.max_unavailable, &spec.min_available) {
         (Some(share), _) => (share, false),
         (None, Some(IntOrPercent::Int(number))) => {
             // An integer `minAvailable` is the only threshold that needs no controller scale.
-            return Ok(Status::Computed { healthy, desired: *number, expected: count(pods.len()) });
+            return Ok(BudgetStatus::Computed {
+                healthy,
+                desired: *number,
+                expected: saturating_i64(pods.len()),
+            });
         }
         (None, Some(share)) => (share, true),
         (None, None) => {
-            return Ok(Status::Computed { healthy, desired: 0, expected: 0 });
+            return Ok(BudgetStatus::Computed { healthy, desired: 0, expected: 0 });
         }
     };
     let expected = match expected_pods(snapshot, pods) {
         Ok(Ok(expected)) => expected,
-        Ok(Err(why)) => return Ok(Status::Failed(why)),
-        Err(missing) => counted(budget).ok_or(missing)?,
+        Ok(Err(why)) => return Ok(BudgetStatus::Failed(why)),
+        Err(missing) => reported_expected_pods(budget).ok_or(missing)?,
     };
-    let Some(number) = scaled(share, expected) else {
-        return Ok(Status::Failed(format!("{share} is neither a number nor a percentage")));
+    let Some(number) = resolve_int_or_percent(share, expected) else {
+        return Ok(BudgetStatus::Failed(format!("{share} is neither a number nor a percentage")));
     };
     let desired = if at_least { number } else { (expected - number).max(0) };
-    Ok(Status::Computed { healthy, desired, expected })
+    Ok(BudgetStatus::Computed { healthy, desired, expected })
 }
 
 /// Returns `status.expectedPods` if the status is up to date. The disruption controller can read
 /// the scale of every controller, so this substitutes for scales missing from the snapshot.
-pub fn counted(budget: &PodDisruptionBudget) -> Option<i64> {
+pub fn reported_expected_pods(budget: &PodDisruptionBudget) -> Option<i64> {
     let status = &budget.status;
     let failed = status.conditions.iter().any(|condition| *condition.reason == "SyncFailed");
     let current = status.observed_generation >= budget.metadata.generation
@@ -106,7 +110,7 @@ pub fn counted(budget: &PodDisruptionBudget) -> Option<i64> {
 /// Sums the scales of the pods' controllers. Pods without a controller add nothing.
 fn expected_pods(
     snapshot: &Snapshot,
-    pods: &[Counted<'_>],
+    pods: &[BudgetPod<'_>],
 ) -> Result<Result<i64, String>, NotRead> {
     let mut scales = BTreeMap::new();
     // Pods of the same controller are adjacent, so this skips most repeated lookups.
@@ -117,10 +121,10 @@ fn expected_pods(
         };
         last = Some(controller);
         match controller_scale(snapshot, pod.namespace, controller)? {
-            Scale::Of(name, scale) => {
+            ScaleLookup::Found(name, scale) => {
                 scales.insert(name, scale);
             }
-            Scale::None(why) => {
+            ScaleLookup::None(why) => {
                 return Ok(Err(format!("found no controllers for pod {}: {why}", pod.name)));
             }
         }
@@ -133,11 +137,11 @@ fn controller_scale(
     snapshot: &Snapshot,
     namespace: &str,
     owner: &OwnerReference,
-) -> Result<Scale, NotRead> {
+) -> Result<ScaleLookup, NotRead> {
     let same = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
-    let gone = || Scale::None(format!("{} {} no longer exists", owner.kind, owner.name));
+    let gone = || ScaleLookup::None(format!("{} {} no longer exists", owner.kind, owner.name));
     let wanted = |kind: &str, replicas: Option<i64>| {
-        Scale::Of(format!("{kind}/{}", owner.name), replicas.unwrap_or(1))
+        ScaleLookup::Found(format!("{kind}/{}", owner.name), replicas.unwrap_or(1))
     };
     match (owner.group(), owner.kind.as_str()) {
         ("apps" | "extensions", "ReplicaSet") => {
@@ -153,7 +157,7 @@ fn controller_scale(
                 Some(parent) => Ok(snapshot.deployments.get(namespace, &parent.name)?.map_or_else(
                     gone,
                     |deployment| {
-                        Scale::Of(
+                        ScaleLookup::Found(
                             format!("Deployment/{}", parent.name),
                             deployment.spec.replicas.unwrap_or(1),
                         )
@@ -177,7 +181,7 @@ fn controller_scale(
             Ok(found.map_or_else(gone, |found| wanted("StatefulSet", found.spec.replicas)))
         }
         ("batch", "Job") | ("apps", "DaemonSet") => {
-            Ok(Scale::None(format!("{} {} has no scale subresource", owner.kind, owner.name)))
+            Ok(ScaleLookup::None(format!("{} {} has no scale subresource", owner.kind, owner.name)))
         }
         (group, kind) => {
             let definitions = snapshot.custom_resources.all()?;
@@ -196,13 +200,13 @@ fn controller_scale(
                 Err(NotRead {
                     kind: crate::cluster::kinds::Kind::CustomResourceDefinition,
                     scope: crate::cluster::snapshot::Scope::Namespace(namespace.to_owned()),
-                    reason: crate::cluster::snapshot::Reason::Failed(format!(
+                    reason: crate::cluster::snapshot::NotReadReason::Failed(format!(
                         "the scale of {kind} {} is not read",
                         owner.name
                     )),
                 })
             } else {
-                Ok(Scale::None(format!("{kind} {} has no scale subresource", owner.name)))
+                Ok(ScaleLookup::None(format!("{kind} {} has no scale subresource", owner.name)))
             }
         }
     }
@@ -210,7 +214,7 @@ fn controller_scale(
 
 /// Resolves an integer, or a percentage of `total` rounded up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
-pub fn scaled(share: &IntOrPercent, total: i64) -> Option<i64> {
+pub fn resolve_int_or_percent(share: &IntOrPercent, total: i64) -> Option<i64> {
     match share {
         IntOrPercent::Int(number) => Some(*number),
         IntOrPercent::Text(text) => {
@@ -221,7 +225,7 @@ pub fn scaled(share: &IntOrPercent, total: i64) -> Option<i64> {
     }
 }
 
-fn count(number: usize) -> i64 {
+fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
@@ -235,48 +239,58 @@ mod tests {
 
     #[test]
     fn percentages_round_up() {
-        assert_eq!(scaled(&percent("50%"), 3), Some(2));
-        assert_eq!(scaled(&percent("34%"), 3), Some(2));
-        assert_eq!(scaled(&percent("0%"), 3), Some(0));
-        assert_eq!(scaled(&percent("100%"), 3), Some(3));
-        assert_eq!(scaled(&percent("half"), 3), None);
-        assert_eq!(scaled(&IntOrPercent::Int(2), 3), Some(2));
+        assert_eq!(resolve_int_or_percent(&percent("50%"), 3), Some(2));
+        assert_eq!(resolve_int_or_percent(&percent("34%"), 3), Some(2));
+        assert_eq!(resolve_int_or_percent(&percent("0%"), 3), Some(0));
+        assert_eq!(resolve_int_or_percent(&percent("100%"), 3), Some(3));
+        assert_eq!(resolve_int_or_percent(&percent("half"), 3), None);
+        assert_eq!(resolve_int_or_percent(&IntOrPercent::Int(2), 3), Some(2));
     }
 
-    fn bare(healthy: bool) -> Counted<'static> {
-        Counted { namespace: "web", name: "web-1", controller: None, healthy }
+    fn bare_pod(healthy: bool) -> BudgetPod<'static> {
+        BudgetPod { namespace: "web", name: "web-1", controller: None, healthy }
     }
 
     #[test]
     fn a_percentage_over_bare_pods_never_allows_anything() {
         let mut budget = PodDisruptionBudget::default();
         budget.spec.min_available = Some(percent("10%"));
-        let status = status(&Snapshot::default(), &budget, &[bare(true), bare(true)]).unwrap();
-        assert_eq!(status, Status::Computed { healthy: 2, desired: 0, expected: 0 });
-        assert_eq!(status.allowed(), 0);
+        let status =
+            compute_status(&Snapshot::default(), &budget, &[bare_pod(true), bare_pod(true)])
+                .unwrap();
+        assert_eq!(status, BudgetStatus::Computed { healthy: 2, desired: 0, expected: 0 });
+        assert_eq!(status.disruptions_allowed(), 0);
     }
 
     #[test]
     fn an_integer_counts_bare_pods() {
         let mut budget = PodDisruptionBudget::default();
         budget.spec.min_available = Some(IntOrPercent::Int(1));
-        let status =
-            status(&Snapshot::default(), &budget, &[bare(true), bare(true), bare(false)]).unwrap();
-        assert_eq!(status.allowed(), 1);
+        let status = compute_status(
+            &Snapshot::default(),
+            &budget,
+            &[bare_pod(true), bare_pod(true), bare_pod(false)],
+        )
+        .unwrap();
+        assert_eq!(status.disruptions_allowed(), 1);
     }
 
     #[test]
     fn without_either_number_nothing_is_allowed() {
         assert_eq!(
-            status(&Snapshot::default(), &PodDisruptionBudget::default(), &[bare(true)])
-                .unwrap()
-                .allowed(),
+            compute_status(
+                &Snapshot::default(),
+                &PodDisruptionBudget::default(),
+                &[bare_pod(true)]
+            )
+            .unwrap()
+            .disruptions_allowed(),
             0
         );
     }
 
     /// Returns the status of a `minAvailable: 50%` PDB over one pod of a three-replica ReplicaSet.
-    fn half_available_status(set_uid: &str, owner_uid: &str, parent: &str) -> Status {
+    fn half_available_status(set_uid: &str, owner_uid: &str, parent: &str) -> BudgetStatus {
         let cluster = crate::kubernetes::testing::snapshot(&format!(
             "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: web-1, namespace: web, uid: '{set_uid}', ownerReferences: [{parent}]}}, spec: {{replicas: 3}}}}\n\
              ---\n{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: web}}, spec: {{replicas: 5}}}}"
@@ -290,15 +304,15 @@ mod tests {
         };
         let mut budget = PodDisruptionBudget::default();
         budget.spec.min_available = Some(percent("50%"));
-        let pod = Counted { controller: Some(&owner), ..bare(true) };
-        status(&cluster, &budget, &[pod]).unwrap()
+        let pod = BudgetPod { controller: Some(&owner), ..bare_pod(true) };
+        compute_status(&cluster, &budget, &[pod]).unwrap()
     }
 
     #[test]
     fn scale_lookup_checks_uid_and_parent() {
-        let expects = |status: Status| match status {
-            Status::Computed { expected, .. } => Some(expected),
-            Status::Failed(_) => None,
+        let expects = |status: BudgetStatus| match status {
+            BudgetStatus::Computed { expected, .. } => Some(expected),
+            BudgetStatus::Failed(_) => None,
         };
         // Handwritten manifests may omit either UID. A different UID means a different object.
         assert_eq!(expects(half_available_status("", "", "")), Some(3));
@@ -340,10 +354,10 @@ mod tests {
         };
         let mut budget = PodDisruptionBudget::default();
         budget.spec.max_unavailable = Some(IntOrPercent::Int(1));
-        let pod = Counted { controller: Some(&owner), ..bare(true) };
-        status(&cluster, &budget, &[pod])
+        let pod = BudgetPod { controller: Some(&owner), ..bare_pod(true) };
+        compute_status(&cluster, &budget, &[pod])
             .ok()
-            .map(|status| matches!(status, Status::Computed { .. }))
+            .map(|status| matches!(status, BudgetStatus::Computed { .. }))
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! Follows `k8s.io/kubectl/pkg/drain/filters.go` (`makeFilters`) and
 //! `k8s.io/kubectl/pkg/drain/drain.go`.
 
-mod exception;
+mod drainer_rule;
 
 use std::time::Duration;
 
@@ -13,11 +13,11 @@ use crate::cluster::objects::{LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::selectors;
 
-pub use exception::{Exception, Wait, outlasts_disruption};
+pub use drainer_rule::{DrainerRule, WaitReason, tolerates_karpenter_taint};
 
 /// Number of evictions or deletions that kubectl sends at once. The rest are throttled to five per
 /// second (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
-pub const BURST: usize = 10;
+pub const REQUEST_BURST: usize = 10;
 
 /// The `kubectl drain` flags that affect the outcome.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,7 +39,7 @@ pub struct DrainFlags {
     /// Skip pods that have been terminating longer than this many seconds; 0 means never.
     pub skip_wait_for_delete_timeout: i64,
     /// How pod selection differs from kubectl's, if another tool does the drain.
-    pub unlike_kubectl: Option<Exception>,
+    pub drainer_rule: Option<DrainerRule>,
     /// Drain all nodes concurrently. kubectl drains them one at a time.
     pub in_parallel: bool,
 }
@@ -47,16 +47,16 @@ pub struct DrainFlags {
 impl DrainFlags {
     /// Returns whether the drainer does not evict the pod, but deletes the machine under it.
     pub fn ends_with_machine(&self, pod: &Pod) -> bool {
-        self.unlike_kubectl.is_some_and(|exception| exception.ends_with_machine(pod))
+        self.drainer_rule.is_some_and(|exception| exception.ends_with_machine(pod))
     }
 
     /// Returns whether the drainer deletes the node without waiting for its pods to terminate.
-    pub fn abandons(&self, node: &Node) -> bool {
-        self.unlike_kubectl.is_some_and(|exception| exception.abandons(node))
+    pub fn abandons_pods(&self, node: &Node) -> bool {
+        self.drainer_rule.is_some_and(|exception| exception.abandons_pods(node))
     }
 
     /// Returns the pod's effective grace period: `--grace-period` if set, otherwise its own.
-    pub fn grace(&self, pod: &Pod) -> Duration {
+    pub fn effective_grace_period(&self, pod: &Pod) -> Duration {
         let own = pod.spec.termination_grace_period_seconds.unwrap_or(30);
         let seconds = if self.grace_period < 0 { own } else { self.grace_period };
         Duration::from_secs(u64::try_from(seconds).unwrap_or(0))
@@ -75,7 +75,7 @@ impl Default for DrainFlags {
             disable_eviction: false,
             pod_selector: None,
             skip_wait_for_delete_timeout: 0,
-            unlike_kubectl: None,
+            drainer_rule: None,
             in_parallel: false,
         }
     }
@@ -83,7 +83,7 @@ impl Default for DrainFlags {
 
 /// Why a pod is left in place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum KeepReason {
     /// The pod does not match `--pod-selector`, or another drainer's own filter.
     NotSelected,
     /// The pod has been terminating for longer than `--skip-wait-for-delete-timeout`.
@@ -93,12 +93,12 @@ pub enum Kept {
     /// The pod mirrors a static pod.
     Mirror,
     /// The drainer waits for the pod to finish without evicting it.
-    Awaited(Wait),
+    Awaited(WaitReason),
 }
 
 /// Why a pod makes kubectl refuse to drain its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Refusal {
+pub enum DrainRefusal {
     /// The pod belongs to a DaemonSet, and `--ignore-daemonsets=false`.
     DaemonSet,
     /// The pod's DaemonSet no longer exists, and `--force` is not set.
@@ -109,9 +109,9 @@ pub enum Refusal {
     Unmanaged,
 }
 
-impl Refusal {
+impl DrainRefusal {
     /// Returns kubectl's error text.
-    pub const fn words(self) -> &'static str {
+    pub const fn message(self) -> &'static str {
         match self {
             Self::DaemonSet => "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)",
             Self::OrphanedDaemonSet => {
@@ -125,7 +125,7 @@ impl Refusal {
     }
 
     /// Returns the singular and plural verb phrases that describe such pods.
-    pub const fn clauses(self) -> (&'static str, &'static str) {
+    pub const fn verb_phrases(self) -> (&'static str, &'static str) {
         match self {
             Self::DaemonSet => ("belongs to a DaemonSet", "belong to a DaemonSet"),
             Self::OrphanedDaemonSet => {
@@ -137,7 +137,7 @@ impl Refusal {
     }
 
     /// Returns the flag that overrides the refusal.
-    pub const fn flag(self) -> &'static str {
+    pub const fn override_flag(self) -> &'static str {
         match self {
             Self::DaemonSet => "--ignore-daemonsets",
             Self::OrphanedDaemonSet | Self::Unmanaged => "--force",
@@ -148,72 +148,74 @@ impl Refusal {
 
 /// The result of applying the drain filters to a pod.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Filtered {
+pub enum FilterResult {
     /// The pod is evicted or deleted.
     Remove,
     /// The pod is left in place.
-    Keep(Kept),
+    Keep(KeepReason),
     /// The pod aborts the drain of its node before anything is evicted.
-    Refuse(Refusal),
+    Refuse(DrainRefusal),
     /// The result depends on objects that were not read.
     Unknown(NotRead),
 }
 
 /// Applies kubectl's filters to a pod on the drained node. `now` is the snapshot time.
-pub fn filter(
+pub fn filter_pod(
     snapshot: &Snapshot,
     pod: &Pod,
     flags: &DrainFlags,
     now: Option<Timestamp>,
-) -> Filtered {
+) -> FilterResult {
     if let Some(selector) = &flags.pod_selector
         && !selectors::matches(selector, &pod.metadata.labels)
     {
-        return Filtered::Keep(Kept::NotSelected);
+        return FilterResult::Keep(KeepReason::NotSelected);
     }
     if is_skipped(pod, flags, now) {
-        return Filtered::Keep(Kept::Skipped);
+        return FilterResult::Keep(KeepReason::Skipped);
     }
     if let Some(kept) =
-        flags.unlike_kubectl.and_then(|exception| exception.exemption_for(snapshot, pod))
+        flags.drainer_rule.and_then(|exception| exception.exemption_for(snapshot, pod))
     {
-        return Filtered::Keep(kept);
+        return FilterResult::Keep(kept);
     }
     let controller = pod.metadata.controller();
     if let Some(owner) = controller
         && owner.kind == "DaemonSet"
         && owner.api_version == "apps/v1"
-        && !pod.finished()
+        && !pod.is_finished()
     {
         match snapshot.daemon_sets.get(&pod.metadata.namespace, &owner.name) {
-            Err(missing) => return Filtered::Unknown(missing),
+            Err(missing) => return FilterResult::Unknown(missing),
             Ok(None) if flags.force => {}
-            Ok(None) => return Filtered::Refuse(Refusal::OrphanedDaemonSet),
-            Ok(Some(_)) if flags.ignore_daemonsets => return Filtered::Keep(Kept::DaemonSet),
-            Ok(Some(_)) => return Filtered::Refuse(Refusal::DaemonSet),
+            Ok(None) => return FilterResult::Refuse(DrainRefusal::OrphanedDaemonSet),
+            Ok(Some(_)) if flags.ignore_daemonsets => {
+                return FilterResult::Keep(KeepReason::DaemonSet);
+            }
+            Ok(Some(_)) => return FilterResult::Refuse(DrainRefusal::DaemonSet),
         }
     }
-    if pod.mirror() {
-        return Filtered::Keep(Kept::Mirror);
+    if pod.is_mirror() {
+        return FilterResult::Keep(KeepReason::Mirror);
     }
-    if pod.finished() {
+    if pod.is_finished() {
         // Upstream exempts finished pods from the emptyDir and controller checks.
-        return Filtered::Remove;
+        return FilterResult::Remove;
     }
     if !flags.delete_emptydir_data
         && pod.spec.volumes.iter().any(|volume| volume.empty_dir.is_some())
     {
-        return Filtered::Refuse(Refusal::LocalStorage);
+        return FilterResult::Refuse(DrainRefusal::LocalStorage);
     }
     if controller.is_none() && !flags.force {
-        return Filtered::Refuse(Refusal::Unmanaged);
+        return FilterResult::Refuse(DrainRefusal::Unmanaged);
     }
-    Filtered::Remove
+    FilterResult::Remove
 }
 
 /// Returns whether `--skip-wait-for-delete-timeout` might skip the pod, but the snapshot has no
 /// timestamp to decide it.
-pub fn undated(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
+pub fn skip_needs_snapshot_time(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
     flags.skip_wait_for_delete_timeout > 0
         && now.is_none()
         && pod.metadata.deletion_timestamp.get().is_some()
@@ -239,7 +241,7 @@ mod tests {
         let mut pod = Pod::default();
         let grace = |pod: &Pod, flag: i64| {
             let flags = DrainFlags { grace_period: flag, ..DrainFlags::default() };
-            flags.grace(pod).as_secs()
+            flags.effective_grace_period(pod).as_secs()
         };
         assert_eq!(grace(&pod, -1), 30);
         pod.spec.termination_grace_period_seconds = Some(600);
@@ -268,35 +270,53 @@ mod tests {
         let labelled = DrainFlags { pod_selector: selectors::parse("a=b").ok(), ..default() };
         let empty_dir = "volumes: [{name: v, emptyDir: {}}]";
         for (metadata, spec, phase, flags, expected) in [
-            (&set, "", "Running", &default(), Filtered::Remove),
-            (&set, "", "Running", &labelled, Filtered::Keep(Kept::NotSelected)),
-            (&format!("labels: {{a: b}}, {set}"), "", "Running", &labelled, Filtered::Remove),
-            (&here, "", "Running", &default(), Filtered::Keep(Kept::DaemonSet)),
-            (&here, "", "Running", &refusing, Filtered::Refuse(Refusal::DaemonSet)),
-            (&here, "", "Failed", &default(), Filtered::Remove),
-            (&gone, "", "Running", &default(), Filtered::Refuse(Refusal::OrphanedDaemonSet)),
-            (&gone, "", "Running", &force, Filtered::Remove),
+            (&set, "", "Running", &default(), FilterResult::Remove),
+            (&set, "", "Running", &labelled, FilterResult::Keep(KeepReason::NotSelected)),
+            (&format!("labels: {{a: b}}, {set}"), "", "Running", &labelled, FilterResult::Remove),
+            (&here, "", "Running", &default(), FilterResult::Keep(KeepReason::DaemonSet)),
+            (&here, "", "Running", &refusing, FilterResult::Refuse(DrainRefusal::DaemonSet)),
+            (&here, "", "Failed", &default(), FilterResult::Remove),
+            (
+                &gone,
+                "",
+                "Running",
+                &default(),
+                FilterResult::Refuse(DrainRefusal::OrphanedDaemonSet),
+            ),
+            (&gone, "", "Running", &force, FilterResult::Remove),
             (
                 &"annotations: {kubernetes.io/config.mirror: x}".to_owned(),
                 "",
                 "Running",
                 &default(),
-                Filtered::Keep(Kept::Mirror),
+                FilterResult::Keep(KeepReason::Mirror),
             ),
-            (&set, empty_dir, "Running", &default(), Filtered::Remove),
-            (&set, empty_dir, "Running", &refusing, Filtered::Refuse(Refusal::LocalStorage)),
-            (&set, "volumes: [{name: v}]", "Running", &refusing, Filtered::Remove),
-            (&set, empty_dir, "Succeeded", &refusing, Filtered::Remove),
-            (&String::new(), "", "Running", &default(), Filtered::Refuse(Refusal::Unmanaged)),
-            (&String::new(), "", "Running", &force, Filtered::Remove),
-            (&String::new(), "", "Succeeded", &default(), Filtered::Remove),
+            (&set, empty_dir, "Running", &default(), FilterResult::Remove),
+            (
+                &set,
+                empty_dir,
+                "Running",
+                &refusing,
+                FilterResult::Refuse(DrainRefusal::LocalStorage),
+            ),
+            (&set, "volumes: [{name: v}]", "Running", &refusing, FilterResult::Remove),
+            (&set, empty_dir, "Succeeded", &refusing, FilterResult::Remove),
+            (
+                &String::new(),
+                "",
+                "Running",
+                &default(),
+                FilterResult::Refuse(DrainRefusal::Unmanaged),
+            ),
+            (&String::new(), "", "Running", &force, FilterResult::Remove),
+            (&String::new(), "", "Succeeded", &default(), FilterResult::Remove),
         ] {
             let pod = format!(
                 "{{metadata: {{namespace: n, {metadata}}}, spec: {{{spec}}}, status: {{phase: \
                     {phase}}}}}"
             );
             let read: Pod = serde_saphyr::from_str(&pod).unwrap();
-            assert_eq!(filter(&cluster, &read, flags, None), expected, "{pod} {flags:?}");
+            assert_eq!(filter_pod(&cluster, &read, flags, None), expected, "{pod} {flags:?}");
         }
     }
 
@@ -311,8 +331,8 @@ mod tests {
                 skip_wait_for_delete_timeout: seconds,
                 ..DrainFlags::default()
             };
-            filter(&Snapshot::default(), &pod, &flags, now.parse().ok())
-                == Filtered::Keep(Kept::Skipped)
+            filter_pod(&Snapshot::default(), &pod, &flags, now.parse().ok())
+                == FilterResult::Keep(KeepReason::Skipped)
         };
         assert!(kept("2026-01-01T00:00:11Z", 10));
         assert!(!kept("2026-01-01T00:00:10Z", 10));
@@ -324,13 +344,13 @@ mod tests {
     #[test]
     fn refusal_message_names_the_flag() {
         for refusal in [
-            Refusal::DaemonSet,
-            Refusal::OrphanedDaemonSet,
-            Refusal::LocalStorage,
-            Refusal::Unmanaged,
+            DrainRefusal::DaemonSet,
+            DrainRefusal::OrphanedDaemonSet,
+            DrainRefusal::LocalStorage,
+            DrainRefusal::Unmanaged,
         ] {
-            let flag = refusal.flag();
-            assert!(flag.starts_with("--") && refusal.words().contains(flag), "{refusal:?}");
+            let flag = refusal.override_flag();
+            assert!(flag.starts_with("--") && refusal.message().contains(flag), "{refusal:?}");
         }
     }
 }

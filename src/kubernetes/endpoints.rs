@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Endpoint, Pod, PodSpec, PortRef, Service, ServicePort, StringMap};
-use crate::cluster::snapshot::{NotRead, Reason, Scope, Snapshot};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 
 /// The destination of traffic to a Service port.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ pub struct PodRoute<'a> {
 
 impl<'a> PodRoute<'a> {
     /// Returns a route for each port of the Service, or none if it has no selector.
-    pub fn of(service: &'a Service) -> impl Iterator<Item = Self> {
+    pub fn for_service(service: &'a Service) -> impl Iterator<Item = Self> {
         service
             .spec
             .ports
@@ -68,7 +68,8 @@ impl<'a> PodRoute<'a> {
                         .flat_map(|container| &container.ports)
                         .any(|port| {
                             port.name == *name
-                                && protocol(&port.protocol) == protocol(&self.port.protocol)
+                                && protocol_or_default(&port.protocol)
+                                    == protocol_or_default(&self.port.protocol)
                         })
                 }
             }
@@ -79,13 +80,13 @@ impl<'a> PodRoute<'a> {
     /// (`k8s.io/endpointslice/utils.go`, podToEndpoint; `util/controller_utils.go`,
     /// ShouldPodBeInEndpoints). A terminating pod never counts, even if it is still published,
     /// because it is about to stop.
-    pub fn answers(&self, pod: &Pod) -> bool {
+    pub fn is_serving(&self, pod: &Pod) -> bool {
         pod.node().is_some()
-            && !pod.finished()
-            && !pod.metadata.terminating()
+            && !pod.is_finished()
+            && !pod.metadata.is_terminating()
             // A pod without an IP is not published. A Ready pod has one, even if the manifest omits
             // it.
-            && (pod.ready() || self.publishes_not_ready() && !pod.status.pod_ip.is_empty())
+            && (pod.is_ready() || self.publishes_not_ready() && !pod.status.pod_ip.is_empty())
             && self.selects(&pod.metadata.namespace, &pod.metadata.labels, &pod.spec)
     }
 
@@ -101,7 +102,7 @@ fn selects_pods(service: &Service) -> bool {
     !service.spec.selector.is_empty() && service.spec.kind != "ExternalName"
 }
 
-fn protocol(text: &str) -> &str {
+fn protocol_or_default(text: &str) -> &str {
     if text.is_empty() { "TCP" } else { text }
 }
 
@@ -112,7 +113,7 @@ fn protocol(text: &str) -> &str {
 /// ResolveEndpoint). A headless Service works only with the flag. An `ExternalName` works only
 /// without it, and is called on the requested port. Only the API server's pods reveal whether the
 /// flag is set. For all other Services, a call to an undeclared port always fails.
-pub fn route<'a>(
+pub fn resolve_route<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     name: &str,
@@ -127,13 +128,13 @@ pub fn route<'a>(
         return match routes_to_endpoints(snapshot) {
             Some(true) => Route::Broken(format!(
                 "Service {namespace}/{name} is an ExternalName, which an API server with \
-                    {ROUTING} cannot call"
+                    {AGGREGATOR_ROUTING_FLAG} cannot call"
             )),
             Some(false) => Route::External(&service.spec.external_name),
             None => unknown_route(
                 namespace,
                 format!(
-                    "{name} is an ExternalName, which an API server calls only without {ROUTING}"
+                    "{name} is an ExternalName, which an API server calls only without {AGGREGATOR_ROUTING_FLAG}"
                 ),
             ),
         };
@@ -149,13 +150,15 @@ pub fn route<'a>(
             Some(false) => {
                 return Route::Broken(format!(
                     "Service {namespace}/{name} is headless, which the API server cannot call \
-                        without {ROUTING}"
+                        without {AGGREGATOR_ROUTING_FLAG}"
                 ));
             }
             None => {
                 return unknown_route(
                     namespace,
-                    format!("{name} is headless, which an API server calls only with {ROUTING}"),
+                    format!(
+                        "{name} is headless, which an API server calls only with {AGGREGATOR_ROUTING_FLAG}"
+                    ),
                 );
             }
         }
@@ -168,12 +171,12 @@ pub fn route<'a>(
 }
 
 /// API server flag that bypasses cluster IPs.
-const ROUTING: &str = "--enable-aggregator-routing";
+const AGGREGATOR_ROUTING_FLAG: &str = "--enable-aggregator-routing";
 
 /// Returns whether any API server pod sets `--enable-aggregator-routing`, or `None` if no API
 /// server pod is visible.
 fn routes_to_endpoints(snapshot: &Snapshot) -> Option<bool> {
-    let pods = snapshot.pods.seen_in("kube-system").iter();
+    let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
     pods.filter(|pod| {
         pod.metadata.labels.get("component").is_some_and(|value| value == "kube-apiserver")
     })
@@ -183,7 +186,7 @@ fn routes_to_endpoints(snapshot: &Snapshot) -> Option<bool> {
             .containers
             .iter()
             .flat_map(|container| container.command.iter().chain(&container.args));
-        let mut values = words.filter_map(|word| word.strip_prefix(ROUTING));
+        let mut values = words.filter_map(|word| word.strip_prefix(AGGREGATOR_ROUTING_FLAG));
         values.next_back().is_some_and(|value| matches!(value, "" | "=true" | "=1"))
     })
     .reduce(|one, other| one || other)
@@ -193,7 +196,7 @@ fn unknown_route(namespace: &str, why: String) -> Route<'static> {
     Route::Unknown(NotRead {
         kind: Kind::Service,
         scope: Scope::Namespace(namespace.to_owned()),
-        reason: Reason::Failed(why),
+        reason: NotReadReason::Failed(why),
     })
 }
 
@@ -242,7 +245,7 @@ fn route_from_slices<'a>(
 }
 
 /// Returns whether a manually managed endpoint is this pod, by `targetRef` or else by pod IP.
-pub fn is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
+pub fn endpoint_is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
     match &endpoint.target_ref {
         Some(target) => {
             let of = if target.namespace.is_empty() { namespace } else { &target.namespace };
@@ -325,14 +328,14 @@ status: {status}"
         ))
     }
 
-    fn pods<'a>(snapshot: &'a Snapshot, name: &str, port: Option<i64>) -> PodRoute<'a> {
-        match route(snapshot, "gpustack-system", name, port) {
+    fn pod_route<'a>(snapshot: &'a Snapshot, name: &str, port: Option<i64>) -> PodRoute<'a> {
+        match resolve_route(snapshot, "gpustack-system", name, port) {
             Route::Pods(route) => route,
             other => panic!("{other:?}"),
         }
     }
 
-    fn broken(route: &Route<'_>) -> String {
+    fn broken_reason(route: &Route<'_>) -> String {
         match route {
             Route::Broken(why) => why.clone(),
             other => panic!("{other:?}"),
@@ -342,67 +345,65 @@ status: {status}"
     #[test]
     fn a_ready_pod_at_the_named_port_answers() {
         let snapshot = snapshot(SERVICES);
-        let route = pods(&snapshot, "gpustack-operator-worker", None);
+        let route = pod_route(&snapshot, "gpustack-operator-worker", None);
         assert_eq!(
             (route.service().metadata.name.as_str(), route.port().port),
             ("gpustack-operator-worker", 443)
         );
         let ready = worker("{phase: Running, conditions: [{type: Ready, status: 'True'}]}");
-        assert!(route.answers(&ready));
-        assert!(!route.answers(&worker(
+        assert!(route.is_serving(&ready));
+        assert!(!route.is_serving(&worker(
             "{phase: Running, podIP: 10.1.1.1, conditions: [{type: Ready, status: 'False'}]}"
         )));
-        assert!(
-            !route.answers(&worker(
-                "{phase: Succeeded, conditions: [{type: Ready, status: 'True'}]}"
-            ))
-        );
+        assert!(!route.is_serving(&worker(
+            "{phase: Succeeded, conditions: [{type: Ready, status: 'True'}]}"
+        )));
 
         let mut other = ready.clone();
         other.metadata.namespace = "default".to_owned().into();
-        assert!(!route.answers(&other));
+        assert!(!route.is_serving(&other));
         let mut other = ready.clone();
         other.metadata.labels.clear();
-        assert!(!route.answers(&other));
+        assert!(!route.is_serving(&other));
         let mut other = ready.clone();
         other.metadata.deletion_timestamp =
             "2026-01-01T00:00:00Z".parse::<jiff::Timestamp>().unwrap().into();
-        assert!(!route.answers(&other));
+        assert!(!route.is_serving(&other));
         let mut other = ready.clone();
         other.node_name = String::new().into();
-        assert!(!route.answers(&other));
+        assert!(!route.is_serving(&other));
     }
 
     #[test]
     fn a_named_port_must_exist_on_the_pod_with_its_protocol() {
         let snapshot = snapshot(SERVICES);
-        let route = pods(&snapshot, "gpustack-operator-worker", Some(443));
+        let route = pod_route(&snapshot, "gpustack-operator-worker", Some(443));
         let mut pod = worker("{conditions: [{type: Ready, status: 'True'}]}");
         pod.spec.containers[0].ports[0].protocol = "UDP".to_owned();
-        assert!(!route.answers(&pod));
+        assert!(!route.is_serving(&pod));
         pod.spec.containers[0].ports[0].protocol = "TCP".to_owned();
-        assert!(route.answers(&pod));
+        assert!(route.is_serving(&pod));
         // An init container's port counts only if the container is a sidecar.
         pod.spec.init_containers = std::mem::take(&mut pod.spec.containers);
-        assert!(!route.answers(&pod));
+        assert!(!route.is_serving(&pod));
         pod.spec.init_containers[0].restart_policy = Some("Always".to_owned());
-        assert!(route.answers(&pod));
+        assert!(route.is_serving(&pod));
     }
 
     #[test]
     fn a_numbered_port_needs_no_declaration() {
         let snapshot = snapshot(SERVICES);
-        let route = pods(&snapshot, "kueue-webhook-service", None);
+        let route = pod_route(&snapshot, "kueue-webhook-service", None);
         let kueue = pod("{metadata: {namespace: gpustack-system, labels: {control-plane: \
                 controller-manager}}, spec: {nodeName: a, containers: [{name: manager}]}, status: \
                 {conditions: [{type: Ready, status: 'True'}]}}");
-        assert!(route.answers(&kueue));
+        assert!(route.is_serving(&kueue));
     }
 
     #[test]
     fn an_unready_pod_answers_where_it_is_published() {
         let snapshot = snapshot(SERVICES);
-        let route = pods(&snapshot, "unready", None);
+        let route = pod_route(&snapshot, "unready", None);
         assert!(route.publishes_not_ready());
         let unready = |ip: &str| {
             pod(&format!(
@@ -410,14 +411,15 @@ status: {status}"
                     a}}, status: {{podIP: '{ip}'}}}}"
             ))
         };
-        assert!(route.answers(&unready("10.1.1.1")));
-        assert!(!route.answers(&unready("")));
+        assert!(route.is_serving(&unready("10.1.1.1")));
+        assert!(!route.is_serving(&unready("")));
     }
 
     #[test]
     fn missing_service_or_port_is_broken() {
         let snapshot = snapshot(SERVICES);
-        let why = |name, port| broken(&route(&snapshot, "gpustack-system", name, port));
+        let why =
+            |name, port| broken_reason(&resolve_route(&snapshot, "gpustack-system", name, port));
         assert_eq!(
             why("kueue-webhook-service", Some(8443)),
             "Service gpustack-system/kueue-webhook-service has no port 8443"
@@ -434,14 +436,18 @@ status: {status}"
                     [{{name: c, command: [kube-apiserver, {words}]}}]}}\n"
             )
         };
-        let said =
-            |yaml: &str, name: &str| match route(&snapshot(yaml), "gpustack-system", name, None) {
-                Route::External(name) => format!("external {name}"),
-                Route::Pods(_) => "pods".to_owned(),
-                Route::Broken(why) => why,
-                Route::Unknown(missing) => format!("? {missing}"),
-                Route::Slices(_) => "slices".to_owned(),
-            };
+        let said = |yaml: &str, name: &str| match resolve_route(
+            &snapshot(yaml),
+            "gpustack-system",
+            name,
+            None,
+        ) {
+            Route::External(name) => format!("external {name}"),
+            Route::Pods(_) => "pods".to_owned(),
+            Route::Broken(why) => why,
+            Route::Unknown(missing) => format!("? {missing}"),
+            Route::Slices(_) => "slices".to_owned(),
+        };
         let default = server("a", "--enable-aggregator-routing=false");
         let routing = server("a", "--enable-aggregator-routing=true");
         assert!(said(SERVICES, "headless").starts_with("? "), "{}", said(SERVICES, "headless"));
@@ -461,7 +467,7 @@ status: {status}"
     #[test]
     fn service_without_selector_uses_endpoint_slices() {
         let snapshot = snapshot(SERVICES);
-        match route(&snapshot, "gpustack-system", "fake", None) {
+        match resolve_route(&snapshot, "gpustack-system", "fake", None) {
             Route::Slices(ready) => {
                 let addresses: Vec<_> =
                     ready.iter().map(|endpoint| endpoint.addresses[0].as_str()).collect();
@@ -475,7 +481,7 @@ status: {status}"
     fn unread_objects_give_unknown() {
         let empty = Snapshot::default();
         assert!(matches!(
-            route(&empty, "gpustack-system", "kueue-webhook-service", None),
+            resolve_route(&empty, "gpustack-system", "kueue-webhook-service", None),
             Route::Unknown(_)
         ));
         let mut partial = Snapshot::default();
@@ -486,7 +492,7 @@ status: {status}"
             .unwrap(),
         );
         assert!(
-            matches!(route(&partial, "n", "fake", None), Route::Unknown(missing) if missing.kind == crate::cluster::kinds::Kind::EndpointSlice)
+            matches!(resolve_route(&partial, "n", "fake", None), Route::Unknown(missing) if missing.kind == crate::cluster::kinds::Kind::EndpointSlice)
         );
     }
 
@@ -511,7 +517,7 @@ status: {status}"
             ("addresses: ['']", &format!("{{{metadata}}}"), false),
         ] {
             let read: Endpoint = serde_saphyr::from_str(&format!("{{{endpoint}}}")).unwrap();
-            assert_eq!(is_pod(&read, "n", &pod(pod_yaml)), same, "{endpoint} {pod_yaml}");
+            assert_eq!(endpoint_is_pod(&read, "n", &pod(pod_yaml)), same, "{endpoint} {pod_yaml}");
         }
     }
 }

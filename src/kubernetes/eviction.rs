@@ -20,16 +20,16 @@ pub struct Allowance {
     /// Whether the status is from an older generation of the spec.
     pub stale: bool,
     /// Whether `disruptedPods` has more than [`MAX_DISRUPTED_PODS`] entries.
-    pub overfull: bool,
+    pub too_many_disrupted: bool,
 }
 
 /// The response to an eviction request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum EvictionResponse {
     /// Accepted without changing `disruptionsAllowed`.
     Accepted,
     /// Accepted, and `disruptionsAllowed` is decremented.
-    AcceptedAtACost,
+    AcceptedUsingBudget,
     /// 429: kubectl retries every five seconds.
     TooManyRequests,
     /// 403: kubectl gives up on the pod.
@@ -40,7 +40,7 @@ pub enum Answer {
 
 /// Returns whether the API evicts the pod without checking PDBs (`canIgnorePDB`).
 pub fn ignores_budgets(pod: &Pod) -> bool {
-    pod.finished() || pod.status.phase == "Pending" || pod.metadata.terminating()
+    pod.is_finished() || pod.status.phase == "Pending" || pod.metadata.is_terminating()
 }
 
 /// Returns whether a PDB selects the pod. An empty selector matches every pod in the namespace, and
@@ -56,28 +56,28 @@ pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
 
 /// Returns the response for a pod that is subject to PDBs, given those that select it and their
 /// current status.
-pub fn answer(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> Answer {
+pub fn respond(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> EvictionResponse {
     let (budget, now) = match budgets {
-        [] => return Answer::Accepted,
+        [] => return EvictionResponse::Accepted,
         [only] => only,
-        _ => return Answer::Overlap,
+        _ => return EvictionResponse::Overlap,
     };
     if !ready {
         // Under the default policy, `IfHealthyBudget`, an unready pod is evicted without using the
         // budget only while the PDB is satisfied.
         let always = budget.spec.unhealthy_pod_eviction_policy.as_deref() == Some("AlwaysAllow");
         if always || (now.healthy >= now.desired && now.desired > 0) {
-            return Answer::Accepted;
+            return EvictionResponse::Accepted;
         }
     }
     if now.stale {
-        Answer::TooManyRequests
-    } else if now.allowed < 0 || now.overfull {
-        Answer::Forbidden
+        EvictionResponse::TooManyRequests
+    } else if now.allowed < 0 || now.too_many_disrupted {
+        EvictionResponse::Forbidden
     } else if now.allowed == 0 {
-        Answer::TooManyRequests
+        EvictionResponse::TooManyRequests
     } else {
-        Answer::AcceptedAtACost
+        EvictionResponse::AcceptedUsingBudget
     }
 }
 
@@ -91,47 +91,62 @@ mod tests {
         budget
     }
 
-    fn numbers(allowed: i64, healthy: i64, desired: i64) -> Allowance {
+    fn allowance(allowed: i64, healthy: i64, desired: i64) -> Allowance {
         Allowance { allowed, healthy, desired, ..Allowance::default() }
     }
 
     #[test]
-    fn a_ready_pod_costs_an_allowance() {
+    fn evicting_a_ready_pod_uses_a_disruption() {
         let budget = budget(None);
-        assert_eq!(answer(true, &[(&budget, numbers(1, 3, 2))]), Answer::AcceptedAtACost);
-        assert_eq!(answer(true, &[(&budget, numbers(0, 2, 2))]), Answer::TooManyRequests);
-        assert_eq!(answer(true, &[]), Answer::Accepted);
+        assert_eq!(
+            respond(true, &[(&budget, allowance(1, 3, 2))]),
+            EvictionResponse::AcceptedUsingBudget
+        );
+        assert_eq!(
+            respond(true, &[(&budget, allowance(0, 2, 2))]),
+            EvictionResponse::TooManyRequests
+        );
+        assert_eq!(respond(true, &[]), EvictionResponse::Accepted);
     }
 
     #[test]
     fn two_budgets_are_an_error_whatever_they_allow() {
         let budget = budget(None);
         assert_eq!(
-            answer(true, &[(&budget, numbers(1, 2, 1)), (&budget, numbers(1, 2, 1))]),
-            Answer::Overlap
+            respond(true, &[(&budget, allowance(1, 2, 1)), (&budget, allowance(1, 2, 1))]),
+            EvictionResponse::Overlap
         );
     }
 
     #[test]
     fn unready_pod_bypasses_only_a_satisfied_budget() {
         let default = budget(None);
-        assert_eq!(answer(false, &[(&default, numbers(0, 2, 2))]), Answer::Accepted);
-        assert_eq!(answer(false, &[(&default, numbers(0, 1, 2))]), Answer::TooManyRequests);
-        assert_eq!(answer(false, &[(&default, numbers(0, 0, 0))]), Answer::TooManyRequests);
+        assert_eq!(respond(false, &[(&default, allowance(0, 2, 2))]), EvictionResponse::Accepted);
+        assert_eq!(
+            respond(false, &[(&default, allowance(0, 1, 2))]),
+            EvictionResponse::TooManyRequests
+        );
+        assert_eq!(
+            respond(false, &[(&default, allowance(0, 0, 0))]),
+            EvictionResponse::TooManyRequests
+        );
         let always = budget(Some("AlwaysAllow"));
-        assert_eq!(answer(false, &[(&always, numbers(0, 1, 2))]), Answer::Accepted);
+        assert_eq!(respond(false, &[(&always, allowance(0, 1, 2))]), EvictionResponse::Accepted);
     }
 
     #[test]
     fn a_stale_status_refuses_before_anything_is_counted() {
         let budget = budget(None);
-        let stale = Allowance { stale: true, ..numbers(1, 3, 2) };
-        assert_eq!(answer(true, &[(&budget, stale)]), Answer::TooManyRequests);
+        let stale = Allowance { stale: true, ..allowance(1, 3, 2) };
+        assert_eq!(respond(true, &[(&budget, stale)]), EvictionResponse::TooManyRequests);
         assert_eq!(
-            answer(true, &[(&budget, Allowance { overfull: true, ..numbers(1, 3, 2) })]),
-            Answer::Forbidden
+            respond(
+                true,
+                &[(&budget, Allowance { too_many_disrupted: true, ..allowance(1, 3, 2) })]
+            ),
+            EvictionResponse::Forbidden
         );
-        assert_eq!(answer(true, &[(&budget, numbers(-1, 3, 2))]), Answer::Forbidden);
+        assert_eq!(respond(true, &[(&budget, allowance(-1, 3, 2))]), EvictionResponse::Forbidden);
     }
 
     #[test]

@@ -5,7 +5,7 @@
 
 use crate::cluster::objects::{Container, PodSpec, PortRef, Probe};
 
-use super::scheduling::node_ports::{declared, lasting};
+use super::scheduling::node_ports::{declared_ports, long_running_containers};
 
 /// A port that a pod binds on its node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -16,7 +16,7 @@ pub struct BoundPort {
     /// Bind address. Empty means all addresses.
     pub address: String,
     /// Human-readable source of the information.
-    pub from: String,
+    pub source: String,
     /// Whether the port is declared in the pod spec, and so visible to the scheduler.
     pub declared: bool,
 }
@@ -24,14 +24,14 @@ pub struct BoundPort {
 /// Returns every port that pods with this spec bind on their node. Each is listed once, with its
 /// most reliable source: a declaration, then an argument, then a probe. Without `hostNetwork`, only
 /// declared host ports count.
-pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
+pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
     let mut bound: Vec<BoundPort> = Vec::new();
-    for port in declared(spec) {
+    for port in declared_ports(spec) {
         let known = BoundPort {
             port: u16::try_from(port.port).unwrap_or(0),
             protocol: port.protocol.to_owned(),
             address: normalize_address(port.address).to_owned(),
-            from: format!("declared by container {}", port.container),
+            source: format!("declared by container {}", port.container),
             declared: true,
         };
         // The same port on two addresses counts as two bindings.
@@ -47,7 +47,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
     if !spec.host_network {
         return bound;
     }
-    let arguments = lasting(spec).flat_map(|container| {
+    let arguments = long_running_containers(spec).flat_map(|container| {
         parse_flags(container).into_iter().filter_map(move |(flag, value)| {
             let (address, port) = listen_address(&flag, &value)?;
             Some((
@@ -57,7 +57,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
             ))
         })
     });
-    let probes = lasting(spec).flat_map(|container| {
+    let probes = long_running_containers(spec).flat_map(|container| {
         let probes = [
             ("liveness", &container.liveness_probe),
             ("readiness", &container.readiness_probe),
@@ -74,7 +74,7 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
                 port,
                 protocol: "TCP".to_owned(),
                 address,
-                from,
+                source: from,
                 declared: false,
             });
         }
@@ -82,14 +82,14 @@ pub fn bound(spec: &PodSpec) -> Vec<BoundPort> {
     bound
 }
 
-/// Returns the ports from [`bound`] that the scheduler cannot see.
-pub fn undeclared(spec: &PodSpec) -> Vec<BoundPort> {
-    bound(spec).into_iter().filter(|port| !port.declared).collect()
+/// Returns the ports from [`bound_ports`] that the scheduler cannot see.
+pub fn undeclared_ports(spec: &PodSpec) -> Vec<BoundPort> {
+    bound_ports(spec).into_iter().filter(|port| !port.declared).collect()
 }
 
 /// Returns whether two bindings conflict: they have the same port and protocol, and either the same
 /// address or a wildcard.
-pub fn collide(a: &BoundPort, b: &BoundPort) -> bool {
+pub fn ports_conflict(a: &BoundPort, b: &BoundPort) -> bool {
     a.port == b.port
         && a.protocol == b.protocol
         && (a.address == b.address || a.address.is_empty() || b.address.is_empty())
@@ -214,15 +214,15 @@ mod tests {
         serde_yaml::from_str(yaml).unwrap()
     }
 
-    fn short(spec: &PodSpec) -> Vec<String> {
-        bound(spec)
+    fn describe_ports(spec: &PodSpec) -> Vec<String> {
+        bound_ports(spec)
             .iter()
-            .map(|port| format!("{}:{}/{} {}", port.address, port.port, port.protocol, port.from))
+            .map(|port| format!("{}:{}/{} {}", port.address, port.port, port.protocol, port.source))
             .collect()
     }
 
     #[test]
-    fn arguments() {
+    fn parses_listen_arguments() {
         for (flag, value, expected) in [
             ("--http-endpoint", "localhost:29652", Some(("127.0.0.1", 29652))),
             ("--secure-port", "32443", Some(("", 32443))),
@@ -275,7 +275,7 @@ containers:
     #[test]
     fn a_host_network_pod_binds_what_it_names() {
         assert_eq!(
-            short(&spec(STORAGE)),
+            describe_ports(&spec(STORAGE)),
             [
                 ":9000/TCP declared by container driver",
                 ":53/UDP declared by container driver",
@@ -286,7 +286,7 @@ containers:
                 ":7001/TCP liveness probe of container other",
             ]
         );
-        assert_eq!(undeclared(&spec(STORAGE)).len(), 4);
+        assert_eq!(undeclared_ports(&spec(STORAGE)).len(), 4);
     }
 
     #[test]
@@ -295,8 +295,8 @@ containers:
             "containerPort: 9000",
             "containerPort: 9000, hostPort: 80, hostIP: 127.0.0.1",
         ));
-        assert_eq!(short(&pod), ["127.0.0.1:80/TCP declared by container driver"]);
-        assert!(undeclared(&pod).is_empty());
+        assert_eq!(describe_ports(&pod), ["127.0.0.1:80/TCP declared by container driver"]);
+        assert!(undeclared_ports(&pod).is_empty());
     }
 
     #[test]
@@ -305,7 +305,7 @@ containers:
             "hostNetwork: true\ncontainers: [{name: a, livenessProbe: {httpGet: {host: localhost, \
                 port: 29652}}}]",
         );
-        assert_eq!(short(&pod), ["127.0.0.1:29652/TCP liveness probe of container a"]);
+        assert_eq!(describe_ports(&pod), ["127.0.0.1:29652/TCP liveness probe of container a"]);
     }
 
     fn port() -> impl Strategy<Value = BoundPort> {
@@ -316,7 +316,7 @@ containers:
                 port,
                 protocol: protocol.to_owned(),
                 address: address.to_owned(),
-                from: String::new(),
+                source: String::new(),
                 declared,
             },
         )
@@ -325,19 +325,19 @@ containers:
     proptest! {
         #[test]
         fn collisions_are_mutual(a in port(), b in port()) {
-            prop_assert_eq!(collide(&a, &b), collide(&b, &a));
-            prop_assert!(collide(&a, &a));
+            prop_assert_eq!(ports_conflict(&a, &b), ports_conflict(&b, &a));
+            prop_assert!(ports_conflict(&a, &a));
             let everywhere = BoundPort { address: String::new(), ..a.clone() };
-            prop_assert_eq!(collide(&everywhere, &b), a.port == b.port && a.protocol == b.protocol);
+            prop_assert_eq!(ports_conflict(&everywhere, &b), a.port == b.port && a.protocol == b.protocol);
             let apart = a.address != b.address && !a.address.is_empty() && !b.address.is_empty();
-            prop_assert!(!apart || !collide(&a, &b));
+            prop_assert!(!apart || !ports_conflict(&a, &b));
         }
 
         #[test]
         fn never_panics(words in prop::collection::vec("-{0,2}[a-z.-]{0,8}(port|address)?=?[^ \
             ]{0,8}", 0..6)) {
             let container = Container { args: words.into(), ..Default::default() };
-            let _ = bound(&PodSpec { host_network: true, containers: vec![container].into(), ..Default::default() });
+            let _ = bound_ports(&PodSpec { host_network: true, containers: vec![container].into(), ..Default::default() });
         }
     }
 
@@ -349,6 +349,6 @@ containers:
 - {name: a, ports: [{containerPort: 80}, {containerPort: 80}, {containerPort: 70000}]}
 - {name: b, livenessProbe: {tcpSocket: {port: 0}}}",
         );
-        assert_eq!(short(&pod), [":80/TCP declared by container a"]);
+        assert_eq!(describe_ports(&pod), [":80/TCP declared by container a"]);
     }
 }

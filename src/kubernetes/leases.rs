@@ -16,7 +16,7 @@ const CERT_MANAGER_SUFFIX: &str = "-external-cert-manager-controller";
 
 /// The format of a Lease's `holderIdentity`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum HolderForm {
+pub enum HolderFormat {
     /// `<pod>_<uuid>`.
     PodAndUuid,
     /// The pod's name.
@@ -67,10 +67,10 @@ impl<'a> Holder<'a> {
 ///
 /// `candidate` selects the pods that take part in the election. It is only used to find the pod
 /// when the identity names a node.
-pub fn holder<'a>(
+pub fn resolve_holder<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
-    form: HolderForm,
+    form: HolderFormat,
     candidate: &dyn Fn(&Pod) -> bool,
 ) -> Holder<'a> {
     let identity = lease.spec.holder_identity.as_str();
@@ -78,22 +78,22 @@ pub fn holder<'a>(
     if identity.is_empty() {
         return Holder::Released;
     }
-    let before_uuid = before_uuid(identity);
+    let before_uuid = strip_uuid_suffix(identity);
     let found = match form {
-        HolderForm::PodAndUuid => pods_named(snapshot, namespace, before_uuid),
-        HolderForm::Pod => pods_named(snapshot, namespace, Some(identity)),
-        HolderForm::NodeAndUuid => {
+        HolderFormat::PodAndUuid => pods_named(snapshot, namespace, before_uuid),
+        HolderFormat::Pod => pods_named(snapshot, namespace, Some(identity)),
+        HolderFormat::NodeAndUuid => {
             nodes_named(snapshot, before_uuid, |name, wanted| name.eq_ignore_ascii_case(wanted))
         }
-        HolderForm::SanitizedNode => nodes_named(snapshot, Some(identity), sanitizes_to),
-        HolderForm::Unknown => match_any_form(snapshot, namespace, identity, before_uuid),
+        HolderFormat::SanitizedNode => nodes_named(snapshot, Some(identity), sanitizes_to),
+        HolderFormat::Unknown => match_any_form(snapshot, namespace, identity, before_uuid),
     };
     match found {
         Err(missing) => Holder::Unknown(missing),
         Ok(found) => match found.as_slice() {
             [] => Holder::Unmatched(format!("no pod or node fits the holder {identity:?}")),
-            [Match::Pod(pod)] => Holder::Pod(pod),
-            [Match::Node(node)] => {
+            [HolderMatch::Pod(pod)] => Holder::Pod(pod),
+            [HolderMatch::Node(node)] => {
                 Holder::Node(node, only_candidate(snapshot, lease, node, candidate))
             }
             _ => {
@@ -103,19 +103,19 @@ pub fn holder<'a>(
     }
 }
 
-/// Like [`holder`] for an identity of unknown format, but falls back to the pods of other
+/// Like [`resolve_holder`] for an identity of unknown format, but falls back to the pods of other
 /// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
 pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
-    let found = holder(snapshot, lease, HolderForm::Unknown, &|_| false);
+    let found = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
     // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
     if !matches!(found, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
         return found;
     }
     let identity = lease.spec.holder_identity.as_str();
-    let name = before_uuid(identity).or(identity.strip_suffix(CERT_MANAGER_SUFFIX));
+    let name = strip_uuid_suffix(identity).or(identity.strip_suffix(CERT_MANAGER_SUFFIX));
     let name = name.unwrap_or(identity);
-    let pods = snapshot.pods.seen().iter();
-    let mut pods = pods.filter(|pod| host_name(&pod.metadata.name) == name && !pod.finished());
+    let pods = snapshot.pods.loaded().iter();
+    let mut pods = pods.filter(|pod| host_name(&pod.metadata.name) == name && !pod.is_finished());
     match (pods.next(), pods.next()) {
         (Some(pod), None) => Holder::Pod(pod),
         _ => found,
@@ -129,18 +129,21 @@ pub fn is_heartbeat(lease: &Lease) -> bool {
     lease.metadata.namespace == "kube-node-lease"
         || labels.contains_key("apiserver.kubernetes.io/identity")
         // Kubernetes 1.26 used this label instead.
-        || labels.text("k8s.io/component") == Some("kube-apiserver")
+        || labels.get_str("k8s.io/component") == Some("kube-apiserver")
 }
 
 /// Returns the workload whose pod held the Lease, if that pod is gone but the workload still runs.
 pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> {
     let namespace = lease.metadata.namespace.as_str();
-    if !matches!(holder(snapshot, lease, HolderForm::Unknown, &|_| false), Holder::Unmatched(_)) {
+    if !matches!(
+        resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false),
+        Holder::Unmatched(_)
+    ) {
         return None;
     }
     let identity = lease.spec.holder_identity.as_str();
     workload_of_pod_name(snapshot, namespace, identity)
-        .or_else(|| workload_of_pod_name(snapshot, namespace, before_uuid(identity)?))
+        .or_else(|| workload_of_pod_name(snapshot, namespace, strip_uuid_suffix(identity)?))
 }
 
 /// Infers a workload with replicas from a pod name: `<StatefulSet>-<ordinal>` or
@@ -163,7 +166,7 @@ fn workload_of_pod_name(snapshot: &Snapshot, namespace: &str, pod: &str) -> Opti
 }
 
 /// A pod or node that matches a holder identity.
-enum Match<'a> {
+enum HolderMatch<'a> {
     Pod(&'a Pod),
     Node(&'a str),
 }
@@ -172,14 +175,18 @@ fn pods_named<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     name: Option<&str>,
-) -> Result<Vec<Match<'a>>, NotRead> {
+) -> Result<Vec<HolderMatch<'a>>, NotRead> {
     let Some(name) = name else { return Ok(Vec::new()) };
     // An exact pod name is unique. A name truncated to hostname length may match several pods.
     if let Some(pod) = snapshot.pods.find(namespace, name) {
-        return Ok(vec![Match::Pod(pod)]);
+        return Ok(vec![HolderMatch::Pod(pod)]);
     }
     let pods = snapshot.pods.in_namespace(namespace)?;
-    Ok(pods.iter().filter(|pod| host_name(&pod.metadata.name) == name).map(Match::Pod).collect())
+    Ok(pods
+        .iter()
+        .filter(|pod| host_name(&pod.metadata.name) == name)
+        .map(HolderMatch::Pod)
+        .collect())
 }
 
 /// Returns the hostname that the kubelet derives from a pod name (`pkg/kubelet/kubelet_pods.go`,
@@ -192,20 +199,20 @@ fn nodes_named<'a>(
     snapshot: &'a Snapshot,
     wanted: Option<&str>,
     same: impl Fn(&str, &str) -> bool,
-) -> Result<Vec<Match<'a>>, NotRead> {
+) -> Result<Vec<HolderMatch<'a>>, NotRead> {
     let Some(wanted) = wanted else { return Ok(Vec::new()) };
     match snapshot.nodes.all() {
         Ok(nodes) => Ok(nodes
             .iter()
-            .filter(|node| names(node).any(|name| same(name, wanted)))
-            .map(|node| Match::Node(&node.metadata.name))
+            .filter(|node| node_identities(node).any(|name| same(name, wanted)))
+            .map(|node| HolderMatch::Node(&node.metadata.name))
             .collect()),
         // Fall back to the node names in pod specs. That list is incomplete, so finding no match
         // proves nothing.
         Err(missing) => {
             let mut found: Vec<&str> = snapshot
                 .pods
-                .seen()
+                .loaded()
                 .iter()
                 .filter_map(Pod::node)
                 .filter(|name| same(name, wanted))
@@ -215,15 +222,15 @@ fn nodes_named<'a>(
             if found.is_empty() {
                 Err(missing)
             } else {
-                Ok(found.into_iter().map(Match::Node).collect())
+                Ok(found.into_iter().map(HolderMatch::Node).collect())
             }
         }
     }
 }
 
 /// Returns the node's name and hostnames, any of which a process on it may use as its identity.
-fn names(node: &Node) -> impl Iterator<Item = &str> {
-    let label = node.metadata.labels.text("kubernetes.io/hostname");
+fn node_identities(node: &Node) -> impl Iterator<Item = &str> {
+    let label = node.metadata.labels.get_str("kubernetes.io/hostname");
     let addresses = node
         .status
         .addresses
@@ -235,7 +242,7 @@ fn names(node: &Node) -> impl Iterator<Item = &str> {
 
 /// Sanitizes a name for a Lease as `csi-lib-utils` does, including the `X` that it appends after a
 /// trailing `-` (`leaderelection/leader_election.go`, `sanitizeName`).
-pub fn sanitized(name: &str) -> String {
+pub fn sanitize_name(name: &str) -> String {
     let mut text: String = name
         .chars()
         .map(|character| if character.is_ascii_alphanumeric() { character } else { '-' })
@@ -246,7 +253,7 @@ pub fn sanitized(name: &str) -> String {
     text
 }
 
-/// Returns whether [`sanitized`] turns `name` into `text`, ignoring case and without allocating.
+/// Returns whether [`sanitize_name`] turns `name` into `text`, ignoring case and without allocating.
 fn sanitizes_to(name: &str, text: &str) -> bool {
     let mut left = text.chars();
     let mut last = None;
@@ -261,7 +268,7 @@ fn sanitizes_to(name: &str, text: &str) -> bool {
     rest.eq_ignore_ascii_case(if last == Some('-') { "X" } else { "" })
 }
 
-fn before_uuid(identity: &str) -> Option<&str> {
+fn strip_uuid_suffix(identity: &str) -> Option<&str> {
     identity.rsplit_once('_').map(|(name, _)| name).filter(|name| !name.is_empty())
 }
 
@@ -272,15 +279,16 @@ fn identity_host(identity: &str) -> Option<&str> {
 
 /// Index from the lowercased parts of holder identities to positions in a list of Leases.
 #[derive(Debug)]
-pub struct ByHolder(HashMap<String, Vec<usize>>);
+pub struct HolderIndex(HashMap<String, Vec<usize>>);
 
-impl ByHolder {
+impl HolderIndex {
     /// Builds the index.
     pub fn new(leases: &[Lease]) -> Self {
         let mut known: HashMap<String, Vec<usize>> = HashMap::new();
         for (index, lease) in leases.iter().enumerate() {
             let identity = lease.spec.holder_identity.to_ascii_lowercase();
-            let parts = [Some(identity.as_str()), before_uuid(&identity), identity_host(&identity)];
+            let parts =
+                [Some(identity.as_str()), strip_uuid_suffix(&identity), identity_host(&identity)];
             for part in parts.into_iter().flatten() {
                 known.entry(part.to_owned()).or_default().push(index);
             }
@@ -288,9 +296,9 @@ impl ByHolder {
         Self(known)
     }
 
-    /// Returns the Leases that one of the pods may hold. For any other Lease, [`holder`] returns
+    /// Returns the Leases that one of the pods may hold. For any other Lease, [`resolve_holder`] returns
     /// neither one of these pods nor one of their nodes.
-    pub fn of<'a>(
+    pub fn possibly_held_by<'a>(
         &self,
         snapshot: &Snapshot,
         pods: impl Iterator<Item = &'a Pod>,
@@ -305,10 +313,10 @@ impl ByHolder {
             nodes.extend(pod.node());
         }
         for node in nodes {
-            let others = snapshot.nodes.find("", node).into_iter().flat_map(names);
+            let others = snapshot.nodes.find("", node).into_iter().flat_map(node_identities);
             for name in std::iter::once(node).chain(others) {
                 look_up(name);
-                look_up(&sanitized(name));
+                look_up(&sanitize_name(name));
             }
         }
         found
@@ -321,15 +329,18 @@ fn match_any_form<'a>(
     namespace: &str,
     identity: &str,
     before_uuid: Option<&str>,
-) -> Result<Vec<Match<'a>>, NotRead> {
-    let mut found: Vec<Match<'a>> = Vec::new();
+) -> Result<Vec<HolderMatch<'a>>, NotRead> {
+    let mut found: Vec<HolderMatch<'a>> = Vec::new();
     for name in [Some(identity), before_uuid] {
         found.extend(pods_named(snapshot, namespace, name)?);
     }
     if let Some(address) = identity_host(identity) {
-        let here =
-            |pod: &&Pod| pod.status.pod_ip == address && !pod.finished() && !pod.spec.host_network;
-        found.extend(snapshot.pods.in_namespace(namespace)?.iter().filter(here).map(Match::Pod));
+        let here = |pod: &&Pod| {
+            pod.status.pod_ip == address && !pod.is_finished() && !pod.spec.host_network
+        };
+        found.extend(
+            snapshot.pods.in_namespace(namespace)?.iter().filter(here).map(HolderMatch::Pod),
+        );
     }
     for name in [Some(identity), before_uuid] {
         match nodes_named(snapshot, name, |name, wanted| {
@@ -347,7 +358,7 @@ fn match_any_form<'a>(
 
 /// Returns the election candidates on a node. If the node's pods were not all read, only the
 /// Lease's namespace is searched. If that was not read either, the result is empty.
-pub fn candidates<'a>(
+pub fn candidates_on_node<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
     node: &'a str,
@@ -357,7 +368,11 @@ pub fn candidates<'a>(
     let (all, own) =
         (snapshot.pods.on_node(node).is_ok(), snapshot.pods.in_namespace(namespace).is_ok());
     let counts = move |pod: &&Pod| all || own && pod.metadata.namespace == namespace;
-    snapshot.pods.seen_on(node).filter(counts).filter(move |pod| !pod.finished() && candidate(pod))
+    snapshot
+        .pods
+        .loaded_on_node(node)
+        .filter(counts)
+        .filter(move |pod| !pod.is_finished() && candidate(pod))
 }
 
 /// Returns the only candidate on the node, or `None` if there are several, there are none, or the
@@ -368,12 +383,12 @@ fn only_candidate<'a>(
     node: &'a str,
     candidate: &dyn Fn(&Pod) -> bool,
 ) -> Option<&'a Pod> {
-    let mut pods = candidates(snapshot, lease, node, candidate);
+    let mut pods = candidates_on_node(snapshot, lease, node, candidate);
     pods.next().filter(|_| pods.next().is_none())
 }
 
 /// Returns whether the Lease has expired, or `None` if the snapshot time or `renewTime` is missing.
-pub fn stale(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
+pub fn is_expired(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
     let age = age_seconds(snapshot, lease)?;
     Some(age > lease.spec.lease_duration_seconds)
 }
@@ -389,7 +404,7 @@ mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
-    use crate::kubernetes::testing::{snapshot, without};
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     const CLUSTER: &str = "
 {apiVersion: v1, kind: Node, metadata: {name: cp-1.example.org, labels: {kubernetes.io/hostname: cp-1}}}
@@ -416,7 +431,7 @@ mod tests {
         snapshot: &Snapshot,
         namespace: &str,
         identity: &str,
-        form: HolderForm,
+        form: HolderFormat,
     ) -> String {
         let lease: Lease = serde_saphyr::from_str(&format!(
             "{{metadata: {{name: l, namespace: {namespace}}}, spec: {{holderIdentity: \
@@ -425,7 +440,7 @@ mod tests {
         .unwrap();
         let master =
             |pod: &Pod| pod.metadata.labels.get("role").is_some_and(|role| role == "master");
-        match holder(snapshot, &lease, form, &master) {
+        match resolve_holder(snapshot, &lease, form, &master) {
             Holder::Released => "released".to_owned(),
             Holder::Pod(pod) => format!("pod {}", pod.metadata.name),
             Holder::Node(node, pod) => {
@@ -438,60 +453,60 @@ mod tests {
 
     #[test]
     fn node_identity_resolves_with_only_the_lease_namespace_read() {
-        let mut cluster = without(&[Kind::Pod], CLUSTER);
+        let mut cluster = snapshot_without(&[Kind::Pod], CLUSTER);
         let scope = crate::cluster::snapshot::Scope::Namespace("gpustack-system".to_owned());
-        cluster.objects.cover(Kind::Pod, scope, Ok(()));
+        cluster.objects.record_coverage(Kind::Pod, scope, Ok(()));
         let describe_holder = describe_holder(
             &cluster,
             "gpustack-system",
             &format!("cp-1_{UUID}"),
-            HolderForm::NodeAndUuid,
+            HolderFormat::NodeAndUuid,
         );
         assert_eq!(describe_holder, "node cp-1.example.org master-a");
     }
 
     #[test]
-    fn known_forms() {
+    fn resolves_known_identity_formats() {
         let cluster = snapshot(CLUSTER);
         let describe_holder =
             |identity: &str, form| describe_holder(&cluster, "gpustack-system", identity, form);
-        assert_eq!(describe_holder("", HolderForm::PodAndUuid), "released");
+        assert_eq!(describe_holder("", HolderFormat::PodAndUuid), "released");
         assert_eq!(
             describe_holder(
                 &format!("kueue-controller-manager-6d5f-x7k2p_{UUID}"),
-                HolderForm::PodAndUuid
+                HolderFormat::PodAndUuid
             ),
             "pod kueue-controller-manager-6d5f-x7k2p"
         );
         assert_eq!(
-            describe_holder("kueue-controller-manager-6d5f-x7k2p", HolderForm::PodAndUuid),
+            describe_holder("kueue-controller-manager-6d5f-x7k2p", HolderFormat::PodAndUuid),
             "no pod or node"
         );
-        assert_eq!(describe_holder("master-a", HolderForm::Pod), "pod master-a");
+        assert_eq!(describe_holder("master-a", HolderFormat::Pod), "pod master-a");
         assert_eq!(
-            describe_holder(&format!("cp-1.example.org_{UUID}"), HolderForm::NodeAndUuid),
+            describe_holder(&format!("cp-1.example.org_{UUID}"), HolderFormat::NodeAndUuid),
             "node cp-1.example.org master-a"
         );
         assert_eq!(
-            describe_holder(&format!("cp-2_{UUID}"), HolderForm::NodeAndUuid),
+            describe_holder(&format!("cp-2_{UUID}"), HolderFormat::NodeAndUuid),
             "node cp-2 -"
         );
         assert_eq!(
-            describe_holder("cp-1-example-org", HolderForm::SanitizedNode),
+            describe_holder("cp-1-example-org", HolderFormat::SanitizedNode),
             "node cp-1.example.org master-a"
         );
         assert_eq!(
-            describe_holder("cp-1", HolderForm::SanitizedNode),
+            describe_holder("cp-1", HolderFormat::SanitizedNode),
             "node cp-1.example.org master-a"
         );
-        assert_eq!(describe_holder("cp-9", HolderForm::SanitizedNode), "no pod or node");
+        assert_eq!(describe_holder("cp-9", HolderFormat::SanitizedNode), "no pod or node");
     }
 
     #[test]
     fn unknown_forms_are_never_guessed() {
         let cluster = snapshot(CLUSTER);
         let describe_holder = |namespace: &str, identity: &str| {
-            describe_holder(&cluster, namespace, identity, HolderForm::Unknown)
+            describe_holder(&cluster, namespace, identity, HolderFormat::Unknown)
         };
         assert_eq!(describe_holder("gpustack-system", &format!("master-a_{UUID}")), "pod master-a");
         assert_eq!(describe_holder("gpustack-system", "master-a"), "pod master-a");
@@ -516,7 +531,7 @@ mod tests {
                 {{nodeName: a}}}}"
         ));
         assert_eq!(
-            describe_holder(&cluster, "n", &"s".repeat(63), HolderForm::Pod),
+            describe_holder(&cluster, "n", &"s".repeat(63), HolderFormat::Pod),
             format!("pod {name}")
         );
     }
@@ -528,33 +543,36 @@ mod tests {
                 Node, metadata: {name: a-b}}",
         );
         assert_eq!(
-            describe_holder(&cluster, "n", "a-b", HolderForm::SanitizedNode),
+            describe_holder(&cluster, "n", "a-b", HolderFormat::SanitizedNode),
             "more than one pod or node"
         );
     }
 
     #[test]
     fn unread_pods_or_nodes_give_unknown() {
-        let unread = without(&[Kind::Pod, Kind::Node], "");
-        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::PodAndUuid), "unknown pods");
-        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::NodeAndUuid), "unknown nodes");
-        assert_eq!(describe_holder(&unread, "n", "p_u", HolderForm::Unknown), "unknown pods");
-        let nodes_unread = without(
+        let unread = snapshot_without(&[Kind::Pod, Kind::Node], "");
+        assert_eq!(describe_holder(&unread, "n", "p_u", HolderFormat::PodAndUuid), "unknown pods");
+        assert_eq!(
+            describe_holder(&unread, "n", "p_u", HolderFormat::NodeAndUuid),
+            "unknown nodes"
+        );
+        assert_eq!(describe_holder(&unread, "n", "p_u", HolderFormat::Unknown), "unknown pods");
+        let nodes_unread = snapshot_without(
             &[Kind::Node],
             "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: n}, spec: {nodeName: \
                 cp-1}}",
         );
         assert_eq!(
-            describe_holder(&nodes_unread, "n", "cp-1_u", HolderForm::NodeAndUuid),
+            describe_holder(&nodes_unread, "n", "cp-1_u", HolderFormat::NodeAndUuid),
             "node cp-1 -"
         );
         assert_eq!(
-            describe_holder(&nodes_unread, "n", "cp-2_u", HolderForm::NodeAndUuid),
+            describe_holder(&nodes_unread, "n", "cp-2_u", HolderFormat::NodeAndUuid),
             "unknown nodes"
         );
-        assert_eq!(describe_holder(&nodes_unread, "n", "p_u", HolderForm::Unknown), "pod p");
+        assert_eq!(describe_holder(&nodes_unread, "n", "p_u", HolderFormat::Unknown), "pod p");
         assert_eq!(
-            describe_holder(&nodes_unread, "n", "q_u", HolderForm::Unknown),
+            describe_holder(&nodes_unread, "n", "q_u", HolderFormat::Unknown),
             "unknown nodes"
         );
     }
@@ -567,14 +585,14 @@ mod tests {
                 renewTime: '2026-01-01T00:00:00.000000Z'}}",
         )
         .unwrap();
-        assert_eq!(stale(&cluster, &lease), None);
+        assert_eq!(is_expired(&cluster, &lease), None);
         cluster.observed_at = Some("2026-01-01T00:00:15Z".parse().unwrap());
         assert_eq!(
-            (age_seconds(&cluster, &lease), stale(&cluster, &lease)),
+            (age_seconds(&cluster, &lease), is_expired(&cluster, &lease)),
             (Some(15), Some(false))
         );
         cluster.observed_at = Some("2026-01-01T00:00:16Z".parse().unwrap());
-        assert_eq!(stale(&cluster, &lease), Some(true));
+        assert_eq!(is_expired(&cluster, &lease), Some(true));
     }
 
     #[test]
@@ -583,9 +601,12 @@ mod tests {
             "{apiVersion: v1, kind: Node, metadata: {name: a}, status: {addresses: [{type: \
                 Hostname, address: host-a}, {type: InternalIP, address: 10.0.0.1}]}}",
         );
-        assert_eq!(describe_holder(&cluster, "n", "host-a_u", HolderForm::NodeAndUuid), "node a -");
         assert_eq!(
-            describe_holder(&cluster, "n", "10.0.0.1_u", HolderForm::NodeAndUuid),
+            describe_holder(&cluster, "n", "host-a_u", HolderFormat::NodeAndUuid),
+            "node a -"
+        );
+        assert_eq!(
+            describe_holder(&cluster, "n", "10.0.0.1_u", HolderFormat::NodeAndUuid),
             "no pod or node"
         );
     }
@@ -595,11 +616,15 @@ mod tests {
         let lease: Lease =
             serde_saphyr::from_str("{metadata: {namespace: gpustack-system}}").unwrap();
         let candidates = |read: &[&str]| -> Vec<String> {
-            let mut cluster = without(&[Kind::Pod], CLUSTER);
+            let mut cluster = snapshot_without(&[Kind::Pod], CLUSTER);
             for namespace in read {
-                cluster.objects.cover(Kind::Pod, Scope::Namespace((*namespace).to_owned()), Ok(()));
+                cluster.objects.record_coverage(
+                    Kind::Pod,
+                    Scope::Namespace((*namespace).to_owned()),
+                    Ok(()),
+                );
             }
-            let found = super::candidates(&cluster, &lease, "cp-1.example.org", &|_| true);
+            let found = super::candidates_on_node(&cluster, &lease, "cp-1.example.org", &|_| true);
             found.map(|pod| pod.metadata.name.clone()).collect()
         };
         assert_eq!(candidates(&["gpustack-system", "odd"]), ["master-a"]);

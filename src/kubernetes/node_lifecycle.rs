@@ -11,7 +11,7 @@ use jiff::SignedDuration;
 use crate::cluster::objects::{Node, Pod, Taint};
 use crate::cluster::snapshot::Snapshot;
 
-use super::creation::default_tolerations;
+use super::pod_admission::default_tolerations;
 use super::scheduling::Placement;
 use super::versions::LONGER_NODE_GRACE_PERIOD;
 
@@ -23,7 +23,7 @@ pub const HEARTBEAT_SECONDS: u32 = 10;
 pub const FORCE_DETACH_SECONDS: u32 = 360;
 
 /// The taints of a node whose kubelet is unreachable: `NoSchedule`, then `NoExecute`.
-pub static UNREACHABLE: LazyLock<[Taint; 2]> = LazyLock::new(|| {
+pub static UNREACHABLE_TAINTS: LazyLock<[Taint; 2]> = LazyLock::new(|| {
     ["NoSchedule", "NoExecute"].map(|effect| taint("node.kubernetes.io/unreachable", "", effect))
 });
 
@@ -32,7 +32,7 @@ pub static OUT_OF_SERVICE: LazyLock<Taint> =
     LazyLock::new(|| taint("node.kubernetes.io/out-of-service", "nodeshutdown", "NoExecute"));
 
 /// Nodes with this label do not count for the state of their zone.
-const EXCLUDE_DISRUPTION: &str = "node.kubernetes.io/exclude-disruption";
+const EXCLUDE_DISRUPTION_LABEL: &str = "node.kubernetes.io/exclude-disruption";
 
 fn taint(key: &str, value: &str, effect: &str) -> Taint {
     let [key, value, effect] = [key, value, effect].map(str::to_owned);
@@ -41,7 +41,7 @@ fn taint(key: &str, value: &str, effect: &str) -> Taint {
 
 /// The state of a node in the simulation of a failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Health {
+pub enum NodeHealth {
     /// The node is as the snapshot shows it.
     #[default]
     Unchanged,
@@ -52,10 +52,10 @@ pub enum Health {
     Deleted,
 }
 
-impl Health {
+impl NodeHealth {
     /// Returns the taints that a node has in this state, in addition to its own.
     pub fn taints(self) -> impl Iterator<Item = &'static Taint> {
-        let unreachable = (self >= Self::Unreachable).then(|| UNREACHABLE.iter());
+        let unreachable = (self >= Self::Unreachable).then(|| UNREACHABLE_TAINTS.iter());
         let out_of_service = (self >= Self::OutOfService).then(|| &*OUT_OF_SERVICE);
         unreachable.into_iter().flatten().chain(out_of_service)
     }
@@ -83,23 +83,24 @@ impl Timers {
     pub fn from_snapshot(snapshot: &Snapshot) -> Self {
         let manager = static_pods(snapshot, "kube-controller-manager").next();
         let server = static_pods(snapshot, "kube-apiserver").next();
-        let seconds = |name| flag(manager, name).and_then(parse_seconds);
-        let rate = |name| flag(manager, name)?.parse().ok().filter(|rate: &f64| rate.is_finite());
-        let default_grace = if LONGER_NODE_GRACE_PERIOD.holds(snapshot) { 50 } else { 40 };
+        let seconds = |name| flag_value(manager, name).and_then(parse_seconds);
+        let rate =
+            |name| flag_value(manager, name)?.parse().ok().filter(|rate: &f64| rate.is_finite());
+        let default_grace = if LONGER_NODE_GRACE_PERIOD.is_enabled(snapshot) { 50 } else { 40 };
         Self {
             read: manager.is_some_and(|pod| arguments(pod).next().is_some()),
             grace_period: seconds("--node-monitor-grace-period").unwrap_or(default_grace),
             monitor_period: seconds("--node-monitor-period").unwrap_or(5),
-            default_toleration: flag(server, "--default-unreachable-toleration-seconds")
+            default_toleration: flag_value(server, "--default-unreachable-toleration-seconds")
                 .and_then(|value| value.parse().ok())
-                .unwrap_or(default_tolerations::SECONDS),
+                .unwrap_or(default_tolerations::DEFAULT_TOLERATION_SECONDS),
             quota_sync_period: seconds("--resource-quota-sync-period").unwrap_or(300),
             force_detach: !manager
                 .is_some_and(|pod| is_set(pod, "--disable-force-detach-on-timeout")),
             eviction_rate: rate("--node-eviction-rate").unwrap_or(0.1),
             secondary_eviction_rate: rate("--secondary-node-eviction-rate").unwrap_or(0.01),
             unhealthy_zone_threshold: rate("--unhealthy-zone-threshold").unwrap_or(0.55),
-            large_cluster_size: flag(manager, "--large-cluster-size-threshold")
+            large_cluster_size: flag_value(manager, "--large-cluster-size-threshold")
                 .and_then(|value| value.parse().ok())
                 .unwrap_or(50),
         }
@@ -108,8 +109,8 @@ impl Timers {
     /// Returns for how many seconds a pod stays on an unreachable node that has the `NoExecute`
     /// taint, or `None` if it is never deleted
     /// (`pkg/controller/tainteviction/taint_eviction.go`, processPodOnNode).
-    pub fn toleration(&self, placement: &Placement<'_>, pod: &Pod) -> Option<u32> {
-        match placement.tolerating(&pod.spec.tolerations, &UNREACHABLE[1]) {
+    pub fn toleration_seconds(&self, placement: &Placement<'_>, pod: &Pod) -> Option<u32> {
+        match placement.first_matching_toleration(&pod.spec.tolerations, &UNREACHABLE_TAINTS[1]) {
             Some(toleration) => toleration
                 .toleration_seconds
                 .map(|seconds| u32::try_from(seconds.max(0)).unwrap_or(u32::MAX)),
@@ -121,8 +122,10 @@ impl Timers {
 
 /// Returns the static pods of a control plane component, by the label of kubeadm and RKE2.
 pub fn static_pods<'a>(snapshot: &'a Snapshot, component: &str) -> impl Iterator<Item = &'a Pod> {
-    let pods = snapshot.pods.seen_in("kube-system").iter();
-    pods.filter(move |pod| pod.metadata.labels.text("component") == Some(component) && pod.mirror())
+    let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
+    pods.filter(move |pod| {
+        pod.metadata.labels.get_str("component") == Some(component) && pod.is_mirror()
+    })
 }
 
 fn arguments(pod: &Pod) -> impl Iterator<Item = &str> {
@@ -131,7 +134,7 @@ fn arguments(pod: &Pod) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the value of a flag. As in the program itself, the last occurrence counts.
-fn flag<'a>(pod: Option<&'a Pod>, name: &str) -> Option<&'a str> {
+fn flag_value<'a>(pod: Option<&'a Pod>, name: &str) -> Option<&'a str> {
     let mut words = arguments(pod?);
     let mut value = None;
     while let Some(word) = words.next() {
@@ -156,7 +159,7 @@ fn parse_seconds(text: &str) -> Option<u32> {
 
 /// When the failed nodes of a zone get the `NoExecute` taint, counted from their detection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tainting {
+pub enum TaintTiming {
     /// One node after the other, in an unknown order. The last one waits this many seconds.
     Within(u32),
     /// The zone is partly down, so tainting stops. One node may get its taint before that.
@@ -175,13 +178,13 @@ pub struct FailedZone<'a> {
     pub size: usize,
     /// The number of those that are not Ready after the failure.
     pub not_ready: usize,
-    pub tainting: Tainting,
+    pub tainting: TaintTiming,
 }
 
 /// Returns a node's region and zone (`k8s.io/component-helpers/node/topology`, GetZoneKey).
 pub fn zone_key(node: &Node) -> (&str, &str) {
     let labels = &node.metadata.labels;
-    let label = |old, new| labels.text(old).or_else(|| labels.text(new)).unwrap_or_default();
+    let label = |old, new| labels.get_str(old).or_else(|| labels.get_str(new)).unwrap_or_default();
     (
         label("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
         label("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
@@ -197,18 +200,18 @@ pub fn failed_zones<'a>(
     let mut zones = BTreeMap::new();
     for node in failed {
         let key = zone_key(node);
-        let tainting = Tainting::Never;
+        let tainting = TaintTiming::Never;
         let empty = FailedZone { name: key.1, failed: Vec::new(), size: 0, not_ready: 0, tainting };
         zones.entry(key).or_insert(empty).failed.push(&node.metadata.name);
     }
     // Nodes that were not read are assumed to be Ready.
     let all_read = snapshot.nodes.all().is_ok();
     let mut any_ready = !all_read;
-    for node in snapshot.nodes.seen().iter().filter(|_| all_read) {
-        if node.metadata.labels.contains_key(EXCLUDE_DISRUPTION) {
+    for node in snapshot.nodes.loaded().iter().filter(|_| all_read) {
+        if node.metadata.labels.contains_key(EXCLUDE_DISRUPTION_LABEL) {
             continue;
         }
-        let ready = node.ready() && !failed.iter().any(|other| std::ptr::eq(*other, node));
+        let ready = node.is_ready() && !failed.iter().any(|other| std::ptr::eq(*other, node));
         any_ready |= ready;
         if let Some(zone) = zones.get_mut(&zone_key(node)) {
             zone.size += 1;
@@ -216,12 +219,12 @@ pub fn failed_zones<'a>(
         }
     }
     for zone in zones.values_mut().filter(|_| any_ready) {
-        zone.tainting = tainting(zone, timers);
+        zone.tainting = taint_timing(zone, timers);
     }
     zones.into_values().collect()
 }
 
-fn tainting(zone: &FailedZone<'_>, timers: &Timers) -> Tainting {
+fn taint_timing(zone: &FailedZone<'_>, timers: &Timers) -> TaintTiming {
     let number = |count: usize| f64::from(u32::try_from(count).unwrap_or(u32::MAX));
     let partly_down = zone.not_ready > 2
         && zone.not_ready < zone.size
@@ -233,10 +236,10 @@ fn tainting(zone: &FailedZone<'_>, timers: &Timers) -> Tainting {
     };
     if rate > 0.0 {
         // The cast saturates, and the value is never negative.
-        Tainting::Within((number(zone.failed.len().saturating_sub(1)) / rate).ceil() as u32)
+        TaintTiming::Within((number(zone.failed.len().saturating_sub(1)) / rate).ceil() as u32)
     } else if partly_down && timers.eviction_rate > 0.0 {
-        Tainting::Paused
+        TaintTiming::Paused
     } else {
-        Tainting::Never
+        TaintTiming::Never
     }
 }

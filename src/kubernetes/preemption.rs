@@ -1,50 +1,50 @@
 //! Scheduler preemption: which lower-priority pods are deleted to make room for an unschedulable
 //! pod (`pkg/scheduler/framework/plugins/defaultpreemption`, `pkg/scheduler/framework/preemption`).
 //!
-//! [`preemption_candidates`] finds the nodes where preemption could help, [`victims`] selects the
-//! pods to delete on each, and [`best`] ranks the results.
+//! [`preemption_candidates`] finds the nodes where preemption could help, [`select_victims`] selects the
+//! pods to delete on each, and [`best_options`] ranks the results.
 
 use jiff::Timestamp;
 
-use super::scheduling::{self, Decision, Incoming, Occupant, Placement};
+use super::scheduling::{self, Decision, IncomingPod, Occupant, Placement};
 use super::selectors;
 use super::versions::PREEMPTION_MATCHES_EMPTY_PDB;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{PodDisruptionBudget, PodSpec};
 
 /// A PDB and the number of disruptions it currently allows.
-pub type Guard<'a> = (&'a PodDisruptionBudget, i64);
+pub type PdbAllowance<'a> = (&'a PodDisruptionBudget, i64);
 
 /// A node on which the pod fits after preemption, and the pods that must be preempted.
 #[derive(Clone, Debug)]
-pub struct Way<'a> {
+pub struct PreemptionOption<'a> {
     pub node: NodeId,
     /// Pods to preempt, highest priority first. Never empty.
     pub victims: Vec<Occupant<'a>>,
     /// Number of victims whose removal violates a PDB.
     pub violations: usize,
     /// Earliest start time among the highest-priority victims, if known.
-    since: Option<Timestamp>,
+    earliest_start: Option<Timestamp>,
 }
 
 /// Inputs to preemption other than the placement.
-pub struct Rules<'r, 'a> {
+pub struct PreemptionInputs<'r, 'a> {
     /// Priority of the unschedulable pod.
     pub priority: i64,
     /// PDBs that may cover victims.
-    pub guards: &'r [Guard<'a>],
+    pub budgets: &'r [PdbAllowance<'a>],
     /// Returns a pod's start time, if known.
-    pub since: &'r dyn Fn(&Occupant<'a>) -> Option<Timestamp>,
+    pub start_time: &'r dyn Fn(&Occupant<'a>) -> Option<Timestamp>,
     /// Returns whether a filter result counts as a fit.
-    pub takes: &'r dyn Fn(&Decision) -> bool,
+    pub counts_as_fit: &'r dyn Fn(&Decision) -> bool,
 }
 
 /// Highest priority that a user-defined PriorityClass can have (`pkg/apis/scheduling/types.go`,
 /// HighestUserDefinablePriority).
-pub const HIGHEST: i64 = 1_000_000_000;
+pub const MAX_USER_PRIORITY: i64 = 1_000_000_000;
 
 /// Returns a pod's priority (`k8s.io/component-helpers/scheduling/corev1/helpers.go`, PodPriority).
-pub fn priority(spec: &PodSpec) -> i64 {
+pub fn pod_priority(spec: &PodSpec) -> i64 {
     spec.priority.unwrap_or(0)
 }
 
@@ -68,7 +68,7 @@ pub fn preemption_candidates(
             placement
                 .node(*node)
                 .occupants()
-                .any(|occupant| self::priority(occupant.spec) < priority)
+                .any(|occupant| self::pod_priority(occupant.spec) < priority)
         })
         .collect()
 }
@@ -79,24 +79,25 @@ pub fn preemption_candidates(
 /// Removes all lower-priority pods, then adds each back (reprieves it) if the pod still fits. Pods
 /// with equal priority and age may be reprieved in either order, and `reversed` selects the other
 /// one.
-pub fn victims<'a>(
+pub fn select_victims<'a>(
     placement: &Placement<'a>,
-    pod: &Incoming<'a>,
-    rules: &Rules<'_, 'a>,
+    pod: &IncomingPod<'a>,
+    rules: &PreemptionInputs<'_, 'a>,
     node: NodeId,
     reversed: bool,
-) -> Option<Way<'a>> {
+) -> Option<PreemptionOption<'a>> {
     let mut without = placement.clone();
     let mut potential: Vec<Occupant<'a>> = placement
         .node(node)
         .occupants()
-        .filter(|occupant| priority(occupant.spec) < rules.priority)
+        .filter(|occupant| pod_priority(occupant.spec) < rules.priority)
         .collect();
     for victim in &potential {
         without.remove(node, victim.namespace, victim.name);
     }
-    let fits =
-        |placement: &Placement<'a>| (rules.takes)(&scheduling::decide_on(placement, pod, node));
+    let fits = |placement: &Placement<'a>| {
+        (rules.counts_as_fit)(&scheduling::decide_on_node(placement, pod, node))
+    };
     if !fits(&without) {
         return None;
     }
@@ -105,11 +106,11 @@ pub fn victims<'a>(
     }
     // Sort by descending priority, then oldest first. A pod without a start time was just created.
     potential.sort_by_key(|occupant| {
-        let since = (rules.since)(occupant);
-        (std::cmp::Reverse(priority(occupant.spec)), since.is_none(), since)
+        let since = (rules.start_time)(occupant);
+        (std::cmp::Reverse(pod_priority(occupant.spec)), since.is_none(), since)
     });
-    let empty_counts = PREEMPTION_MATCHES_EMPTY_PDB.holds(placement.snapshot());
-    let (violating, others) = partition_by_pdb_violation(&potential, rules.guards, empty_counts);
+    let empty_counts = PREEMPTION_MATCHES_EMPTY_PDB.is_enabled(placement.snapshot());
+    let (violating, others) = partition_by_pdb_violation(&potential, rules.budgets, empty_counts);
     let mut victims = Vec::new();
     let mut violations = 0;
     // Upstream reprieves PDB-protected pods first, but still preempts them if it has to.
@@ -125,15 +126,15 @@ pub fn victims<'a>(
             victims.push(occupant);
         }
     }
-    victims.sort_by_key(|occupant| std::cmp::Reverse(priority(occupant.spec)));
-    let highest = victims.first().map(|victim| priority(victim.spec))?;
+    victims.sort_by_key(|occupant| std::cmp::Reverse(pod_priority(occupant.spec)));
+    let highest = victims.first().map(|victim| pod_priority(victim.spec))?;
     let ages = victims
         .iter()
-        .filter(|victim| priority(victim.spec) == highest)
-        .map(|victim| (rules.since)(victim));
-    Some(Way {
+        .filter(|victim| pod_priority(victim.spec) == highest)
+        .map(|victim| (rules.start_time)(victim));
+    Some(PreemptionOption {
         node,
-        since: ages.collect::<Option<Vec<_>>>().and_then(|ages| ages.into_iter().min()),
+        earliest_start: ages.collect::<Option<Vec<_>>>().and_then(|ages| ages.into_iter().min()),
         victims,
         violations,
     })
@@ -145,7 +146,7 @@ pub fn victims<'a>(
 /// a pod without labels matches no PDB.
 fn partition_by_pdb_violation<'a>(
     pods: &[Occupant<'a>],
-    guards: &[Guard<'a>],
+    guards: &[PdbAllowance<'a>],
     empty_counts: bool,
 ) -> (Vec<Occupant<'a>>, Vec<Occupant<'a>>) {
     let mut left: Vec<i64> = guards.iter().map(|(_, allowed)| *allowed).collect();
@@ -154,7 +155,7 @@ fn partition_by_pdb_violation<'a>(
         for (index, (budget, _)) in guards.iter().enumerate() {
             let selects = budget.metadata.namespace == pod.namespace
                 && budget.spec.selector.as_ref().is_some_and(|selector| {
-                    let looked_at = !pod.labels.is_empty() && !selectors::empty(selector);
+                    let looked_at = !pod.labels.is_empty() && !selectors::is_empty(selector);
                     (empty_counts || looked_at) && selectors::matches(selector, pod.labels)
                 });
             if selects && !violates && !budget.status.disrupted_pods.contains_key(pod.name) {
@@ -169,22 +170,23 @@ fn partition_by_pdb_violation<'a>(
 /// Returns the candidates that tie for the scheduler's choice (pickOneNodeForPreemption). In order,
 /// it prefers the fewest PDB violations, the lowest maximum victim priority, the lowest sum of
 /// priorities, the fewest victims, and the latest start of the highest-priority victims.
-pub fn best(ways: Vec<Way<'_>>) -> Vec<Way<'_>> {
+pub fn best_options(ways: Vec<PreemptionOption<'_>>) -> Vec<PreemptionOption<'_>> {
     let Some(least) = ways.iter().map(rank).min() else {
         return Vec::new();
     };
-    let mut best: Vec<Way<'_>> = ways.into_iter().filter(|way| rank(way) == least).collect();
+    let mut best: Vec<PreemptionOption<'_>> =
+        ways.into_iter().filter(|way| rank(way) == least).collect();
     // A victim with an unknown start time could be the youngest, so the tie stands.
-    if best.iter().all(|way| way.since.is_some()) {
-        let youngest = best.iter().filter_map(|way| way.since).max();
-        best.retain(|way| way.since == youngest);
+    if best.iter().all(|way| way.earliest_start.is_some()) {
+        let youngest = best.iter().filter_map(|way| way.earliest_start).max();
+        best.retain(|way| way.earliest_start == youngest);
     }
     best
 }
 
 /// Returns the sort key of a preemption candidate. Lower is better.
-fn rank(way: &Way<'_>) -> (usize, Option<i128>, i128, usize) {
-    let priorities = || way.victims.iter().map(|victim| i128::from(priority(victim.spec)));
+fn rank(way: &PreemptionOption<'_>) -> (usize, Option<i128>, i128, usize) {
+    let priorities = || way.victims.iter().map(|victim| i128::from(pod_priority(victim.spec)));
     // Upstream adds 2^31 to each priority, so that extra victims with negative priorities do
     // not lower the sum.
     (
@@ -239,25 +241,26 @@ mod tests {
                 {{cpu: {cpu}}}}}}}]}}}}"
         ))
         .unwrap();
-        let incoming = Incoming { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
+        let incoming =
+            IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
         let placement = Placement::new(snapshot);
-        let guards: Vec<Guard<'_>> = snapshot
+        let guards: Vec<PdbAllowance<'_>> = snapshot
             .budgets
-            .seen()
+            .loaded()
             .iter()
             .map(|budget| (budget, budget.status.disruptions_allowed))
             .collect();
-        let rules = Rules {
+        let rules = PreemptionInputs {
             priority: 100,
-            guards: &guards,
-            since: &|occupant| snapshot.pods.find("d", occupant.name)?.status.start_time.get(),
-            takes: &|decision| *decision == Decision::Fits,
+            budgets: &guards,
+            start_time: &|occupant| snapshot.pods.find("d", occupant.name)?.status.start_time.get(),
+            counts_as_fit: &|decision| *decision == Decision::Fits,
         };
-        let decisions = scheduling::decide(&placement, &incoming);
+        let decisions = scheduling::decide_per_node(&placement, &incoming);
         let ways = preemption_candidates(&placement, &decisions, 100)
             .into_iter()
-            .filter_map(|node| victims(&placement, &incoming, &rules, node, false));
-        best(ways.collect())
+            .filter_map(|node| select_victims(&placement, &incoming, &rules, node, false));
+        best_options(ways.collect())
             .iter()
             .map(|way| {
                 let names: Vec<&str> = way.victims.iter().map(|victim| victim.name).collect();
@@ -314,7 +317,7 @@ mod tests {
             );
             let budget: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
             read.objects.insert(Kind::PodDisruptionBudget, budget).unwrap();
-            read.objects.settle();
+            read.objects.sort_and_dedup();
             preemptions(&read, 4)
         };
         assert_eq!(guarded("d", 0), ["b: y"]);
@@ -332,17 +335,17 @@ mod tests {
             read.objects
                 .insert(Kind::Node, serde_yaml::from_str::<serde_yaml::Value>(node).unwrap())
                 .unwrap();
-            read.objects.settle();
+            read.objects.sort_and_dedup();
             let pod: Pod = serde_yaml::from_str(
                 "{spec: {containers: [{name: c, resources: {requests: {cpu: 3}}}]}}",
             )
             .unwrap();
             let incoming =
-                Incoming { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
+                IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
             let placement = Placement::new(&read);
             super::preemption_candidates(
                 &placement,
-                &scheduling::decide(&placement, &incoming),
+                &scheduling::decide_per_node(&placement, &incoming),
                 100,
             )
         };

@@ -2,11 +2,11 @@
 
 use crate::cluster::objects::QuantityText;
 
-const NANO: i128 = 1_000_000_000;
+const NANOS_PER_UNIT: i128 = 1_000_000_000;
 
 /// Largest representable amount. Upstream uses 64 bits and caps binary quantities at this value.
 /// Real quantities are far smaller.
-const MAX_NANOS: i128 = i64::MAX as i128 * NANO;
+const MAX_NANOS: i128 = i64::MAX as i128 * NANOS_PER_UNIT;
 
 /// A resource amount, in billionths of its unit (cores, bytes or items).
 ///
@@ -22,12 +22,12 @@ pub struct QuantityError(pub String);
 impl Quantity {
     /// Returns the amount in whole units, rounded up (`Value`).
     pub fn value(self) -> i128 {
-        div_away_from_zero(self.0, NANO)
+        div_away_from_zero(self.0, NANOS_PER_UNIT)
     }
 
     /// Returns the amount in thousandths, rounded up (`MilliValue`).
     pub fn milli(self) -> i128 {
-        div_away_from_zero(self.0, NANO / 1000)
+        div_away_from_zero(self.0, NANOS_PER_UNIT / 1000)
     }
 
     /// Adds two quantities, saturating.
@@ -43,20 +43,20 @@ impl Quantity {
     }
 
     /// One unit.
-    pub const ONE: Self = Self(NANO);
+    pub const ONE: Self = Self(NANOS_PER_UNIT);
 }
 
 impl std::fmt::Display for Quantity {
     /// Formats whole amounts with the largest exact binary suffix, and fractional amounts with the
     /// largest exact decimal suffix.
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        if self.0 % NANO != 0 {
-            let fractions = [(NANO / 1000, "m"), (NANO / 1_000_000, "u")];
+        if self.0 % NANOS_PER_UNIT != 0 {
+            let fractions = [(NANOS_PER_UNIT / 1000, "m"), (NANOS_PER_UNIT / 1_000_000, "u")];
             let found = fractions.into_iter().find(|(unit, _)| self.0 % unit == 0);
             let (unit, suffix) = found.unwrap_or((1, "n"));
             return write!(formatter, "{}{suffix}", self.0 / unit);
         }
-        let whole = self.0 / NANO;
+        let whole = self.0 / NANOS_PER_UNIT;
         let (power, suffix) = [(30, "Gi"), (20, "Mi"), (10, "Ki")]
             .into_iter()
             .find(|(power, _)| whole != 0 && whole % (1_i128 << power) == 0)
@@ -76,7 +76,7 @@ enum Factor {
     Two(u32),
 }
 
-fn factor(suffix: &str) -> Option<Factor> {
+fn suffix_factor(suffix: &str) -> Option<Factor> {
     Some(match suffix {
         "n" => Factor::Ten(-9),
         "u" => Factor::Ten(-6),
@@ -130,14 +130,14 @@ fn parse(text: &str) -> Option<Quantity> {
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
-    let (shift, multiplier) = match factor(suffix)? {
+    let (shift, multiplier) = match suffix_factor(suffix)? {
         Factor::Ten(exponent) => (exponent, 1),
         Factor::Two(exponent) => (0, 1_i128 << exponent),
     };
     let digits: Vec<i128> =
         whole.bytes().chain(fraction.bytes()).map(|digit| i128::from(digit - b'0')).collect();
     let point = shift.saturating_add(i64::try_from(whole.len()).ok()?);
-    let magnitude = scale_digits(&digits, point, multiplier * NANO);
+    let magnitude = scale_digits(&digits, point, multiplier * NANOS_PER_UNIT);
     Some(Quantity(if negative { -magnitude } else { magnitude }))
 }
 
@@ -198,29 +198,29 @@ mod tests {
     fn parses_every_notation() {
         for (text, expected) in [
             ("0", 0),
-            ("1", NANO),
-            ("+1", NANO),
-            ("-1.5", -3 * NANO / 2),
-            ("100m", NANO / 10),
+            ("1", NANOS_PER_UNIT),
+            ("+1", NANOS_PER_UNIT),
+            ("-1.5", -3 * NANOS_PER_UNIT / 2),
+            ("100m", NANOS_PER_UNIT / 10),
             ("1500u", 1_500_000),
             ("7n", 7),
-            (".5", NANO / 2),
-            ("5.", 5 * NANO),
+            (".5", NANOS_PER_UNIT / 2),
+            ("5.", 5 * NANOS_PER_UNIT),
             ("0.1n", 1),
             ("-0.1n", -1),
-            ("2k", 2000 * NANO),
-            ("2Ki", 2048 * NANO),
-            ("1.5Gi", 1536 * 1024 * 1024 * NANO),
-            ("0.5Mi", 512 * 1024 * NANO),
-            ("1E", 1_000_000_000_000_000_000 * NANO),
-            ("1E3", 1000 * NANO),
-            ("12e6", 12_000_000 * NANO),
-            ("12e-3", NANO * 12 / 1000),
-            ("1e+2", 100 * NANO),
-            ("1.0000000000000000000000000000000000000000000000000000000000", NANO),
+            ("2k", 2000 * NANOS_PER_UNIT),
+            ("2Ki", 2048 * NANOS_PER_UNIT),
+            ("1.5Gi", 1536 * 1024 * 1024 * NANOS_PER_UNIT),
+            ("0.5Mi", 512 * 1024 * NANOS_PER_UNIT),
+            ("1E", 1_000_000_000_000_000_000 * NANOS_PER_UNIT),
+            ("1E3", 1000 * NANOS_PER_UNIT),
+            ("12e6", 12_000_000 * NANOS_PER_UNIT),
+            ("12e-3", NANOS_PER_UNIT * 12 / 1000),
+            ("1e+2", 100 * NANOS_PER_UNIT),
+            ("1.0000000000000000000000000000000000000000000000000000000000", NANOS_PER_UNIT),
             (
                 "100000000000000.000000000000000000000000000000000000000000",
-                100_000_000_000_000 * NANO,
+                100_000_000_000_000 * NANOS_PER_UNIT,
             ),
             ("1e-9999999999", 1),
             ("0e9999999999", 0),
@@ -270,7 +270,7 @@ mod tests {
             prop_assert_eq!(nano(&format!("{number}{decimal}")), nano(&format!("{number}e{}", 3 * (exponent + 1))));
             prop_assert_eq!(nano(&format!("{number}{decimal}")), nano(&format!("{number}{}", "000".repeat(exponent + 1))));
             let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"][exponent];
-            let expected = (i128::from(number) << (10 * (exponent + 1))) * NANO;
+            let expected = (i128::from(number) << (10 * (exponent + 1))) * NANOS_PER_UNIT;
             prop_assert_eq!(nano(&format!("{number}{binary}")), expected.min(MAX_NANOS));
         }
 
@@ -279,7 +279,7 @@ mod tests {
             let text = format!("{number:0>width$}", width = places + 1);
             let (whole, fraction) = text.split_at(text.len() - places);
             let unit = 10_i128.pow(u32::try_from(places).unwrap());
-            let expected = (i128::from(number) * NANO + unit - 1) / unit;
+            let expected = (i128::from(number) * NANOS_PER_UNIT + unit - 1) / unit;
             prop_assert_eq!(nano(&format!("{whole}.{fraction}")), expected);
             prop_assert_eq!(nano(&format!("-{whole}.{fraction}")), -expected);
         }
@@ -287,8 +287,8 @@ mod tests {
         #[test]
         fn value_covers_the_amount(amount in -MAX_NANOS..=MAX_NANOS) {
             let quantity = Quantity(amount);
-            prop_assert!(quantity.value().abs() * NANO >= amount.abs());
-            prop_assert!((quantity.value().abs() - 1) * NANO < amount.abs() || amount == 0);
+            prop_assert!(quantity.value().abs() * NANOS_PER_UNIT >= amount.abs());
+            prop_assert!((quantity.value().abs() - 1) * NANOS_PER_UNIT < amount.abs() || amount == 0);
         }
     }
 }

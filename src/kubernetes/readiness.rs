@@ -31,9 +31,9 @@ pub struct NeverReady {
 /// Returns why a new pod cannot become Ready, if the controller that sets one of its readiness
 /// gates is down. Unknown and out-of-cluster controllers are assumed to work, because they made the
 /// existing pods Ready.
-pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
+pub fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
-        let setters = setters(snapshot, gate);
+        let setters = gate_controllers(snapshot, gate);
         let first = &setters.first()?.metadata;
         setters.iter().copied().all(is_down).then(|| NeverReady {
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
@@ -44,14 +44,16 @@ pub fn gate_without_setter(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverR
 }
 
 /// Returns the Deployments that are known to set a gate's condition.
-pub fn setters<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec<&'a Deployment> {
+pub fn gate_controllers<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec<&'a Deployment> {
     let mut known = GATE_CONTROLLERS.iter();
     let Some((_, name)) = known.find(|(prefix, _)| gate.condition_type.starts_with(prefix)) else {
         return Vec::new();
     };
-    let deployments = snapshot.deployments.seen().iter();
+    let deployments = snapshot.deployments.loaded().iter();
     deployments
-        .filter(|it| it.metadata.name == *name || it.metadata.labels.text(NAME_LABEL) == Some(name))
+        .filter(|it| {
+            it.metadata.name == *name || it.metadata.labels.get_str(NAME_LABEL) == Some(name)
+        })
         .collect()
 }
 
@@ -59,17 +61,20 @@ pub fn setters<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec<&'a Depl
 /// `CreateContainerConfigError`, for example because a Secret or ConfigMap is missing. The error
 /// occurs on every node, and the running pods started before it arose
 /// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
-pub fn unconfigurable<'p>(mut of_template: impl Iterator<Item = &'p Pod>) -> Option<NeverReady> {
-    const REASON: &str = "CreateContainerConfigError";
+pub fn container_config_error<'p>(
+    mut of_template: impl Iterator<Item = &'p Pod>,
+) -> Option<NeverReady> {
+    const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
     let pod = of_template.find(|pod| {
         let statuses =
             pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
         let mut waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
-        !pod.metadata.terminating() && waiting.any(|waiting| waiting.reason == REASON)
+        !pod.metadata.is_terminating()
+            && waiting.any(|waiting| waiting.reason == CONFIG_ERROR_REASON)
     })?;
     let (namespace, name) = pod.key();
     Some(NeverReady {
-        reason: format!("it has the template of {name}, which is in {REASON}"),
+        reason: format!("it has the template of {name}, which is in {CONFIG_ERROR_REASON}"),
         broken: format!("the configuration of {name}"),
         namespace: namespace.to_owned(),
     })
@@ -112,8 +117,8 @@ mod tests {
             (String::new(), false),
         ] {
             let read = snapshot(&setters);
-            assert_eq!(gate_without_setter(&read, &target.spec).is_some(), is_down, "{setters}");
-            assert_eq!(gate_without_setter(&read, &gated("example.org/own").spec), None);
+            assert_eq!(gate_controller_down(&read, &target.spec).is_some(), is_down, "{setters}");
+            assert_eq!(gate_controller_down(&read, &gated("example.org/own").spec), None);
         }
     }
 }

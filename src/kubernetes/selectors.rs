@@ -47,7 +47,7 @@ fn integer_operands(requirement: &SelectorRequirement, value: Option<&str>) -> O
 fn all_requirements_match(requirements: &[SelectorRequirement], labels: &StringMap) -> bool {
     requirements
         .iter()
-        .all(|requirement| requirement_matches(requirement, labels.text(&requirement.key)))
+        .all(|requirement| requirement_matches(requirement, labels.get_str(&requirement.key)))
 }
 
 /// Returns whether `labels` contains every key and value in `wanted`.
@@ -77,7 +77,7 @@ fn is_valid_requirement(requirement: &SelectorRequirement) -> bool {
 }
 
 /// Returns whether a selector has no requirements.
-pub fn empty(selector: &LabelSelector) -> bool {
+pub fn is_empty(selector: &LabelSelector) -> bool {
     selector.match_labels.is_empty() && selector.match_expressions.is_empty()
 }
 
@@ -120,7 +120,7 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
 
 /// Returns the total weight of the preferred terms that a node matches
 /// (`pkg/scheduler/framework/plugins/nodeaffinity`, Score).
-pub fn preference(affinity: &NodeAffinity, node: &Node) -> i64 {
+pub fn preference_score(affinity: &NodeAffinity, node: &Node) -> i64 {
     let terms = affinity.preferred_during_scheduling_ignored_during_execution.iter();
     terms
         .filter(|term| matches_term(&term.preference, &node.metadata.name, &node.metadata.labels))
@@ -133,7 +133,7 @@ pub fn preference(affinity: &NodeAffinity, node: &Node) -> i64 {
 /// # Errors
 /// Fails on invalid syntax, or an invalid label key or value.
 pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
-    let requirements = Parser { tokens: tokens(text), position: 0 }.requirements();
+    let requirements = Parser { tokens: tokenize(text), position: 0 }.parse_requirements();
     match requirements {
         Ok(match_expressions) => {
             Ok(LabelSelector { match_labels: StringMap::new(), match_expressions })
@@ -143,7 +143,7 @@ pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
 }
 
 /// Splits at operators, parentheses, commas and whitespace. `==` and `!=` are single tokens.
-fn tokens(text: &str) -> Vec<&str> {
+fn tokenize(text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     let mut rest = text.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -182,10 +182,10 @@ impl<'a> Parser<'a> {
         token
     }
 
-    fn requirements(&mut self) -> Result<Vec<SelectorRequirement>, String> {
+    fn parse_requirements(&mut self) -> Result<Vec<SelectorRequirement>, String> {
         let mut requirements = Vec::new();
         while self.peek().is_some() {
-            requirements.push(self.requirement()?);
+            requirements.push(self.parse_requirement()?);
             match self.next() {
                 None => break,
                 Some(",") if self.peek().is_some() => {}
@@ -198,7 +198,7 @@ impl<'a> Parser<'a> {
         Ok(requirements)
     }
 
-    fn requirement(&mut self) -> Result<SelectorRequirement, String> {
+    fn parse_requirement(&mut self) -> Result<SelectorRequirement, String> {
         let absent = self.peek() == Some("!");
         if absent {
             self.next();
@@ -215,12 +215,12 @@ impl<'a> Parser<'a> {
             Some(_) => {}
         }
         match self.next() {
-            Some("=" | "==") => require(SelectorOperator::In, vec![self.value()?]),
-            Some("!=") => require(SelectorOperator::NotIn, vec![self.value()?]),
-            Some("in") => require(SelectorOperator::In, self.values()?),
-            Some("notin") => require(SelectorOperator::NotIn, self.values()?),
+            Some("=" | "==") => require(SelectorOperator::In, vec![self.parse_value()?]),
+            Some("!=") => require(SelectorOperator::NotIn, vec![self.parse_value()?]),
+            Some("in") => require(SelectorOperator::In, self.parse_values()?),
+            Some("notin") => require(SelectorOperator::NotIn, self.parse_values()?),
             Some(symbol @ (">" | "<")) => {
-                let value = self.value()?;
+                let value = self.parse_value()?;
                 if value.parse::<i64>().is_err() {
                     return Err(format!("`{value}` after `{symbol}` is not an integer"));
                 }
@@ -237,7 +237,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses one value. A missing value is the empty string.
-    fn value(&mut self) -> Result<String, String> {
+    fn parse_value(&mut self) -> Result<String, String> {
         let value = match self.peek() {
             None | Some("," | ")") => "",
             Some(_) => self.next().unwrap_or_default(),
@@ -246,7 +246,7 @@ impl<'a> Parser<'a> {
         Ok(value.to_owned())
     }
 
-    fn values(&mut self) -> Result<Vec<String>, String> {
+    fn parse_values(&mut self) -> Result<Vec<String>, String> {
         match self.next() {
             Some("(") => {}
             other => {
@@ -258,7 +258,7 @@ impl<'a> Parser<'a> {
         }
         let mut values = Vec::new();
         loop {
-            values.push(self.value()?);
+            values.push(self.parse_value()?);
             match self.next() {
                 Some(")") => return Ok(values),
                 Some(",") => {}
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn text_selectors() {
+    fn parses_and_matches_text_selectors() {
         for (selector, set, expected) in [
             ("", "", true),
             ("", "a=b", true),
@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_text_selectors() {
+    fn rejects_invalid_text_selectors() {
         for (selector, reason) in [
             ("a=b,", "nothing after the last `,`"),
             (",a", "`,` is not a label key"),
@@ -405,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn object_selectors() {
+    fn matches_label_selectors() {
         for (json, set, expected) in [
             ("{}", "a=b", true),
             (r#"{"matchLabels":{"a":"b"}}"#, "a=b,c=d", true),
@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn node_selectors() {
+    fn matches_node_selectors() {
         let node = Node {
             metadata: crate::cluster::objects::ObjectMeta {
                 name: "n1".to_owned(),

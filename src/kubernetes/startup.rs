@@ -7,7 +7,7 @@
 //! than the probes allow. A pod that is merely slower than its peers still counts, because it may
 //! have started with a cold cache, as its replacement will.
 
-use crate::cluster::objects::{Container, Pod, PodSpec, Probe, Second};
+use crate::cluster::objects::{Container, Pod, PodSpec, Probe, UnixSeconds};
 
 /// The longest believable time from scheduling to the start of the containers. It covers image
 /// pulls and init containers that download a model.
@@ -21,48 +21,48 @@ const MAX_SETTLING: u32 = 5 * 60;
 
 /// Seconds that the controller, the scheduler and the kubelet may add. Times in a status are also
 /// truncated to whole seconds.
-const REACTION: u32 = 6;
+const CONTROL_LOOP_SECONDS: u32 = 6;
 
 /// The default `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE: u32 = 30;
 
 /// Seconds in which a process is assumed to exit on SIGTERM if its grace period was not raised.
-const PROMPT_EXIT: u32 = 2;
+const ASSUMED_EXIT_SECONDS: u32 = 2;
 
 /// The range of seconds that a new pod is expected to take from scheduling to Ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Startup {
-    pub least: u32,
-    pub most: u32,
+pub struct StartupRange {
+    pub min: u32,
+    pub max: u32,
 }
 
 /// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
 /// them shows how long its first start took.
-pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<Startup> {
+pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRange> {
     let samples: Vec<u32> = pods.into_iter().filter_map(first_start).collect();
     let (fastest, slowest) = (*samples.iter().min()?, *samples.iter().max()?);
-    Some(Startup {
-        least: (fastest - fastest / 5).saturating_sub(REACTION / 2),
-        most: slowest.saturating_add(slowest / 5 + REACTION),
+    Some(StartupRange {
+        min: (fastest - fastest / 5).saturating_sub(CONTROL_LOOP_SECONDS / 2),
+        max: slowest.saturating_add(slowest / 5 + CONTROL_LOOP_SECONDS),
     })
 }
 
 /// Returns the seconds to allow for a pod to terminate. The cluster keeps no record of that, so a
 /// raised grace period is taken as the sign of a slow shutdown.
-pub fn shutdown(spec: &PodSpec) -> u32 {
-    match spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, seconds) {
+pub fn shutdown_seconds(spec: &PodSpec) -> u32 {
+    match spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds) {
         grace if grace > DEFAULT_GRACE => grace,
-        grace => grace.min(PROMPT_EXIT),
+        grace => grace.min(ASSUMED_EXIT_SECONDS),
     }
 }
 
 /// Returns the seconds from the scheduling of a pod until it first became Ready.
 fn first_start(pod: &Pod) -> Option<u32> {
-    if pod.status.restarted() {
+    if pod.status.has_restarted() {
         return None;
     }
     let times = pod.status.times;
-    let scheduled = times.scheduled.or_else(|| taken_up(pod))?.get();
+    let scheduled = times.scheduled.or_else(|| kubelet_start_time(pod))?.get();
     // The clocks of the scheduler and the kubelet can differ slightly.
     let started = times.containers_started.map_or(scheduled, |at| at.get().max(scheduled));
     let ready = times.ready?.get();
@@ -71,7 +71,7 @@ fn first_start(pod: &Pod) -> Option<u32> {
     let containers_ready = times.containers_ready.map_or(ready, |at| at.get().min(ready));
     let ready = if pod.spec.readiness_gates.is_empty() { containers_ready } else { ready };
     let preparation = started - scheduled;
-    if ready.saturating_add(REACTION) < scheduled
+    if ready.saturating_add(CONTROL_LOOP_SECONDS) < scheduled
         || preparation > MAX_PREPARATION
         || ready - containers_ready > MAX_SETTLING
     {
@@ -87,7 +87,7 @@ fn first_start(pod: &Pod) -> Option<u32> {
 }
 
 /// Returns when the kubelet first saw the pod.
-fn taken_up(pod: &Pod) -> Second {
+fn kubelet_start_time(pod: &Pod) -> UnixSeconds {
     u32::try_from(pod.status.start_time.get()?.as_second()).ok()?.try_into().ok()
 }
 
@@ -102,20 +102,20 @@ fn is_ready_once_started(spec: &PodSpec) -> bool {
 /// Returns the longest believable time from a container's start to Ready.
 fn max_warm_up(container: &Container) -> u32 {
     let delays = container.readiness_probe.iter().chain(container.liveness_probe.iter());
-    let delay = delays.map(|probe| seconds(probe.initial_delay_seconds)).max().unwrap_or(0);
-    let start = (*container.startup_probe).as_ref().map(time_allowed);
+    let delay = delays.map(|probe| clamp_seconds(probe.initial_delay_seconds)).max().unwrap_or(0);
+    let start = (*container.startup_probe).as_ref().map(startup_probe_deadline);
     start.map_or(MAX_WARM_UP, |start| start.saturating_add(MAX_SETTLING)).saturating_add(delay)
 }
 
 /// Returns the time after which the kubelet restarts a container whose startup probe still fails.
-fn time_allowed(probe: &Probe) -> u32 {
-    let or_default = |value, default| if value > 0 { seconds(value) } else { default };
+fn startup_probe_deadline(probe: &Probe) -> u32 {
+    let or_default = |value, default| if value > 0 { clamp_seconds(value) } else { default };
     or_default(probe.period_seconds, 10)
         .saturating_mul(or_default(probe.failure_threshold, 3))
-        .saturating_add(seconds(probe.initial_delay_seconds))
+        .saturating_add(clamp_seconds(probe.initial_delay_seconds))
 }
 
-fn seconds(value: i64) -> u32 {
+fn clamp_seconds(value: i64) -> u32 {
     u32::try_from(value.max(0)).unwrap_or(u32::MAX)
 }
 
@@ -154,7 +154,7 @@ mod tests {
 
     fn range(pods: &[Value]) -> Option<(u32, u32)> {
         let pods: Vec<Pod> = pods.iter().map(|pod| from_json(pod).unwrap()).collect();
-        estimate(&pods).map(|startup| (startup.least, startup.most))
+        estimate(&pods).map(|startup| (startup.min, startup.max))
     }
 
     #[test]

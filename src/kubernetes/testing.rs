@@ -7,13 +7,13 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 
 /// Builds a complete snapshot that contains exactly these objects.
 pub fn snapshot(yaml: &str) -> Snapshot {
-    let mut snapshot = without(&[], yaml);
+    let mut snapshot = snapshot_without(&[], yaml);
     snapshot.complete = true;
     snapshot
 }
 
 /// Builds a snapshot of these objects in which the given kinds were not read.
-pub fn without(kinds: &[Kind], yaml: &str) -> Snapshot {
+pub fn snapshot_without(kinds: &[Kind], yaml: &str) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for value in serde_yaml::Deserializer::from_str(yaml) {
         let value = serde_yaml::Value::deserialize(value).unwrap();
@@ -23,13 +23,13 @@ pub fn without(kinds: &[Kind], yaml: &str) -> Snapshot {
         let text = |key: &str| {
             value.get(key).and_then(serde_yaml::Value::as_str).unwrap_or_default().to_owned()
         };
-        let kind = Kind::of(&text("apiVersion"), &text("kind"))
+        let kind = Kind::from_type_meta(&text("apiVersion"), &text("kind"))
             .unwrap_or_else(|| panic!("unknown kind {}", text("kind")));
         snapshot.objects.insert(kind, value).unwrap();
     }
     for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
-        snapshot.objects.cover(*kind, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(*kind, Scope::Cluster, Ok(()));
     }
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
     snapshot
 }

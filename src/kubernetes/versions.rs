@@ -8,68 +8,68 @@ use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{ServerVersion, Snapshot};
 
 /// Newest Kubernetes minor version that the project is tested against.
-pub const NEWEST: u32 = 38;
+pub const NEWEST_TESTED_MINOR: u32 = 38;
 
 /// The minor version from which a behavior is enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Since(u32);
+pub struct EnabledSince(u32);
 
 /// A Job can delay replacements until its pods have failed (`podReplacementPolicy`).
-pub const JOBS_WAIT_FOR_FAILURE: Since = Since(29);
+pub const JOB_POD_REPLACEMENT_POLICY: EnabledSince = EnabledSince(29);
 
 /// The API server serves ValidatingAdmissionPolicies.
-pub const VALIDATING_POLICIES: Since = Since(30);
+pub const VALIDATING_POLICIES: EnabledSince = EnabledSince(30);
 
 /// The node controller waits 50 s for a heartbeat. Earlier versions wait 40 s.
-pub const LONGER_NODE_GRACE_PERIOD: Since = Since(32);
+pub const LONGER_NODE_GRACE_PERIOD: EnabledSince = EnabledSince(32);
 
 /// The API server serves MutatingAdmissionPolicies.
-pub const MUTATING_POLICIES: Since = Since(36);
+pub const MUTATING_POLICIES: EnabledSince = EnabledSince(36);
 
 /// Pods that need a kubelet feature fit only nodes that declare it (gate NodeDeclaredFeatures).
-pub const DECLARED_FEATURES: Since = Since(36);
+pub const DECLARED_FEATURES: EnabledSince = EnabledSince(36);
 
 /// Tolerations support numeric comparison (gate TaintTolerationComparisonOperators).
-pub const NUMERIC_TOLERATIONS: Since = Since(37);
+pub const NUMERIC_TOLERATIONS: EnabledSince = EnabledSince(37);
 
 /// A CSI driver can opt in to keeping pods that use it off nodes where it is not installed (gate
 /// VolumeLimitScaling).
-pub const CSI_DRIVER_REQUIRED_ON_NODE: Since = Since(37);
+pub const CSI_DRIVER_REQUIRED_ON_NODE: EnabledSince = EnabledSince(37);
 
 /// A `Parallel` StatefulSet updates unready pods first (gate MaxUnavailableStatefulSet).
-pub const UNREADY_UPDATED_FIRST: Since = Since(37);
+pub const UNREADY_UPDATED_FIRST: EnabledSince = EnabledSince(37);
 
 /// An empty selector in a spread constraint counts every pod in the namespace
 /// (`podtopologyspread/common.go`, countPodsMatchSelector). Earlier versions count none.
-pub const EMPTY_SPREAD_COUNTS: Since = Since(38);
+pub const EMPTY_SPREAD_COUNTS: EnabledSince = EnabledSince(38);
 
 /// When a pod changes, the disruption controller updates every PDB that selects it
 /// (`disruption.go`, getPdbsForPod). Earlier versions update an arbitrary one.
-pub const ALL_BUDGETS_KEPT_UP: Since = Since(38);
+pub const SYNCS_ALL_MATCHING_PDBS: EnabledSince = EnabledSince(38);
 
 /// Preemption respects PDBs with an empty selector (`framework/preemption/util.go`).
-pub const PREEMPTION_MATCHES_EMPTY_PDB: Since = Since(38);
+pub const PREEMPTION_MATCHES_EMPTY_PDB: EnabledSince = EnabledSince(38);
 
-impl Since {
+impl EnabledSince {
     /// Returns whether the behavior is enabled in the cluster.
-    pub fn holds(self, snapshot: &Snapshot) -> bool {
-        Version::of(snapshot).has(self)
+    pub fn is_enabled(self, snapshot: &Snapshot) -> bool {
+        KubernetesVersion::from_snapshot(snapshot).enables(self)
     }
 }
 
 /// The Kubernetes minor version assumed for a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Version(u32);
+pub struct KubernetesVersion(u32);
 
-impl Version {
+impl KubernetesVersion {
     /// Determines the cluster's version, with the fallbacks described in the module comment.
-    pub fn of(snapshot: &Snapshot) -> Self {
+    pub fn from_snapshot(snapshot: &Snapshot) -> Self {
         let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
-        Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST))
+        Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST_TESTED_MINOR))
     }
 
     /// Returns whether the behavior is enabled in this version.
-    pub fn has(self, rule: Since) -> bool {
+    pub fn enables(self, rule: EnabledSince) -> bool {
         self.0 >= rule.0
     }
 }
@@ -77,7 +77,7 @@ impl Version {
 /// Returns the highest minor version among the kubelets.
 fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
     let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
-    let alike = snapshot.nodes.seen().chunk_by(|one, next| {
+    let alike = snapshot.nodes.loaded().chunk_by(|one, next| {
         one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
     });
     alike.filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor()).max()
@@ -86,7 +86,10 @@ fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
 /// Returns the server version if it is newer than any tested version.
 pub fn newer_than_tested(snapshot: &Snapshot) -> Option<&str> {
     let version = snapshot.server_version.as_ref()?;
-    version.minor().filter(|minor| *minor > NEWEST).map(|_| version.git_version.as_str())
+    version
+        .minor()
+        .filter(|minor| *minor > NEWEST_TESTED_MINOR)
+        .map(|_| version.git_version.as_str())
 }
 
 #[cfg(test)]
@@ -102,18 +105,21 @@ mod tests {
             };
             let mut read = cluster(&kubelets.iter().enumerate().map(node).collect::<String>());
             read.server_version = Some(ServerVersion { git_version: server.to_owned() });
-            Version::of(&read).0
+            KubernetesVersion::from_snapshot(&read).0
         };
         assert_eq!(of("v1.37.2", &["v1.36.0", "v1.35.1"]), 37);
         assert_eq!(of("", &["v1.35.1", "v1.36.0-gke.1"]), 36);
-        assert_eq!(of("", &[]), NEWEST);
-        assert!(Version(38).has(EMPTY_SPREAD_COUNTS) && !Version(37).has(EMPTY_SPREAD_COUNTS));
+        assert_eq!(of("", &[]), NEWEST_TESTED_MINOR);
+        assert!(
+            KubernetesVersion(38).enables(EMPTY_SPREAD_COUNTS)
+                && !KubernetesVersion(37).enables(EMPTY_SPREAD_COUNTS)
+        );
     }
 
     #[test]
     fn reports_a_server_newer_than_tested() {
         let mut read = cluster("");
-        for (minor, newer) in [(NEWEST, false), (NEWEST + 1, true)] {
+        for (minor, newer) in [(NEWEST_TESTED_MINOR, false), (NEWEST_TESTED_MINOR + 1, true)] {
             let git_version = format!("v1.{minor}.0");
             read.server_version = Some(ServerVersion { git_version });
             assert_eq!(newer_than_tested(&read).is_some(), newer);

@@ -1,7 +1,7 @@
 //! The `drain-plan` planner: chooses the order of the drains and which nodes to drain together.
 //!
 //! The planner is greedy. It sorts the nodes: already cordoned nodes first, then the control plane,
-//! then by fewest leaders, fewest pods and name. For up to `FEW` nodes, a local search refines that
+//! then by fewest leaders, fewest pods and name. For up to `MAX_NODES_TO_OPTIMIZE` nodes, a local search refines that
 //! order to reduce leader failovers and pod moves. The first node that can be drained starts a
 //! step. Further nodes join the step, up to the concurrency limit, if draining them together is no
 //! worse than draining them separately. A step has at most one control plane node. The planner then
@@ -13,71 +13,75 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
-use crate::checks::assessed::header;
-use crate::checks::object;
+use crate::checks::object_ref;
+use crate::checks::results::build_header;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::drain_plan::{
-    Apart, AtMost, Back, Baseline, BlockedNode, DrainPlan, Moves, PlanStep,
+    AwaitedWorkload, BlockedNode, DrainPlan, MoveBounds, NodeBaseline, NodeConflict, PlanStep,
+    UpperBound,
 };
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::plan::Way;
+use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
-use crate::gpustack::install::{self, Found};
-use crate::kubernetes::drain::{self, Filtered};
-use crate::kubernetes::leases::{self, HolderForm};
+use crate::gpustack::install::{self, Installations};
+use crate::kubernetes::drain::{self, FilterResult};
+use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::{control_plane, workloads};
-use crate::remediation::step::StepAdvice;
-use crate::simulation::before::Before;
+use crate::remediation::step::StepPlanner;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::successor;
 
 use super::window;
-use crate::checks::drain::ending::CAUSES;
-use crate::checks::drain::in_turn;
-use crate::checks::drain::preflight::{Request, Wanted};
-use crate::checks::drain::sequence::{Sequence, Successors, Tally};
+use crate::checks::drain::one_by_one_command;
+use crate::checks::drain::outcome::BLOCKING_CODES;
+use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
+use crate::checks::drain::sequence::{DrainSequence, FindingCollector, Successors};
 
-/// Maximum number of nodes for which `fewest_moves` refines the order.
-const FEW: usize = 50;
+/// Maximum number of nodes for which `minimize_moves` refines the order.
+const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
 /// Plans the drains, taking at most `most` nodes out of service at a time. `advice` limits the
 /// search for restarts and extra replicas that avoid a step's outages.
 pub fn assess(
     snapshot: &Snapshot,
-    request: &Request,
+    request: &DrainRequest,
     most: usize,
-    mut advice: StepAdvice,
+    mut advice: StepPlanner,
 ) -> DrainPlan {
     let clusters = Arena::new();
-    let now = Before::new(snapshot);
+    let now = Baseline::new(snapshot);
     let mut planner = Planner {
-        request: Request { nodes: Vec::new(), ..request.clone() },
-        found: found(snapshot, request),
+        request: DrainRequest { nodes: Vec::new(), ..request.clone() },
+        installations: find_installations(snapshot, request),
         // With one or two members, losing any of them breaks etcd quorum, whatever the order.
-        may_spare_a_member: now
+        etcd_tolerates_loss: now
             .control_plane
             .as_ref()
             .as_ref()
             .is_ok_and(|plane| plane.voters.len() > 2),
-        sequence: Sequence::new(now, &clusters),
-        apart: BTreeSet::new(),
+        sequence: DrainSequence::new(now, &clusters),
+        conflicts: BTreeSet::new(),
     };
-    let mut left = ordered(snapshot, request);
-    let members: Vec<String> =
-        left.iter().filter(|node| control_plane::may_belong(snapshot, node)).cloned().collect();
+    let mut left = planning_order(snapshot, request);
+    let members: Vec<String> = left
+        .iter()
+        .filter(|node| control_plane::looks_like_control_plane(snapshot, node))
+        .cloned()
+        .collect();
     if members.len() > 1 {
-        planner.apart.insert(Apart {
+        planner.conflicts.insert(NodeConflict {
             nodes: members,
             why: "they run the control plane (API server and etcd)".to_owned(),
         });
     }
     let mut steps: Vec<PlanStep> = Vec::new();
-    let mut tally = Tally::default();
+    let mut tally = FindingCollector::default();
     let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
     loop {
         // Each pass retries the nodes that were blocked in the previous one.
@@ -85,20 +89,20 @@ pub fn assess(
         let before = steps.len();
         while !left.is_empty() {
             let node = left.remove(0);
-            let (alone, after) = planner.drain(std::slice::from_ref(&node));
-            if !drains(&alone) {
+            let (alone, after) = planner.evaluate_with_successors(std::slice::from_ref(&node));
+            if !can_drain(&alone) {
                 tried.push((node, alone));
                 continue;
             }
-            let (nodes, together, after) = planner.with_others(node, alone, after, &mut left, most);
-            record(&mut tally, &together);
-            let plan = advice.plan(
+            let (nodes, together, after) = planner.grow_batch(node, alone, after, &mut left, most);
+            record_findings(&mut tally, &together);
+            let plan = advice.find_plan(
                 &together,
-                planner.sequence.current().snapshot(),
-                &planner.found,
+                planner.sequence.current_state().snapshot(),
+                &planner.installations,
                 request,
             );
-            steps.push(planner.step(steps.len() + 1, nodes, &together, plan));
+            steps.push(planner.build_step(steps.len() + 1, nodes, &together, plan));
             planner.sequence = planner.sequence.advance(after);
         }
         if tried.is_empty() || steps.len() == before {
@@ -107,25 +111,28 @@ pub fn assess(
         }
         left = tried.into_iter().map(|(node, _)| node).collect();
     }
-    planner.sequence = Sequence::new(Before::new(snapshot), &clusters);
-    planner.pair(&steps);
-    blocked.iter().for_each(|(_, document)| record(&mut tally, document));
+    planner.sequence = DrainSequence::new(Baseline::new(snapshot), &clusters);
+    planner.record_conflicts(&steps);
+    blocked.iter().for_each(|(_, document)| record_findings(&mut tally, document));
     let turns: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
     let worst = steps
         .iter()
         .map(|step| step.verdict)
         .chain(blocked.iter().map(|(_, document)| document.verdict));
     let verdict = worst.max().unwrap_or(Verdict::Safe);
-    let provided = tally.provided(verdict);
+    let provided = tally.conditional_result(verdict);
     DrainPlan {
-        header: Header { provided, ..header("DrainPlan", snapshot, planner.found.one()) },
+        header: Header {
+            provided,
+            ..build_header("DrainPlan", snapshot, planner.installations.single())
+        },
         verdict,
-        flags: request.flag_words.clone(),
-        kubectl: request.kubectl.words(),
-        leader_moves: AtMost { at_most: leader_moves(&elections(snapshot), &turns) },
+        flags: request.flag_args.clone(),
+        kubectl: request.kubectl.prefix(),
+        leader_moves: UpperBound { at_most: leader_moves(&all_election_nodes(snapshot), &turns) },
         pod_moves: pod_moves(snapshot, request, &turns),
-        baseline: baseline(snapshot, &request.nodes),
-        never_together: planner.apart.into_iter().collect(),
+        baseline: node_baselines(snapshot, &request.nodes),
+        never_together: planner.conflicts.into_iter().collect(),
         blocked: blocked
             .into_iter()
             .map(|(node, document)| blocked_node(node, &document))
@@ -138,51 +145,52 @@ pub fn assess(
     }
 }
 
-fn record(tally: &mut Tally, document: &DrainPreflight) {
+fn record_findings(tally: &mut FindingCollector, document: &DrainPreflight) {
     tally.add_findings(document.findings.iter().filter(|it| it.severity > Severity::Info).cloned());
     tally.add_unknowns(document);
 }
 
 /// Maximum number of nodes for which all pairs are checked for conflicts, including pairs that the
 /// plan puts in different steps.
-const PAIRS: usize = 10;
+const MAX_NODES_FOR_ALL_PAIRS: usize = 10;
 
 struct Planner<'a> {
     /// Template for each drain request, with no nodes set.
-    request: Request,
-    found: Found<'a>,
+    request: DrainRequest,
+    installations: Installations<'a>,
     /// The simulated cluster after the steps planned so far.
-    sequence: Sequence<'a>,
+    sequence: DrainSequence<'a>,
     /// Whether etcd has enough members to survive the loss of one.
-    may_spare_a_member: bool,
-    apart: BTreeSet<Apart>,
+    etcd_tolerates_loss: bool,
+    conflicts: BTreeSet<NodeConflict>,
 }
 
 impl Planner<'_> {
     /// Evaluates draining `nodes` in one command. Also returns the changes that produce the cluster
     /// after the uncordon, if the drain gets that far.
-    fn drain(&self, nodes: &[String]) -> (DrainPreflight, Successors) {
-        self.judge(nodes, 1)
+    fn evaluate_with_successors(&self, nodes: &[String]) -> (DrainPreflight, Successors) {
+        self.evaluate(nodes, 1)
     }
 
     /// Evaluates draining `nodes` in one command, without computing the resulting cluster.
     fn preflight(&self, nodes: &[String]) -> DrainPreflight {
-        self.judge(nodes, 0).0
+        self.evaluate(nodes, 0).0
     }
 
-    fn judge(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Successors) {
-        let request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
-        let wanted = Wanted { futures, brief: true, quick: false };
-        let (mut document, _, after) = self.sequence.drain(&self.found, &request, wanted);
-        drop_commands_on_moved(&mut document, self.sequence.current().snapshot());
+    fn evaluate(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Successors) {
+        let request = DrainRequest { nodes: nodes.to_vec(), ..self.request.clone() };
+        let wanted = EvaluationOptions { max_successors: futures, brief: true, quick: false };
+        let (mut document, _, after) =
+            self.sequence.simulate_drain(&self.installations, &request, wanted);
+        drop_commands_for_moved_pods(&mut document, self.sequence.current_state().snapshot());
         // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
             document.reboot.findings.iter().find(|finding| finding.code == Code::EtcdQuorumLost);
         if let Some(lost) = lost.cloned()
-            && self.may_spare_a_member
+            && self.etcd_tolerates_loss
         {
             document.findings.insert(0, lost);
-            document.verdict = Verdict::of(&document.findings);
+            document.verdict = Verdict::from_findings(&document.findings);
         }
         // A reboot also stops the models that GPUStack serves on the node.
         let models = document.reboot.findings.iter().filter(|finding| {
@@ -191,72 +199,80 @@ impl Planner<'_> {
         let models: Vec<Finding> = models.cloned().collect();
         if !models.is_empty() {
             document.findings.extend(models);
-            document.verdict = Verdict::of(&document.findings);
+            document.verdict = Verdict::from_findings(&document.findings);
         }
         (document, after)
     }
 
-    fn step(
+    fn build_step(
         &self,
         number: usize,
         nodes: Vec<String>,
         document: &DrainPreflight,
-        plan: Option<Way>,
+        plan: Option<Plan>,
     ) -> PlanStep {
         let kubectl = &self.request.kubectl;
         let back =
             document.losses.iter().filter(|loss| loss.after.least < loss.after_uncordon.most);
-        let wait_for = back.map(|loss| Back {
-            object: object(&loss.kind, &loss.namespace, &loss.name),
+        let wait_for = back.map(|loss| AwaitedWorkload {
+            object: object_ref(&loss.kind, &loss.namespace, &loss.name),
             ready: loss.after_uncordon.most,
         });
-        let uncordon =
-            kubectl.line(std::iter::once("uncordon").chain(nodes.iter().map(String::as_str)));
+        let uncordon = kubectl
+            .command_line(std::iter::once("uncordon").chain(nodes.iter().map(String::as_str)));
         let ends_api = [Code::EtcdQuorumLost, Code::LastControlPlaneNode];
         let mut reboot = document.reboot.findings.iter();
         let ended = |row: &EvictionRow| {
-            row.pod_in(self.sequence.current().snapshot()).is_some_and(Pod::finished)
+            row.find_pod(self.sequence.current_state().snapshot()).is_some_and(Pod::is_finished)
         };
         PlanStep {
             number,
             verdict: document.verdict,
-            accepted: accepted(&document.findings).next().is_some(),
+            accepted: accepted_findings(&document.findings).next().is_some(),
             may_block: document.drain.outcome.may_block(document.drain.certainty),
-            estimate: window::step(document, self.sequence.current().snapshot()),
-            evictions: document.leaving().count(),
-            moves: document.leaving().filter(|row| !ended(row)).count(),
+            estimate: window::step(document, self.sequence.current_state().snapshot()),
+            evictions: document.possibly_removed_pods().count(),
+            moves: document.possibly_removed_pods().filter(|row| !ended(row)).count(),
             pending_pods: document.after.pending_pods,
             leaders: document.leaders.iter().map(|leader| leader.lease.clone()).collect(),
-            down: document.losses.iter().filter(|it| it.is_down()).map(Downtime::of).collect(),
+            down: document
+                .losses
+                .iter()
+                .filter(|it| it.is_down())
+                .map(Downtime::from_loss)
+                .collect(),
             wait_for: wait_for.collect(),
             models: document.models.iter().map(|row| row.model.clone()).collect(),
             model_loads: document.models.iter().map(|row| row.loads).sum(),
             api_away: reboot.any(|finding| ends_api.contains(&finding.code)),
-            asks_members: self.may_spare_a_member
+            checks_etcd_members: self.etcd_tolerates_loss
                 && nodes.iter().any(|node| {
-                    control_plane::may_belong(self.sequence.current().snapshot(), node)
+                    control_plane::looks_like_control_plane(
+                        self.sequence.current_state().snapshot(),
+                        node,
+                    )
                 }),
             commands: vec![document.drain_command.clone(), uncordon],
-            expected: plan.as_ref().map_or_else(
-                || Finding::counted(&document.findings),
-                |plan| plan.remaining.clone(),
+            expected_findings: plan.as_ref().map_or_else(
+                || Finding::verdict_keys(&document.findings),
+                |plan| plan.remaining_findings.clone(),
             ),
             plan,
-            waits: in_turn::waits(
+            waits: one_by_one_command::wait_commands(
                 kubectl,
                 &nodes,
                 document.evictions.iter(),
                 &document.losses,
-                self.sequence.current(),
+                self.sequence.current_state(),
             ),
             nodes,
         }
     }
 
     /// Records the pairs of nodes that must not be drained together in the current cluster.
-    fn pair(&mut self, steps: &[PlanStep]) {
+    fn record_conflicts(&mut self, steps: &[PlanStep]) {
         let nodes: Vec<&String> = steps.iter().flat_map(|step| &step.nodes).collect();
-        if nodes.len() > PAIRS {
+        if nodes.len() > MAX_NODES_FOR_ALL_PAIRS {
             return;
         }
         let alone: Vec<DrainPreflight> =
@@ -265,17 +281,19 @@ impl Planner<'_> {
             for first in 0..second {
                 let pair = vec![nodes[first].clone(), (*node).clone()];
                 let known = self
-                    .apart
+                    .conflicts
                     .iter()
                     .any(|apart| pair.iter().all(|node| apart.nodes.contains(node)));
                 let one_step =
                     steps.iter().any(|step| pair.iter().all(|node| step.nodes.contains(node)));
-                if known || one_step || !drains(&alone[first]) || !drains(&alone[second]) {
+                if known || one_step || !can_drain(&alone[first]) || !can_drain(&alone[second]) {
                     continue;
                 }
                 let together = self.preflight(&pair);
-                if let Some(why) = worse(&together, &[&alone[first], &alone[second]]) {
-                    self.apart.insert(Apart { nodes: pair, why });
+                if let Some(why) =
+                    combined_drain_problem(&together, &[&alone[first], &alone[second]])
+                {
+                    self.conflicts.insert(NodeConflict { nodes: pair, why });
                 }
             }
         }
@@ -283,7 +301,7 @@ impl Planner<'_> {
 
     /// Builds a step that starts with `first`. Moves nodes from `left` into the step if draining
     /// them together is no worse than draining them separately.
-    fn with_others(
+    fn grow_batch(
         &mut self,
         first: String,
         mut document: DrainPreflight,
@@ -296,19 +314,23 @@ impl Planner<'_> {
         while step.len() < most && place < left.len() {
             let node = left[place].clone();
             place += 1;
-            let member =
-                |node: &String| control_plane::may_belong(self.sequence.current().snapshot(), node);
+            let member = |node: &String| {
+                control_plane::looks_like_control_plane(
+                    self.sequence.current_state().snapshot(),
+                    node,
+                )
+            };
             if member(&node) && step.iter().any(member) {
                 continue;
             }
             let alone = self.preflight(std::slice::from_ref(&node));
-            if !drains(&alone) {
+            if !can_drain(&alone) {
                 continue;
             }
             let nodes = [step.as_slice(), std::slice::from_ref(&node)].concat();
-            let (together, next) = self.drain(&nodes);
-            if let Some(why) = worse(&together, &[&document, &alone]) {
-                self.apart.insert(Apart { nodes, why });
+            let (together, next) = self.evaluate_with_successors(&nodes);
+            if let Some(why) = combined_drain_problem(&together, &[&document, &alone]) {
+                self.conflicts.insert(NodeConflict { nodes, why });
                 continue;
             }
             place -= 1;
@@ -319,13 +341,13 @@ impl Planner<'_> {
     }
 }
 
-fn found<'a>(snapshot: &'a Snapshot, request: &Request) -> Found<'a> {
+fn find_installations<'a>(snapshot: &'a Snapshot, request: &DrainRequest) -> Installations<'a> {
     install::find(snapshot, request.release.as_deref(), request.namespace.as_deref())
 }
 
 /// Returns whether the drain can finish in at least one outcome, and etcd keeps its quorum during
 /// the maintenance.
-fn drains(document: &DrainPreflight) -> bool {
+fn can_drain(document: &DrainPreflight) -> bool {
     if document.findings.iter().any(|finding| finding.code == Code::EtcdQuorumLost) {
         return false;
     }
@@ -334,8 +356,8 @@ fn drains(document: &DrainPreflight) -> bool {
 }
 
 /// Describes a problem that the combined drain causes and none of the separate drains does.
-fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String> {
-    let known = |finding: &Finding| alone.iter().any(|document| tells(document, finding));
+fn combined_drain_problem(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String> {
+    let known = |finding: &Finding| alone.iter().any(|document| has_finding(document, finding));
     let mut findings = together.findings.iter();
     if let Some(more) =
         findings.find(|finding| finding.severity > Severity::Info && !known(finding))
@@ -344,14 +366,14 @@ fn worse(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String>
     }
     // This outage may last only seconds, or as long as a model takes to load.
     let emptied = |loss: &&WorkloadLoss| {
-        loss.lowest == 0 && !alone.iter().any(|document| empties(document, loss))
+        loss.lowest == 0 && !alone.iter().any(|document| leaves_no_ready_pod(document, loss))
     };
     let loss = together.losses.iter().find(emptied)?;
     Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
 }
 
 /// Returns whether `document` has the same finding with at least the same severity.
-fn tells(document: &DrainPreflight, finding: &Finding) -> bool {
+fn has_finding(document: &DrainPreflight, finding: &Finding) -> bool {
     document.findings.iter().any(|other| {
         (other.code, &other.object) == (finding.code, &finding.object)
             && other.severity >= finding.severity
@@ -359,7 +381,7 @@ fn tells(document: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Returns whether the drain temporarily leaves the workload of `loss` with no Ready pod.
-fn empties(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
+fn leaves_no_ready_pod(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
     document.losses.iter().any(|other| {
         (&other.kind, &other.namespace, &other.name) == (&loss.kind, &loss.namespace, &loss.name)
             && other.lowest == 0
@@ -367,32 +389,38 @@ fn empties(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
 }
 
 /// Returns the nodes in the order in which the planner tries them.
-fn ordered(snapshot: &Snapshot, request: &Request) -> Vec<String> {
+fn planning_order(snapshot: &Snapshot, request: &DrainRequest) -> Vec<String> {
     let mut leading: BTreeMap<&str, usize> = BTreeMap::new();
-    for (_, holder) in leaders(snapshot) {
+    for (_, holder) in lease_holders(snapshot) {
         *leading.entry(holder.node().unwrap_or_default()).or_default() += 1;
     }
     let mut nodes = request.nodes.clone();
     nodes.sort_by_cached_key(|name| {
-        let pods = removed(snapshot, request, name);
+        let pods = count_removed_pods(snapshot, request, name);
         let led = leading.get(name.as_str()).copied().unwrap_or(0);
-        (rank(snapshot, name), led, pods, name.clone())
+        (node_rank(snapshot, name), led, pods, name.clone())
     });
-    match nodes.len() <= FEW {
-        true => fewest_moves(snapshot, request, nodes),
+    match nodes.len() <= MAX_NODES_TO_OPTIMIZE {
+        true => minimize_moves(snapshot, request, nodes),
         false => nodes,
     }
 }
 
 /// Improves `order` by local search: repositions one node at a time within its rank, until that no
 /// longer reduces leader moves or, on a tie, pod moves.
-fn fewest_moves(snapshot: &Snapshot, request: &Request, mut order: Vec<String>) -> Vec<String> {
-    let elections = elections(snapshot);
-    let pods: HashMap<String, usize> =
-        order.iter().map(|node| (node.clone(), removed(snapshot, request, node))).collect();
+fn minimize_moves(
+    snapshot: &Snapshot,
+    request: &DrainRequest,
+    mut order: Vec<String>,
+) -> Vec<String> {
+    let elections = all_election_nodes(snapshot);
+    let pods: HashMap<String, usize> = order
+        .iter()
+        .map(|node| (node.clone(), count_removed_pods(snapshot, request, node)))
+        .collect();
     let ranks: HashMap<String, (bool, bool)> =
-        order.iter().map(|node| (node.clone(), rank(snapshot, node))).collect();
-    let moves = |order: &[String]| moves_of(order, &elections, &pods);
+        order.iter().map(|node| (node.clone(), node_rank(snapshot, node))).collect();
+    let moves = |order: &[String]| move_bounds(order, &elections, &pods);
     let mut least = moves(&order);
     loop {
         let before = least;
@@ -415,9 +443,9 @@ fn fewest_moves(snapshot: &Snapshot, request: &Request, mut order: Vec<String>) 
 
 /// Returns upper bounds on leader moves and pod moves when nodes are drained one at a time in
 /// `order`.
-fn moves_of(
+fn move_bounds(
     order: &[String],
-    elections: &[Election],
+    elections: &[ElectionNodes],
     pods: &HashMap<String, usize>,
 ) -> (usize, usize) {
     let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
@@ -426,56 +454,64 @@ fn moves_of(
 }
 
 /// Returns the primary sort key: already cordoned nodes come first, then the control plane.
-fn rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
+fn node_rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
     let cordoned = snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
-    (!cordoned, !control_plane::may_belong(snapshot, node))
+    (!cordoned, !control_plane::looks_like_control_plane(snapshot, node))
 }
 
 /// Counts the unfinished pods that a drain of the node removes.
-fn removed(snapshot: &Snapshot, request: &Request, node: &str) -> usize {
+fn count_removed_pods(snapshot: &Snapshot, request: &DrainRequest, node: &str) -> usize {
     let goes = |pod: &&Pod| {
-        drain::filter(snapshot, pod, &request.flags, snapshot.observed_at) == Filtered::Remove
+        drain::filter_pod(snapshot, pod, &request.flags, snapshot.observed_at)
+            == FilterResult::Remove
     };
-    snapshot.pods.seen_on(node).filter(|pod| !pod.finished()).filter(goes).count()
+    snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()).filter(goes).count()
 }
 
 /// Returns the name and holder of each Lease that is held by a pod.
-fn leaders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
-    let leases =
-        snapshot.leases.seen().iter().filter(|lease| lease.metadata.namespace != "kube-node-lease");
+fn lease_holders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
+    let leases = snapshot
+        .leases
+        .loaded()
+        .iter()
+        .filter(|lease| lease.metadata.namespace != "kube-node-lease");
     leases
         .filter_map(|lease| {
-            let same = |pod: &Pod| may_hold(lease, pod);
-            let holder = leases::holder(snapshot, lease, HolderForm::Unknown, &same);
+            let same = |pod: &Pod| may_hold_lease(lease, pod);
+            let holder = leases::resolve_holder(snapshot, lease, HolderFormat::Unknown, &same);
             Some((lease.metadata.name.as_str(), holder.pod()?))
         })
         .collect()
 }
 
 /// Returns whether the pod could hold the Lease. Excludes static pods, which a drain never moves.
-fn may_hold(lease: &Lease, pod: &Pod) -> bool {
+fn may_hold_lease(lease: &Lease, pod: &Pod) -> bool {
     pod.metadata.namespace == lease.metadata.namespace
         && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
 }
 
 /// The leader's node, and the nodes of all Ready candidates, including the leader itself.
-type Election = (String, BTreeSet<String>);
+type ElectionNodes = (String, BTreeSet<String>);
 
-fn elections(snapshot: &Snapshot) -> Vec<Election> {
-    leaders(snapshot).into_iter().filter_map(|(_, holder)| election(snapshot, holder)).collect()
+fn all_election_nodes(snapshot: &Snapshot) -> Vec<ElectionNodes> {
+    lease_holders(snapshot)
+        .into_iter()
+        .filter_map(|(_, holder)| election_nodes(snapshot, holder))
+        .collect()
 }
 
-fn election(snapshot: &Snapshot, holder: &Pod) -> Option<Election> {
-    let key = workloads::key(snapshot, holder);
-    let namespace = snapshot.pods.seen_in(&holder.metadata.namespace).iter();
-    let candidates = namespace.filter(|pod| pod.ready() && workloads::key(snapshot, pod) == key);
+fn election_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
+    let key = workloads::workload_key(snapshot, holder);
+    let namespace = snapshot.pods.loaded_in_namespace(&holder.metadata.namespace).iter();
+    let candidates =
+        namespace.filter(|pod| pod.is_ready() && workloads::workload_key(snapshot, pod) == key);
     let nodes = candidates.filter_map(|pod| pod.node()).map(str::to_owned);
     Some((holder.node()?.to_owned(), nodes.collect()))
 }
 
 /// Returns an upper bound on leader moves. A leader moves when its node is drained, and again each
 /// time it lands on a node that is drained later.
-fn leader_moves(elections: &[Election], steps: &[&[String]]) -> usize {
+fn leader_moves(elections: &[ElectionNodes], steps: &[&[String]]) -> usize {
     let steps = steps.iter().enumerate();
     let turns: HashMap<&String, usize> =
         steps.flat_map(|(turn, nodes)| nodes.iter().map(move |node| (node, turn))).collect();
@@ -483,7 +519,7 @@ fn leader_moves(elections: &[Election], steps: &[&[String]]) -> usize {
 }
 
 fn moves_of_leader(
-    (leader, candidates): &Election,
+    (leader, candidates): &ElectionNodes,
     turns: &HashMap<&String, usize>,
 ) -> Option<usize> {
     let first = turns.get(leader)?;
@@ -493,25 +529,25 @@ fn moves_of_leader(
 
 /// Returns bounds on pod moves. Each pod moves at least once, and at worst again in every later
 /// step.
-fn pod_moves(snapshot: &Snapshot, request: &Request, steps: &[&[String]]) -> Moves {
-    let mut moves = Moves::default();
+fn pod_moves(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -> MoveBounds {
+    let mut moves = MoveBounds::default();
     for (index, step) in steps.iter().enumerate() {
-        let pods: usize = step.iter().map(|node| removed(snapshot, request, node)).sum();
+        let pods: usize = step.iter().map(|node| count_removed_pods(snapshot, request, node)).sum();
         moves.at_least += pods;
         moves.at_most += pods * (steps.len() - index);
     }
     moves
 }
 
-fn baseline(snapshot: &Snapshot, nodes: &[String]) -> Vec<Baseline> {
+fn node_baselines(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
     let found = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
     found
-        .map(|node| Baseline {
+        .map(|node| NodeBaseline {
             node: node.metadata.name.clone(),
             boot_id: node.status.node_info.boot_id.clone(),
             kubelet_version: node.status.node_info.kubelet_version.to_string(),
             cordoned: node.spec.unschedulable,
-            silent: !node.answers() && !node.status.conditions.is_empty(),
+            unresponsive: !node.is_reachable() && !node.status.conditions.is_empty(),
             uid: node.metadata.uid.clone(),
         })
         .collect()
@@ -519,18 +555,18 @@ fn baseline(snapshot: &Snapshot, nodes: &[String]) -> Vec<Baseline> {
 
 /// Drops suggested commands that name a pod replaced in an earlier step, because the replacement's
 /// real name is not known yet.
-fn drop_commands_on_moved(document: &mut DrainPreflight, now: &Snapshot) {
+fn drop_commands_for_moved_pods(document: &mut DrainPreflight, now: &Snapshot) {
     for finding in &mut document.findings {
         let (namespace, remedy) = (&finding.object.namespace, &mut finding.remedy);
         let Some(command) = &remedy.command else { continue };
         let pods = match namespace {
-            Some(namespace) => now.pods.seen_in(namespace),
-            None => now.pods.seen(),
+            Some(namespace) => now.pods.loaded_in_namespace(namespace),
+            None => now.pods.loaded(),
         };
-        let mut moved = pods.iter().filter(|pod| successor::stands_for(pod).is_some());
+        let mut moved = pods.iter().filter(|pod| successor::replaced_pod_name(pod).is_some());
         if moved.any(|pod| command.contains(&pod.metadata.name)) {
             remedy.command = None;
-            remedy.text = remedy.alone().to_owned();
+            remedy.text = remedy.standalone_text().to_owned();
         }
     }
 }
@@ -541,18 +577,22 @@ fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
     };
     let mut findings = document.findings.iter();
     let told = findings.clone().find(|finding| finding.message == document.drain.why);
-    let cause = told.or_else(|| findings.find(ends)).or(document.worst());
+    let cause = told.or_else(|| findings.find(ends)).or(document.deciding_finding());
     // If the drain itself finishes, the node is blocked by the state it leaves the cluster in.
     let why = match (document.drain.outcome, cause) {
         (DrainOutcome::Finishes, Some(cause)) => cause.message.clone(),
         _ => document.drain.why.clone(),
     };
-    let stops =
-        document.findings.iter().filter(|finding| ends(finding) && CAUSES.contains(&finding.code));
+    let stops = document
+        .findings
+        .iter()
+        .filter(|finding| ends(finding) && BLOCKING_CODES.contains(&finding.code));
     let others = stops.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
     BlockedNode {
         node,
-        others: others.map(|finding| (finding.object.clone(), finding.message.clone())).collect(),
+        other_blockers: others
+            .map(|finding| (finding.object.clone(), finding.message.clone()))
+            .collect(),
         code: cause.map(|finding| finding.code),
         object: cause.map(|finding| finding.object.clone()),
         why,

@@ -4,20 +4,24 @@ use std::collections::BTreeSet;
 use std::panic::resume_unwind;
 use std::thread;
 
-use crate::checks::assessed;
+use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::each::{DrainPreflights, NodePreflight, of_node};
+use crate::document::conditional::ConditionalResult;
+use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
-use crate::document::provided::Provided;
-use crate::gpustack::install::Found;
-use crate::simulation::before::Before;
+use crate::gpustack::install::Installations;
+use crate::simulation::baseline::Baseline;
 
-use crate::checks::drain::preflight::{self, Request};
+use crate::checks::drain::preflight::{self, DrainRequest};
 
 /// Evaluates the drain of each node on its own. Each row agrees with `drain-preflight NODE`.
-pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflights {
-    let install = found.one();
+pub fn assess(
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> PerNodePreflights {
+    let install = found.single();
     // The drains are independent, so split the nodes across the available CPUs.
     let processors = thread::available_parallelism().map_or(1, usize::from);
     let part = request.nodes.len().div_ceil(processors).max(1);
@@ -25,7 +29,7 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
         let workers: Vec<_> = request
             .nodes
             .chunks(part)
-            .map(|names| scope.spawn(|| judge(snapshot, found, request, names)))
+            .map(|names| scope.spawn(|| evaluate_nodes(snapshot, found, request, names)))
             .collect();
         let parts = workers
             .into_iter()
@@ -50,16 +54,16 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
             &b.node,
         ))
     });
-    assessed::sort(&mut findings);
+    results::sort_findings(&mut findings);
     let verdict = nodes.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe);
     let known = nodes.iter().map(|row| row.verdict).filter(|verdict| *verdict != Verdict::Unknown);
     let known = known.max().unwrap_or(Verdict::Safe);
-    let provided = Provided::all(nodes.iter().filter_map(|row| row.provided.as_ref()))
+    let provided = ConditionalResult::combine(nodes.iter().filter_map(|row| row.provided.as_ref()))
         .filter(|_| verdict == Verdict::Unknown)
-        .map(|provided| Provided { verdict: provided.verdict.max(known), ..provided });
-    DrainPreflights {
-        header: Header { provided, ..assessed::header("DrainPreflights", snapshot, install) },
-        flags: request.flag_words.clone(),
+        .map(|provided| ConditionalResult { verdict: provided.verdict.max(known), ..provided });
+    PerNodePreflights {
+        header: Header { provided, ..results::build_header("DrainPreflights", snapshot, install) },
+        flags: request.flag_args.clone(),
         verdict,
         nodes,
         findings,
@@ -70,28 +74,28 @@ pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> Drai
 }
 
 /// Returns each node's summary row, its findings and the checks that were not assessed.
-fn judge(
+fn evaluate_nodes(
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
+    found: &Installations<'_>,
+    request: &DrainRequest,
     names: &[String],
 ) -> Vec<(NodePreflight, Vec<Finding>, Vec<NotAssessed>)> {
-    let before = Before::new(snapshot);
+    let before = Baseline::new(snapshot);
     let mut alone = request.clone();
     let documents = names.iter().map(|node| {
         alone.nodes = vec![node.clone()];
-        let judged = preflight::judge_in_short(&before, found, &alone);
+        let judged = preflight::summarize_drain(&before, found, &alone);
         let row = NodePreflight::new(
             node,
             &judged.findings,
             &judged.drain,
-            judged.gone,
+            judged.removed_pods,
             &judged.losses,
-            judged.pending,
+            judged.pending_pods,
         );
         (
             NodePreflight { provided: judged.provided, ..row },
-            of_node(node, judged.findings).collect::<Vec<_>>(),
+            findings_for_summary(node, judged.findings).collect::<Vec<_>>(),
             judged.not_assessed,
         )
     });

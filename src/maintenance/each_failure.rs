@@ -5,18 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::panic::resume_unwind;
 use std::thread;
 
-use crate::checks::assessed;
-use crate::checks::failure::{self, Request};
+use crate::checks::failure::{self, FailureOptions};
+use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::each::of_node;
+use crate::document::conditional::ConditionalResult;
+use crate::document::each::findings_for_summary;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause,
 };
-use crate::document::provided::Provided;
 use crate::kubernetes::node_lifecycle::zone_key;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
 /// Nodes that fail together.
 #[derive(Clone, Debug)]
@@ -50,7 +50,7 @@ pub fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
 pub fn assess(
     snapshot: &Snapshot,
     domains: &[FailureDomain],
-    request: &Request<'_>,
+    request: &FailureOptions<'_>,
 ) -> NodeFailures {
     let processors = thread::available_parallelism().map_or(1, usize::from);
     let documents: Vec<NodeFailure> = thread::scope(|scope| {
@@ -64,9 +64,10 @@ pub fn assess(
     let verdicts = documents.iter().map(|document| document.verdict);
     let verdict = verdicts.clone().max().unwrap_or(Verdict::Safe);
     let known = verdicts.filter(|it| *it != Verdict::Unknown).max().unwrap_or(Verdict::Safe);
-    let provided = Provided::all(documents.iter().filter_map(|it| it.header.provided.as_ref()))
-        .filter(|_| verdict == Verdict::Unknown)
-        .map(|provided| Provided { verdict: provided.verdict.max(known), ..provided });
+    let provided =
+        ConditionalResult::combine(documents.iter().filter_map(|it| it.header.provided.as_ref()))
+            .filter(|_| verdict == Verdict::Unknown)
+            .map(|provided| ConditionalResult { verdict: provided.verdict.max(known), ..provided });
     let (mut failures, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for (domain, document) in domains.iter().zip(documents) {
         let node = domain.nodes.first().and_then(|name| snapshot.nodes.find("", name));
@@ -76,11 +77,13 @@ pub fn assess(
             zone: domain.zone.clone(),
             nodes: document.nodes,
             verdict: document.verdict,
-            worst: Finding::deciding(&document.findings).map(|finding| finding.message.clone()),
+            worst: Finding::most_severe(&document.findings).map(|finding| finding.message.clone()),
             workloads: document.workloads,
         });
-        findings
-            .extend(of_node(domain.nodes.first().map_or("", String::as_str), document.findings));
+        findings.extend(findings_for_summary(
+            domain.nodes.first().map_or("", String::as_str),
+            document.findings,
+        ));
         not_assessed.extend(document.not_assessed);
     }
     failures.sort_by_cached_key(|row| {
@@ -88,9 +91,12 @@ pub fn assess(
         let down = row.workloads.iter().filter(|workload| workload.goes_down()).count();
         Reverse((row.verdict, lasting, down))
     });
-    assessed::sort(&mut findings);
+    results::sort_findings(&mut findings);
     NodeFailures {
-        header: Header { provided, ..assessed::header("NodeFailures", snapshot, request.install) },
+        header: Header {
+            provided,
+            ..results::build_header("NodeFailures", snapshot, request.install)
+        },
         verdict,
         failures,
         findings,
@@ -102,9 +108,9 @@ pub fn assess(
 fn assess_chunk(
     snapshot: &Snapshot,
     domains: &[FailureDomain],
-    request: &Request<'_>,
+    request: &FailureOptions<'_>,
 ) -> Vec<NodeFailure> {
-    let before = Before::new(snapshot);
+    let before = Baseline::new(snapshot);
     let documents = domains.iter().map(|domain| {
         let mut document = failure::assess(&before, &domain.nodes, request);
         document.workloads.retain(|row| {

@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::catalog::drainers::{self, Drainer, End, Hold};
-use crate::checks::assessed::{Request as Asked, header, sort};
+use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::failure::current;
-use crate::checks::{finding, object};
+use crate::checks::results::{ViewOptions as Asked, build_header, sort_findings};
+use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{self, Command};
+use crate::document::action::{self, PlanCommand};
 use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
 use crate::document::downtime::Downtime;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{
@@ -20,64 +21,66 @@ use crate::document::finding::{
 };
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
-use crate::document::plan::Way;
-use crate::document::preflight::{Action, DrainPreflight, EvictionRow, WorkloadLoss};
-use crate::document::provided::Provided;
-use crate::document::stuck::{FailedNode, GivesUp, HeldNode, HeldState, LeftPod, StuckNodes};
-use crate::gpustack::install::Found;
-use crate::kubernetes::drain::{DrainFlags, Exception};
+use crate::document::plan::Plan;
+use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction, WorkloadLoss};
+use crate::document::stuck::{
+    DrainerTimeout, FailedNode, HeldNode, HeldState, RemainingPod, StuckNodes,
+};
+use crate::gpustack::install::Installations;
+use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::workloads;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
-use crate::checks::drain::ending::CAUSES;
-use crate::checks::drain::preflight::{self, Request};
+use crate::checks::drain::outcome::BLOCKING_CODES;
+use crate::checks::drain::preflight::{self, DrainRequest};
 
 /// Maximum number of stuck nodes to search a fix for. One search can cost as much as several
 /// hundred simulated drains.
-const WAYS: usize = 5;
+const MAX_SEARCHED_NODES: usize = 5;
 
 /// Grace period in seconds before a drained node that is still cordoned is reported as forgotten.
-const AT_WORK: i64 = 3600;
+const MAINTENANCE_GRACE_SECONDS: i64 = 3600;
 
 /// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
-pub fn held(snapshot: &Snapshot) -> Vec<String> {
-    let nodes = snapshot.nodes.seen().iter();
-    let held = nodes
-        .filter(|node| drainers::at_work(snapshot, node).is_some() || current::has_failed(node));
+pub fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
+    let nodes = snapshot.nodes.loaded().iter();
+    let held = nodes.filter(|node| {
+        drainers::current_hold(snapshot, node).is_some() || current::has_failed(node)
+    });
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Reports the pods left on each node from `held`, and why they cannot be evicted. The `ways`
+/// Reports the pods left on each node from `held_nodes`, and why they cannot be evicted. The `ways`
 /// callback adds remediation plans to the result of a stuck drain.
 pub fn assess(
     snapshot: &Snapshot,
-    found: &Found<'_>,
+    found: &Installations<'_>,
     asked: &Asked,
-    ways: impl Fn(&mut DrainPreflight, &Request),
+    ways: impl Fn(&mut DrainPreflight, &DrainRequest),
 ) -> StuckNodes {
     let mut nodes = Vec::new();
     let mut assumed = Vec::new();
     let mut findings: Vec<Finding> = Vec::new();
     let mut not_assessed: BTreeSet<NotAssessed> = BTreeSet::new();
-    let mut provided: Vec<Provided> = Vec::new();
-    for node in snapshot.nodes.seen() {
-        let Some(hold) = drainers::at_work(snapshot, node) else { continue };
-        let request = request(snapshot, node, &hold, asked);
+    let mut provided: Vec<ConditionalResult> = Vec::new();
+    for node in snapshot.nodes.loaded() {
+        let Some(hold) = drainers::current_hold(snapshot, node) else { continue };
+        let request = drain_request(snapshot, node, &hold, asked);
         let mut drain = preflight::assess(snapshot, found, &request);
-        let state = state(snapshot, node, &hold, &drain);
+        let state = held_state(snapshot, node, &hold, &drain);
         let known = nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
-        let drainer = hold.by.and_then(drainers::named);
-        assumed.extend(
-            drainer.and_then(|by| drainers::as_set(by, snapshot, &request.nodes).assumed()),
-        );
-        let refusing = drainer.filter(|by| by.if_refused.is_some());
+        let drainer = hold.drainer_name.and_then(drainers::find_by_name);
+        assumed.extend(drainer.and_then(|by| {
+            drainers::with_configured_timeout(by, snapshot, &request.nodes).assumed()
+        }));
+        let refusing = drainer.filter(|by| by.refusal_remedy.is_some());
         if let Some(by) = refusing.filter(|_| drain.drain.outcome == DrainOutcome::Refused) {
             // The search would add flags of kubectl, which this drainer does not take.
             drain.findings.iter_mut().for_each(|finding| by.advise_on_refusal(finding));
-        } else if state == HeldState::Stuck && known < WAYS {
+        } else if state == HeldState::Stuck && known < MAX_SEARCHED_NODES {
             ways(&mut drain, &request);
-            drain.ways.extend(without_awaited(snapshot, found, &request, &drain));
-            done_already(&mut drain, &hold, asked);
+            drain.ways.extend(delete_awaited_plan(snapshot, found, &request, &drain));
+            strip_cordons(&mut drain, &hold, asked);
         }
         if drain.drain.outcome == DrainOutcome::Unknown {
             not_assessed.extend(drain.not_assessed.iter().cloned());
@@ -86,21 +89,26 @@ pub fn assess(
                 drain.findings.iter().filter(|finding| finding.code == Code::NotAssessed).cloned(),
             );
         }
-        findings.extend(causes(&drain).cloned());
-        findings.extend((state == HeldState::Forgotten).then(|| forgotten(node, &hold, asked)));
-        nodes.push(row(snapshot, node, hold, state, drain));
+        findings.extend(blocking_findings(&drain).cloned());
+        findings.extend(
+            (state == HeldState::Forgotten).then(|| forgotten_node_finding(node, &hold, asked)),
+        );
+        nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
     let failed_nodes = failed_nodes(snapshot, &nodes, asked);
-    findings.extend(failed_nodes.iter().filter_map(|it| current::blocked(&it.node, &it.waiting)));
+    findings.extend(
+        failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
+    );
     for finding in &mut findings {
-        finding.accepted = asked.accept.iter().any(|accepted| accepted.covers(finding));
+        finding.accepted = asked.accept.iter().any(|accepted| accepted.matches(finding));
     }
-    sort(&mut findings);
+    sort_findings(&mut findings);
     findings.dedup();
     nodes.sort_by_key(|node| (node.state, node.since.clone(), node.node.clone()));
-    let verdict = Verdict::of(&findings);
-    let provided = Provided::all(provided.iter()).filter(|_| verdict == Verdict::Unknown);
-    let mut header = header("StuckNodes", snapshot, found.one());
+    let verdict = Verdict::from_findings(&findings);
+    let provided =
+        ConditionalResult::combine(provided.iter()).filter(|_| verdict == Verdict::Unknown);
+    let mut header = build_header("StuckNodes", snapshot, found.single());
     assumed.sort_by(|one, other| one.what.cmp(&other.what));
     assumed.dedup();
     header.assumed.extend(assumed);
@@ -117,8 +125,8 @@ pub fn assess(
 /// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,
 /// the plans for that drain apply instead.
 fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], asked: &Asked) -> Vec<FailedNode> {
-    let before = LazyCell::new(|| Before::new(snapshot));
-    let failed = snapshot.nodes.seen().iter().filter(|node| current::has_failed(node));
+    let before = LazyCell::new(|| Baseline::new(snapshot));
+    let failed = snapshot.nodes.loaded().iter().filter(|node| current::has_failed(node));
     let names = failed.map(|node| &node.metadata.name);
     let names = names
         .filter(|name| held.iter().all(|it| it.node != **name || it.state != HeldState::Stuck));
@@ -126,20 +134,23 @@ fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], asked: &Asked) -> Vec<Fa
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.
-fn request(snapshot: &Snapshot, node: &Node, hold: &Hold, asked: &Asked) -> Request {
-    let drainer = hold.by.and_then(drainers::named).filter(|drainer| drainer.name != "kubectl");
+fn drain_request(snapshot: &Snapshot, node: &Node, hold: &NodeHold, asked: &Asked) -> DrainRequest {
+    let drainer = hold
+        .drainer_name
+        .and_then(drainers::find_by_name)
+        .filter(|drainer| drainer.name != "kubectl");
     let mut flag_words =
         vec!["--ignore-daemonsets".to_owned(), "--delete-emptydir-data".to_owned()];
     flag_words.extend(drainer.map(|_| "--force".to_owned()));
-    Request {
+    DrainRequest {
         nodes: vec![node.metadata.name.clone()],
         flags: drainer.map_or_else(DrainFlags::default, |by| drainers::drain_flags(by, snapshot)),
-        flag_words,
+        flag_args: flag_words,
         one_by_one: false,
-        later: Vec::new(),
-        by: drainer
-            .filter(|by| by.if_refused.is_some())
-            .map_or(DrainedBy::KUBECTL, Drainer::in_findings),
+        later_nodes: Vec::new(),
+        drained_by: drainer
+            .filter(|by| by.refusal_remedy.is_some())
+            .map_or(DrainedBy::KUBECTL, Drainer::to_drained_by),
         accept: Vec::new(),
         max_downtime: None,
         kubectl: asked.kubectl.clone(),
@@ -150,134 +161,143 @@ fn request(snapshot: &Snapshot, node: &Node, hold: &Hold, asked: &Asked) -> Requ
 
 /// Returns a plan that deletes the pods the drainer is waiting for, provided that nothing else
 /// blocks the drain.
-pub fn without_awaited(
+pub fn delete_awaited_plan(
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
+    found: &Installations<'_>,
+    request: &DrainRequest,
     drain: &DrainPreflight,
-) -> Option<Way> {
-    let awaited = || causes(drain).filter(|finding| finding.code == Code::PodAwaited);
+) -> Option<Plan> {
+    let awaited = || blocking_findings(drain).filter(|finding| finding.code == Code::PodAwaited);
     awaited().next()?;
-    let flags = DrainFlags { unlike_kubectl: None, ..request.flags.clone() };
-    let evicted = preflight::assess(snapshot, found, &Request { flags, ..request.clone() });
+    let flags = DrainFlags { drainer_rule: None, ..request.flags.clone() };
+    let evicted = preflight::assess(snapshot, found, &DrainRequest { flags, ..request.clone() });
     let (outcome, certainty) = (evicted.drain.outcome, evicted.drain.certainty);
     let down = evicted.losses.iter().filter(|loss| loss.is_down());
-    let down = down.filter(|loss| awaited().any(|it| of_workload(snapshot, &it.object, loss)));
-    (outcome == DrainOutcome::Finishes).then(|| Way {
+    let down =
+        down.filter(|loss| awaited().any(|it| belongs_to_workload(snapshot, &it.object, loss)));
+    (outcome == DrainOutcome::Finishes).then(|| Plan {
         downtime: awaited()
-            .map(|finding| Downtime::interrupted(finding.object.name.clone()))
-            .chain(down.map(|loss| Downtime::by(request.by, loss)))
+            .map(|finding| Downtime::interrupted_pod(finding.object.name.clone()))
+            .chain(down.map(|loss| Downtime::from_drainer_loss(request.drained_by, loss)))
             .collect(),
         // Cordon first, or the replacement of a deleted pod may be scheduled on the same node.
-        before: Command::all(
+        before: PlanCommand::from_actions(
             &request.kubectl,
-            (request.flags.unlike_kubectl != Some(Exception::Movable))
-                .then(|| action::Action::Cordon(drain.nodes.clone()))
+            (request.flags.drainer_rule != Some(DrainerRule::Movable))
+                .then(|| action::PlanAction::Cordon(drain.nodes.clone()))
                 .into_iter()
                 .chain(
-                    awaited().filter_map(|it| it.remedy.command.clone()).map(action::Action::Shell),
+                    awaited()
+                        .filter_map(|it| it.remedy.command.clone())
+                        .map(action::PlanAction::Shell),
                 ),
         ),
-        ..Way::of(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
+        ..Plan::unchanged(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
     })
 }
 
 /// Returns whether the pod belongs to the workload that `loss` describes.
-fn of_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss) -> bool {
+fn belongs_to_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss) -> bool {
     let pod = snapshot.pods.find(pod.namespace.as_deref().unwrap_or_default(), &pod.name);
-    pod.and_then(|pod| workloads::key(snapshot, pod)).is_some_and(|key| loss.of(&key))
+    pod.and_then(|pod| workloads::workload_key(snapshot, pod))
+        .is_some_and(|key| loss.matches_workload(&key))
 }
 
 /// Removes the cordon from each plan, because the node is already closed to new pods. Also removes
 /// the uncordon if a controller is draining the node, because that is the controller's job.
-fn done_already(drain: &mut DrainPreflight, hold: &Hold, asked: &Asked) {
-    let cordon = action::Action::Cordon(drain.nodes.clone());
+fn strip_cordons(drain: &mut DrainPreflight, hold: &NodeHold, asked: &Asked) {
+    let cordon = action::PlanAction::Cordon(drain.nodes.clone());
     let uncordon =
-        Command::new(&asked.kubectl, action::Action::Uncordon(drain.nodes.clone())).to_string();
-    let by_hand = hold.by.is_none_or(|name| name == "kubectl");
+        PlanCommand::new(&asked.kubectl, action::PlanAction::Uncordon(drain.nodes.clone()))
+            .to_string();
+    let by_hand = hold.drainer_name.is_none_or(|name| name == "kubectl");
     for way in &mut drain.ways {
         way.before.retain(|command| command.action != cordon);
         way.after.retain(|command| by_hand || command.to_string() != uncordon);
     }
 }
 
-fn state(snapshot: &Snapshot, node: &Node, hold: &Hold, drain: &DrainPreflight) -> HeldState {
-    let terminating = |pod: &Pod| pod.metadata.terminating();
-    let ends = |row: &EvictionRow| row.pod_in(snapshot).is_some_and(terminating);
+fn held_state(
+    snapshot: &Snapshot,
+    node: &Node,
+    hold: &NodeHold,
+    drain: &DrainPreflight,
+) -> HeldState {
+    let terminating = |pod: &Pod| pod.metadata.is_terminating();
+    let ends = |row: &EvictionRow| row.find_pod(snapshot).is_some_and(terminating);
     match drain.drain.outcome {
         DrainOutcome::Unknown => return HeldState::Unknown,
         DrainOutcome::Finishes if drain.drain.certainty == Certainty::Certain => {}
         _ => return HeldState::Stuck,
     }
-    let mut left = drain.gone().peekable();
+    let mut left = drain.removed_pods().peekable();
     if left.peek().is_some() {
         return if left.any(ends) { HeldState::Draining } else { HeldState::BrokenOff };
     }
-    let others = hold.by.is_some_and(|name| name != "kubectl");
-    let minutes_ago = hold
-        .since
-        .zip(snapshot.observed_at)
-        .is_some_and(|(since, now)| now.as_second() - since.as_second() < AT_WORK);
-    match others || minutes_ago || !node.ready() || node.metadata.terminating() {
+    let others = hold.drainer_name.is_some_and(|name| name != "kubectl");
+    let minutes_ago = hold.since.zip(snapshot.observed_at).is_some_and(|(since, now)| {
+        now.as_second() - since.as_second() < MAINTENANCE_GRACE_SECONDS
+    });
+    match others || minutes_ago || !node.is_ready() || node.metadata.is_terminating() {
         true => HeldState::Drained,
         false => HeldState::Forgotten,
     }
 }
 
 /// Returns the findings that explain why the drain does not finish.
-fn causes(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
-    let causes = drain.findings.iter().filter(|finding| CAUSES.contains(&finding.code));
+fn blocking_findings(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
+    let causes = drain.findings.iter().filter(|finding| BLOCKING_CODES.contains(&finding.code));
     causes.filter(|finding| finding.severity > Severity::Info)
 }
 
-fn forgotten(node: &Node, hold: &Hold, asked: &Asked) -> Finding {
+fn forgotten_node_finding(node: &Node, hold: &NodeHold, asked: &Asked) -> Finding {
     let name = &node.metadata.name;
-    finding(
+    new_finding(
         Code::NodeForgotten,
         Severity::AtRisk,
         Certainty::Certain,
-        object("Node", "", name),
+        object_ref("Node", "", name),
         format!("{name} is drained and still cordoned"),
     )
-    .on(name.clone())
-    .shown_by(hold.how.clone())
-    .so("no pod is scheduled there")
-    .fix(
+    .on_node(name.clone())
+    .with_evidence(hold.evidence.clone())
+    .with_consequence("no pod is scheduled there")
+    .with_remedy(
         Remedy::new("if the work on it is over, uncordon it:")
-            .command(asked.kubectl.line(["uncordon", name])),
+            .with_command(asked.kubectl.command_line(["uncordon", name])),
     )
 }
 
-fn row(
+fn held_node_row(
     snapshot: &Snapshot,
     node: &Node,
-    hold: Hold,
+    hold: NodeHold,
     state: HeldState,
     drain: DrainPreflight,
 ) -> HeldNode {
-    let rows = drain.evictions.iter().filter(|row| row.action != Action::Keep);
+    let rows = drain.evictions.iter().filter(|row| row.action != PodAction::Keep);
     let left = rows
         .map(|row| {
             let pod = snapshot.pods.find(&row.namespace, &row.pod);
-            LeftPod {
+            RemainingPod {
                 namespace: row.namespace.clone(),
                 pod: row.pod.clone(),
-                terminating: pod.is_some_and(|pod| pod.metadata.terminating()),
-                why: (!row.action.goes()).then(|| why(row, &drain)),
+                terminating: pod.is_some_and(|pod| pod.metadata.is_terminating()),
+                why: (!row.action.removes_pod()).then(|| why_not_evicted(row, &drain)),
             }
         })
         .collect();
     let no_way_out = if drain.ways.is_empty() { drain.no_way_out } else { Vec::new() };
-    let gives_up = gives_up(snapshot, node, &hold).filter(|_| state == HeldState::Stuck);
+    let gives_up = drainer_timeout(snapshot, node, &hold).filter(|_| state == HeldState::Stuck);
     HeldNode {
         gives_up,
         node: node.metadata.name.clone(),
         state,
-        how: hold.how,
-        by: hold.by,
-        who: hold.who,
+        how: hold.evidence,
+        by: hold.drainer_name,
+        who: hold.holder,
         since: hold.since.map(|time| time.to_string()),
-        seconds: age(hold.since, snapshot.observed_at),
+        seconds: age_seconds(hold.since, snapshot.observed_at),
         left,
         ways: drain.ways,
         no_way_out,
@@ -285,38 +305,42 @@ fn row(
 }
 
 /// Returns when the drainer times out and what it does next.
-fn gives_up(snapshot: &Snapshot, node: &Node, hold: &Hold) -> Option<GivesUp> {
-    let drainer = drainers::named(hold.by?)?;
+fn drainer_timeout(snapshot: &Snapshot, node: &Node, hold: &NodeHold) -> Option<DrainerTimeout> {
+    let drainer = drainers::find_by_name(hold.drainer_name?)?;
     let name = node.metadata.name.clone();
-    let drainer = drainers::as_set(drainer, snapshot, &[name]);
+    let drainer = drainers::with_configured_timeout(drainer, snapshot, &[name]);
     // If the drainer cordons all nodes up front, the cordon time is not the start of this drain.
-    let patience = drainer.patience.filter(|_| !drainer.cordons_all)?;
+    let patience = drainer.timeout_minutes.filter(|_| !drainer.cordons_all)?;
     let seconds = i64::try_from(60 * patience).ok()?;
     let at = Timestamp::from_second(hold.since?.as_second() + seconds).ok()?;
-    let then = match drainer.end {
-        End::Breaks => "deletes-pods",
-        End::Skips => "leaves-out",
-        End::Fails => "fails",
-        End::Never | End::Refuses => return None,
+    let then = match drainer.on_timeout {
+        TimeoutAction::ForcesDeletion => "deletes-pods",
+        TimeoutAction::Skips => "leaves-out",
+        TimeoutAction::Fails => "fails",
+        TimeoutAction::Never | TimeoutAction::Refuses => return None,
     };
     let left = snapshot.observed_at.map(|now| at.as_second() - now.as_second());
     // Do not report a deadline that has already passed.
-    (left.is_none_or(|left| left > 0)).then(|| GivesUp { at: at.to_string(), then, seconds: left })
+    (left.is_none_or(|left| left > 0)).then(|| DrainerTimeout {
+        at: at.to_string(),
+        then,
+        seconds: left,
+    })
 }
 
-fn age(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
+fn age_seconds(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
     Some((now?.as_second() - since?.as_second()).max(0))
 }
 
 /// Explains why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.
-fn why(row: &EvictionRow, drain: &DrainPreflight) -> String {
-    let own = causes(drain).find(|finding| concerns(&finding.object, row));
-    let cause = own.or_else(|| causes(drain).next());
+fn why_not_evicted(row: &EvictionRow, drain: &DrainPreflight) -> String {
+    let own = blocking_findings(drain).find(|finding| is_pod_or_its_budget(&finding.object, row));
+    let cause = own.or_else(|| blocking_findings(drain).next());
     cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
 }
 
 /// Returns whether `object` is the row's pod or one of its PDBs.
-fn concerns(object: &ObjectRef, row: &EvictionRow) -> bool {
+fn is_pod_or_its_budget(object: &ObjectRef, row: &EvictionRow) -> bool {
     let named = match object.kind.as_str() {
         "Pod" => object.name == row.pod,
         "PodDisruptionBudget" => row.budgets.contains(&object.name),

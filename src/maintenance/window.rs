@@ -10,29 +10,30 @@ use crate::cluster::objects::{OwnerReference, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::drain_plan::TimeEstimate;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
-use crate::document::seconds::Seconds;
+use crate::document::seconds::DurationRange;
 use crate::kubernetes::startup;
 
 /// The wait until kubectl retries an eviction that a PDB rejected
 /// (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods).
-const RETRY: Seconds = Seconds::new(0, 5);
+const RETRY: DurationRange = DurationRange::new(0, 5);
 
 /// Estimates one step. Returns `None` if it replaces pods, and none of them shows its start time.
 pub fn step(document: &DrainPreflight, snapshot: &Snapshot) -> Option<TimeEstimate> {
     let mut starts = Starts { snapshot, of_controllers: HashMap::new() };
-    let mut drains: HashMap<&str, Seconds> = HashMap::new();
+    let mut drains: HashMap<&str, DurationRange> = HashMap::new();
     let (mut last_start, mut unknown_pods) = (None, 0);
-    for row in document.leaving() {
-        let Some(pod) = row.pod_in(snapshot).filter(|pod| !pod.finished()) else { continue };
+    for row in document.possibly_removed_pods() {
+        let Some(pod) = row.find_pod(snapshot).filter(|pod| !pod.is_finished()) else { continue };
         let is_replaced = row.replacement.outcome != ReplacementOutcome::None;
         let start = if is_replaced { starts.estimate(pod) } else { None };
         unknown_pods += usize::from(is_replaced && start.is_none());
-        last_start = start.map(|start| start.later(last_start.unwrap_or_default())).or(last_start);
-        let shutdown = Seconds::new(0, startup::shutdown(&pod.spec));
+        last_start =
+            start.map(|start| start.later_of(last_start.unwrap_or_default())).or(last_start);
+        let shutdown = DurationRange::new(0, startup::shutdown_seconds(&pod.spec));
         let round = shutdown + start.unwrap_or_default() + RETRY;
         let gone = (1..row.round.unwrap_or(1)).fold(shutdown, |sum, _| sum + round);
         let drain = drains.entry(&row.node).or_default();
-        *drain = drain.later(gone);
+        *drain = drain.later_of(gone);
     }
     if last_start.is_none() && unknown_pods > 0 {
         return None;
@@ -44,19 +45,19 @@ pub fn step(document: &DrainPreflight, snapshot: &Snapshot) -> Option<TimeEstima
 /// Estimates of start times, with a cache for the pods that are no evidence themselves.
 struct Starts<'a> {
     snapshot: &'a Snapshot,
-    of_controllers: HashMap<(&'a str, &'a OwnerReference), Option<Seconds>>,
+    of_controllers: HashMap<(&'a str, &'a OwnerReference), Option<DurationRange>>,
 }
 
 impl<'a> Starts<'a> {
-    fn estimate(&mut self, pod: &'a Pod) -> Option<Seconds> {
+    fn estimate(&mut self, pod: &'a Pod) -> Option<DurationRange> {
         if let Some(own) = startup::estimate([pod]) {
             return Some(own.into());
         }
         let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);
         *self.of_controllers.entry((namespace, controller)).or_insert_with(|| {
-            let pods = self.snapshot.pods.seen_in(namespace);
+            let pods = self.snapshot.pods.loaded_in_namespace(namespace);
             let peers = pods.filter(|peer| peer.metadata.controller() == Some(controller));
-            startup::estimate(peers).map(Seconds::from)
+            startup::estimate(peers).map(DurationRange::from)
         })
     }
 }

@@ -6,27 +6,27 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Remedy};
-use crate::gpustack::install::{self, Found, Install};
+use crate::gpustack::install::{self, Install, Installations};
 
 use super::what_if;
 
 /// Verification budget, counted in simulated pods.
-const WORK: usize = 60_000;
+const MAX_SIMULATED_PODS: usize = 60_000;
 
 /// Minimum number of pods that one simulation is charged against the budget.
-const LEAST: usize = 2_000;
+const MIN_CHARGE: usize = 2_000;
 
 /// New findings that do not disqualify a command. They either come with a scale-up and are fixed by
 /// the values recommended with it, or clear up on their own.
-const SETTLED: [Code; 4] =
+const TOLERATED_CODES: [Code; 4] =
     [Code::PdbMissing, Code::StrategyRecreate, Code::LeaderElectionDisabled, Code::LeaseHolderGone];
 
 /// A cluster's findings, identified by code and object.
-type Problems = BTreeSet<(Code, ObjectRef)>;
+type FindingKeys = BTreeSet<(Code, ObjectRef)>;
 
 /// Gives each finding that affects the verdict a remedy that works in simulation, if one is found
 /// within the budget. `assess` computes the findings of a modified cluster.
-pub fn tried(
+pub fn verify_remedies(
     findings: &mut [Finding],
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -34,47 +34,50 @@ pub fn tried(
 ) {
     // Only commands whose effect can be simulated are verified.
     let change = |remedy: &Remedy| {
-        remedy.command.clone().filter(|command| what_if::may_help(snapshot, command))
+        remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
     let after = |cluster: &Snapshot, commands: &[String]| {
-        let changed = what_if::changed(cluster.clone(), commands, 0).ok()?;
+        let changed = what_if::apply_commands(cluster.clone(), commands, 0).ok()?;
         // Not every report has a finding for an unschedulable replica, so count Pending pods too.
-        if pending(&changed) > pending(cluster) {
+        if count_pending(&changed) > count_pending(cluster) {
             return None;
         }
         let found = install
             .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
-        let problems = problems(&assess(&changed, found.as_ref().and_then(Found::one)));
+        let problems =
+            finding_keys(&assess(&changed, found.as_ref().and_then(Installations::single)));
         Some((changed, problems))
     };
-    let pods = snapshot.pods.seen().len();
-    let mut standing = problems(findings);
+    let pods = snapshot.pods.loaded().len();
+    let mut standing = finding_keys(findings);
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
-    let open = findings.iter().filter(|finding| finding.counts());
-    let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, known_by(finding))));
-    let (advised, changeable): (Vec<String>, Problems) = fixes.take(WORK / pods.max(1) + 1).unzip();
+    let open = findings.iter().filter(|finding| finding.affects_verdict());
+    let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, finding_key(finding))));
+    let (advised, changeable): (Vec<String>, FindingKeys) =
+        fixes.take(MAX_SIMULATED_PODS / pods.max(1) + 1).unzip();
     // Usually one simulation of all commands shows that they work. Each command still costs a pass
     // over the pods, so this also has to fit the budget.
     if advised.is_empty()
-        || advised.len() * pods <= WORK
+        || advised.len() * pods <= MAX_SIMULATED_PODS
             && after(snapshot, &advised).is_some_and(|(_, left)| {
-                left.is_disjoint(&changeable) && harmless(&left, &standing)
+                left.is_disjoint(&changeable) && adds_no_problem(&left, &standing)
             })
     {
         return;
     }
     let mut cluster = snapshot.clone();
     let mut solved_by: BTreeMap<(Code, ObjectRef), Remedy> = BTreeMap::new();
-    let mut left = WORK / pods.max(LEAST);
-    let open = findings.iter_mut().filter(|finding| finding.counts());
+    let mut left = MAX_SIMULATED_PODS / pods.max(MIN_CHARGE);
+    let open = findings.iter_mut().filter(|finding| finding.affects_verdict());
     for finding in open.filter(|finding| change(&finding.remedy).is_some()) {
-        let problem = known_by(finding);
+        let problem = finding_key(finding);
         if let Some(remedy) = solved_by.get(&problem) {
             // The remedy for an earlier finding fixes this one too.
             finding.remedy = remedy.clone();
             continue;
         }
-        let options = std::iter::once(finding.remedy.clone()).chain(finding.otherwise.clone());
+        let options =
+            std::iter::once(finding.remedy.clone()).chain(finding.fallback_remedies.clone());
         for option in options {
             let Some(command) = change(&option) else {
                 finding.remedy = option;
@@ -85,7 +88,7 @@ pub fn tried(
             }
             left -= 1;
             let Some((changed, problems)) = after(&cluster, &[command]) else { continue };
-            if !problems.contains(&problem) && harmless(&problems, &standing) {
+            if !problems.contains(&problem) && adds_no_problem(&problems, &standing) {
                 let solved = standing.difference(&problems).cloned();
                 solved_by.extend(solved.map(|solved| (solved, option.clone())));
                 (cluster, standing) = (changed, problems);
@@ -96,19 +99,19 @@ pub fn tried(
     }
 }
 
-fn pending(cluster: &Snapshot) -> usize {
-    cluster.pods.seen().filter(|pod| pod.node().is_none() && !pod.finished()).count()
+fn count_pending(cluster: &Snapshot) -> usize {
+    cluster.pods.loaded().filter(|pod| pod.node().is_none() && !pod.is_finished()).count()
 }
 
-fn harmless(after: &Problems, before: &Problems) -> bool {
-    after.difference(before).all(|(code, _)| SETTLED.contains(code))
+fn adds_no_problem(after: &FindingKeys, before: &FindingKeys) -> bool {
+    after.difference(before).all(|(code, _)| TOLERATED_CODES.contains(code))
 }
 
-fn problems(findings: &[Finding]) -> Problems {
-    let open = findings.iter().filter(|finding| finding.counts());
-    open.map(known_by).collect()
+fn finding_keys(findings: &[Finding]) -> FindingKeys {
+    let open = findings.iter().filter(|finding| finding.affects_verdict());
+    open.map(finding_key).collect()
 }
 
-fn known_by(finding: &Finding) -> (Code, ObjectRef) {
+fn finding_key(finding: &Finding) -> (Code, ObjectRef) {
     (finding.code, finding.object.clone())
 }

@@ -3,41 +3,41 @@
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// Namespace and name of an object.
-pub type Name = (String, String);
+pub type NamespacedName = (String, String);
 
 /// A change to the cluster or to the drain command.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Change {
     /// Adds a flag to the drain.
-    Flag(&'static str),
+    AddFlag(&'static str),
     /// Excludes GPUStack's model pods from the drain.
-    LeaveModels,
+    SkipModels,
     /// Removes `--timeout` from the drain.
     NoTimeout,
     /// Stops kubectl from waiting for pods that are stuck in Terminating.
-    LeaveTerminating,
+    SkipTerminating,
     /// Drains one node at a time, and uncordons each before the next.
     OneByOne,
     /// Evicts a workload's pods last, because other pods need it in order to terminate.
-    Last(WorkloadKey),
+    EvictLast(WorkloadKey),
     /// Uncordons another node.
     Uncordon(String),
     /// Rolls out a Deployment without its toleration of the cordon taint.
-    KeepOff(WorkloadKey),
+    DropCordonToleration(WorkloadKey),
     /// Moves the only pod of a Deployment before the drain, with `kubectl rollout restart`.
     Restart(WorkloadKey),
     /// Adds this many replicas to a workload.
     Scale(WorkloadKey, i64),
     /// Creates a PDB with which the drain evicts one pod of a StatefulSet at a time.
-    Pace(WorkloadKey),
+    CreatePacingBudget(WorkloadKey),
     /// Lets a PDB allow the eviction of pods that are not Ready.
-    EvictUnready(Name),
+    EvictUnready(NamespacedName),
     /// Loosens a PDB so that it allows this many evictions.
-    Allow(Name, i64),
+    RelaxBudget(NamespacedName, i64),
     /// Changes a PDB's selector so that it matches no pod.
-    Deselect(Name),
+    DisableBudget(NamespacedName),
     /// Suspends a Job.
-    Suspend(Name),
+    Suspend(NamespacedName),
 }
 
 impl Change {
@@ -50,7 +50,7 @@ impl Change {
     }
 
     /// Returns the Deployment that this change restarts.
-    pub fn restarted(&self) -> Option<&WorkloadKey> {
+    pub fn restarted_workload(&self) -> Option<&WorkloadKey> {
         match self {
             Self::Restart(workload) => Some(workload),
             _ => None,
@@ -61,56 +61,59 @@ impl Change {
     pub fn cost(&self) -> usize {
         let many = |count: &i64| usize::try_from(*count).unwrap_or(0);
         match self {
-            Self::Flag(_) | Self::LeaveModels | Self::NoTimeout => 1,
+            Self::AddFlag(_) | Self::SkipModels | Self::NoTimeout => 1,
             Self::Restart(_) => 2,
-            Self::EvictUnready(_) | Self::Pace(_) => 3,
+            Self::EvictUnready(_) | Self::CreatePacingBudget(_) => 3,
             Self::Scale(_, more) => 4 + many(more),
-            Self::Last(_) => 5,
+            Self::EvictLast(_) => 5,
             Self::OneByOne => 7,
-            Self::Allow(_, pods) => 7 + many(pods),
+            Self::RelaxBudget(_, pods) => 7 + many(pods),
             // Someone has to clean up the remaining pods later.
-            Self::LeaveTerminating => 10,
+            Self::SkipTerminating => 10,
             // Someone may be repairing the cordoned node.
             Self::Uncordon(_) => 20,
-            Self::Deselect(_) => 21,
+            Self::DisableBudget(_) => 21,
             // This replaces every pod of the workload twice: once to apply it and once to undo it.
-            Self::KeepOff(_) => 22,
+            Self::DropCordonToleration(_) => 22,
             Self::Suspend(_) => 23,
         }
     }
 
     /// Returns the PDB that this change modifies.
-    pub fn budget(&self) -> Option<&Name> {
+    pub fn budget(&self) -> Option<&NamespacedName> {
         match self {
-            Self::EvictUnready(budget) | Self::Allow(budget, _) | Self::Deselect(budget) => {
-                Some(budget)
-            }
+            Self::EvictUnready(budget)
+            | Self::RelaxBudget(budget, _)
+            | Self::DisableBudget(budget) => Some(budget),
             _ => None,
         }
     }
 
     /// Returns whether this change causes pods to be scheduled.
     pub fn moves_pods(&self) -> bool {
-        matches!(self, Self::Scale(..) | Self::Restart(_) | Self::Uncordon(_) | Self::KeepOff(_))
+        matches!(
+            self,
+            Self::Scale(..) | Self::Restart(_) | Self::Uncordon(_) | Self::DropCordonToleration(_)
+        )
     }
 
     /// Returns whether undoing this change updates an object that webhooks commonly intercept.
-    pub fn asks_webhooks(&self) -> bool {
-        matches!(self, Self::Scale(..) | Self::Suspend(_) | Self::KeepOff(_))
+    pub fn undo_needs_webhooks(&self) -> bool {
+        matches!(self, Self::Scale(..) | Self::Suspend(_) | Self::DropCordonToleration(_))
     }
 
     /// Returns whether this change supersedes `other`, so that a plan cannot contain both.
-    pub fn replaces(&self, other: &Self) -> bool {
+    pub fn supersedes(&self, other: &Self) -> bool {
         match (self, other) {
-            (Self::Last(_), Self::Last(_)) => true,
+            (Self::EvictLast(_), Self::EvictLast(_)) => true,
             // A rollout already moves the pods that an extra replica would cover for.
             (
-                Self::Scale(one, _) | Self::Restart(one) | Self::KeepOff(one),
-                Self::Scale(other, _) | Self::Restart(other) | Self::KeepOff(other),
+                Self::Scale(one, _) | Self::Restart(one) | Self::DropCordonToleration(one),
+                Self::Scale(other, _) | Self::Restart(other) | Self::DropCordonToleration(other),
             ) => one == other,
             (
-                Self::Allow(one, _) | Self::Deselect(one),
-                Self::Allow(other, _) | Self::Deselect(other),
+                Self::RelaxBudget(one, _) | Self::DisableBudget(one),
+                Self::RelaxBudget(other, _) | Self::DisableBudget(other),
             ) => one == other,
             _ => self == other,
         }
@@ -118,15 +121,15 @@ impl Change {
 }
 
 /// Returns the sorted changes with `more` added, and without those that it supersedes.
-pub fn with(changes: &[Change], more: Change) -> Vec<Change> {
+pub fn with_change(changes: &[Change], more: Change) -> Vec<Change> {
     let mut next: Vec<Change> =
-        changes.iter().filter(|change| !more.replaces(change)).cloned().collect();
+        changes.iter().filter(|change| !more.supersedes(change)).cloned().collect();
     next.push(more);
     next.sort();
     next
 }
 
 /// Returns the changes with `less` removed.
-pub fn without(changes: &[Change], less: &Change) -> Vec<Change> {
+pub fn without_change(changes: &[Change], less: &Change) -> Vec<Change> {
     changes.iter().filter(|change| *change != less).cloned().collect()
 }

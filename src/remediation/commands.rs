@@ -5,117 +5,123 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use crate::checks;
-use crate::checks::drain::preflight::Request;
+use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{Action, Condition, Object, Targets};
-use crate::document::preflight::{ServedKind, Until};
+use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
+use crate::document::preflight::{OutageEnd, ServedKind};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
-use super::altered::cordoned_together;
-use super::change::{Change, Name};
-use super::search::Judged;
+use super::change::{Change, NamespacedName};
+use super::modified_cluster::cordoned_together;
+use super::search::Evaluation;
 use super::{replicas, restart, tolerations};
 
 /// A label that no pod has. A PDB that requires it selects nothing.
-const NO_POD: &str = "gpustack-ha/no-pod";
+const UNMATCHED_LABEL: &str = "gpustack-ha/no-pod";
 
 /// An annotation whose only purpose is to make the disruption controller resync a PDB.
-const RECOUNT: &str = "gpustack-ha/recount";
+const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
 
 /// The actions before the drain, and those after the work on the nodes.
 #[derive(Debug, Default)]
 pub struct Actions {
-    pub before: Vec<Action>,
-    pub after: Vec<Action>,
+    pub before: Vec<PlanAction>,
+    pub after: Vec<PlanAction>,
 }
 
 impl Actions {
-    fn push(&mut self, action: Action, undo: Action) {
+    fn push(&mut self, action: PlanAction, undo: PlanAction) {
         self.before.push(action);
         self.after.push(undo);
     }
 }
 
-struct Builder<'a> {
+struct ActionBuilder<'a> {
     snapshot: &'a Snapshot,
-    judged: &'a Judged,
+    evaluation: &'a Evaluation,
 }
 
 /// Builds the actions for a set of changes.
-pub fn actions(
-    request: &Request,
+pub fn build_actions(
+    request: &DrainRequest,
     snapshot: &Snapshot,
     changes: &[Change],
-    judged: &Judged,
+    judged: &Evaluation,
 ) -> Actions {
     let nodes = &request.nodes;
-    let builder = Builder { snapshot, judged };
+    let builder = ActionBuilder { snapshot, evaluation: judged };
     let mut actions = Actions::default();
     if !cordoned_together(request, changes).is_empty() {
         // Without the cordon, a new pod could start on a node that is about to be drained.
         if changes.iter().any(Change::moves_pods) {
-            actions.before.push(Action::Cordon(nodes.clone()));
+            actions.before.push(PlanAction::Cordon(nodes.clone()));
         }
-        actions.after.push(Action::Uncordon(nodes.clone()));
+        actions.after.push(PlanAction::Uncordon(nodes.clone()));
     }
-    if changes.contains(&Change::LeaveModels) {
+    if changes.contains(&Change::SkipModels) {
         let nodes = nodes.join(", ");
         actions.push(
-            Action::Manual(format!(
+            PlanAction::Manual(format!(
                 "in GPUStack: put {nodes} into maintenance mode (Workers, Enter Maintenance Mode)"
             )),
-            Action::Manual(format!("in GPUStack: end the maintenance mode of {nodes}")),
+            PlanAction::Manual(format!("in GPUStack: end the maintenance mode of {nodes}")),
         );
     }
     for change in changes {
         if let Change::Uncordon(node) = change {
-            actions.push(Action::Uncordon(vec![node.clone()]), Action::Cordon(vec![node.clone()]));
+            actions.push(
+                PlanAction::Uncordon(vec![node.clone()]),
+                PlanAction::Cordon(vec![node.clone()]),
+            );
         }
     }
     // PDBs are restored first, so that a later wait that times out cannot leave them loosened.
-    let budgets = builder.budgets(changes);
+    let budgets = builder.budget_actions(changes);
     actions.after.extend(budgets.after);
-    if changes.iter().any(Change::asks_webhooks) {
+    if changes.iter().any(Change::undo_needs_webhooks) {
         actions.after.extend(builder.wait_for_webhooks());
     }
     for change in changes {
         if let Change::Suspend(job) = change {
-            let suspend = |on: bool| patch("job", job, json!({"spec": {"suspend": on}}));
+            let suspend = |on: bool| patch_action("job", job, json!({"spec": {"suspend": on}}));
             actions.push(suspend(true), suspend(false));
         }
     }
-    builder.tolerations(changes, &mut actions);
+    builder.toleration_actions(changes, &mut actions);
 
-    builder.scale(changes, &mut actions);
-    actions.before.extend(restart::actions(snapshot, changes.iter().filter_map(Change::restarted)));
+    builder.add_scale_actions(changes, &mut actions);
+    actions.before.extend(restart::restart_actions(
+        snapshot,
+        changes.iter().filter_map(Change::restarted_workload),
+    ));
     actions.before.extend(budgets.before);
-    actions.before.extend(judged.first_drain.clone().map(Action::Drain));
+    actions.before.extend(judged.first_drain.clone().map(PlanAction::Drain));
     actions
 }
 
 /// Groups workloads that share a namespace and a value, so that one command covers each group.
 pub fn group_by_namespace<'k, T: Ord>(
     workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
-) -> Vec<(Targets, T)> {
+) -> Vec<(WorkloadTargets, T)> {
     let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();
     for (key, value) in workloads {
-        groups.entry((key.namespace.clone(), value)).or_default().push(key.reference());
+        groups.entry((key.namespace.clone(), value)).or_default().push(key.kubectl_ref());
     }
     let groups = groups.into_iter();
     groups
-        .map(|((namespace, value), references)| (Targets { namespace, references }, value))
+        .map(|((namespace, value), references)| (WorkloadTargets { namespace, references }, value))
         .collect()
 }
 
-fn object(resource: &'static str, (namespace, name): &Name) -> Object {
-    Object { resource, namespace: namespace.clone(), name: name.clone() }
+fn action_object(resource: &'static str, (namespace, name): &NamespacedName) -> ActionObject {
+    ActionObject { resource, namespace: namespace.clone(), name: name.clone() }
 }
 
-fn patch(resource: &'static str, name: &Name, patch: Value) -> Action {
-    Action::Patch { object: object(resource, name), patch }
+fn patch_action(resource: &'static str, name: &NamespacedName, patch: Value) -> PlanAction {
+    PlanAction::Patch { object: action_object(resource, name), patch }
 }
 
 /// Scales a workload through the bounds of its autoscaler, which would revert `kubectl scale`.
@@ -123,7 +129,7 @@ fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &m
     let (meta, spec) = (&scaler.metadata, &scaler.spec);
     let name = (meta.namespace.to_string(), meta.name.clone());
     let bounds = |min: Option<i64>, max: i64| {
-        patch("hpa", &name, json!({"spec": {"minReplicas": min, "maxReplicas": max}}))
+        patch_action("hpa", &name, json!({"spec": {"minReplicas": min, "maxReplicas": max}}))
     };
     actions.push(
         bounds(Some(replicas), spec.max_replicas.max(replicas)),
@@ -131,56 +137,59 @@ fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &m
     );
 }
 
-impl Builder<'_> {
+impl ActionBuilder<'_> {
     /// Waits for the webhooks that the drain took down, because undoing a change calls them.
-    fn wait_for_webhooks(&self) -> Vec<Action> {
-        let rows = self.judged.document.unserved.iter();
+    fn wait_for_webhooks(&self) -> Vec<PlanAction> {
+        let rows = self.evaluation.document.unserved.iter();
         let down =
-            rows.filter(|row| row.what == ServedKind::Webhook && row.until != Until::Already);
+            rows.filter(|row| row.what == ServedKind::Webhook && row.until != OutageEnd::Already);
         let namespaces: BTreeSet<&str> =
             down.filter_map(|row| Some(row.service.as_ref()?.split_once('/')?.0)).collect();
-        let losses = self.judged.document.losses.iter();
+        let losses = self.evaluation.document.losses.iter();
         let gone = losses.filter(|loss| {
             loss.kind == "Deployment"
                 && loss.is_down()
                 && loss.after_uncordon.most > 0
                 && namespaces.contains(loss.namespace.as_str())
         });
-        gone.map(|loss| Action::Wait {
-            targets: Targets {
+        gone.map(|loss| PlanAction::Wait {
+            targets: WorkloadTargets {
                 namespace: loss.namespace.clone(),
                 references: vec![format!("deployment/{}", loss.name)],
             },
-            condition: Condition::AnyReady,
+            condition: WaitCondition::AnyReady,
         })
         .collect()
     }
 
     /// Rolls out pods without the toleration of a cordon, so that they stay off the drained nodes.
-    fn tolerations(&self, changes: &[Change], actions: &mut Actions) {
+    fn toleration_actions(&self, changes: &[Change], actions: &mut Actions) {
         for change in changes {
-            let Change::KeepOff(workload) = change else { continue };
-            let before = Before::new(self.snapshot);
-            let Some((old, new)) = tolerations::without_cordon(&before, workload) else { continue };
+            let Change::DropCordonToleration(workload) = change else { continue };
+            let before = Baseline::new(self.snapshot);
+            let Some((old, new)) = tolerations::narrowed_tolerations(&before, workload) else {
+                continue;
+            };
             let name = (workload.namespace.clone(), workload.name.clone());
-            let [new, old] =
-                [new, old].map(|it| patch("deployment", &name, tolerations::patch(&it)));
+            let [new, old] = [new, old]
+                .map(|it| patch_action("deployment", &name, tolerations::tolerations_patch(&it)));
             actions.push(new, old);
-            actions
-                .before
-                .push(Action::Wait { targets: workload.into(), condition: Condition::RolledOut });
+            actions.before.push(PlanAction::Wait {
+                targets: workload.into(),
+                condition: WaitCondition::RolledOut,
+            });
         }
     }
 
-    fn scale(&self, changes: &[Change], actions: &mut Actions) {
+    fn add_scale_actions(&self, changes: &[Change], actions: &mut Actions) {
         let mut scaled = Vec::new();
         for change in changes {
             let Change::Scale(workload, added) = change else { continue };
             let desired = replicas::desired(self.snapshot, workload).unwrap_or(1);
-            match checks::autoscaler(self.snapshot, workload) {
+            match checks::find_autoscaler(self.snapshot, workload) {
                 Some(scaler) => raise_autoscaler(scaler, desired + added, actions),
                 None => {
-                    let target = replicas::scaled_through(self.snapshot, workload);
+                    let target = replicas::scale_target(self.snapshot, workload);
                     scaled.push((
                         target.unwrap_or_else(|_| workload.clone()),
                         desired,
@@ -189,36 +198,40 @@ impl Builder<'_> {
                 }
             }
         }
-        let scale = |(targets, replicas)| Action::Scale { targets, replicas };
+        let scale = |(targets, replicas)| PlanAction::Scale { targets, replicas };
         let raised = group_by_namespace(scaled.iter().map(|(key, _, to)| (key, *to)));
         actions.before.extend(raised.into_iter().map(scale));
         let restored = group_by_namespace(scaled.iter().map(|(key, from, _)| (key, *from)));
         actions.after.extend(restored.into_iter().map(scale));
 
         // `kubectl scale` returns before the new pods are Ready.
-        let ready = self.judged.ready.iter().map(|(key, ready)| (key, *ready));
+        let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
         let ready = ready.filter(|(key, _)| replicas::desired(self.snapshot, key).is_some());
         actions.before.extend(group_by_namespace(ready).into_iter().map(|(targets, ready)| {
-            Action::Wait { targets, condition: Condition::ReadyReplicas(ready) }
+            PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
         }));
     }
 
-    fn budgets(&self, changes: &[Change]) -> Actions {
+    fn budget_actions(&self, changes: &[Change]) -> Actions {
         let mut actions = Actions::default();
         for change in changes {
-            if let Change::Pace(workload) = change
-                && let Some((create, delete)) = super::quorum::actions(self.snapshot, workload)
+            if let Change::CreatePacingBudget(workload) = change
+                && let Some((create, delete)) =
+                    super::quorum::pacing_actions(self.snapshot, workload)
             {
                 actions.push(create, delete);
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
             let (new, back) = self.budget_patches(change, budget, old);
-            actions.push(patch("pdb", budget, new), patch("pdb", budget, back));
+            actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, back));
         }
-        for budget in self.neglected(changes) {
-            let annotate =
-                |value| Action::Annotate { object: object("pdb", &budget), key: RECOUNT, value };
+        for budget in self.budgets_needing_resync(changes) {
+            let annotate = |value| PlanAction::Annotate {
+                object: action_object("pdb", &budget),
+                key: RESYNC_ANNOTATION,
+                value,
+            };
             actions.push(annotate(Some("")), annotate(None));
         }
         actions
@@ -228,7 +241,7 @@ impl Builder<'_> {
     fn budget_patches(
         &self,
         change: &Change,
-        (namespace, name): &Name,
+        (namespace, name): &NamespacedName,
         old: &PodDisruptionBudget,
     ) -> (Value, Value) {
         let (new, back) = match change {
@@ -236,15 +249,15 @@ impl Builder<'_> {
                 json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
                 json!({"unhealthyPodEvictionPolicy": old.spec.unhealthy_pod_eviction_policy}),
             ),
-            Change::Deselect(_) => (
-                json!({"selector": {"matchLabels": {NO_POD: ""}}}),
-                json!({"selector": {"matchLabels": {NO_POD: null}}}),
+            Change::DisableBudget(_) => (
+                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: ""}}}),
+                json!({"selector": {"matchLabels": {UNMATCHED_LABEL: null}}}),
             ),
             _ => {
                 let is_it = |new: &&PodDisruptionBudget| {
                     *new.metadata.namespace == **namespace && new.metadata.name == *name
                 };
-                let new = self.judged.budgets.iter().find(is_it).map(|new| &new.spec);
+                let new = self.evaluation.budgets.iter().find(is_it).map(|new| &new.spec);
                 let least = new.and_then(|new| new.min_available.clone());
                 (
                     json!({"minAvailable": least, "maxUnavailable": null}),
@@ -259,16 +272,18 @@ impl Builder<'_> {
     /// Returns the PDBs that share pods with a deselected PDB and therefore need a forced resync.
     /// If several PDBs select a pod, the disruption controller updates only one of them
     /// (`pkg/controller/disruption/disruption.go`, `getPdbForPod`).
-    fn neglected(&self, changes: &[Change]) -> BTreeSet<Name> {
-        let changed: BTreeSet<&Name> = changes.iter().filter_map(Change::budget).collect();
+    fn budgets_needing_resync(&self, changes: &[Change]) -> BTreeSet<NamespacedName> {
+        let changed: BTreeSet<&NamespacedName> =
+            changes.iter().filter_map(Change::budget).collect();
         let mut neglected = BTreeSet::new();
         for change in changes {
-            let Change::Deselect((namespace, name)) = change else { continue };
+            let Change::DisableBudget((namespace, name)) = change else { continue };
             let Some(off) = self.snapshot.budgets.find(namespace, name) else { continue };
-            for other in self.snapshot.budgets.seen_in(namespace) {
+            for other in self.snapshot.budgets.loaded_in_namespace(namespace) {
                 let other_name = (namespace.clone(), other.metadata.name.clone());
                 let both = |pod| eviction::selects(off, pod) && eviction::selects(other, pod);
-                if !changed.contains(&other_name) && self.snapshot.pods.seen_in(namespace).any(both)
+                if !changed.contains(&other_name)
+                    && self.snapshot.pods.loaded_in_namespace(namespace).any(both)
                 {
                     neglected.insert(other_name);
                 }

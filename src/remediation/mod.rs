@@ -3,26 +3,24 @@
 //!
 //! - `problem` extracts what needs fixing from a drain's result.
 //! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
-//!   running `checks::drain` on the modified cluster that `altered` builds.
-//! - `replicas`, `restart`, `tolerations` and `last` each simulate one kind of change. `admitted`
+//!   running `checks::drain` on the modified cluster that `modified_cluster` builds.
+//! - `replicas`, `restart`, `tolerations` and `split_drain` each simulate one kind of change. `admission`
 //!   checks that the API server would accept it, and `quorum` keeps a StatefulSet's majority with
 //!   a PDB.
-//! - `commands` builds the commands to run before the drain and after the maintenance, `in_words`
-//!   summarizes them, and `lasting` suggests Helm values that make the fix permanent.
+//! - `commands` builds the commands to run before the drain and after the maintenance, `summary`
+//!   summarizes them, and `helm_values` suggests Helm values that make the fix permanent.
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.
 //! - `operator` builds a fallback plan for PDBs that an operator owns, and `reasons` explains why
 //!   no plan exists.
 //! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
 //!   findings recommend.
 
-mod admitted;
+mod admission;
 pub mod advice;
-mod altered;
 mod change;
 mod commands;
-mod in_words;
-mod last;
-mod lasting;
+mod helm_values;
+mod modified_cluster;
 mod operator;
 mod problem;
 mod quorum;
@@ -30,7 +28,9 @@ mod reasons;
 mod replicas;
 mod restart;
 mod search;
+mod split_drain;
 pub mod step;
+mod summary;
 mod tolerations;
 pub mod what_if;
 
@@ -39,60 +39,66 @@ use std::sync::Arc;
 
 use typed_arena::Arena;
 
-use crate::checks::drain::preflight::{self, Request};
-use crate::cluster::answers::Answers;
+use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::cluster::dry_run_results::DryRunResults;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{Action, Command};
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
-use crate::document::downtime::{Downtime, Fate};
+use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::drain_plan::{BlockedNode, DrainPlan};
-use crate::document::finding::{Certainty, ExtraPod, Finding, Helps, Remedy, Severity, Verdict};
+use crate::document::finding::{
+    Certainty, ExtraPod, Finding, Remedy, RemedyTiming, Severity, Verdict,
+};
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan;
-use crate::document::plan::Way;
+use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
 use change::Change;
 use problem::Problems;
-use search::{Goal, Judged, Search};
+use search::{Evaluation, Goal, Search};
 
 /// Number of seeds with which a plan is simulated. Each seed may place new pods on other nodes.
-const DRAWS: usize = 4;
+const VERIFICATION_SEEDS: usize = 4;
 
 /// Returns the cluster after the scheduler has placed its Pending pods.
-pub fn at_rest<'a>(before: Before<'a>, arena: &'a Arena<Snapshot>) -> Before<'a> {
-    altered::at_rest(altered::strangers_placed(before, arena, 0), arena, 0)
+pub fn schedule_pending<'a>(before: Baseline<'a>, arena: &'a Arena<Snapshot>) -> Baseline<'a> {
+    modified_cluster::schedule_pending(
+        modified_cluster::bind_unplaced_workloads(before, arena, 0),
+        arena,
+        0,
+    )
 }
 
 /// Returns what a drain takes down, and for how long.
-pub fn downtime(
+pub fn drain_downtime(
     document: &DrainPreflight,
     snapshot: &Snapshot,
-    request: &Request,
+    request: &DrainRequest,
 ) -> Vec<Downtime> {
-    problem::of(document, snapshot, request).downtime
+    problem::collect(document, snapshot, request).downtime
 }
 
 /// Adds plans to a drain's result, or the reasons why there are none. Returns the drain request of
 /// the first plan.
-pub fn add(
+pub fn attach_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
-) -> Option<Request> {
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> Option<DrainRequest> {
     add_plans(document, snapshot, found, request, true)
 }
 
-/// Like [`add`], for one node of a run that goes on to drain other nodes.
-pub fn add_for_run(
+/// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.
+pub fn attach_plans_for_run(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
+    found: &Installations<'_>,
+    request: &DrainRequest,
 ) {
     add_plans(document, snapshot, found, request, false);
 }
@@ -100,20 +106,20 @@ pub fn add_for_run(
 fn add_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
+    found: &Installations<'_>,
+    request: &DrainRequest,
     may_restart: bool,
-) -> Option<Request> {
+) -> Option<DrainRequest> {
     // A safe drain needs no plan. An unknown verdict needs the missing data first.
     if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
         return None;
     }
-    let now = problem::of(document, snapshot, request);
-    if now.none() {
-        document.ways.extend(as_it_is(document, request, now));
+    let now = problem::collect(document, snapshot, request);
+    if now.is_solved() {
+        document.ways.extend(unchanged_plan(document, request, now));
         if document.ways.is_empty() {
             // None of the supported changes addresses the remaining findings.
-            let worst = Finding::deciding(&document.findings);
+            let worst = Finding::most_severe(&document.findings);
             let worst = worst.filter(|finding| finding.severity == Severity::Unsafe);
             document.no_way_out.extend(worst.map(|finding| finding.message.clone().into()));
         }
@@ -121,21 +127,21 @@ fn add_plans(
     }
     let mut search = Search::new(snapshot, found, request);
     search.may_restart = may_restart;
-    search.start_from(document);
-    let mut ways = search_ways(document, search, found, &now);
-    if ways.is_empty() && now.open > 0 && webhooks_may_refuse(document) {
-        let agreed = where_webhooks_agree(snapshot, request);
+    search.seed_cache(document);
+    let mut ways = search_plans(document, search, found, &now);
+    if ways.is_empty() && now.unfinished > 0 && webhooks_may_refuse(document) {
+        let agreed = assume_webhooks_allow(snapshot, request);
         let mut search = Search::new(&agreed, found, request);
         search.may_restart = may_restart;
-        ways = search_ways(document, search, found, &now);
+        ways = search_plans(document, search, found, &now);
         if ways.is_empty() {
-            ways.extend(without_change(&agreed, found, request));
+            ways.extend(fallback_plan(&agreed, found, request));
         }
-        ways.iter_mut().for_each(|(way, drain)| ask_webhooks(way, drain));
+        ways.iter_mut().for_each(|(way, drain)| add_server_dry_run(way, drain));
     }
     if ways.is_empty()
-        && now.open > 0
-        && let Some(way) = operator::way(document, snapshot, found, request)
+        && now.unfinished > 0
+        && let Some(way) = operator::operator_plan(document, snapshot, found, request)
     {
         document.no_way_out.clear();
         ways.push((way, request.clone()));
@@ -151,8 +157,8 @@ fn add_plans(
         document.no_way_out.clear();
     }
     if ways.is_empty() && document.drain.outcome == DrainOutcome::Finishes {
-        retract(&mut document.findings);
-        ways.extend(as_it_is(document, request, now).map(|way| (way, request.clone())));
+        retract_extra_pod_advice(&mut document.findings);
+        ways.extend(unchanged_plan(document, request, now).map(|way| (way, request.clone())));
     }
     let drain = ways.first().map(|(_, request)| request.clone());
     document.ways = ways.into_iter().map(|(way, _)| way).collect();
@@ -161,91 +167,97 @@ fn add_plans(
 
 /// Returns the plans, each with its drain request. If no plan avoids downtime, records the reasons
 /// in `document`.
-fn search_ways(
+fn search_plans(
     document: &mut DrainPreflight,
     mut search: Search<'_>,
-    found: &Found<'_>,
+    found: &Installations<'_>,
     now: &Problems,
-) -> Vec<(Way, Request)> {
-    let mut ways: Vec<(Way, Request)> = Vec::new();
+) -> Vec<(Plan, DrainRequest)> {
+    let mut ways: Vec<(Plan, DrainRequest)> = Vec::new();
     let mut chosen = Vec::new();
-    let mut goals = vec![Goal::NothingDown];
-    goals.extend((now.open > 0).then_some(Goal::Finishes));
+    let mut goals = vec![Goal::LeastDowntime];
+    goals.extend((now.unfinished > 0).then_some(Goal::FewestChanges));
     for goal in goals {
         let changes = search.solve(goal);
-        let Some(judged) = search.judge(&changes) else { continue };
+        let Some(judged) = search.evaluate(&changes) else { continue };
         // Report the reasons for the best plan, which is the first.
-        if ways.is_empty() && (judged.problems.open > 0 || !judged.problems.downtime.is_empty()) {
-            document.no_way_out = reasons::reasons(&search, &judged);
+        if ways.is_empty()
+            && (judged.problems.unfinished > 0 || !judged.problems.downtime.is_empty())
+        {
+            document.no_way_out = reasons::no_fix_reasons(&search, &judged);
         }
         // Reject a scale-up that leaves pods of other workloads without a node.
-        let crowds = now.open == 0 && crowds_out(document, &judged, &changes);
+        let crowds = now.unfinished == 0 && crowds_out_others(document, &judged, &changes);
         if crowds {
             let why = "Additional replicas would use the capacity that other evicted pods need";
             document.no_way_out = vec![why.to_owned().into()];
         }
         let mut down = judged.problems.downtime.iter();
-        let breaks = down.any(Downtime::breaks_the_cluster);
-        if judged.problems.open == 0 && !changes.is_empty() && !crowds && !breaks {
-            let way = way(&search, found, &changes, &judged);
+        let breaks = down.any(Downtime::breaks_api_permanently);
+        if judged.problems.unfinished == 0 && !changes.is_empty() && !crowds && !breaks {
+            let way = build_plan(&search, found, &changes, &judged);
             chosen.extend(changes.iter().cloned());
             if !ways.iter().any(|(known, _)| known.before == way.before) {
                 ways.push((way, search.request_with(&changes)));
             }
         }
     }
-    let without = match now.open {
+    let without = match now.unfinished {
         0 => "drain when the outage is acceptable",
         _ => "add or free a node that can run another replica",
     };
-    retract_impossible(&mut document.findings, &search, &chosen, without);
+    retract_impossible_advice(&mut document.findings, &search, &chosen, without);
     ways
 }
 
 /// Returns a plan that runs the drain unchanged, if it finishes and no preparation would help.
-fn as_it_is(document: &DrainPreflight, request: &Request, now: Problems) -> Option<Way> {
+fn unchanged_plan(
+    document: &DrainPreflight,
+    request: &DrainRequest,
+    now: Problems,
+) -> Option<Plan> {
     let mut findings = document.findings.iter();
     let helps = |finding: &Finding| {
         let remedy = &finding.remedy;
-        finding.counts()
+        finding.affects_verdict()
             // The search has already tried a rollout that keeps these pods off the node.
             && finding.code != Code::ReplacementReturns
-            && matches!(remedy.helps, Helps::First | Helps::Before)
+            && matches!(remedy.timing, RemedyTiming::First | RemedyTiming::Before)
             && !remedy.text.is_empty()
     };
-    if now.open > 0 || findings.any(helps) {
+    if now.unfinished > 0 || findings.any(helps) {
         return None;
     }
-    let plain = plan::plain(document);
+    let plain = plan::unchanged_drain_plan(document);
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
-    for remedy in remedies.filter(|remedy| remedy.helps == Helps::After) {
+    for remedy in remedies.filter(|remedy| remedy.timing == RemedyTiming::After) {
         let action = match &remedy.command {
-            Some(line) => Action::Shell(line.clone()),
-            None => Action::Manual(remedy.alone().to_owned()),
+            Some(line) => PlanAction::Shell(line.clone()),
+            None => PlanAction::Manual(remedy.standalone_text().to_owned()),
         };
-        let command = Command::new(&request.kubectl, action);
+        let command = PlanCommand::new(&request.kubectl, action);
         let line = command.to_string();
-        let uncordons = |node: &String| line == request.kubectl.line(["uncordon", node]);
+        let uncordons = |node: &String| line == request.kubectl.command_line(["uncordon", node]);
         if after.iter().all(|known| known.to_string() != line)
             && !request.nodes.iter().any(uncordons)
         {
             after.push(command);
         }
     }
-    Some(Way {
+    Some(Plan {
         downtime: now.downtime,
-        fewer_replicas: in_words::fewer_replicas(document, &[]),
+        fewer_replicas: summary::degraded_workloads(document, &[]),
         steps: vec!["accept this, and drain".to_owned()],
-        remarks: plan::remarks(document),
-        as_it_is: true,
+        side_effects: plan::side_effects(document),
+        is_unchanged_drain: true,
         after,
         ..plain
     })
 }
 
 /// Returns whether the changes leave pods Pending in workloads that were not scaled up.
-fn crowds_out(document: &DrainPreflight, judged: &Judged, changes: &[Change]) -> bool {
+fn crowds_out_others(document: &DrainPreflight, judged: &Evaluation, changes: &[Change]) -> bool {
     let scaled = changes.iter().filter_map(|change| match change {
         Change::Scale(workload, _) => Some(workload.to_string()),
         _ => None,
@@ -266,25 +278,25 @@ fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
 }
 
 /// Returns a plan that runs the drain unchanged, for use after the search found no helpful change.
-fn without_change(
+fn fallback_plan(
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
-) -> Option<(Way, Request)> {
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> Option<(Plan, DrainRequest)> {
     let mut document = preflight::assess(snapshot, found, request);
-    retract(&mut document.findings);
-    let now = problem::of(&document, snapshot, request);
-    as_it_is(&document, request, now).map(|way| (way, request.clone()))
+    retract_extra_pod_advice(&mut document.findings);
+    let now = problem::collect(&document, snapshot, request);
+    unchanged_plan(&document, request, now).map(|way| (way, request.clone()))
 }
 
 /// Adds a server-side dry run before the drain. It calls the webhooks but evicts nothing.
-fn ask_webhooks(way: &mut Way, drain: &Request) {
+fn add_server_dry_run(way: &mut Plan, drain: &DrainRequest) {
     way.certainty = Certainty::Possible;
     // Consecutive drains would each need their own dry run.
-    if way.in_two_parts || drain.in_turn() {
+    if way.is_split_drain || drain.is_one_by_one() {
         return;
     }
-    (way.dry_run, way.as_it_is) = (true, false);
+    (way.dry_run, way.is_unchanged_drain) = (true, false);
     if let Some(last) = way.steps.last_mut() {
         *last = match way.before.is_empty() {
             true => "drain if the dry run passes".to_owned(),
@@ -292,47 +304,50 @@ fn ask_webhooks(way: &mut Way, drain: &Request) {
         };
     }
     let dry_run = format!("{} --dry-run=server --timeout=20s", way.drain_command);
-    way.before.push(Command::new(&drain.kubectl, Action::Drain(dry_run)));
+    way.before.push(PlanCommand::new(&drain.kubectl, PlanAction::Drain(dry_run)));
 }
 
 /// Returns a snapshot in which webhooks allow every eviction that has no recorded response.
-fn where_webhooks_agree(snapshot: &Snapshot, request: &Request) -> Snapshot {
-    let mut answers = Answers::clone(&snapshot.answers);
-    for pod in request.nodes.iter().flat_map(|node| snapshot.pods.seen_on(node)) {
-        if snapshot.answers.eviction(pod).is_none() {
-            answers.evicts(pod, Ok(()));
+fn assume_webhooks_allow(snapshot: &Snapshot, request: &DrainRequest) -> Snapshot {
+    let mut answers = DryRunResults::clone(&snapshot.dry_runs);
+    for pod in request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node)) {
+        if snapshot.dry_runs.eviction(pod).is_none() {
+            answers.record_eviction(pod, Ok(()));
         }
     }
-    Snapshot { answers: Arc::new(answers), ..snapshot.clone() }
+    Snapshot { dry_runs: Arc::new(answers), ..snapshot.clone() }
 }
 
 /// Maximum number of distinct causes of blocked nodes for which a plan is searched.
-const CAUSES: usize = 3;
+const MAX_SEARCHED_CAUSES: usize = 3;
 
 /// Adds remediation plans to the blocked nodes of a `DrainPlan`. Nodes that are blocked for the
 /// same cause share one search.
-pub fn add_to_plan(
+pub fn attach_to_drain_plan(
     plan: &mut DrainPlan,
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
+    found: &Installations<'_>,
+    request: &DrainRequest,
 ) {
     let mut solved: Vec<BlockedNode> = Vec::new();
     for blocked in &mut plan.blocked {
-        if let Some(same) = solved.iter().find(|known| known.blocked_like(blocked)) {
+        if let Some(same) = solved.iter().find(|known| known.has_same_blockers(blocked)) {
             blocked.remedy = Remedy::new(format!("the same as for {}", same.node));
             continue;
         }
-        if solved.len() == CAUSES {
+        if solved.len() == MAX_SEARCHED_CAUSES {
             continue;
         }
-        let alone =
-            Request { nodes: vec![blocked.node.clone()], one_by_one: false, ..request.clone() };
+        let alone = DrainRequest {
+            nodes: vec![blocked.node.clone()],
+            one_by_one: false,
+            ..request.clone()
+        };
         let mut document = preflight::assess(snapshot, found, &alone);
-        add(&mut document, snapshot, found, &alone);
+        attach_plans(&mut document, snapshot, found, &alone);
         let node = &blocked.node;
         let text = match document.ways.first() {
-            Some(way) => format!("for {node}, {}", plan::what_to_do(way)),
+            Some(way) => format!("for {node}, {}", plan::describe_steps(way)),
             None => continue,
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };
@@ -341,72 +356,79 @@ pub fn add_to_plan(
     }
 }
 
-fn commands_of(document: &DrainPreflight) -> impl Iterator<Item = &String> {
+fn suggested_commands(document: &DrainPreflight) -> impl Iterator<Item = &String> {
     document.findings.iter().filter_map(|finding| finding.remedy.command.as_ref())
 }
 
-fn way(search: &Search<'_>, found: &Found<'_>, changes: &[Change], judged: &Judged) -> Way {
+fn build_plan(
+    search: &Search<'_>,
+    found: &Installations<'_>,
+    changes: &[Change],
+    judged: &Evaluation,
+) -> Plan {
     let kubectl = &search.request.kubectl;
     let snapshot = search.clusters.base;
     let nodes = &search.request.nodes;
-    let actions = commands::actions(search.request, snapshot, changes, judged);
+    let actions = commands::build_actions(search.request, snapshot, changes, judged);
     let moves = changes.iter().any(Change::moves_pods);
-    let holds = !moves || (1..DRAWS).all(|draw| search.holds(changes, judged, draw));
+    let holds =
+        !moves || (1..VERIFICATION_SEEDS).all(|draw| search.holds_for_seed(changes, judged, draw));
     let document = &judged.document;
     let mut downtime = judged.problems.downtime.clone();
-    if changes.contains(&Change::LeaveModels) {
-        let alone = document.models.iter().filter(|model| model.alone());
+    if changes.contains(&Change::SkipModels) {
+        let alone = document.models.iter().filter(|model| model.is_only_replica());
         downtime.extend(alone.map(|model| {
             let until = "from the reboot until it is loaded again".to_owned();
-            problem::of_model(&model.model, until)
+            problem::model_downtime(&model.model, until)
         }));
     }
     downtime.extend(changes.iter().filter_map(|change| match change {
         Change::Suspend(job) => Some(Downtime::suspended_job(job)),
         _ => None,
     }));
-    let mut fewer_replicas = in_words::fewer_replicas(document, changes);
-    let quorums = Vec::from_iter(downtime.iter().filter(|down| down.fate == Fate::MayLoseQuorum));
+    let mut fewer_replicas = summary::degraded_workloads(document, changes);
+    let quorums =
+        Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
-    let mut remarks = plan::remarks(document);
+    let mut remarks = plan::side_effects(document);
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
-        remarks.push(format!("This holds provided that {}", provided.conditions()));
-        for down in downtime.iter_mut().filter(|down| down.fate == Fate::NoReadyPod) {
-            down.fate = Fate::MayHaveNoReadyPod;
+        remarks.push(format!("This holds provided that {}", provided.describe_conditions()));
+        for down in downtime.iter_mut().filter(|down| down.kind == OutageKind::NoReadyPod) {
+            down.kind = OutageKind::MayHaveNoReadyPod;
         }
     }
     downtime.dedup();
     downtime.sort_by_key(|down| Reverse(down.length));
     let certainty = if holds { document.drain.certainty } else { Certainty::Possible };
     let drain_command = document.drain_command.clone();
-    Way {
+    Plan {
         downtime,
         fewer_replicas,
-        steps: in_words::steps(changes, snapshot, nodes),
-        remarks,
+        steps: summary::describe_steps(changes, snapshot, nodes),
+        side_effects: remarks,
 
-        in_two_parts: judged.first_drain.is_some(),
-        with_pauses: document.drain_with_pauses.clone(),
-        remaining: Finding::counted(&document.findings),
+        is_split_drain: judged.first_drain.is_some(),
+        drain_with_pauses: document.drain_with_pauses.clone(),
+        remaining_findings: Finding::verdict_keys(&document.findings),
         delete_node: nodes.iter().find_map(|node| {
-            let deletes = kubectl.line(["delete", "node", node]);
-            commands_of(document).any(|command| *command == deletes).then_some(deletes)
+            let deletes = kubectl.command_line(["delete", "node", node]);
+            suggested_commands(document).any(|command| *command == deletes).then_some(deletes)
         }),
-        before: Command::all(kubectl, actions.before),
-        after: Command::all(kubectl, actions.after),
+        before: PlanCommand::from_actions(kubectl, actions.before),
+        after: PlanCommand::from_actions(kubectl, actions.after),
         restarted: changes
             .iter()
-            .filter_map(Change::restarted)
+            .filter_map(Change::restarted_workload)
             .map(|key| key.name.clone())
             .collect(),
-        lasting: lasting::settings(snapshot, found, changes),
-        ..Way::of(drain_command, document.drain.outcome, certainty, document.verdict)
+        lasting: helm_values::permanent_settings(snapshot, found, changes),
+        ..Plan::unchanged(drain_command, document.drain.outcome, certainty, document.verdict)
     }
 }
 
 /// Withdraws a finding's advice to add a pod if the search found it impossible, or chose otherwise.
-fn retract_impossible(
+fn retract_impossible_advice(
     findings: &mut [Finding],
     search: &Search<'_>,
     chosen: &[Change],
@@ -417,10 +439,11 @@ fn retract_impossible(
         let same_workload = |change: &&Change| change.adds_pod_to() == advised.adds_pod_to();
         match chosen.iter().find(same_workload) {
             // A finding advises a scale-up only with evidence, so it stays valid beside a restart.
-            Some(change) if *change == advised || change.restarted().is_some() => {}
+            Some(change) if *change == advised || change.restarted_workload().is_some() => {}
             Some(_) => finding.remedy = Remedy::new("run the commands of the way out"),
             None if search.impossible.keys().any(|change| same_workload(&change)) => {
-                finding.remedy = Remedy::none(fallback).instead(finding.remedy.instead.take());
+                finding.remedy =
+                    Remedy::no_fix(fallback).with_alternative(finding.remedy.alternative.take());
             }
             None => {}
         }
@@ -438,9 +461,9 @@ fn advised_change(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
 }
 
 /// Withdraws all advice to add a pod, after the search has shown that it does not help.
-pub fn retract(findings: &mut [Finding]) {
+pub fn retract_extra_pod_advice(findings: &mut [Finding]) {
     for finding in findings.iter_mut().filter(|finding| finding.remedy.extra_pod.is_some()) {
-        finding.remedy = Remedy::none("drain when the outage is acceptable")
-            .instead(finding.remedy.instead.take());
+        finding.remedy = Remedy::no_fix("drain when the outage is acceptable")
+            .with_alternative(finding.remedy.alternative.take());
     }
 }

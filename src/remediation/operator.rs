@@ -4,72 +4,73 @@
 use std::collections::BTreeMap;
 
 use crate::catalog::operators;
-use crate::checks::drain::preflight::{self, Request};
+use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{self, Command};
+use crate::document::action::{self, PlanCommand};
 use crate::document::finding::Certainty;
 use crate::document::plan;
-use crate::document::plan::Way;
-use crate::document::preflight::{Action, DrainPreflight};
-use crate::gpustack::install::Found;
+use crate::document::plan::Plan;
+use crate::document::preflight::{DrainPreflight, PodAction};
+use crate::gpustack::install::Installations;
 
-use super::{in_words, problem};
+use super::{problem, summary};
 
 /// Returns a plan that runs each operator's step and then drains. The plan is never certain,
 /// because the operator decides whether and when to act.
-pub fn way(
+pub fn operator_plan(
     document: &DrainPreflight,
     snapshot: &Snapshot,
-    found: &Found<'_>,
-    request: &Request,
-) -> Option<Way> {
-    let steps = steps(document, snapshot)?;
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> Option<Plan> {
+    let steps = operator_steps(document, snapshot)?;
     let mut moved = snapshot.clone();
     for (namespace, name) in steps.keys() {
         moved.objects.budgets.remove(namespace, name);
     }
     let after = preflight::assess(&moved, found, request);
-    let problems = problem::of(&after, &moved, request);
-    if problems.open > 0 {
+    let problems = problem::collect(&after, &moved, request);
+    if problems.unfinished > 0 {
         return None;
     }
     let kubectl = &request.kubectl;
-    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<Command> {
-        let mut commands = Command::all(kubectl, steps.map(action::Action::Run));
+    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<PlanCommand> {
+        let mut commands = PlanCommand::from_actions(kubectl, steps.map(action::PlanAction::Run));
         commands.dedup();
         commands
     };
-    let mut back = vec![Command::new(kubectl, action::Action::Uncordon(request.nodes.clone()))];
-    back.extend(commands(&mut steps.values().filter_map(|step| undone(&step.command))));
+    let mut back =
+        vec![PlanCommand::new(kubectl, action::PlanAction::Uncordon(request.nodes.clone()))];
+    back.extend(commands(&mut steps.values().filter_map(|step| undo_command(&step.command))));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
-    Some(Way {
+    Some(Plan {
         downtime: problems.downtime,
-        fewer_replicas: in_words::fewer_replicas(&after, &[]),
+        fewer_replicas: summary::degraded_workloads(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
-        remarks: plan::remarks(&after),
+        side_effects: plan::side_effects(&after),
         before: commands(&mut steps.into_values().map(|step| step.command)),
         after: back,
-        ..Way::of(command, outcome, Certainty::Possible, after.verdict)
+        ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
     })
 }
 
-type Name = (String, String);
+type BudgetKey = (String, String);
 
 /// Returns the operator's step for each PDB that blocks a pod. Returns `None` unless every blocked
 /// pod has a step that a command can perform.
-fn steps(
+fn operator_steps(
     document: &DrainPreflight,
     snapshot: &Snapshot,
-) -> Option<BTreeMap<Name, operators::Step>> {
-    let stays = |action| matches!(action, Action::Stuck | Action::Fail | Action::Refuse);
+) -> Option<BTreeMap<BudgetKey, operators::RemedyStep>> {
+    let stays = |action| matches!(action, PodAction::Stuck | PodAction::Fail | PodAction::Refuse);
     let mut steps = BTreeMap::new();
     for row in document.evictions.iter().filter(|row| stays(row.action)) {
         let [name] = row.budgets.as_slice() else { return None };
         let budget = snapshot.budgets.find(&row.namespace, name)?;
         let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
-        let guard =
-            operators::of_budget(snapshot, budget).filter(operators::Guard::written_back)?;
-        let step = guard.steps(pod).into_iter().find(|step| changes(&step.command))?;
+        let guard = operators::identify_manager(snapshot, budget)
+            .filter(operators::ManagedBudget::reverts_manual_changes)?;
+        let step = guard.remedy_steps(pod).into_iter().find(|step| is_mutating(&step.command))?;
         steps.insert((row.namespace.clone(), name.clone()), step);
     }
     (!steps.is_empty()).then_some(steps)
@@ -77,7 +78,7 @@ fn steps(
 
 /// Returns whether a command modifies the cluster, as opposed to showing an object or opening an
 /// editor.
-fn changes(command: &[String]) -> bool {
+fn is_mutating(command: &[String]) -> bool {
     match command {
         [program, verb, ..] if program == "kubectl" => {
             matches!(verb.as_str(), "scale" | "patch" | "annotate" | "label")
@@ -88,11 +89,11 @@ fn changes(command: &[String]) -> bool {
 }
 
 /// Returns the command that reverts a scale-up by one replica.
-fn undone(command: &[String]) -> Option<Vec<String>> {
-    const REPLICAS: &str = "--replicas=";
-    let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS))?;
-    let before = format!("{REPLICAS}{}", replicas.parse::<i64>().ok()? - 1);
-    let word = |word: &String| match word.starts_with(REPLICAS) {
+fn undo_command(command: &[String]) -> Option<Vec<String>> {
+    const REPLICAS_FLAG: &str = "--replicas=";
+    let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS_FLAG))?;
+    let before = format!("{REPLICAS_FLAG}{}", replicas.parse::<i64>().ok()? - 1);
+    let word = |word: &String| match word.starts_with(REPLICAS_FLAG) {
         true => before.clone(),
         false => word.clone(),
     };

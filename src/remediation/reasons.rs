@@ -2,63 +2,70 @@
 
 use super::WorkloadKey;
 use super::problem::Problem;
-use super::search::{Judged, Search};
+use super::search::{Evaluation, Search};
 use crate::catalog::operators;
 use crate::document::finding::{Finding, Severity};
-use crate::document::hindrance::Hindrance;
+use crate::document::no_fix_reason::NoFixReason;
 
 /// Returns a one-sentence reason for each remaining problem, without duplicates.
-pub fn reasons(search: &Search<'_>, judged: &Judged) -> Vec<Hindrance> {
-    let mut reasons: Vec<Hindrance> = Vec::new();
-    let by_none =
-        |problem: &Problem| matches!(problem, Problem::Stays { budgets, .. } if budgets.is_empty());
+pub fn no_fix_reasons(search: &Search<'_>, judged: &Evaluation) -> Vec<NoFixReason> {
+    let mut reasons: Vec<NoFixReason> = Vec::new();
+    let by_none = |problem: &Problem| matches!(problem, Problem::NotRemoved { budgets, .. } if budgets.is_empty());
     if judged.problems.list.iter().any(by_none) {
         reasons.push(judged.document.drain.why.clone().into());
     }
     for problem in &judged.problems.list {
-        reasons.extend(reason(search, judged, problem).filter(|new| !reasons.contains(new)));
+        reasons.extend(no_fix_reason(search, judged, problem).filter(|new| !reasons.contains(new)));
     }
     if reasons.is_empty() {
-        let worst = Finding::deciding(&judged.document.findings);
+        let worst = Finding::most_severe(&judged.document.findings);
         reasons.extend(worst.map(|finding| finding.message.clone().into()));
     }
     reasons
 }
 
-fn reason(search: &Search<'_>, judged: &Judged, problem: &Problem) -> Option<Hindrance> {
+fn no_fix_reason(
+    search: &Search<'_>,
+    judged: &Evaluation,
+    problem: &Problem,
+) -> Option<NoFixReason> {
     let why = match problem {
-        Problem::Refused(flag) => format!("kubectl asks for {flag}"),
-        Problem::Slow => "pods may take longer to stop than --timeout allows".to_owned(),
+        Problem::MissingFlag(flag) => format!("kubectl asks for {flag}"),
+        Problem::SlowTermination => "pods may take longer to stop than --timeout allows".to_owned(),
         Problem::Model => "GPUStack serves a model from the node".to_owned(),
-        Problem::Stays { namespace, budgets, .. }
-            if let Some(why) = guarded_work(search, namespace, budgets) =>
+        Problem::NotRemoved { namespace, budgets, .. }
+            if let Some(why) = protected_work_reason(search, namespace, budgets) =>
         {
             why
         }
-        Problem::Stays { workload: Some(workload), .. } | Problem::Down(workload, _) => {
-            if let Some(why) = cannot_scale(search, workload) {
-                return Some(Hindrance { workloads: vec![workload.name.clone()], why });
+        Problem::NotRemoved { workload: Some(workload), .. } | Problem::Down(workload, _) => {
+            if let Some(why) = why_cannot_scale(search, workload) {
+                return Some(NoFixReason { workloads: vec![workload.name.clone()], why });
             }
-            about(judged, &workload.name)?.message.clone()
+            finding_about(judged, &workload.name)?.message.clone()
         }
-        Problem::Stays { budgets, .. } => {
-            budgets.iter().find_map(|budget| about(judged, budget))?.message.clone()
+        Problem::NotRemoved { budgets, .. } => {
+            budgets.iter().find_map(|budget| finding_about(judged, budget))?.message.clone()
         }
-        Problem::Quorum(workload) => about(judged, &workload.name)?.message.clone(),
-        Problem::Returns(_) => return None,
+        Problem::Quorum(workload) => finding_about(judged, &workload.name)?.message.clone(),
+        Problem::ReturnsToNode(_) => return None,
     };
     Some(why.into())
 }
 
 /// Returns why one of the PDBs must not be loosened, if it protects work in progress.
-fn guarded_work(search: &Search<'_>, namespace: &str, budgets: &[String]) -> Option<String> {
+fn protected_work_reason(
+    search: &Search<'_>,
+    namespace: &str,
+    budgets: &[String],
+) -> Option<String> {
     let snapshot = search.clusters.base;
     let budgets = budgets.iter().filter_map(|name| snapshot.budgets.find(namespace, name));
-    let mut guards = budgets.filter_map(|budget| operators::of_budget(snapshot, budget));
-    guards.find(operators::Guard::guards_work)?.forbids_change()
+    let mut guards = budgets.filter_map(|budget| operators::identify_manager(snapshot, budget));
+    guards.find(operators::ManagedBudget::protects_running_work)?.why_change_is_forbidden()
 }
 
-fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
+fn why_cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
     // A restart sorts before a scale-up. It passes more checks, so its reason is more specific.
     let mut impossible = search.impossible.iter();
     impossible
@@ -66,7 +73,7 @@ fn cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
         .map(|(_, why)| why.clone())
 }
 
-fn about<'a>(judged: &'a Judged, name: &str) -> Option<&'a Finding> {
+fn finding_about<'a>(judged: &'a Evaluation, name: &str) -> Option<&'a Finding> {
     let findings = judged.document.findings.iter();
     findings
         .filter(|finding| finding.severity > Severity::Info)

@@ -9,18 +9,18 @@ use crate::catalog::operators;
 use crate::cluster::ids::PodId;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::action::{Action, Condition, Targets};
-use crate::kubernetes::scheduling::CORDON;
+use crate::document::action::{PlanAction, WaitCondition, WorkloadTargets};
+use crate::kubernetes::scheduling::CORDON_TAINT;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::before::Before;
-use crate::simulation::extra_pod::{self, Method};
+use crate::simulation::baseline::Baseline;
+use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
-use super::{admitted, replicas};
+use super::{admission, replicas};
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
-pub fn applies(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     extra_pod::desired_replicas(snapshot, key) == Some(1)
-        && extra_pod::can_add_pod(snapshot, key, Method::Rollout).is_ok()
+        && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
 
 /// Returns the pod that the restart replaces, and its successor, which has no node yet.
@@ -29,12 +29,12 @@ pub fn applies(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
 pub fn surge_pod<'a>(
     snapshot: &Snapshot,
-    before: &Before<'a>,
+    before: &Baseline<'a>,
     key: &WorkloadKey,
     cordoned: &[String],
 ) -> Result<(&'a Pod, Pod), String> {
-    extra_pod::can_add_pod(snapshot, key, Method::Rollout)?;
-    let sets = before.of_workload(key);
+    extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
+    let sets = before.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
     let [member] = members.as_slice() else {
         return Err("its rollout has not finished".to_owned());
@@ -46,44 +46,44 @@ pub fn surge_pod<'a>(
     if !member.ready {
         return Err("its pod is not Ready, so a rollout may not finish".to_owned());
     }
-    if before.placement.tolerating(&old.spec.tolerations, &CORDON).is_some() {
+    if before.placement.first_matching_toleration(&old.spec.tolerations, &CORDON_TAINT).is_some() {
         return Err("it tolerates a cordon, so a new pod may start on the same node".to_owned());
     }
-    replicas::admit_pods(snapshot, before, key, old, 1)?;
+    replicas::check_pods_admitted(snapshot, before, key, old, 1)?;
     if let Some(deployment) = snapshot.deployments.find(&key.namespace, &key.name) {
-        admitted::update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
+        admission::check_update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
     }
-    admitted::deletion(snapshot, old)?;
+    admission::check_deletion(snapshot, old)?;
     let name = format!("{}-restarted", key.name);
-    Ok((old, replicas::another(snapshot, old, name)))
+    Ok((old, replicas::new_sibling_pod(snapshot, old, name)))
 }
 
 /// Returns the cluster after the old pods of restarted Deployments have been deleted.
 pub fn without_old_pods(snapshot: &Snapshot, old: &[&Pod]) -> Snapshot {
     let ids = old.iter().filter_map(|old| {
-        let mut ids = snapshot.pods.seen_in(&old.metadata.namespace).ids();
+        let mut ids = snapshot.pods.loaded_in_namespace(&old.metadata.namespace).ids();
         ids.find(|id| snapshot.pods.at(*id).metadata.name == old.metadata.name)
     });
     let ids: Vec<PodId> = ids.collect();
     let mut snapshot = snapshot.clone();
-    snapshot.objects.pods.exchange(ids, Vec::new());
+    snapshot.objects.pods.replace_pods(ids, Vec::new());
     snapshot
 }
 
 /// Returns the restart and its wait for each group of Deployments that one command can address.
-pub fn actions<'k>(
+pub fn restart_actions<'k>(
     snapshot: &Snapshot,
     workloads: impl Iterator<Item = &'k WorkloadKey>,
-) -> Vec<Action> {
-    let keyed = workloads.map(|key| (key, operators::field_manager(snapshot, key)));
+) -> Vec<PlanAction> {
+    let keyed = workloads.map(|key| (key, operators::override_field_manager(snapshot, key)));
     let groups = super::commands::group_by_namespace(keyed);
-    let restarts = groups.iter().map(|(targets, field_manager)| Action::Restart {
+    let restarts = groups.iter().map(|(targets, field_manager)| PlanAction::Restart {
         targets: targets.clone(),
         field_manager: *field_manager,
     });
-    let wait = |(targets, _): &(Targets, _)| Action::Wait {
+    let wait = |(targets, _): &(WorkloadTargets, _)| PlanAction::Wait {
         targets: targets.clone(),
-        condition: Condition::RolledOut,
+        condition: WaitCondition::RolledOut,
     };
     restarts.chain(groups.iter().map(wait)).collect()
 }

@@ -3,13 +3,13 @@
 //! A script runs these plans unattended, so they consist only of restarts and extra replicas. They
 //! never loosen a PDB or uncordon another node.
 
-use crate::checks::drain::preflight::Request;
+use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::snapshot::Snapshot;
 
 use crate::document::finding::{Certainty, Verdict};
-use crate::document::plan::Way;
+use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
-use crate::gpustack::install::Found;
+use crate::gpustack::install::Installations;
 
 use super::search::Search;
 
@@ -21,39 +21,39 @@ const MIN_CHARGE: usize = 1_000;
 
 /// Searches for the plans of consecutive steps, until its budget is used up.
 #[derive(Debug)]
-pub struct StepAdvice {
+pub struct StepPlanner {
     budget: usize,
 }
 
-impl StepAdvice {
+impl StepPlanner {
     /// Creates a search with a full budget, or with none if advice is not `wanted`.
     pub fn new(wanted: bool) -> Self {
         Self { budget: if wanted { MAX_SIMULATED_PODS } else { 0 } }
     }
 
     /// Returns a plan that certainly avoids some outages of the drain that `document` describes.
-    pub fn plan(
+    pub fn find_plan(
         &mut self,
         document: &DrainPreflight,
         snapshot: &Snapshot,
-        found: &Found<'_>,
-        request: &Request,
-    ) -> Option<Way> {
+        found: &Installations<'_>,
+        request: &DrainRequest,
+    ) -> Option<Plan> {
         let harmful = matches!(document.verdict, Verdict::AtRisk | Verdict::Unsafe);
         if self.budget == 0 || !harmful || document.losses.iter().all(|loss| loss.lowest > 0) {
             return None;
         }
 
         let request =
-            Request { nodes: document.nodes.clone(), one_by_one: false, ..request.clone() };
+            DrainRequest { nodes: document.nodes.clone(), one_by_one: false, ..request.clone() };
         let mut search = Search::new(snapshot, found, &request);
-        search.start_from(document);
-        let changes = search.extra_pods();
-        let charge =
-            (search.simulations() + super::DRAWS) * snapshot.pods.seen().len().max(MIN_CHARGE);
+        search.seed_cache(document);
+        let changes = search.extra_pod_changes();
+        let charge = (search.simulation_count() + super::VERIFICATION_SEEDS)
+            * snapshot.pods.loaded().len().max(MIN_CHARGE);
         self.budget = self.budget.saturating_sub(charge);
-        let result = search.judge(&changes).filter(|_| !changes.is_empty())?;
-        let plan = super::way(&search, found, &changes, &result);
-        (result.problems.open == 0 && plan.certainty == Certainty::Certain).then_some(plan)
+        let result = search.evaluate(&changes).filter(|_| !changes.is_empty())?;
+        let plan = super::build_plan(&search, found, &changes, &result);
+        (result.problems.unfinished == 0 && plan.certainty == Certainty::Certain).then_some(plan)
     }
 }

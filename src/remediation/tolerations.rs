@@ -8,33 +8,33 @@ use serde_json::{Value, json};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Deployment, Toleration};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::scheduling::CORDON;
+use crate::kubernetes::scheduling::CORDON_TAINT;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::before::Before;
-use crate::simulation::extra_pod::{self, Method};
+use crate::simulation::baseline::Baseline;
+use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
 use super::{replicas, what_if};
 
 /// Prefix of the taints that Kubernetes puts on nodes that cannot accept pods.
-const OF_KUBERNETES: &str = "node.kubernetes.io/";
+const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
 
 /// Returns a Deployment's current tolerations, and new ones that exclude cordoned nodes but still
 /// cover the custom taints tolerated today. Returns `None` if it does not tolerate a cordon.
-pub fn without_cordon(
-    before: &Before<'_>,
+pub fn narrowed_tolerations(
+    before: &Baseline<'_>,
     workload: &WorkloadKey,
 ) -> Option<(Vec<Toleration>, Vec<Toleration>)> {
-    let all = &deployment(before.snapshot(), workload)?.spec.template.spec.tolerations;
+    let all = &find_deployment(before.snapshot(), workload)?.spec.template.spec.tolerations;
     let tolerate = |tolerations: &[Toleration], taint| {
-        before.placement.tolerating(tolerations, taint).is_some()
+        before.placement.first_matching_toleration(tolerations, taint).is_some()
     };
     let (of_cordon, mut kept): (Vec<Toleration>, Vec<Toleration>) =
-        all.iter().cloned().partition(|one| tolerate(slice::from_ref(one), &CORDON));
+        all.iter().cloned().partition(|one| tolerate(slice::from_ref(one), &CORDON_TAINT));
     if of_cordon.is_empty() {
         return None;
     }
-    let taints = before.snapshot().nodes.seen().iter().flat_map(|node| node.spec.taints.iter());
-    for taint in taints.filter(|taint| !taint.key.starts_with(OF_KUBERNETES)) {
+    let taints = before.snapshot().nodes.loaded().iter().flat_map(|node| node.spec.taints.iter());
+    for taint in taints.filter(|taint| !taint.key.starts_with(NODE_TAINT_PREFIX)) {
         if tolerate(&of_cordon, taint) && !tolerate(&kept, taint) {
             kept.push(Toleration {
                 key: taint.key.clone(),
@@ -48,7 +48,7 @@ pub fn without_cordon(
 }
 
 /// Builds the body for `kubectl patch --type=merge` that sets the pod template's tolerations.
-pub fn patch(tolerations: &[Toleration]) -> Value {
+pub fn tolerations_patch(tolerations: &[Toleration]) -> Value {
     let written = tolerations.iter().map(|toleration| {
         let words = [
             ("key", &toleration.key),
@@ -69,19 +69,28 @@ pub fn patch(tolerations: &[Toleration]) -> Value {
 ///
 /// # Errors
 /// Fails if the rollout would not complete, or would take the workload down.
-pub fn rolled_out(snapshot: Snapshot, workload: &WorkloadKey) -> Result<Snapshot, String> {
+pub fn cluster_after_rollout(
+    snapshot: Snapshot,
+    workload: &WorkloadKey,
+) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
-    replicas::set_by_another(&snapshot, workload)?;
-    extra_pod::can_add_pod(&snapshot, workload, Method::Rollout)?;
+    replicas::check_spec_not_owned(&snapshot, workload)?;
+    extra_pod::can_add_pod(&snapshot, workload, ExtraPodMethod::Rollout)?;
     let edit = {
-        let before = Before::new(&snapshot);
-        let (_, kept) = without_cordon(&before, workload).ok_or("its template was not read")?;
-        what_if::Edit::merged(&snapshot, Kind::Deployment, (namespace, name), &patch(&kept))?
+        let before = Baseline::new(&snapshot);
+        let (_, kept) =
+            narrowed_tolerations(&before, workload).ok_or("its template was not read")?;
+        what_if::ObjectEdit::from_merge_patch(
+            &snapshot,
+            Kind::Deployment,
+            (namespace, name),
+            &tolerations_patch(&kept),
+        )?
     };
-    what_if::react(snapshot, vec![edit], 0)
+    what_if::apply_and_reconcile(snapshot, vec![edit], 0)
 }
 
-fn deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
+fn find_deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
     let found = snapshot.deployments.find(&workload.namespace, &workload.name);
     found.filter(|_| workload.kind == "Deployment")
 }

@@ -1,16 +1,16 @@
 //! Renders the result of `gpu`.
 
 use crate::document::accelerators::{AcceleratorStatus, AcceleratorWorkload, Accelerators};
-use crate::document::words::some_of;
+use crate::document::phrasing::abbreviated_list;
 use crate::render::page::Page;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
-impl view::Rows for Accelerators {
+impl view::ViewContent for Accelerators {
     const TITLE: &str = "Accelerators";
 
-    fn good(doc: &AcceleratorStatus) -> String {
+    fn healthy_headline(doc: &AcceleratorStatus) -> String {
         match doc.nodes.len() {
             0 => "No node advertises GPUs or other accelerators".to_owned(),
             _ if doc.nodes.iter().all(|node| node.workloads.is_empty()) => {
@@ -29,7 +29,7 @@ impl view::Rows for Accelerators {
         }
     }
 
-    fn show(doc: &AcceleratorStatus, page: &mut Page, wide: bool) {
+    fn add_tables(doc: &AcceleratorStatus, page: &mut Page, wide: bool) {
         let mut table = Table::new(
             &[
                 "NODE",
@@ -60,8 +60,8 @@ impl view::Rows for Accelerators {
                 .map(|free| if hidden { format!("up to {free}") } else { free })
                 .collect();
             let free = match node.cordoned {
-                true => format!("{} (cordoned)", some_of(&free, 2)),
-                false => some_of(&free, 2),
+                true => format!("{} (cordoned)", abbreviated_list(&free, 2)),
+                false => abbreviated_list(&free, 2),
             };
             if node.workloads.is_empty() {
                 table.push(
@@ -101,7 +101,7 @@ impl view::Rows for Accelerators {
                 );
             }
         }
-        page.section("Nodes", [table.into()]);
+        page.add_section("Nodes", [table.into()]);
     }
 
     fn names(&self) -> Vec<String> {

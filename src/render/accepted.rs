@@ -3,13 +3,13 @@
 
 use serde::Serialize;
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, Verdict};
-use crate::document::words::{NAMED, some_of};
-use crate::render::page::{RESULT, Report, TO_DO};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::render::page::{RESULT_LABEL, Report, TO_DO_LABEL};
 
 /// Returns the verdict's label: `accepted` instead of `safe` if any finding was accepted.
-pub fn word(verdict: Verdict, accepted: bool) -> &'static str {
+pub fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
     match verdict {
         Verdict::Safe if accepted => "accepted",
         verdict => verdict.as_str(),
@@ -17,15 +17,15 @@ pub fn word(verdict: Verdict, accepted: bool) -> &'static str {
 }
 
 /// Returns the "To do" text for a result whose only problems are accepted findings.
-pub fn reminder(findings: &[Finding]) -> Option<String> {
+pub fn accepted_reminder(findings: &[Finding]) -> Option<String> {
     let mut codes: Vec<String> =
-        accepted(findings).map(|finding| finding.code.as_str().to_owned()).collect();
+        accepted_findings(findings).map(|finding| finding.code.as_str().to_owned()).collect();
     codes.sort();
     codes.dedup();
-    (!codes.is_empty() && !findings.iter().any(Finding::counts)).then(|| {
+    (!codes.is_empty() && !findings.iter().any(Finding::affects_verdict)).then(|| {
         format!(
             "nothing, as you accepted {}. It still happens (see below).",
-            some_of(&codes, NAMED)
+            abbreviated_list(&codes, MAX_LISTED_NAMES)
         )
     })
 }
@@ -33,7 +33,7 @@ pub fn reminder(findings: &[Finding]) -> Option<String> {
 /// The summary at the top of the text output.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "headline"))]
-struct Said {
+struct HeadlineJson {
     /// The reason for the verdict, in one sentence.
     text: String,
     /// The suggested next step; `null` if there is none.
@@ -43,28 +43,30 @@ struct Said {
 /// A document as `-o json` and `-o yaml` print it, with its headline and its accepted findings.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct Answer<'a, D> {
+#[cfg_attr(test, schemars(rename = "Answer"))]
+pub struct OutputDocument<'a, D> {
     #[serde(flatten)]
     document: &'a D,
     /// The summary at the top of the text output.
     #[serde(skip_serializing_if = "Option::is_none")]
-    headline: Option<Said>,
+    headline: Option<HeadlineJson>,
     /// Findings that `--accept` or the annotation `gpustack-ha/accept` excluded from the verdict. They are also listed in `findings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     accepted: Option<Vec<&'a Finding>>,
 }
 
-impl<'a, D: Report> Answer<'a, D> {
+impl<'a, D: Report> OutputDocument<'a, D> {
     /// Wraps a document with its headline and accepted findings.
-    pub fn of(document: &'a D) -> Self {
-        let accepted = document.findings().map(|findings| accepted(findings).collect());
+    pub fn wrap(document: &'a D) -> Self {
+        let accepted = document.findings().map(|findings| accepted_findings(findings).collect());
         let page = document.page(false);
-        let headline = page.headline().map(|headline| Said {
+        let headline = page.headline().map(|headline| HeadlineJson {
             text: headline.text.clone(),
-            todo: headline.notes.iter().find(|note| note.label == TO_DO).map(|note| {
-                let result = headline.notes.iter().filter(|note| note.label == RESULT);
-                result
-                    .fold(note.text.clone(), |text, note| format!("{text} {RESULT}: {}", note.text))
+            todo: headline.notes.iter().find(|note| note.label == TO_DO_LABEL).map(|note| {
+                let result = headline.notes.iter().filter(|note| note.label == RESULT_LABEL);
+                result.fold(note.text.clone(), |text, note| {
+                    format!("{text} {RESULT_LABEL}: {}", note.text)
+                })
             }),
         });
         Self { document, headline, accepted }

@@ -2,20 +2,20 @@
 //! followed by as much detail as fits.
 
 use crate::document::finding::Severity;
-use crate::document::words::sentence;
-use crate::render::page::{Block, Headline, Item, Page, Prose, Section};
+use crate::document::phrasing::with_period;
+use crate::render::page::{Block, FindingItem, Headline, Page, Prose, Section};
 use crate::render::style::Tint;
-use crate::render::table::{NONE, Row, Table};
-use crate::text::harmless;
+use crate::render::table::{EMPTY_CELL, Row, Table};
+use crate::text::escape;
 
 /// Number of consecutive detail lines that are listed before the rest are only counted.
-const NAMED: usize = 3;
+const MAX_DETAIL_LINES: usize = 3;
 
 /// Renders the page in at most `words` words. If anything is omitted, ends with `rest`, which says
 /// where to get the full output.
-pub fn text(page: &Page, words: usize, rest: &str) -> String {
+pub fn render(page: &Page, words: usize, rest: &str) -> String {
     let rest = format!("There is more, and all commands: {rest}");
-    let room = words.saturating_sub(count(&rest));
+    let room = words.saturating_sub(count_words(&rest));
     let (mut kept, mut used, mut whole) = (Vec::new(), 0, true);
     for section in &page.sections {
         let lines = section_lines(section);
@@ -26,7 +26,7 @@ pub fn text(page: &Page, words: usize, rest: &str) -> String {
             false => lines.into_iter().map(|line| vec![line]).collect(),
         };
         for part in parts {
-            let more: usize = part.iter().map(|line| count(line)).sum();
+            let more: usize = part.iter().map(|line| count_words(line)).sum();
             if used + more > room {
                 whole = false;
                 break;
@@ -36,17 +36,17 @@ pub fn text(page: &Page, words: usize, rest: &str) -> String {
         }
     }
     kept.extend((!whole).then_some(rest));
-    kept.iter().map(|line| harmless(line, false)).collect::<Vec<_>>().join("\n")
+    kept.iter().map(|line| escape(line, false)).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the lines of a section, truncating long runs of detail lines.
 fn section_lines(section: &Section) -> Vec<String> {
     let is_detail = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
-    let blocks: Vec<&Block> = section.blocks.iter().flat_map(Block::parts).collect();
+    let blocks: Vec<&Block> = section.blocks.iter().flat_map(Block::contents).collect();
     let mut all = Vec::new();
     for group in blocks.chunk_by(|one, next| is_detail(one) && is_detail(next)) {
-        let shown = if group.len() > NAMED + 1 { NAMED } else { group.len() };
-        all.extend(group[..shown].iter().flat_map(|block| lines(block)));
+        let shown = if group.len() > MAX_DETAIL_LINES + 1 { MAX_DETAIL_LINES } else { group.len() };
+        all.extend(group[..shown].iter().flat_map(|block| block_lines(block)));
         if group.len() > shown {
             all.push(format!("and {} more", group.len() - shown));
         }
@@ -54,33 +54,33 @@ fn section_lines(section: &Section) -> Vec<String> {
     all
 }
 
-fn count(line: &str) -> usize {
+fn count_words(line: &str) -> usize {
     line.split_whitespace().count()
 }
 
-fn lines(block: &Block) -> Vec<String> {
+fn block_lines(block: &Block) -> Vec<String> {
     match block {
-        Block::Headline(headline) => self::headline(headline),
+        Block::Headline(headline) => self::headline_lines(headline),
         Block::Findings(items) => {
-            let counts = |item: &&Item| item.severity > Severity::Info && !item.accepted;
-            items.iter().filter(counts).filter_map(finding).collect()
+            let counts = |item: &&FindingItem| item.severity > Severity::Info && !item.accepted;
+            items.iter().filter(counts).filter_map(finding_lines).collect()
         }
-        Block::Table(table) => rows(table),
-        Block::Grid { list, .. } => list.iter().flat_map(lines).collect(),
-        Block::Prose(prose) => vec![labelled(prose)],
+        Block::Table(table) => table_lines(table),
+        Block::Grid { list, .. } => list.iter().flat_map(block_lines).collect(),
+        Block::Prose(prose) => vec![format_prose(prose)],
         Block::Command { label, command } if label.is_empty() => vec![command.clone()],
         Block::Command { label, command } => vec![format!("{label}: {command}")],
-        Block::Manual(text) => text.lines().map(str::to_owned).collect(),
-        Block::Task(_) | Block::Ticket(_) => Vec::new(),
+        Block::Markdown(text) => text.lines().map(str::to_owned).collect(),
+        Block::Task(_) | Block::TicketOnly(_) => Vec::new(),
     }
 }
 
-fn headline(headline: &Headline) -> Vec<String> {
-    let first = format!("{}: {}", headline.word(), headline.text);
-    std::iter::once(first).chain(headline.notes.iter().map(labelled)).collect()
+fn headline_lines(headline: &Headline) -> Vec<String> {
+    let first = format!("{}: {}", headline.label(), headline.text);
+    std::iter::once(first).chain(headline.notes.iter().map(format_prose)).collect()
 }
 
-fn labelled(prose: &Prose) -> String {
+fn format_prose(prose: &Prose) -> String {
     match prose.label.as_str() {
         "" => prose.text.clone(),
         label => format!("{label}: {}", prose.text),
@@ -88,13 +88,13 @@ fn labelled(prose: &Prose) -> String {
 }
 
 /// Formats a finding and its fix. Returns `None` if both are already shown elsewhere.
-fn finding(item: &Item) -> Option<String> {
+fn finding_lines(item: &FindingItem) -> Option<String> {
     let remedy = &item.remedy;
     if item.message.is_empty() && remedy.text.is_empty() {
         return None;
     }
     let what = if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
-    let mut text = sentence(&format!("- {} {}{what}", item.severity.as_str(), item.subject));
+    let mut text = with_period(&format!("- {} {}{what}", item.severity.as_str(), item.subject));
     if !remedy.text.is_empty() {
         text.push_str(&format!(" Fix: {}", remedy.text));
         text.extend(remedy.command.iter().map(|command| format!(" {command}")));
@@ -104,17 +104,21 @@ fn finding(item: &Item) -> Option<String> {
 
 /// Returns one line per row, without empty cells. Skips rows whose first cell marks them as
 /// healthy.
-fn rows(table: &Table) -> Vec<String> {
+fn table_lines(table: &Table) -> Vec<String> {
     let good = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
     let row = |row: &Row| {
         let cells = table.headers().iter().zip(&row.cells).enumerate();
-        let told = cells.filter(|(_, (_, cell))| cell.text != NONE && cell.text != "-");
+        let told = cells.filter(|(_, (_, cell))| cell.text != EMPTY_CELL && cell.text != "-");
         let told = told.map(|(index, (header, cell))| match index {
             0 if cell.text.parse::<usize>().is_err() => cell.text.clone(),
             _ => format!("{} {}", header.to_lowercase(), cell.text),
         });
         let told: Vec<String> = told.collect();
-        let below = row.below.iter().filter(|_| !row.like_next).map(|text| format!(" ({text})"));
+        let below = row
+            .notes
+            .iter()
+            .filter(|_| !row.shares_notes_with_next)
+            .map(|text| format!(" ({text})"));
         format!("- {}{}", told.join(", "), below.collect::<String>())
     };
     table.rows().iter().filter(|row| !good(row)).map(row).collect()
@@ -127,12 +131,12 @@ mod tests {
     use crate::render::page::Report;
 
     #[test]
-    fn the_answer_comes_first_and_the_limit_holds() {
+    fn headline_comes_first_within_the_word_limit() {
         for (name, document) in documents::all() {
             let page = document.page(false);
-            let word = page.headline().unwrap().word();
+            let word = page.headline().unwrap().label();
             for words in [60, 120, 300] {
-                let text = text(&page, words, "kubectl gpustack-ha");
+                let text = render(&page, words, "kubectl gpustack-ha");
                 assert!(text.starts_with(&word), "{name}: {text}");
                 assert!(text.split_whitespace().count() <= words, "{name}: {text}");
             }
@@ -140,24 +144,24 @@ mod tests {
     }
 
     #[test]
-    fn commands_are_all_there_or_none() {
+    fn commands_are_never_truncated() {
         let command = |name: &str| Block::Command {
             label: String::new(),
             command: format!("kubectl {name} node"),
         };
         let mut page = Page::new("");
-        page.section("", [Prose::text("one two").into()]);
-        page.section("", [command("cordon"), command("drain"), command("uncordon")]);
-        page.section("", [Prose::text("last").into()]);
+        page.add_section("", [Prose::text("one two").into()]);
+        page.add_section("", [command("cordon"), command("drain"), command("uncordon")]);
+        page.add_section("", [Prose::text("last").into()]);
         let rest = "There is more, and all commands: x";
-        assert_eq!(text(&page, 17, "x"), format!("one two\nlast\n{rest}"));
-        assert_eq!(text(&page, 20, "x").matches("kubectl").count(), 3);
+        assert_eq!(render(&page, 17, "x"), format!("one two\nlast\n{rest}"));
+        assert_eq!(render(&page, 20, "x").matches("kubectl").count(), 3);
     }
 
     #[test]
     fn many_details_are_counted() {
         let mut page = Page::new("");
-        page.section("", (0..6).map(|index| Prose::text(index.to_string()).deeper(1).into()));
-        assert_eq!(text(&page, 99, ""), "0\n1\n2\nand 3 more");
+        page.add_section("", (0..6).map(|index| Prose::text(index.to_string()).indented(1).into()));
+        assert_eq!(render(&page, 99, ""), "0\n1\n2\nand 3 more");
     }
 }

@@ -1,22 +1,22 @@
 //! Renders the result of `pdb`.
 
-use crate::document::budgets::{BudgetRow, BudgetStatus, Budgets};
-use crate::document::words::{NAMED, counted, some_of};
+use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 use crate::render::page::{Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
-impl view::Rows for Budgets {
+impl view::ViewContent for BudgetRows {
     const TITLE: &str = "PDBs";
 
-    fn good(doc: &BudgetStatus) -> String {
+    fn healthy_headline(doc: &BudgetView) -> String {
         let guarding: Vec<&BudgetRow> =
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
         match (doc.budgets.len(), guarding.len()) {
             _ if doc.unevaluated > 0 => {
-                format!("{} cannot be checked without the pods", counted(doc.unevaluated, "PDB"))
+                format!("{} cannot be checked without the pods", pluralize(doc.unevaluated, "PDB"))
             }
             (0, _) if doc.header.provided.is_some() => {
                 "No PDB is among the objects that were read".to_owned()
@@ -27,21 +27,21 @@ impl view::Rows for Budgets {
             (_, all) => format!(
                 "No eviction is allowed by {} of {} until more pods are Ready",
                 all - open,
-                counted(all, "PDB")
+                pluralize(all, "PDB")
             ),
         }
     }
 
-    fn show(doc: &BudgetStatus, page: &mut Page, wide: bool) {
-        page.section("PDBs", [budgets(doc, wide).into()]);
-        page.section("Without a PDB", [without(doc).into()]);
+    fn add_tables(doc: &BudgetView, page: &mut Page, wide: bool) {
+        page.add_section("PDBs", [budget_table(doc, wide).into()]);
+        page.add_section("Without a PDB", [unprotected_table(doc).into()]);
         if wide {
-            page.section("Pods", [pods(doc).into()]);
+            page.add_section("Pods", [pod_table(doc).into()]);
         }
         if doc.elsewhere > 0 {
             let text =
-                format!("-A also shows {} of other namespaces.", counted(doc.elsewhere, "PDB"));
-            page.section("", [Prose::text(text).into()]);
+                format!("-A also shows {} of other namespaces.", pluralize(doc.elsewhere, "PDB"));
+            page.add_section("", [Prose::text(text).into()]);
         }
     }
 
@@ -50,7 +50,7 @@ impl view::Rows for Budgets {
     }
 }
 
-fn budgets(doc: &BudgetStatus, wide: bool) -> Table {
+fn budget_table(doc: &BudgetView, wide: bool) -> Table {
     let namespaces = wide
         || doc.budgets.iter().any(|budget| {
             Some(&budget.namespace) != doc.header.install.as_ref().map(|install| &install.namespace)
@@ -65,7 +65,11 @@ fn budgets(doc: &BudgetStatus, wide: bool) -> Table {
         table = table.optional(&["GUARDS", "REQUIRED", "HEALTHY"]);
     }
     for budget in &doc.budgets {
-        let guards = if wide { budget.guards.join(", ") } else { some_of(&budget.guards, NAMED) };
+        let guards = if wide {
+            budget.guards.join(", ")
+        } else {
+            abbreviated_list(&budget.guards, MAX_LISTED_NAMES)
+        };
         let ever = match budget.can_ever_allow {
             Some(true) => Cell::new("yes"),
             Some(false) => Cell::new("no").tinted(
@@ -92,7 +96,7 @@ fn budgets(doc: &BudgetStatus, wide: bool) -> Table {
     table
 }
 
-fn without(doc: &BudgetStatus) -> Table {
+fn unprotected_table(doc: &BudgetView) -> Table {
     let mut table = Table::new(&["WITHOUT A PDB", "REPLICAS", "NAMESPACE"], 1);
     for component in doc.components.iter().filter(|component| component.budgets.is_empty()) {
         table.push(
@@ -109,7 +113,7 @@ fn without(doc: &BudgetStatus) -> Table {
     table
 }
 
-fn pods(doc: &BudgetStatus) -> Table {
+fn pod_table(doc: &BudgetView) -> Table {
     let mut table = Table::new(&["NAMESPACE", "POD", "HEALTHY", "PDBS"], 2);
     for pod in &doc.pods {
         table.push(

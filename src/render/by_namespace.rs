@@ -5,17 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
-use crate::document::preflight::{DrainPreflight, EvictionRow, ServedKind, Until, WorkloadLoss};
-use crate::document::words::{self, NAMED, counted, sentence, some_of};
+use crate::document::phrasing::{self, MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
+use crate::document::preflight::{
+    DrainPreflight, EvictionRow, OutageEnd, ServedKind, WorkloadLoss,
+};
 use crate::render::page::Report;
 use crate::render::page::{Block, Headline, Page, Prose};
 
 /// Codes of findings about work that is lost or restarted.
-const OVER: [Code; 4] =
+const LOST_WORK_CODES: [Code; 4] =
     [Code::JobInterrupted, Code::UnmanagedPod, Code::OrphanedPod, Code::AutoscalerMarkIgnored];
 
 /// Maximum number of workloads that a sentence names. The rest are counted.
-const WORKLOADS: usize = 8;
+const MAX_LISTED_WORKLOADS: usize = 8;
 
 /// Builds the page for the teams whose pods the drain affects.
 pub fn page(doc: &DrainPreflight) -> Page {
@@ -23,18 +25,18 @@ pub fn page(doc: &DrainPreflight) -> Page {
     let mut page = Page::new(format!("{}, by namespace", whole.title));
     // Drop the notes, which are instructions for the cluster administrator.
     let answer = whole.headline().map(|answer| Headline { notes: Vec::new(), ..answer.clone() });
-    page.section("", answer.map(Block::from));
+    page.add_section("", answer.map(Block::from));
     let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
-    for row in doc.gone() {
+    for row in doc.removed_pods() {
         rows.entry(&row.namespace).or_default().push(row);
     }
     let findings = doc.findings.iter().filter_map(|finding| finding.object.namespace.as_deref());
     let all: BTreeSet<&str> = rows.keys().copied().chain(findings).collect();
-    let mut told: Vec<Prose> = way_out(doc).into_iter().chain(everybody(doc)).collect();
+    let mut told: Vec<Prose> = plan_note(doc).into_iter().chain(cluster_wide_impact(doc)).collect();
     let mut quiet = Vec::new();
     for namespace in all {
         let moved = rows.get(namespace).map_or(0, Vec::len);
-        match paragraph(doc, namespace) {
+        match namespace_paragraph(doc, namespace) {
             text if !text.is_empty() => told.push(Prose::labelled(namespace, text)),
             _ if moved > 0 => quiet.push(namespace.to_owned()),
             _ => {}
@@ -42,28 +44,28 @@ pub fn page(doc: &DrainPreflight) -> Page {
     }
     if !quiet.is_empty() {
         let pods = "Pods restart on other nodes, and nothing pauses";
-        told.push(Prose::labelled(quiet.join(", "), sentence(pods)));
+        told.push(Prose::labelled(quiet.join(", "), with_period(pods)));
     }
-    page.section("Namespaces", told.into_iter().map(Block::from));
-    page.not_assessed(&doc.not_assessed);
-    page.assumed(&doc.header.assumed);
+    page.add_section("Namespaces", told.into_iter().map(Block::from));
+    page.add_not_assessed(&doc.not_assessed);
+    page.add_assumptions(&doc.header.assumed);
     page
 }
 
 /// Mentions that a better plan exists, because the rest of the page describes the unchanged drain.
-fn way_out(doc: &DrainPreflight) -> Option<Prose> {
+fn plan_note(doc: &DrainPreflight) -> Option<Prose> {
     let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
-    let down = crate::render::ways::result(way);
+    let down = crate::render::plans::describe_result(way);
     let command = format!("drain-preflight {}", doc.nodes.join(" "));
     Some(Prose::text(format!("With the way out that {command} prints, {down} Without it:")))
 }
 
 /// Describes the requests that the API server rejects during the drain, in every namespace.
-fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
+fn cluster_wide_impact(doc: &DrainPreflight) -> Vec<Prose> {
     let calls = doc.unserved.iter().filter(|row| {
-        row.what != ServedKind::Service && row.until != Until::Already && !row.blast.is_empty()
+        row.what != ServedKind::Service && row.until != OutageEnd::Already && !row.blast.is_empty()
     });
-    let mut rejected: BTreeMap<Until, Vec<String>> = BTreeMap::new();
+    let mut rejected: BTreeMap<OutageEnd, Vec<String>> = BTreeMap::new();
     for row in calls {
         let all = rejected.entry(row.until).or_default();
         all.extend(
@@ -72,26 +74,29 @@ fn everybody(doc: &DrainPreflight) -> Vec<Prose> {
     }
     let text = rejected.into_iter().rev().map(|(until, what)| {
         let until = match until {
-            Until::ReplacementReady => "until a replacement is Ready".to_owned(),
-            _ => uncordon(doc),
+            OutageEnd::ReplacementReady => "until a replacement is Ready".to_owned(),
+            _ => uncordon_clause(doc),
         };
-        format!("The API server rejects some requests {until}: {}.", some_of(&what, NAMED))
+        format!(
+            "The API server rejects some requests {until}: {}.",
+            abbreviated_list(&what, MAX_LISTED_NAMES)
+        )
     });
     let text = text.collect::<Vec<_>>().join(" ");
     Vec::from_iter((!text.is_empty()).then(|| Prose::labelled("All namespaces", text)))
 }
 
 /// Describes a namespace's outages, restarted work and blocking PDBs.
-fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
+fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
     let losses = doc.losses.iter().filter(|loss| loss.namespace == namespace);
     let (paused, fewer): (Vec<&WorkloadLoss>, Vec<&WorkloadLoss>) =
         losses.partition(|loss| loss.lowest == 0);
     let mut text = Vec::new();
     let mut add = |losses: Vec<&WorkloadLoss>, [one, several]: [String; 2]| {
-        let names: Vec<String> = losses.iter().map(|loss| with_length(loss)).collect();
+        let names: Vec<String> = losses.iter().map(|loss| name_with_duration(loss)).collect();
         if !names.is_empty() {
             let what = if names.len() == 1 { one } else { several };
-            text.push(format!("{} {what}.", some_of(&names, WORKLOADS)));
+            text.push(format!("{} {what}.", abbreviated_list(&names, MAX_LISTED_WORKLOADS)));
         }
     };
     let (short, long): (Vec<_>, Vec<_>) = paused.into_iter().partition(|loss| loss.after.least > 0);
@@ -99,9 +104,9 @@ fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         long.into_iter().partition(|loss| loss.after.most == 0);
     let stops: Vec<String> = short
         .iter()
-        .filter_map(|loss| Some(format!("{}: {}", loss.name, sentence(loss.stops?))))
+        .filter_map(|loss| Some(format!("{}: {}", loss.name, with_period(loss.stops?))))
         .collect();
-    let long = |verb: &str| format!("{verb} no Ready pod, {}", uncordon(doc));
+    let long = |verb: &str| format!("{verb} no Ready pod, {}", uncordon_clause(doc));
     add(certain, ["has", "have"].map(long));
     add(perhaps, ["may have", "may have"].map(long));
     add(
@@ -115,36 +120,37 @@ fn paragraph(doc: &DrainPreflight, namespace: &str) -> String {
     text.extend(fewer.into_iter().map(|loss| {
         let may = if loss.after.most >= loss.before { "may run" } else { "runs" };
         let (left, all) = (loss.after.least, loss.before);
-        format!("{} {may} {left} of {all} replicas, {}.", loss.name, uncordon(doc))
+        format!("{} {may} {left} of {all} replicas, {}.", loss.name, uncordon_clause(doc))
     }));
     let here = |finding: &&Finding| finding.object.namespace.as_deref() == Some(namespace);
     for finding in doc.findings.iter().filter(here) {
         let blocks =
             finding.object.kind == "PodDisruptionBudget" && finding.severity > Severity::Info;
-        if OVER.contains(&finding.code) {
-            text.push(sentence(&finding.message));
+        if LOST_WORK_CODES.contains(&finding.code) {
+            text.push(with_period(&finding.message));
         } else if blocks {
             let command = finding.remedy.command.iter().map(|command| format!(": {command}"));
-            let fix = format!("{}{}", finding.remedy.alone(), command.collect::<String>());
-            text.push(format!("{} To do: {}", sentence(&finding.message), sentence(&fix)));
+            let fix =
+                format!("{}{}", finding.remedy.standalone_text(), command.collect::<String>());
+            text.push(format!("{} To do: {}", with_period(&finding.message), with_period(&fix)));
         }
     }
     let models = doc.models.iter().filter(|model| model.namespace == namespace && model.loads > 0);
     text.extend(models.map(|model| {
-        format!("Model {} is loaded again: {}.", model.model, counted(model.loads, "time"))
+        format!("Model {} is loaded again: {}.", model.model, pluralize(model.loads, "time"))
     }));
     text.join(" ")
 }
 
-fn with_length(loss: &WorkloadLoss) -> String {
-    match (loss.downtime_seconds, loss.impact.ready_once) {
-        (Some(seconds), _) => format!("{} ({})", loss.name, seconds.about()),
+fn name_with_duration(loss: &WorkloadLoss) -> String {
+    match (loss.downtime_seconds, loss.impact.ready_precondition) {
+        (Some(seconds), _) => format!("{} ({})", loss.name, seconds.format_long()),
         (None, Some(once)) => format!("{} (Ready only once {once})", loss.name),
         (None, None) => loss.name.clone(),
     }
 }
 
-fn uncordon(doc: &DrainPreflight) -> String {
+fn uncordon_clause(doc: &DrainPreflight) -> String {
     let verb = if doc.nodes.len() == 1 { "is" } else { "are" };
-    format!("at least until {} {verb} uncordoned", words::nodes(&doc.nodes))
+    format!("at least until {} {verb} uncordoned", phrasing::describe_nodes(&doc.nodes))
 }

@@ -2,24 +2,25 @@
 
 use serde::Serialize;
 
-use crate::document::changes::{Change, Changes};
+use crate::document::changes::{FindingChange, ResultDiff};
 use crate::document::finding::Finding;
-use crate::document::words::{self, counted, sentence};
+use crate::document::phrasing::{self, pluralize, with_period};
 use crate::render::page::{Headline, Page, Prose, Report};
-use crate::render::prometheus::Metric;
+use crate::render::prometheus::Gauge;
 
 /// A document together with its differences from an earlier one.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct Compared<'a, D> {
+#[cfg_attr(test, schemars(rename = "Compared"))]
+pub struct DocumentWithDiff<'a, D> {
     #[serde(flatten)]
     document: &'a D,
     /// The differences from an earlier result; only with `--since`.
-    changes: &'a Changes,
+    changes: &'a ResultDiff,
 }
 
-impl<'a, D: Report> Compared<'a, D> {
-    pub fn new(document: &'a D, changes: &'a Changes) -> Self {
+impl<'a, D: Report> DocumentWithDiff<'a, D> {
+    pub fn new(document: &'a D, changes: &'a ResultDiff) -> Self {
         Self { document, changes }
     }
 
@@ -34,29 +35,32 @@ impl<'a, D: Report> Compared<'a, D> {
     }
 }
 
-impl<D: Report> Report for Compared<'_, D> {
+impl<D: Report> Report for DocumentWithDiff<'_, D> {
     /// Shows the differences and the fixes for new findings. `wide` appends the full result.
     fn page(&self, wide: bool) -> Page {
-        let Changes { new, gone, .. } = self.changes;
+        let ResultDiff { new, gone, .. } = self.changes;
         let mut whole = self.document.page(wide);
         let mut page = Page::new(format!("{}: changes", whole.title));
         let said = headline(self.changes);
         if let Some(now) = whole.headline() {
             let notes = vec![
-                Prose::text(since(self.changes)),
+                Prose::text(describe_baseline(self.changes)),
                 Prose::labelled("All in all", now.text.clone()),
             ];
-            page.section("", [Headline { text: said.clone(), notes, ..now.clone() }.into()]);
+            page.add_section("", [Headline { text: said.clone(), notes, ..now.clone() }.into()]);
         }
         let lines = |label: &str, texts: Vec<String>| {
             let lines = texts.into_iter().map(|text| Prose::labelled(label, text).into());
             lines.collect::<Vec<_>>()
         };
         if new.len() > 1 {
-            page.section("New", lines("new", new.iter().map(came).collect()));
+            page.add_section("New", lines("new", new.iter().map(describe_new).collect()));
         }
-        page.section("Resolved", lines("resolved", gone.iter().map(went).collect()));
-        page.findings(self.new_findings(), &said, wide);
+        page.add_section(
+            "Resolved",
+            lines("resolved", gone.iter().map(describe_resolved).collect()),
+        );
+        page.add_findings(self.new_findings(), &said, wide);
         if wide {
             whole.sections.retain(|section| section.heading != "Findings");
             page.sections.append(&mut whole.sections);
@@ -68,7 +72,7 @@ impl<D: Report> Report for Compared<'_, D> {
         self.document.names()
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
+    fn metrics(&self) -> Option<Vec<Gauge>> {
         self.document.metrics()
     }
 
@@ -77,15 +81,15 @@ impl<D: Report> Report for Compared<'_, D> {
     }
 }
 
-fn headline(changes: &Changes) -> String {
+fn headline(changes: &ResultDiff) -> String {
     match changes.new.as_slice() {
         [] => "Nothing is new.".to_owned(),
-        [one] => came(one),
-        several => format!("{} are new.", counted(several.len(), "finding")),
+        [one] => describe_new(one),
+        several => format!("{} are new.", pluralize(several.len(), "finding")),
     }
 }
 
-fn since(changes: &Changes) -> String {
+fn describe_baseline(changes: &ResultDiff) -> String {
     let since = match &changes.since {
         Some(time) => format!("Compared with {time}"),
         None => "Compared with the file".to_owned(),
@@ -98,27 +102,27 @@ fn since(changes: &Changes) -> String {
 }
 
 /// Describes a new finding, such as `gpu-3 no longer drains: …`.
-fn came(change: &Change) -> String {
+fn describe_new(change: &FindingChange) -> String {
     let nodes = match (change.turned.as_slice(), change.nodes.as_slice()) {
         ([], []) => String::new(),
-        ([], nodes) => format!("{}: ", words::nodes(nodes)),
+        ([], nodes) => format!("{}: ", phrasing::describe_nodes(nodes)),
         ([one], _) => format!("{one} no longer drains: "),
-        (several, _) => format!("{} no longer drain: ", words::nodes(several)),
+        (several, _) => format!("{} no longer drain: ", phrasing::describe_nodes(several)),
     };
-    sentence(&format!("{nodes}{}", message(change)))
+    with_period(&format!("{nodes}{}", change_message(change)))
 }
 
 /// Describes a resolved finding, and names the nodes that drain again.
-fn went(change: &Change) -> String {
+fn describe_resolved(change: &FindingChange) -> String {
     let nodes = match change.turned.as_slice() {
         [] => String::new(),
         [one] => format!("; {one} drains again"),
-        several => format!("; {} drain again", words::nodes(several)),
+        several => format!("; {} drain again", phrasing::describe_nodes(several)),
     };
-    sentence(&format!("{}{nodes}", message(change)))
+    with_period(&format!("{}{nodes}", change_message(change)))
 }
 
-fn message(change: &Change) -> String {
+fn change_message(change: &FindingChange) -> String {
     let message = change.message.trim_end_matches('.');
     match &change.object.namespace {
         Some(namespace) => format!("{message} (namespace {namespace})"),

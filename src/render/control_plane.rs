@@ -1,17 +1,17 @@
 //! Renders the result of `control-plane`.
 
-use crate::document::control_plane::{ControlPlaneStatus, Members, Reboot};
+use crate::document::control_plane::{ControlPlaneMembers, ControlPlaneStatus, Reboot};
 use crate::document::finding::Verdict;
-use crate::document::words::sentence;
+use crate::document::phrasing::with_period;
 use crate::render::page::{Block, Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
-impl view::Rows for Members {
+impl view::ViewContent for ControlPlaneMembers {
     const TITLE: &str = "Control plane";
 
-    fn good(doc: &ControlPlaneStatus) -> String {
+    fn healthy_headline(doc: &ControlPlaneStatus) -> String {
         let store = &doc.store;
         match store.kind {
             "etcd" => format!(
@@ -25,15 +25,15 @@ impl view::Rows for Members {
         }
     }
 
-    fn show(doc: &ControlPlaneStatus, page: &mut Page, _wide: bool) {
+    fn add_tables(doc: &ControlPlaneStatus, page: &mut Page, _wide: bool) {
         let mut table =
             Table::new(&["NODE", "ETCD", "API SERVER", "API ADDRESS", "IF REBOOTED"], 3);
         for node in &doc.nodes {
             let state = |state: &'static str| {
                 Cell::new(state).tinted((state == "down").then_some(Tint::Bad))
             };
-            let tint = Some(Tint::of(node.reboot.verdict, false));
-            let reboot = node.reboot.text().unwrap_or("the control plane keeps working");
+            let tint = Some(Tint::for_verdict(node.reboot.verdict, false));
+            let reboot = node.reboot.main_message().unwrap_or("the control plane keeps working");
             table.push(
                 vec![
                     Cell::new(&node.node),
@@ -45,15 +45,15 @@ impl view::Rows for Members {
                 vec![],
             );
         }
-        page.section("Nodes", [table.into()]);
+        page.add_section("Nodes", [table.into()]);
         let together = doc.reboot.as_ref().map(|reboot| {
-            let text = reboot.text().unwrap_or("the control plane keeps working");
+            let text = reboot.main_message().unwrap_or("the control plane keeps working");
             Block::from(Prose::labelled(
                 "Rebooted together",
-                format!("{}: {}", reboot.verdict.as_str(), sentence(text)),
+                format!("{}: {}", reboot.verdict.as_str(), with_period(text)),
             ))
         });
-        page.section("Reboot", together);
+        page.add_section("Reboot", together);
     }
 
     fn names(&self) -> Vec<String> {
@@ -63,8 +63,8 @@ impl view::Rows for Members {
 
 impl Reboot {
     /// Returns a warning about rebooting, or `None` if the reboot is safe.
-    pub fn line(&self) -> Option<Prose> {
-        let text = self.text().filter(|_| self.verdict != Verdict::Safe)?;
-        Some(Prose::labelled("If you reboot", sentence(text)))
+    pub fn warning(&self) -> Option<Prose> {
+        let text = self.main_message().filter(|_| self.verdict != Verdict::Safe)?;
+        Some(Prose::labelled("If you reboot", with_period(text)))
     }
 }

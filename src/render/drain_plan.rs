@@ -4,21 +4,22 @@ use std::collections::BTreeMap;
 
 use crate::document::codes::Code;
 use crate::document::downtime;
-use crate::document::drain_plan::{Baseline, BlockedNode, DrainPlan, PlanStep};
-use crate::document::finding::{Finding, Helps, ObjectRef, Remedy, Verdict};
-use crate::document::plan::Way;
-use crate::document::run::OtherDrainer;
-use crate::document::words::{
-    NAMED, agreeing, counted, counts, sentence, sentences, some_in_words, some_of,
+use crate::document::drain_plan::{BlockedNode, DrainPlan, NodeBaseline, PlanStep};
+use crate::document::drainer_run::OtherDrainer;
+use crate::document::finding::{Finding, ObjectRef, Remedy, RemedyTiming, Verdict};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, join_counts, join_sentences,
+    pluralize, singular_or_plural, with_period,
 };
-use crate::render::accepted::word;
-use crate::render::page::{self, Block, Headline, Page, Prose, RESULT, Report, TO_DO};
+use crate::document::plan::Plan;
+use crate::render::accepted::verdict_label;
+use crate::render::page::{self, Block, Headline, Page, Prose, RESULT_LABEL, Report, TO_DO_LABEL};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{each, ways};
+use crate::render::{each, plans};
 
 /// Maximum number of "Not together" node groups shown without `-o wide`.
-const APART: usize = 5;
+const MAX_SHOWN_CONFLICTS: usize = 5;
 
 impl Report for DrainPlan {
     fn page(&self, wide: bool) -> Page {
@@ -26,10 +27,10 @@ impl Report for DrainPlan {
         let headline = headline(self);
         let said = headline.text.clone();
         page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
-        page.section("", [headline.into()]);
-        page.section("Steps", [steps(self, wide).into()]);
+        page.add_section("", [headline.into()]);
+        page.add_section("Steps", [step_table(self, wide).into()]);
         let tasks = self.steps.iter().flat_map(|step| {
-            let notes: String = notes(self, step, step.wait_for.len())
+            let notes: String = step_notes(self, step, step.wait_for.len())
                 .iter()
                 .map(|note| format!("; {note}"))
                 .collect();
@@ -40,24 +41,28 @@ impl Report for DrainPlan {
             );
             std::iter::once(Block::Task(text)).chain(step_commands(step))
         });
-        page.section("To tick", [Block::Ticket(tasks.collect())]);
-        page.section("Blocked", [blocked(&self.blocked).into()]);
-        page.section("Fixes", fixes(&self.blocked));
+        page.add_section("To tick", [Block::TicketOnly(tasks.collect())]);
+        page.add_section("Blocked", [blocked_table(&self.blocked).into()]);
+        page.add_section("Fixes", fix_blocks(&self.blocked));
         for node in &self.blocked {
-            page.section(
+            page.add_section(
                 "",
-                node.ways.first().map(|way| way_out(&node.node, way)).unwrap_or_default(),
+                node.ways.first().map(|way| plan_blocks(&node.node, way)).unwrap_or_default(),
             );
         }
-        let shown = if wide { self.never_together.len() } else { APART };
+        let shown = if wide { self.never_together.len() } else { MAX_SHOWN_CONFLICTS };
         let more = self.never_together.len().saturating_sub(shown);
         let more = (more > 0).then(|| format!("{more} more groups: -o wide shows each."));
         let apart = self.never_together.iter().take(shown).map(|apart| {
-            let nodes = if wide { apart.nodes.join(" ") } else { some_of(&apart.nodes, 2 * NAMED) };
+            let nodes = if wide {
+                apart.nodes.join(" ")
+            } else {
+                abbreviated_list(&apart.nodes, 2 * MAX_LISTED_NAMES)
+            };
             Block::from(Prose::labelled("Not together", format!("{nodes}: {}", apart.why)))
         });
         let more = more.map(|more| Prose::labelled("Not together", more).into());
-        page.section("Not together", apart.chain(more));
+        page.add_section("Not together", apart.chain(more));
         let bad = |finding: &&Finding| {
             wide || !self.blocked.iter().any(|node| {
                 node.object.as_ref() == Some(&finding.object)
@@ -67,21 +72,21 @@ impl Report for DrainPlan {
         let mut findings = Vec::from_iter(self.findings.iter().filter(bad).cloned());
         // Each step already ends with an uncordon, so show the alternative remedy instead.
         for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
-            if remedy.helps == Helps::After
+            if remedy.timing == RemedyTiming::After
                 && remedy.command.is_some()
-                && let Some(instead) = remedy.instead.take()
+                && let Some(instead) = remedy.alternative.take()
             {
                 *remedy = Remedy::new(instead);
             }
         }
-        page.findings(&findings, &said, wide);
+        page.add_findings(&findings, &said, wide);
         let unread =
-            Finding::deciding(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
+            Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
         if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
-            page.fix_on_top(&unread.remedy);
+            page.move_fix_to_headline(&unread.remedy);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
         page
     }
 
@@ -104,47 +109,56 @@ impl Report for DrainPlan {
 fn step_commands(step: &PlanStep) -> Vec<Block> {
     let (mut blocks, after) = match &step.plan {
         Some(plan) => (
-            ways::chained(&plan.before, Some(&plan.drain_command)),
-            Vec::from_iter(plan.after.iter().map(|command| ways::command(command.to_string()))),
+            plans::chain_commands(&plan.before, Some(&plan.drain_command)),
+            Vec::from_iter(
+                plan.after.iter().map(|command| plans::command_block(command.to_string())),
+            ),
         ),
         None => {
-            let mut commands = step.commands.iter().map(ways::command);
+            let mut commands = step.commands.iter().map(plans::command_block);
             (Vec::from_iter(commands.next()), commands.collect())
         }
     };
     // The uncordon must not be copied together with the drain.
     blocks.push(Prose::text("After the work:").into());
     blocks.extend(after);
-    blocks.extend(step.waits.iter().map(ways::command));
+    blocks.extend(step.waits.iter().map(plans::command_block));
     blocks
 }
 
 /// Describes the plan of a step, and the outages that remain with it.
-fn preparation(plan: &Way) -> String {
+fn describe_preparation(plan: &Plan) -> String {
     let steps = plan.steps.split_last().map_or(&[][..], |(_, steps)| steps).join(", and ");
     let down = Vec::from_iter(plan.downtime.iter().map(|down| down.name.clone()));
     match down.as_slice() {
         [] => format!("first {steps}. Then no workload goes down"),
-        names => format!("first {steps}. Still down then: {}", some_in_words(names, NAMED)),
+        names => format!(
+            "first {steps}. Still down then: {}",
+            abbreviated_sentence_list(names, MAX_LISTED_NAMES)
+        ),
     }
 }
 
-fn blocked(nodes: &[BlockedNode]) -> Table {
+fn blocked_table(nodes: &[BlockedNode]) -> Table {
     let mut table = Table::new(&["BLOCKED", "WHY"], 1);
     for (place, node) in nodes.iter().enumerate() {
         let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..place]);
         if let Some(same) =
-            earlier.iter().find(|other| other.why == node.why && other.blocked_like(node))
+            earlier.iter().find(|other| other.why == node.why && other.has_same_blockers(node))
         {
             table.push(vec![name, Cell::new(format!("the same as {}", same.node))], Vec::new());
             continue;
         }
-        let mut notes =
-            Vec::from_iter(node.others.values().take(NAMED).map(|why| format!("also: {why}")));
+        let mut notes = Vec::from_iter(
+            node.other_blockers.values().take(MAX_LISTED_NAMES).map(|why| format!("also: {why}")),
+        );
         // The first node's fix is already in the headline.
         if place > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
-            let result = node.ways.first().map(|way| format!(" {RESULT}: {}", ways::result(way)));
-            notes.push(format!("fix: {}{}", node.remedy.to_do(), result.unwrap_or_default()));
+            let result = node
+                .ways
+                .first()
+                .map(|way| format!(" {RESULT_LABEL}: {}", plans::describe_result(way)));
+            notes.push(format!("fix: {}{}", node.remedy.instruction(), result.unwrap_or_default()));
         }
         table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
     }
@@ -165,7 +179,7 @@ fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
 }
 
 /// Returns the remedy commands for blocked nodes that have no remediation plan.
-fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
+fn fix_blocks(nodes: &[BlockedNode]) -> Vec<Block> {
     let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
     for node in nodes {
         if let Some(command) = &node.remedy.command {
@@ -173,7 +187,7 @@ fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
         }
     }
     let mut blocks = Vec::from_iter(commands.into_iter().map(|(command, nodes)| Block::Command {
-        label: format!("For {}", some_of(&nodes, NAMED)),
+        label: format!("For {}", abbreviated_list(&nodes, MAX_LISTED_NAMES)),
         command: command.clone(),
     }));
     if !blocks.is_empty() && nodes.iter().any(|node| !node.ways.is_empty()) {
@@ -183,13 +197,13 @@ fn fixes(nodes: &[BlockedNode]) -> Vec<Block> {
     blocks
 }
 
-fn way_out(node: &str, way: &Way) -> Vec<Block> {
+fn plan_blocks(node: &str, way: &Plan) -> Vec<Block> {
     let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
 
-    blocks.extend(ways::chained(&way.before, Some(&way.drain_command)));
-    blocks.extend(ways::afterwards(&way.after));
-    blocks.extend(ways::overlap(way));
-    blocks.extend(ways::permanent(way));
+    blocks.extend(plans::chain_commands(&way.before, Some(&way.drain_command)));
+    blocks.extend(plans::cleanup_blocks(&way.after));
+    blocks.extend(plans::restart_note(way));
+    blocks.extend(plans::permanent_values_note(way));
     blocks
 }
 
@@ -197,14 +211,14 @@ fn headline(doc: &DrainPlan) -> Headline {
     let planned: usize = doc.steps.iter().map(|step| step.nodes.len()).sum();
     let all = planned + doc.blocked.len();
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
-    let steps = counted(doc.steps.len(), "step");
-    let drain = agreeing(planned, "drains", "drain");
+    let steps = pluralize(doc.steps.len(), "step");
+    let drain = singular_or_plural(planned, "drains", "drain");
     let mut said = vec![match blocked.as_slice() {
-        [] => format!("{} {drain} in {steps}", counted(all, "node")),
+        [] => format!("{} {drain} in {steps}", pluralize(all, "node")),
         _ if planned == 0 => "No node can be drained now".to_owned(),
         some => format!(
             "{} cannot be drained now. {planned} of {all} nodes {drain} in {steps}",
-            some_in_words(some, NAMED)
+            abbreviated_sentence_list(some, MAX_LISTED_NAMES)
         ),
     }];
     // These totals must match the table's columns.
@@ -212,23 +226,23 @@ fn headline(doc: &DrainPlan) -> Headline {
     let leaders: usize = doc.steps.iter().map(|step| step.leaders.len()).sum();
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
-        counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
+        join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
     said[0].extend(totals.map(|totals| format!(", with {totals}")));
-    let worst = Finding::deciding(&doc.findings).filter(|_| blocked.is_empty());
+    let worst = Finding::most_severe(&doc.findings).filter(|_| blocked.is_empty());
     said.extend(match &doc.header.provided {
-        Some(provided) => Some(format!("This holds {}", provided.clause())),
+        Some(provided) => Some(format!("This holds {}", provided.describe())),
         None => worst.map(|worst| format!("But {}", worst.message)),
     });
-    let result = doc.blocked.first().and_then(|node| node.ways.first()).map(ways::result);
+    let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let todo = match doc.blocked.first() {
-        Some(node) => node.remedy.to_do(),
+        Some(node) => node.remedy.instruction(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
             "fix the unsafe steps first (below). The script from -o sh stops before them".to_owned()
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(
             || "see what was not checked".to_owned(),
-            |finding| finding.remedy.to_do(),
+            |finding| finding.remedy.instruction(),
         ),
         None => "follow the steps below, and wait after each until the evicted pods are Ready. \
             -o sh prints a script that does that"
@@ -236,14 +250,14 @@ fn headline(doc: &DrainPlan) -> Headline {
     };
     Headline {
         verdict: doc.verdict,
-        accepted: crate::document::accepted::accepted(&doc.findings).next().is_some(),
-        text: sentences(&said),
+        accepted: crate::document::accepted::accepted_findings(&doc.findings).next().is_some(),
+        text: join_sentences(&said),
         notes: other_outages(doc)
             .into_iter()
-            .chain([Prose::labelled(TO_DO, sentence(&todo))])
-            .chain(result.map(|result| Prose::labelled(RESULT, result)))
+            .chain([Prose::labelled(TO_DO_LABEL, with_period(&todo))])
+            .chain(result.map(|result| Prose::labelled(RESULT_LABEL, result)))
             .chain(window(doc))
-            .chain(page::origin(&doc.header, false).map(Prose::text))
+            .chain(page::describe_source(&doc.header, false).map(Prose::text))
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
     }
@@ -255,30 +269,33 @@ fn window(doc: &DrainPlan) -> Option<Prose> {
     let unknown = match estimate.unknown_pods {
         0 => String::new(),
         pods => {
-            format!(" The start time of {} is unknown, and may add to that.", counted(pods, "pod"))
+            format!(
+                " The start time of {} is unknown, and may add to that.",
+                pluralize(pods, "pod")
+            )
         }
     };
-    let text = format!("{}, plus your work on the nodes.{unknown}", estimate.seconds.about());
+    let text = format!("{}, plus your work on the nodes.{unknown}", estimate.seconds.format_long());
     Some(Prose::labelled("Time", text))
 }
 
 fn time(step: &PlanStep) -> String {
     let estimate = step.estimate.filter(|estimate| estimate.seconds.most > 0);
-    estimate.map_or_else(|| "-".to_owned(), |estimate| estimate.seconds.short())
+    estimate.map_or_else(|| "-".to_owned(), |estimate| estimate.seconds.format_short())
 }
 
 /// Names the worst outage that the headline leaves out, and counts the rest.
 fn other_outages(doc: &DrainPlan) -> Option<Prose> {
-    let first = Finding::deciding(&doc.findings).filter(|_| doc.blocked.is_empty());
+    let first = Finding::most_severe(&doc.findings).filter(|_| doc.blocked.is_empty());
     let told = first.filter(|finding| finding.code != Code::LocalData).map(|it| &it.object);
     let known = doc.steps.iter().filter(|step| step.verdict != Verdict::Unknown);
     let untold =
         known.flat_map(|step| &step.down).filter(|down| told.is_none_or(|it| !down.is_of(it)));
-    let clauses = downtime::worst_and_count(untold);
-    (!clauses.is_empty()).then(|| Prose::labelled("Also", sentences(&clauses)))
+    let clauses = downtime::describe_worst(untold);
+    (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }
 
-fn steps(doc: &DrainPlan, wide: bool) -> Table {
+fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     let mut table = Table::new(
         &["STEP", "NODES", "VERDICT", "EVICTED", "PENDING", "LEADERS", "TIME", "DOWN"],
         5,
@@ -288,66 +305,68 @@ fn steps(doc: &DrainPlan, wide: bool) -> Table {
             vec![
                 Cell::new(step.number.to_string()),
                 Cell::new(step.nodes.join(" ")),
-                Cell::new(word(step.verdict, step.accepted))
-                    .tinted(Some(Tint::of(step.verdict, step.accepted))),
+                Cell::new(verdict_label(step.verdict, step.accepted))
+                    .tinted(Some(Tint::for_verdict(step.verdict, step.accepted))),
                 Cell::new(step.evictions.to_string()),
                 Cell::new(step.pending_pods.to_string()),
                 Cell::new(step.leaders.len().to_string()),
                 Cell::new(time(step)),
-                Cell::new(match each::down(&step.down, wide) {
+                Cell::new(match each::list_outages(&step.down, wide) {
                     none if none.is_empty() || step.verdict == Verdict::Unknown => "-".to_owned(),
                     names => names,
                 }),
             ],
-            notes(doc, step, NAMED),
+            step_notes(doc, step, MAX_LISTED_NAMES),
         );
     }
     table
 }
 
 /// Returns the notes shown below a step. Each note lists at most `named` names.
-fn notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
-    let those = |is: &dyn Fn(&Baseline) -> bool| -> Vec<String> {
+fn step_notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
+    let those = |is: &dyn Fn(&NodeBaseline) -> bool| -> Vec<String> {
         let is_one =
             |node: &&String| doc.baseline.iter().any(|known| is(known) && known.node == **node);
         step.nodes.iter().filter(is_one).cloned().collect()
     };
     let cordoned = those(&|known| known.cordoned);
-    let silent = those(&|known| known.silent);
+    let silent = those(&|known| known.unresponsive);
     let away = step
         .api_away
         .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
     let before = (!cordoned.is_empty()).then(|| {
-        let names = some_of(&cordoned, named);
+        let names = abbreviated_list(&cordoned, named);
         format!(
             "{names} was already cordoned: find out why. After its uncordon, wait for pods \
             that were Pending"
         )
     });
     let down = (!silent.is_empty())
-        .then(|| format!("{} is not Ready: find out why first", some_of(&silent, named)));
+        .then(|| format!("{} is not Ready: find out why first", abbreviated_list(&silent, named)));
     let loaded = (!step.models.is_empty()).then(|| {
-        let models = some_of(&step.models, named);
+        let models = abbreviated_list(&step.models, named);
         format!("then wait until GPUStack says that {models} is running again: Ready is too early")
     });
-    let etcd =
-        step.asks_members.then(|| "first check that the other etcd members are up".to_owned());
+    let etcd = step
+        .checks_etcd_members
+        .then(|| "first check that the other etcd members are up".to_owned());
     away.into_iter()
         .chain(etcd)
         .chain(before)
         .chain(down)
-        .chain(step.plan.as_ref().map(preparation))
-        .chain(waits(step, named))
+        .chain(step.plan.as_ref().map(describe_preparation))
+        .chain(describe_waits(step, named))
         .chain(loaded)
         .collect()
 }
 
 /// Describes the workloads that must be Ready before the next step.
-fn waits(step: &PlanStep, named: usize) -> Option<String> {
+fn describe_waits(step: &PlanStep, named: usize) -> Option<String> {
     let workloads: Vec<String> = step
         .wait_for
         .iter()
         .map(|back| format!("{} ({} Ready)", back.object.name, back.ready))
         .collect();
-    (!workloads.is_empty()).then(|| format!("then wait for {}", some_of(&workloads, named)))
+    (!workloads.is_empty())
+        .then(|| format!("then wait for {}", abbreviated_list(&workloads, named)))
 }

@@ -1,42 +1,46 @@
 //! Renders the result of `drain`.
 
-use crate::document::drain_report::{DrainReport, Outcome};
+use crate::document::drain_report::{DrainReport, RealDrainOutcome};
 use crate::document::finding::Verdict;
-use crate::document::words::{NAMED, counted, sentence, some_of};
-use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize, with_period};
+use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
 
 impl Report for DrainReport {
     fn page(&self, _wide: bool) -> Page {
         let nodes = self.nodes.join(", ");
         let mut page = Page::new(format!("Drain of {nodes}"));
         let because = self.because.clone().unwrap_or_default();
-        if self.outcome == Outcome::Declined {
-            let text = sentence(&format!("Nothing was changed: {because}"));
-            page.section("", [Prose::text(text).into()]);
+        if self.outcome == RealDrainOutcome::Declined {
+            let text = with_period(&format!("Nothing was changed: {because}"));
+            page.add_section("", [Prose::text(text).into()]);
             return page;
         }
         let left = match self.left.as_slice() {
             [] => String::new(),
-            some => format!(" {} left: {}.", counted(some.len(), "pod"), some_of(some, NAMED)),
+            some => format!(
+                " {} left: {}.",
+                pluralize(some.len(), "pod"),
+                abbreviated_list(some, MAX_LISTED_NAMES)
+            ),
         };
-        let drained = self.outcome == Outcome::Drained;
+        let drained = self.outcome == RealDrainOutcome::Drained;
         let (verdict, text) = match drained {
             true => {
-                let pods = counted(self.evicted.len(), "pod");
+                let pods = pluralize(self.evicted.len(), "pod");
                 (Verdict::Safe, format!("{nodes} is drained: {pods} evicted."))
             }
-            false => (Verdict::Unsafe, format!("{}{left}", sentence(&because))),
+            false => (Verdict::Unsafe, format!("{}{left}", with_period(&because))),
         };
         let to_do = match self.outcome {
-            Outcome::Drained => "do the work, then uncordon.",
-            Outcome::Refused => {
+            RealDrainOutcome::Drained => "do the work, then uncordon.",
+            RealDrainOutcome::Refused => {
                 "see drain-preflight for the fix, or drain in spite of a finding with \
                     --accept=CODE. Nothing was changed."
             }
             _ => "fix what stopped it, then run the same command again.",
         };
-        let notes = vec![Prose::labelled(TO_DO, to_do)];
-        page.section("", [Headline { verdict, accepted: false, text, notes }.into()]);
+        let notes = vec![Prose::labelled(TO_DO_LABEL, to_do)];
+        page.add_section("", [Headline { verdict, accepted: false, text, notes }.into()]);
         let moves = self.leaders.iter().map(|moved| {
             let text = match moved.to.as_str() {
                 "" => "no replica holds it yet".to_owned(),
@@ -44,19 +48,19 @@ impl Report for DrainReport {
             };
             Block::from(Prose::labelled(format!("lease {}", moved.lease), text))
         });
-        page.section("Leaders", moves);
+        page.add_section("Leaders", moves);
         let cordoned = self.cordoned.iter().filter(|cordon| cordon.after);
         let cordoned: Vec<&str> = cordoned.map(|cordon| cordon.node.as_str()).collect();
-        if self.outcome != Outcome::Refused && !cordoned.is_empty() {
+        if self.outcome != RealDrainOutcome::Refused && !cordoned.is_empty() {
             let label = match drained {
                 true => "After the work".to_owned(),
                 false => format!("Still cordoned: {}. To give up", cordoned.join(", ")),
             };
-            page.section("", [Block::Command { label, command: self.undo_command.clone() }]);
+            page.add_section("", [Block::Command { label, command: self.undo_command.clone() }]);
         }
         let restore = self.restore_commands.iter().cloned();
         let restore = restore.map(|command| Block::Command { label: String::new(), command });
-        page.section("", restore);
+        page.add_section("", restore);
         page
     }
 

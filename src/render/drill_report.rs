@@ -2,13 +2,13 @@
 
 use crate::document::drill_report::{DrillOutcome, DrillReport};
 use crate::document::finding::Verdict;
-use crate::document::words::{counted, sentence};
-use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO};
+use crate::document::phrasing::{pluralize, with_period};
+use crate::render::page::{Block, Headline, Page, Prose, Report, TO_DO_LABEL};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
 /// Measurement tolerance in seconds. Leaders renew their lease every two seconds.
-const LOOKS: f64 = 2.0;
+const TOLERANCE_SECONDS: f64 = 2.0;
 
 impl DrillReport {
     /// Returns the notes shown below the headline.
@@ -17,7 +17,9 @@ impl DrillReport {
         let mut notes = vec![Prose::text(format!("lease {}: {} -> {to}", self.lease, self.from))];
         if let Some([least, most]) = self.foretold_seconds {
             let predicted = format!("{least} to {most} s without a leader");
-            let late = self.without_leader_seconds.is_some_and(|gap| gap > f64::from(most) + LOOKS);
+            let late = self
+                .without_leader_seconds
+                .is_some_and(|gap| gap > f64::from(most) + TOLERANCE_SECONDS);
             let text = match (late, self.released) {
                 (false, _) => predicted,
                 (true, true) => format!("{predicted}. It took longer"),
@@ -26,16 +28,16 @@ impl DrillReport {
                         the lease"
                 ),
             };
-            notes.push(Prose::labelled("Predicted", sentence(&text)));
+            notes.push(Prose::labelled("Predicted", with_period(&text)));
         }
-        if let Some((what, _)) = &self.way_on {
-            notes.push(Prose::labelled(TO_DO, format!("{what}:")));
+        if let Some((what, _)) = &self.next_step {
+            notes.push(Prose::labelled(TO_DO_LABEL, format!("{what}:")));
         }
         notes
     }
 
     /// Returns whether the drill left the node cordoned.
-    fn left(&self) -> bool {
+    fn left_node_cordoned(&self) -> bool {
         !self.uncordoned && !matches!(self.outcome, DrillOutcome::Declined | DrillOutcome::Refused)
     }
 }
@@ -46,29 +48,29 @@ impl Report for DrillReport {
         let because = self.because.as_deref().unwrap_or("no new leader was seen");
         let (verdict, text) = match (self.outcome, self.without_leader_seconds) {
             (DrillOutcome::Declined, _) => {
-                let text = sentence(&format!("Nothing was changed: {because}"));
-                page.section("", [Prose::text(text).into()]);
+                let text = with_period(&format!("Nothing was changed: {because}"));
+                page.add_section("", [Prose::text(text).into()]);
                 return page;
             }
             (DrillOutcome::Passed, Some(gap)) => {
                 let asked: usize = self.probes.iter().map(|probe| probe.requests).sum();
-                let requests = counted(asked, "request");
+                let requests = pluralize(asked, "request");
                 let text =
                     format!("PASSED: a new leader after {gap:.0} s; {requests} were answered.");
                 (Verdict::Safe, text)
             }
             (DrillOutcome::Refused, _) => {
-                (Verdict::Unsafe, sentence(&format!("No drill, nothing was changed: {because}")))
+                (Verdict::Unsafe, with_period(&format!("No drill, nothing was changed: {because}")))
             }
-            _ => (Verdict::Unsafe, sentence(&format!("NOT PASSED: {because}"))),
+            _ => (Verdict::Unsafe, with_period(&format!("NOT PASSED: {because}"))),
         };
         let notes = self.notes();
-        page.section("", [Headline { verdict, accepted: false, text, notes }.into()]);
+        page.add_section("", [Headline { verdict, accepted: false, text, notes }.into()]);
         let command = |label: &str, command: &String| {
             [Block::Command { label: label.to_owned(), command: command.clone() }]
         };
-        if let Some((_, way_on)) = &self.way_on {
-            page.section("", command("", way_on));
+        if let Some((_, way_on)) = &self.next_step {
+            page.add_section("", command("", way_on));
         }
         let mut table =
             Table::new(&["ASKED", "CONNECTION", "REQUESTS", "FAILED", "LONGEST GAP"], 4);
@@ -89,10 +91,10 @@ impl Report for DrillReport {
                 vec![],
             );
         }
-        page.section("Probes", [table.into()]);
-        if self.left() {
+        page.add_section("Probes", [table.into()]);
+        if self.left_node_cordoned() {
             let label = format!("{} is still cordoned. To uncordon it", self.node);
-            page.section("", command(&label, &self.undo_command));
+            page.add_section("", command(&label, &self.undo_command));
         }
         page
     }

@@ -3,33 +3,35 @@
 use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
-use crate::document::downtime::{Downtime, Fate, Length, by_harm};
-use crate::document::each::{DrainPreflights, NodePreflight};
+use crate::document::conditional::ConditionalResult;
+use crate::document::downtime::{Downtime, OutageKind, OutageLength, sorted_by_harm};
+use crate::document::drainer_run::OtherDrainer;
+use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::DrainOutcome;
-use crate::document::provided::Provided;
-use crate::document::run::OtherDrainer;
-use crate::document::words::{NAMED, agreeing, counted, sentence, sentences, some_of};
-use crate::render::accepted::{reminder, word};
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
-use crate::render::prometheus::{self, Metric};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, join_sentences, pluralize, singular_or_plural, with_period,
+};
+use crate::render::accepted::{accepted_reminder, verdict_label};
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
-impl Report for DrainPreflights {
+impl Report for PerNodePreflights {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Drain of each node");
         page.picture = wide.then(|| super::pictures::tiles::picture(self)).flatten();
-        page.section("", [headline(self, wide).into()]);
-        page.section("Nodes", nodes(self, wide));
+        page.add_section("", [headline(self, wide).into()]);
+        page.add_section("Nodes", node_blocks(self, wide));
         if wide {
-            page.findings(&self.findings, "", true);
-        } else if let Some(unread) = unread(self) {
-            page.fix_on_top(&unread.remedy);
+            page.add_findings(&self.findings, "", true);
+        } else if let Some(unread) = unread_data_finding(self) {
+            page.move_fix_to_headline(&unread.remedy);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
         page
     }
 
@@ -38,8 +40,8 @@ impl Report for DrainPreflights {
         self.nodes.iter().map(|row| format!("node/{}", row.node)).collect()
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
-        Some(prometheus::drains(self))
+    fn metrics(&self) -> Option<Vec<Gauge>> {
+        Some(prometheus::drain_metrics(self))
     }
 
     fn findings(&self) -> Option<&[Finding]> {
@@ -47,40 +49,42 @@ impl Report for DrainPreflights {
     }
 }
 
-fn headline(doc: &DrainPreflights, wide: bool) -> Headline {
+fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
     let mut notes = Vec::new();
     let provided = doc.nodes.iter().filter_map(|row| row.provided.as_ref());
-    if let Some(provided) = Provided::all(provided) {
-        notes.push(Prose::text(sentence(&format!(
+    if let Some(provided) = ConditionalResult::combine(provided) {
+        notes.push(Prose::text(with_period(&format!(
             "A verdict with `?` holds provided that {}",
-            provided.conditions()
+            provided.describe_conditions()
         ))));
     }
-    let to_do = reminder(&doc.findings).or_else(|| to_do(doc));
-    notes.extend(to_do.map(|text| Prose::labelled(TO_DO, text)));
+    let to_do = accepted_reminder(&doc.findings).or_else(|| to_do_text(doc));
+    notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
     if let Some(by) = &doc.by {
         notes.push(Prose::text(format!("Each node as if {} drained it alone.", by.title)));
     }
     notes.extend(OtherDrainer::notes(&doc.other_drainers));
-    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {
         verdict: doc.verdict,
         accepted: doc.nodes.iter().any(|row| row.accepted),
-        text: sentences(&summary(doc)),
+        text: join_sentences(&summarize_outcomes(doc)),
         notes,
     }
 }
 
 /// Counts the drains by outcome and by impact. Each count matches its column in the table.
-fn summary(doc: &DrainPreflights) -> Vec<String> {
+fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
     let all = doc.nodes.len();
     let count =
         |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
     let mut parts = Vec::new();
     let mut say = |some: usize, one: &str, several: &str| {
-        let of = if parts.is_empty() { counted(all, "drain") } else { all.to_string() };
-        parts
-            .extend((some > 0).then(|| format!("{some} of {of} {}", agreeing(some, one, several))));
+        let of = if parts.is_empty() { pluralize(all, "drain") } else { all.to_string() };
+        parts.extend(
+            (some > 0)
+                .then(|| format!("{some} of {of} {}", singular_or_plural(some, one, several))),
+        );
     };
     for (one, several) in [
         ("hangs", "hang"),
@@ -91,7 +95,7 @@ fn summary(doc: &DrainPreflights) -> Vec<String> {
         ("is unknown", "are unknown"),
         ("finishes", "finish"),
     ] {
-        say(count(&|row| drain(row) == one), one, several);
+        say(count(&|row| outcome_phrase(row) == one), one, several);
     }
     let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
     say(
@@ -99,10 +103,11 @@ fn summary(doc: &DrainPreflights) -> Vec<String> {
         "has unknown effects",
         "have unknown effects",
     );
-    let surely = |row: &NodePreflight| row.down.iter().any(|down| down.fate == Fate::NoReadyPod);
+    let surely =
+        |row: &NodePreflight| row.outages.iter().any(|down| down.kind == OutageKind::NoReadyPod);
     say(count(&|row| known(row) && surely(row)), "takes a workload down", "take a workload down");
     say(
-        count(&|row| known(row) && !surely(row) && !row.down.is_empty()),
+        count(&|row| known(row) && !surely(row) && !row.outages.is_empty()),
         "may take a workload down",
         "may take a workload down",
     );
@@ -120,7 +125,7 @@ fn summary(doc: &DrainPreflights) -> Vec<String> {
 }
 
 /// Returns the phrase for a drain's outcome, used in both the table and the headline.
-fn drain(row: &NodePreflight) -> &'static str {
+fn outcome_phrase(row: &NodePreflight) -> &'static str {
     match (row.outcome, row.certainty) {
         (DrainOutcome::Unknown | DrainOutcome::NotReached, _) => "is unknown",
         (DrainOutcome::Finishes, Certainty::Certain) => "finishes",
@@ -133,14 +138,14 @@ fn drain(row: &NodePreflight) -> &'static str {
 }
 
 /// Returns the finding about unread data, if it decides the verdict.
-fn unread(doc: &DrainPreflights) -> Option<&Finding> {
-    Finding::deciding(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
+fn unread_data_finding(doc: &PerNodePreflights) -> Option<&Finding> {
+    Finding::most_severe(&doc.findings).filter(|finding| finding.code == Code::NotAssessed)
 }
 
 /// Returns the "To do" text, which points to the worst node and suggests a safe one to start with.
-fn to_do(doc: &DrainPreflights) -> Option<String> {
-    if let Some(unread) = unread(doc) {
-        return Some(unread.remedy.to_do());
+fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
+    if let Some(unread) = unread_data_finding(doc) {
+        return Some(unread.remedy.instruction());
     }
     let worst = doc.nodes.first()?;
     if worst.verdict == Verdict::Safe {
@@ -156,14 +161,14 @@ fn to_do(doc: &DrainPreflights) -> Option<String> {
     ))
 }
 
-fn stands(row: &NodePreflight) -> bool {
+fn is_not_certain_to_finish(row: &NodePreflight) -> bool {
     row.outcome != DrainOutcome::Finishes || row.certainty != Certainty::Certain
 }
 
 /// Maximum number of distinct causes shown below the rows without `-o wide`.
-const CAUSES: usize = 8;
+const MAX_SHOWN_CAUSES: usize = 8;
 
-fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
+fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
     let mut table = Table::new(
         &["NODE", "VERDICT", "DRAIN", "EVICTED", "PENDING", "DOWN", "LEADERS", "FINDINGS"],
         3,
@@ -173,7 +178,7 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
     for row in &doc.nodes {
         let verdict = match &row.provided {
             Some(provided) => format!("{}?", provided.verdict.as_str()),
-            None => word(row.verdict, row.accepted).to_owned(),
+            None => verdict_label(row.verdict, row.accepted).to_owned(),
         };
         let codes = Vec::from_iter(row.codes.iter().map(|code| code.as_str()));
         let known = row.verdict != Verdict::Unknown;
@@ -188,19 +193,19 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
         };
         let cells = vec![
             Cell::new(&row.node),
-            Cell::new(verdict).tinted(Some(Tint::of(row.verdict, row.accepted))),
-            Cell::new(drain(row).trim_start_matches("is "))
-                .tinted(stands(row).then_some(Tint::Bad)),
+            Cell::new(verdict).tinted(Some(Tint::for_verdict(row.verdict, row.accepted))),
+            Cell::new(outcome_phrase(row).trim_start_matches("is "))
+                .tinted(is_not_certain_to_finish(row).then_some(Tint::Bad)),
             cell(row.outcome != DrainOutcome::Unknown, row.evicted.to_string()),
             cell(known && (any_pending || wide), row.pending_pods.to_string()),
-            cell(known && !row.down.is_empty(), down(&row.down, wide)),
+            cell(known && !row.outages.is_empty(), list_outages(&row.outages, wide)),
             cell(wide, row.leaders.to_string()),
             cell(wide, codes.join(", ")),
         ];
-        let new =
-            cause(row).filter(|cause| !causes.contains(cause) && (wide || causes.len() < CAUSES));
+        let new = verdict_cause(row)
+            .filter(|cause| !causes.contains(cause) && (wide || causes.len() < MAX_SHOWN_CAUSES));
         causes.extend(new);
-        table.push(cells, Vec::from_iter(new.map(|new| with_its_nodes(doc, new))));
+        table.push(cells, Vec::from_iter(new.map(|new| cause_with_nodes(doc, new))));
     }
     let alone = "Each row assumes that you drain only this node, in the cluster as it is now.";
     let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
@@ -216,30 +221,30 @@ fn nodes(doc: &DrainPreflights, wide: bool) -> Vec<Block> {
 }
 
 /// Returns why a node's verdict is not `safe`.
-fn cause(row: &NodePreflight) -> Option<&String> {
+fn verdict_cause(row: &NodePreflight) -> Option<&String> {
     match &row.provided {
         Some(provided) => provided.why.as_ref(),
-        None if stands(row) => Some(&row.why),
+        None if is_not_certain_to_finish(row) => Some(&row.why),
         None => row.worst.as_ref(),
     }
 }
 
 /// Formats a cause, and lists the later nodes that share it.
-fn with_its_nodes(doc: &DrainPreflights, why: &String) -> String {
-    let rows = doc.nodes.iter().filter(|row| cause(row) == Some(why)).skip(1);
+fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
+    let rows = doc.nodes.iter().filter(|row| verdict_cause(row) == Some(why)).skip(1);
     match Vec::from_iter(rows.map(|row| row.node.clone())).as_slice() {
         [] => why.clone(),
-        others => format!("{why} (also on {})", some_of(others, NAMED)),
+        others => format!("{why} (also on {})", abbreviated_list(others, MAX_LISTED_NAMES)),
     }
 }
 
 /// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names only
 /// the worst and counts the rest.
-pub(super) fn down(all: &[Downtime], wide: bool) -> String {
-    let all = by_harm(all).into_iter();
+pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
+    let all = sorted_by_harm(all).into_iter();
     let of_workloads =
-        all.filter(|it| matches!(it.fate, Fate::NoReadyPod | Fate::MayHaveNoReadyPod));
-    let names = Vec::from_iter(of_workloads.map(with_length));
+        all.filter(|it| matches!(it.kind, OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod));
+    let names = Vec::from_iter(of_workloads.map(name_with_duration));
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => {
             format!("{worst} and {} more", others.len())
@@ -248,13 +253,13 @@ pub(super) fn down(all: &[Downtime], wide: bool) -> String {
     }
 }
 
-fn with_length(down: &Downtime) -> String {
+fn name_with_duration(down: &Downtime) -> String {
     let length = match down.length {
-        Length::UntilReplaced => down.short_length(),
-        Length::UntilUncordoned | Length::ForGood => None,
+        OutageLength::UntilReplaced => down.short_length(),
+        OutageLength::UntilUncordoned | OutageLength::Permanent => None,
     };
     let data = (down.harm.class == HarmClass::DataLoss).then(|| "loses data".to_owned());
-    let possible = (down.fate == Fate::MayHaveNoReadyPod).then(|| "possible".to_owned());
+    let possible = (down.kind == OutageKind::MayHaveNoReadyPod).then(|| "possible".to_owned());
     match Vec::from_iter(length.into_iter().chain(possible).chain(data)).join(", ") {
         notes if notes.is_empty() => down.name.clone(),
         notes => format!("{} ({notes})", down.name),

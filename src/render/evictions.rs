@@ -3,17 +3,19 @@
 use std::collections::BTreeMap;
 
 use crate::document::finding::Certainty;
-use crate::document::preflight::{
-    Action, DrainPreflight, EvictionRow, NodeReason, Replacement, ReplacementOutcome,
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, contains_clause, join_counts, join_sentences, pluralize, singular_or_plural,
 };
-use crate::document::words::{NAMED, agreeing, counted, counts, says, sentences};
+use crate::document::preflight::{
+    DrainPreflight, EvictionRow, NodeReason, PodAction, ReplacementInfo, ReplacementOutcome,
+};
 use crate::render::losses;
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
-use crate::render::table::{Cell, NONE, Table};
+use crate::render::table::{Cell, EMPTY_CELL, Table};
 
 /// Returns the pods sorted by node, then by eviction round.
-pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
+pub fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     let order = |row: &EvictionRow| {
         doc.nodes.iter().position(|node| *node == row.node).unwrap_or(usize::MAX)
     };
@@ -28,45 +30,43 @@ pub fn in_order(doc: &DrainPreflight) -> Vec<&EvictionRow> {
 /// already contains them. If there are more than `rows` rows, shows only the pods that are not
 /// evicted or deleted.
 pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<Block> {
-    let all = in_order(doc).into_iter();
+    let all = sorted_rows(doc).into_iter();
     let mut groups = if wide {
         all.map(|row| vec![row]).collect()
     } else {
-        grouped(all.filter(|row| row.action != Action::Keep))
+        group_rows(all.filter(|row| row.action != PodAction::Keep))
     };
     let many = groups.len() > rows;
     if many {
-        groups.retain(|group| !group[0].action.goes());
+        groups.retain(|group| !group[0].action.removes_pod());
         groups.truncate(rows);
     }
-    let columns = Columns::of(doc, wide);
-    let mut table = Table::new(&columns.headers(), columns.fixed());
-    if !wide && groups.iter().all(|group| group[0].action.goes()) {
+    let columns = OptionalColumns::for_document(doc, wide);
+    let mut table = Table::new(&columns.headers(), columns.fixed_count());
+    if !wide && groups.iter().all(|group| group[0].action.removes_pod()) {
         table = table.optional(&["PDB"]);
     }
     for group in &groups {
         let below = Vec::from_iter(replacement_reasons(doc, &group[0].replacement, said, wide));
-        table.push_sharing(columns.cells(group, group[0], wide), below);
+        table.push_with_shared_notes(columns.cells(group, group[0], wide), below);
     }
     let mut totals = Vec::new();
     // If there is no problem, the headline already has these numbers.
-    if many && doc.worst().is_some() {
-        let gone = doc.gone().count();
-        totals.extend(
-            (gone > 0).then(|| {
-                format!("{} {} evicted", counted(gone, "pod"), agreeing(gone, "is", "are"))
-            }),
-        );
-        totals.extend(losses::pending(doc));
+    if many && doc.deciding_finding().is_some() {
+        let gone = doc.removed_pods().count();
+        totals.extend((gone > 0).then(|| {
+            format!("{} {} evicted", pluralize(gone, "pod"), singular_or_plural(gone, "is", "are"))
+        }));
+        totals.extend(losses::describe_pending(doc));
     }
-    totals.extend(kept(&doc.evictions).filter(|_| !wide));
+    totals.extend(describe_skipped_pods(&doc.evictions).filter(|_| !wide));
     totals.extend(many.then(|| "-o wide lists each pod".to_owned()));
-    let totals = (!totals.is_empty()).then(|| Prose::text(sentences(&totals)).into());
+    let totals = (!totals.is_empty()).then(|| Prose::text(join_sentences(&totals)).into());
     std::iter::once(table.into()).chain(totals).collect()
 }
 
 /// Groups pods that share a controller, a node and an outcome, in order of first appearance.
-fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a EvictionRow>> {
+fn group_rows<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a EvictionRow>> {
     let mut groups: Vec<Vec<&EvictionRow>> = Vec::new();
     let mut known: BTreeMap<(&str, &str, &str), Vec<usize>> = BTreeMap::new();
     for row in rows {
@@ -93,19 +93,18 @@ fn grouped<'a>(rows: impl Iterator<Item = &'a EvictionRow>) -> Vec<Vec<&'a Evict
 }
 
 /// The optional columns that the pod table includes.
-struct Columns {
+struct OptionalColumns {
     round: bool,
     node: bool,
     namespace: bool,
     owner: bool,
 }
 
-impl Columns {
-    fn of(doc: &DrainPreflight, wide: bool) -> Self {
-        let elsewhere = doc
-            .evictions
-            .iter()
-            .any(|row| row.action != Action::Keep && Some(row.namespace.as_str()) != doc.home());
+impl OptionalColumns {
+    fn for_document(doc: &DrainPreflight, wide: bool) -> Self {
+        let elsewhere = doc.evictions.iter().any(|row| {
+            row.action != PodAction::Keep && Some(row.namespace.as_str()) != doc.install_namespace()
+        });
         Self {
             round: wide,
             node: wide || doc.nodes.len() > 1,
@@ -125,7 +124,7 @@ impl Columns {
     }
 
     /// Returns the number of columns up to and including `ACTION`, which always stay in the row.
-    fn fixed(&self) -> usize {
+    fn fixed_count(&self) -> usize {
         2 + usize::from(self.round) + usize::from(self.node) + usize::from(self.namespace)
     }
 
@@ -142,7 +141,7 @@ impl Columns {
         });
         let (action, bad) = (
             row.action.as_str(),
-            matches!(row.action, Action::Stuck | Action::Fail | Action::Refuse),
+            matches!(row.action, PodAction::Stuck | PodAction::Fail | PodAction::Refuse),
         );
         cells.push(match row.certainty {
             Certainty::Possible if bad => {
@@ -160,25 +159,25 @@ impl Columns {
             ReplacementOutcome::Unknown => Some(Tint::Unknown),
             _ => Some(Tint::Risk),
         };
-        cells.push(Cell::new(replacement(&row.replacement, wide)).tinted(tint));
+        cells.push(Cell::new(replacement_cell(&row.replacement, wide)).tinted(tint));
         cells.push(Cell::new(row.budgets.join(", ")));
         cells
     }
 }
 
 /// Summarizes what happens to a replacement pod.
-fn replacement(replacement: &Replacement, wide: bool) -> String {
+fn replacement_cell(replacement: &ReplacementInfo, wide: bool) -> String {
     let nodes = match replacement.nodes.as_slice() {
         [] => String::new(),
         [only] => format!(" on {only}"),
-        [others @ .., last] if wide || others.len() < NAMED => {
+        [others @ .., last] if wide || others.len() < MAX_LISTED_NAMES => {
             format!(" on {} or {last}", others.join(", "))
         }
         many => format!(" on one of {} nodes", many.len()),
     };
     let possible = replacement.certainty == Certainty::Possible;
     match replacement.outcome {
-        ReplacementOutcome::None => NONE.to_owned(),
+        ReplacementOutcome::None => EMPTY_CELL.to_owned(),
         ReplacementOutcome::Lands if nodes.is_empty() => "on another node".to_owned(),
         ReplacementOutcome::Lands => nodes.trim_start().to_owned(),
         ReplacementOutcome::CrashLoops => {
@@ -212,7 +211,7 @@ fn replacement(replacement: &Replacement, wide: bool) -> String {
 /// obvious or already shown.
 fn replacement_reasons(
     doc: &DrainPreflight,
-    replacement: &Replacement,
+    replacement: &ReplacementInfo,
     said: &str,
     wide: bool,
 ) -> Option<String> {
@@ -222,8 +221,9 @@ fn replacement_reasons(
     let drained = |reason: &NodeReason| {
         reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
     };
-    let news =
-        |reason: &&NodeReason| wide || waits && !drained(reason) && !says(said, &reason.reason);
+    let news = |reason: &&NodeReason| {
+        wide || waits && !drained(reason) && !contains_clause(said, &reason.reason)
+    };
     let reasons = Vec::from_iter(
         replacement.reasons.iter().filter(news).map(|reason| node_reason(reason, wide)),
     );
@@ -233,19 +233,19 @@ fn replacement_reasons(
 fn node_reason(reason: &NodeReason, wide: bool) -> String {
     match reason.nodes.len() {
         0 if reason.count == 0 => reason.reason.clone(),
-        named if named == reason.count && (wide || named <= NAMED) => {
+        named if named == reason.count && (wide || named <= MAX_LISTED_NAMES) => {
             format!("{}: {}", reason.nodes.join(", "), reason.reason)
         }
-        _ => format!("{}: {}", counted(reason.count, "node"), reason.reason),
+        _ => format!("{}: {}", pluralize(reason.count, "node"), reason.reason),
     }
 }
 
 /// Counts the pods that the drain skips, by kind.
-fn kept(rows: &[EvictionRow]) -> Option<String> {
+fn describe_skipped_pods(rows: &[EvictionRow]) -> Option<String> {
     let count = |of: &dyn Fn(Option<&str>) -> bool| {
         rows.iter()
             .filter(|row| {
-                row.action == Action::Keep
+                row.action == PodAction::Keep
                     && of(row.owner.as_ref().map(|owner| owner.kind.as_str()))
             })
             .count()
@@ -255,6 +255,6 @@ fn kept(rows: &[EvictionRow]) -> Option<String> {
     let statics = count(&|kind| kind == Some("Node"));
     let others = count(&|kind| !matches!(kind, Some("DaemonSet" | "Node")));
     let text =
-        counts(&[(daemons, "DaemonSet pod"), (statics, "static pod"), (others, "other pod")])?;
+        join_counts(&[(daemons, "DaemonSet pod"), (statics, "static pod"), (others, "other pod")])?;
     Some(format!("{text} {}", if daemons + statics + others == 1 { "stays" } else { "stay" }))
 }

@@ -13,12 +13,12 @@ impl Report for Explanation {
                 let cells = [code.code.as_str(), &code.severities.join(", "), code.meaning];
                 table.push(cells.map(Cell::new).to_vec(), vec![]);
             }
-            page.section("", [table.into()]);
+            page.add_section("", [table.into()]);
             return page;
         };
         let mut page = Page::new(one.code.as_str());
-        page.section("", [Prose::labelled("Severity", one.severities.join(", ")).into()]);
-        page.section("", [Block::Manual(one.page)]);
+        page.add_section("", [Prose::labelled("Severity", one.severities.join(", ")).into()]);
+        page.add_section("", [Block::Markdown(one.page)]);
         page
     }
 

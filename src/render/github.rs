@@ -6,8 +6,8 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
-use crate::render::page::{Block, Item, Page};
-use crate::text::harmless;
+use crate::render::page::{Block, FindingItem, Page};
+use crate::text::escape;
 
 /// Writes an annotation for each unaccepted finding that is more severe than `info`.
 ///
@@ -19,17 +19,23 @@ pub fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
             items
                 .iter()
                 .filter(|item| item.severity > Severity::Info && !item.accepted)
-                .try_for_each(|item| annotation(item, out))?;
+                .try_for_each(|item| write_annotation(item, out))?;
         }
     }
     Ok(())
 }
 
-fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
+fn write_annotation(item: &FindingItem, out: &mut dyn Write) -> io::Result<()> {
     let level = if item.severity == Severity::Unsafe { "error" } else { "warning" };
     write!(out, "::{level} ")?;
     if let Some(place) = &item.location {
-        write!(out, "file={},line={},col={},", property(&place.file), place.line, place.column)?;
+        write!(
+            out,
+            "file={},line={},col={},",
+            escape_property(&place.file),
+            place.line,
+            place.column
+        )?;
     }
     let remedy = &item.remedy;
     let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
@@ -49,20 +55,20 @@ fn annotation(item: &Item, out: &mut dyn Write) -> io::Result<()> {
         .into_iter()
         .flatten()
         .filter(|line| !line.is_empty())
-        .map(|line| data(line))
+        .map(|line| escape_data(line))
         .collect();
     writeln!(out, "title={}::{}", item.code.as_str(), lines.join("%0A"))
 }
 
 /// Escapes text so that it cannot end the annotation or its line (`actions/toolkit`,
 /// `packages/core/src/command.ts`).
-fn data(text: &str) -> String {
-    harmless(text, false).replace('%', "%25")
+fn escape_data(text: &str) -> String {
+    escape(text, false).replace('%', "%25")
 }
 
 /// Escapes a property value, in which `:` and `,` are also delimiters.
-fn property(text: &str) -> String {
-    data(text).replace(':', "%3A").replace(',', "%2C")
+fn escape_property(text: &str) -> String {
+    escape_data(text).replace(':', "%3A").replace(',', "%2C")
 }
 
 #[cfg(test)]
@@ -72,15 +78,15 @@ mod tests {
     use crate::render::page::Report;
 
     #[test]
-    fn a_line_for_each_finding() {
+    fn writes_one_annotation_per_finding() {
         for (name, doc) in documents::all() {
             let mut out = Vec::new();
             write(&doc.page(true), &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
-            let worse = doc.findings.iter().filter(|finding| finding.counts());
+            let worse = doc.findings.iter().filter(|finding| finding.affects_verdict());
             assert_eq!(text.lines().count(), worse.count(), "{name}: {text}");
-            for finding in doc.findings.iter().filter(|finding| finding.counts()) {
-                let said = data(finding.message.trim_end_matches('.')).to_lowercase();
+            for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
+                let said = escape_data(finding.message.trim_end_matches('.')).to_lowercase();
                 assert!(text.to_lowercase().contains(&said), "{name}: {said} in {text}");
             }
             for line in text.lines() {
@@ -93,8 +99,8 @@ mod tests {
     }
 
     #[test]
-    fn text_stays_text() {
-        assert_eq!(data("100%\n::error::x"), "100%25\\u{a}\\u{3a}:error\\u{3a}:x");
-        assert_eq!(property("a,line=2:b"), "a%2Cline=2%3Ab");
+    fn text_cannot_inject_commands() {
+        assert_eq!(escape_data("100%\n::error::x"), "100%25\\u{a}\\u{3a}:error\\u{3a}:x");
+        assert_eq!(escape_property("a,line=2:b"), "a%2Cline=2%3Ab");
     }
 }

@@ -3,14 +3,14 @@
 
 use std::io::{self, Write};
 
-use crate::document::finding::{Helps, Severity};
-use crate::document::words::counted;
-use crate::render::markup::{Markup, class};
-use crate::render::page::{self, Block, Headline, Item, Page, Prose, Section};
+use crate::document::finding::{RemedyTiming, Severity};
+use crate::document::phrasing::pluralize;
+use crate::render::markup::{Markup, css_class};
+use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose, Section};
 use crate::render::style::Style;
-use crate::render::table::{NONE, Table};
+use crate::render::table::{EMPTY_CELL, Table};
 use crate::render::terminal::{headline_tint, severity_tint};
-use crate::text::manual::{Part, parts};
+use crate::text::markdown::{MarkdownBlock, parse_blocks};
 use crate::text::{shell, wrap_command};
 
 /// The stylesheets. They are inlined, so the page loads no external resources.
@@ -29,8 +29,8 @@ const MAX_OPEN_FINDINGS: usize = 3;
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let markup = Markup { ascii: style.ascii };
-    let mut html = Html { markup, headers: style.headers, out };
-    let title = markup.text(&page.title);
+    let mut html = HtmlWriter { markup, headers: style.headers, out };
+    let title = markup.escape(&page.title);
     write!(
         html.out,
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta \
@@ -40,12 +40,12 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
     )?;
     let mut picture = page.picture.as_ref();
     let page = Page { sections: findings_first(&page.sections), ..Page::default() };
-    for (section, heading) in page.headed() {
+    for (section, heading) in page.sections_with_headings() {
         writeln!(html.out, "<section>")?;
         if let Some(heading) = heading {
             writeln!(html.out, "<h2>{heading}</h2>")?;
         }
-        html.blocks(&section.blocks)?;
+        html.write_blocks(&section.blocks)?;
         writeln!(html.out, "</section>")?;
         if let Some(picture) = picture.take() {
             writeln!(html.out, "<section class=\"picture\">\n{}</section>", picture.html(markup))?;
@@ -66,58 +66,62 @@ fn findings_first(sections: &[Section]) -> Vec<Section> {
     {
         sections[table..=findings].rotate_right(1);
     }
-    sections.sort_by_key(|section| matches!(section.blocks.as_slice(), [Block::Ticket(_)]));
+    sections.sort_by_key(|section| matches!(section.blocks.as_slice(), [Block::TicketOnly(_)]));
     sections
 }
 
-struct Html<'a> {
+struct HtmlWriter<'a> {
     markup: Markup,
     /// Whether tables have a header row.
     headers: bool,
     out: &'a mut dyn Write,
 }
 
-impl Html<'_> {
-    fn text(&self, text: &str) -> String {
-        self.markup.text(text)
+impl HtmlWriter<'_> {
+    fn escape(&self, text: &str) -> String {
+        self.markup.escape(text)
     }
 
-    fn blocks(&mut self, blocks: &[Block]) -> io::Result<()> {
-        page::paragraphs(blocks).try_for_each(|paragraph| self.paragraph(paragraph))
+    fn write_blocks(&mut self, blocks: &[Block]) -> io::Result<()> {
+        page::paragraphs(blocks).try_for_each(|paragraph| self.write_paragraph(paragraph))
     }
 
-    fn paragraph(&mut self, paragraph: &[Block]) -> io::Result<()> {
+    fn write_paragraph(&mut self, paragraph: &[Block]) -> io::Result<()> {
         let Some(block) = paragraph.first() else { return Ok(()) };
         match block {
-            Block::Headline(headline) => self.headline(headline),
-            Block::Findings(items) => self.findings(items),
-            Block::Table(table) => self.table(table),
-            Block::Prose(prose) => self.prose(prose),
+            Block::Headline(headline) => self.write_headline(headline),
+            Block::Findings(items) => self.write_findings(items),
+            Block::Table(table) => self.write_table(table),
+            Block::Prose(prose) => self.write_prose(prose),
             Block::Command { label, .. } => {
                 if !label.is_empty() {
                     writeln!(self.out, "<p class=\"label\">{}:</p>", self.markup.prose(label))?;
                 }
-                self.commands(page::command_lines(paragraph))
+                self.write_commands(page::command_lines(paragraph))
             }
-            Block::Manual(text) => self.manual(text),
+            Block::Markdown(text) => self.write_markdown(text),
             Block::Task(text) => {
                 writeln!(self.out, "<p class=\"task\">{}</p>", self.markup.prose(text))
             }
-            Block::Ticket(blocks) | Block::Grid { list: blocks, .. } => self.blocks(blocks),
+            Block::TicketOnly(blocks) | Block::Grid { list: blocks, .. } => {
+                self.write_blocks(blocks)
+            }
         }
     }
 
-    fn manual(&mut self, text: &str) -> io::Result<()> {
+    fn write_markdown(&mut self, text: &str) -> io::Result<()> {
         let markup = self.markup;
-        for part in parts(text) {
+        for part in parse_blocks(text) {
             match part {
-                Part::Heading(heading) => writeln!(self.out, "<h2>{}</h2>", self.text(heading))?,
-                Part::Text(text) => writeln!(self.out, "<p>{}</p>", markup.prose(&text))?,
-                Part::Item(text) => {
+                MarkdownBlock::Heading(heading) => {
+                    writeln!(self.out, "<h2>{}</h2>", self.escape(heading))?
+                }
+                MarkdownBlock::Text(text) => writeln!(self.out, "<p>{}</p>", markup.prose(&text))?,
+                MarkdownBlock::Item(text) => {
                     writeln!(self.out, "<ul><li>{}</li></ul>", markup.prose(&text))?;
                 }
-                Part::Code(text) => {
-                    let lines: Vec<String> = text.lines().map(|line| self.text(line)).collect();
+                MarkdownBlock::Code(text) => {
+                    let lines: Vec<String> = text.lines().map(|line| self.escape(line)).collect();
                     writeln!(self.out, "<pre><code>{}</code></pre>", lines.join("\n"))?;
                 }
             }
@@ -125,64 +129,64 @@ impl Html<'_> {
         Ok(())
     }
 
-    fn headline(&mut self, headline: &Headline) -> io::Result<()> {
+    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
         writeln!(
             self.out,
             "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>\n<p \
                 class=\"reason\">{}</p>",
-            class(headline_tint(headline)),
-            headline.word(),
+            css_class(headline_tint(headline)),
+            headline.label(),
             self.markup.prose(&headline.text)
         )?;
-        headline.notes.iter().try_for_each(|note| self.prose(note))?;
+        headline.notes.iter().try_for_each(|note| self.write_prose(note))?;
         writeln!(self.out, "</div>\n</div>")
     }
 
-    fn prose(&mut self, prose: &Prose) -> io::Result<()> {
+    fn write_prose(&mut self, prose: &Prose) -> io::Result<()> {
         let class = match prose.depth {
             0 => "",
             1 => " class=\"deep\"",
             _ => " class=\"deeper\"",
         };
-        writeln!(self.out, "<p{class}>{}</p>", self.labelled(&prose.label, &prose.text))
+        writeln!(self.out, "<p{class}>{}</p>", self.format_labelled(&prose.label, &prose.text))
     }
 
-    fn labelled(&self, label: &str, text: &str) -> String {
+    fn format_labelled(&self, label: &str, text: &str) -> String {
         let text = self.markup.prose(text);
         match label {
             "" => text,
-            label => format!("<span class=\"label\">{}:</span> {text}", self.text(label)),
+            label => format!("<span class=\"label\">{}:</span> {text}", self.escape(label)),
         }
     }
 
     /// Writes commands as one block, which a click selects as a whole.
-    fn commands<'a>(&mut self, commands: impl Iterator<Item = &'a String>) -> io::Result<()> {
+    fn write_commands<'a>(&mut self, commands: impl Iterator<Item = &'a String>) -> io::Result<()> {
         let lines = commands.flat_map(|command| {
-            wrap_command(&shell::shown(command, self.markup.ascii), COMMAND_WIDTH)
+            wrap_command(&shell::escape_command(command, self.markup.ascii), COMMAND_WIDTH)
         });
-        let lines = Vec::from_iter(lines.map(|line| self.text(&line)));
+        let lines = Vec::from_iter(lines.map(|line| self.escape(&line)));
         if lines.is_empty() {
             return Ok(());
         }
         writeln!(self.out, "<pre class=\"commands\"><code>{}</code></pre>", lines.join("\n"))
     }
 
-    fn findings(&mut self, items: &[Item]) -> io::Result<()> {
-        let key = |item: &Item| (item.code, item.severity, item.accepted);
+    fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
+        let key = |item: &FindingItem| (item.code, item.severity, item.accepted);
         for group in items.chunk_by(|one, next| key(one) == key(next)) {
             // Each finding with a place in a file needs its own edit.
             let has_places = group.iter().any(|item| item.location.is_some());
             let few = has_places || group.len() <= MAX_OPEN_FINDINGS + 1;
             let (open, rest) = group.split_at(if few { group.len() } else { MAX_OPEN_FINDINGS });
-            open.iter().try_for_each(|item| self.item(item))?;
+            open.iter().try_for_each(|item| self.write_item(item))?;
             if let Some(first) = rest.first() {
                 writeln!(
                     self.out,
                     "<details class=\"more\"><summary>{} of <code>{}</code></summary>",
-                    counted(rest.len(), "more finding"),
+                    pluralize(rest.len(), "more finding"),
                     first.code.as_str()
                 )?;
-                rest.iter().try_for_each(|item| self.item(item))?;
+                rest.iter().try_for_each(|item| self.write_item(item))?;
                 writeln!(self.out, "</details>")?;
             }
         }
@@ -190,7 +194,7 @@ impl Html<'_> {
     }
 
     /// Writes a finding. One that only informs shows its title until it is opened.
-    fn item(&mut self, item: &Item) -> io::Result<()> {
+    fn write_item(&mut self, item: &FindingItem) -> io::Result<()> {
         let informs = item.severity == Severity::Info;
         let tint = severity_tint(item.severity);
         let accepted = if item.accepted { " accepted" } else { "" };
@@ -199,20 +203,20 @@ impl Html<'_> {
             self.out,
             "<details class=\"finding {}{accepted}\"{open}>\n<summary>{} <span>{}</span> \
                 <code>{}</code></summary>",
-            class(tint),
+            css_class(tint),
             self.markup.status(item.severity.as_str(), Some(tint)),
             self.markup.prose(&item.subject),
             item.code.as_str(),
         )?;
         if let Some(place) = &item.location {
-            let [line, mark] = place.excerpt.lines(Style::PROSE, self.markup.ascii);
-            writeln!(self.out, "<pre>{}\n{}</pre>", self.text(&line), self.text(&mark))?;
+            let [line, mark] = place.excerpt.render(Style::MAX_PROSE_WIDTH, self.markup.ascii);
+            writeln!(self.out, "<pre>{}\n{}</pre>", self.escape(&line), self.escape(&mark))?;
         }
-        self.labelled_paragraph("", &item.message)?;
-        if !(informs && item.remedy.helps == Helps::Never) {
-            self.remedy(item)?;
+        self.write_labelled_paragraph("", &item.message)?;
+        if !(informs && item.remedy.timing == RemedyTiming::Never) {
+            self.write_remedy(item)?;
         }
-        self.labelled_paragraph("Why", &item.why)?;
+        self.write_labelled_paragraph("Why", &item.why)?;
         if !item.facts.is_empty() {
             writeln!(self.out, "<ul>")?;
             for fact in &item.facts {
@@ -221,7 +225,8 @@ impl Html<'_> {
             writeln!(self.out, "</ul>")?;
         }
         let meaning = item.meaning.map(|meaning| self.markup.prose(meaning));
-        let explain = item.explain.iter().map(|it| format!("More: <code>{}</code>", self.text(it)));
+        let explain =
+            item.explain.iter().map(|it| format!("More: <code>{}</code>", self.escape(it)));
         let footer = Vec::from_iter(meaning.into_iter().chain(explain)).join(" ");
         if !footer.is_empty() {
             writeln!(self.out, "<p class=\"faint\">{footer}</p>")?;
@@ -229,29 +234,29 @@ impl Html<'_> {
         writeln!(self.out, "</details>")
     }
 
-    fn labelled_paragraph(&mut self, label: &str, text: &str) -> io::Result<()> {
+    fn write_labelled_paragraph(&mut self, label: &str, text: &str) -> io::Result<()> {
         match text {
             "" => Ok(()),
-            text => writeln!(self.out, "<p>{}</p>", self.labelled(label, text)),
+            text => writeln!(self.out, "<p>{}</p>", self.format_labelled(label, text)),
         }
     }
 
-    fn remedy(&mut self, item: &Item) -> io::Result<()> {
-        self.labelled_paragraph("Fix", &item.remedy.text)?;
+    fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
+        self.write_labelled_paragraph("Fix", &item.remedy.text)?;
         if let Some(key) = &item.remedy.values_key {
             let now = if item.remedy.command.is_some() { ", or right now:" } else { "" };
-            let key = self.text(key);
+            let key = self.escape(key);
             writeln!(self.out, "<p>Set <code>{key}</code> in your Helm values{now}</p>")?;
         }
-        self.commands(item.remedy.command.iter().chain(&item.commands))
+        self.write_commands(item.remedy.command.iter().chain(&item.commands))
     }
 
     /// Writes a table. In a narrow window, the stylesheet shows each row as a block of labelled
     /// fields.
-    fn table(&mut self, table: &Table) -> io::Result<()> {
+    fn write_table(&mut self, table: &Table) -> io::Result<()> {
         let long = table.rows().len() > MAX_OPEN_ROWS;
         if long {
-            let rows = counted(table.rows().len(), "row");
+            let rows = pluralize(table.rows().len(), "row");
             writeln!(self.out, "<details class=\"more\"><summary>{rows}</summary>")?;
         }
         writeln!(self.out, "<div class=\"scroll\"><table class=\"list\">")?;
@@ -268,13 +273,13 @@ impl Html<'_> {
                     if self.headers { format!(" data-label=\"{header}\"") } else { String::new() };
                 let tint = cell
                     .tint
-                    .map_or_else(String::new, |tint| format!(" class=\"{}\"", class(tint)));
-                let text = if cell.text == NONE { "-" } else { &cell.text };
+                    .map_or_else(String::new, |tint| format!(" class=\"{}\"", css_class(tint)));
+                let text = if cell.text == EMPTY_CELL { "-" } else { &cell.text };
                 write!(self.out, "<td{label}{tint}>{}</td>", self.markup.prose(text))?;
             }
             writeln!(self.out, "</tr>")?;
-            if !row.below.is_empty() {
-                let text = self.markup.prose(&row.below.join("; "));
+            if !row.notes.is_empty() {
+                let text = self.markup.prose(&row.notes.join("; "));
                 writeln!(
                     self.out,
                     "<tr class=\"below\"><td colspan=\"{}\">{text}</td></tr>",
@@ -292,7 +297,7 @@ mod tests {
     use super::super::page::Report;
     use super::*;
 
-    fn shown(page: &Page, ascii: bool, headers: bool) -> String {
+    fn render(page: &Page, ascii: bool, headers: bool) -> String {
         let style = Style { color: false, width: usize::MAX, ascii, headers };
         let mut out = Vec::new();
         write(page, &style, &mut out).unwrap();
@@ -306,8 +311,8 @@ mod tests {
 
     #[test]
     fn markup_and_control_characters_are_escaped() {
-        let page = documents::hostile().page(true);
-        insta::assert_snapshot!("hostile", body(&shown(&page, false, true)));
+        let page = documents::hostile_drain().page(true);
+        insta::assert_snapshot!("hostile", body(&render(&page, false, true)));
     }
 
     #[test]
@@ -341,7 +346,7 @@ mod tests {
             "small",
         ];
         for (name, doc) in documents::all() {
-            let text = shown(&doc.page(true), false, true);
+            let text = render(&doc.page(true), false, true);
             for tag in body(&text).split('<').skip(1) {
                 let tag = tag.trim_start_matches('/');
                 let end = tag.find(|character: char| !character.is_ascii_alphanumeric()).unwrap();
@@ -351,12 +356,12 @@ mod tests {
     }
 
     #[test]
-    fn ascii_and_bare_on_request() {
-        let mut doc = documents::at_risk();
+    fn honors_ascii_and_no_headers() {
+        let mut doc = documents::at_risk_drain();
         doc.findings[0].message = "größer".to_owned();
-        assert!(!shown(&doc.page(true), false, true).is_ascii());
-        assert!(shown(&doc.page(true), true, true).is_ascii());
-        let bare = shown(&doc.page(true), false, false);
+        assert!(!render(&doc.page(true), false, true).is_ascii());
+        assert!(render(&doc.page(true), true, true).is_ascii());
+        let bare = render(&doc.page(true), false, false);
         assert!(!body(&bare).contains("<th>") && !body(&bare).contains("data-label"));
     }
 }

@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::leases::{LeaseRow, LeaseStatus, Leases};
-use crate::document::words::{NAMED, some_of, span};
+use crate::document::leases::{LeaseRow, LeaseRows, LeaseStatus};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, format_duration};
 use crate::render::page::{Block, Page, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
 
-impl view::Rows for Leases {
+impl view::ViewContent for LeaseRows {
     const TITLE: &str = "Leases";
 
-    fn good(doc: &LeaseStatus) -> String {
+    fn healthy_headline(doc: &LeaseStatus) -> String {
         let good = if doc.leases.is_empty() && doc.missing.is_empty() {
             "No leader election found"
         } else if doc.header.observed_at.is_some() {
@@ -24,9 +24,9 @@ impl view::Rows for Leases {
         good.to_owned()
     }
 
-    fn show(doc: &LeaseStatus, page: &mut Page, wide: bool) {
-        page.section("Leases", [leases(doc, wide).into()]);
-        page.section("", notes(doc));
+    fn add_tables(doc: &LeaseStatus, page: &mut Page, wide: bool) {
+        page.add_section("Leases", [lease_table(doc, wide).into()]);
+        page.add_section("", disabled_election_notes(doc));
     }
 
     fn names(&self) -> Vec<String> {
@@ -35,13 +35,13 @@ impl view::Rows for Leases {
 }
 
 /// Lists the components that have leader election turned off, which the table omits.
-fn notes(doc: &LeaseStatus) -> Option<Block> {
-    let all = some_of(&doc.without_election, doc.without_election.len());
+fn disabled_election_notes(doc: &LeaseStatus) -> Option<Block> {
+    let all = abbreviated_list(&doc.without_election, doc.without_election.len());
     (!doc.without_election.is_empty())
         .then(|| Prose::text(format!("Leader election is off in: {all}.")).into())
 }
 
-fn leases(doc: &LeaseStatus, wide: bool) -> Table {
+fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
     let mut headers = vec![
         "LEASE",
         "NODE",
@@ -62,13 +62,13 @@ fn leases(doc: &LeaseStatus, wide: bool) -> Table {
         table = table.optional(if held { &["HOLDER", "TRANSITIONS"] } else { &["TRANSITIONS"] });
     }
     for lease in &doc.leases {
-        let (holder, node, tint) = holder(lease);
+        let (holder, node, tint) = holder_cells(lease);
         let age = match (lease.age_seconds, lease.stale) {
             (None, _) => Cell::new("?"),
             (Some(age), Some(true)) => {
-                Cell::new(format!("{} (stale)", span(age))).tinted(Some(Tint::Bad))
+                Cell::new(format!("{} (stale)", format_duration(age))).tinted(Some(Tint::Bad))
             }
-            (Some(age), _) => Cell::new(span(age)),
+            (Some(age), _) => Cell::new(format_duration(age)),
         };
         let nodes: BTreeSet<String> = lease.successor_nodes.iter().cloned().collect();
         let nodes = Vec::from_iter(nodes);
@@ -76,7 +76,7 @@ fn leases(doc: &LeaseStatus, wide: bool) -> Table {
             Some(_) if nodes.is_empty() => Cell::new("none").tinted(Some(Tint::Risk)),
             None => Cell::new("not known"),
             Some(_) if wide => Cell::new(nodes.join(" ")),
-            Some(_) => Cell::new(some_of(&nodes, NAMED)),
+            Some(_) => Cell::new(abbreviated_list(&nodes, MAX_LISTED_NAMES)),
         };
         let gap = |gap: Option<[i64; 2]>| {
             Cell::new(gap.map_or_else(
@@ -136,7 +136,7 @@ fn leases(doc: &LeaseStatus, wide: bool) -> Table {
     table
 }
 
-fn holder(lease: &LeaseRow) -> (String, String, Option<Tint>) {
+fn holder_cells(lease: &LeaseRow) -> (String, String, Option<Tint>) {
     match &lease.holder {
         Some(holder) => (
             holder.pod.clone().unwrap_or_else(|| "?".to_owned()),

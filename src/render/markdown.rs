@@ -2,30 +2,30 @@
 
 use std::io::{self, Write};
 
-use crate::render::page::{self, Block, Headline, Item, Page, Prose};
+use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose};
 use crate::render::pictures::grid::{Grid, TextGrid};
-use crate::render::spans::{Span, spans};
+use crate::render::spans::{TextSpan, split_spans};
 use crate::render::table::{Cell, Table};
-use crate::text::{harmless, shell};
+use crate::text::{escape, shell};
 
 /// Writes the page, starting with a level-two heading.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
-    let mut markdown = Markdown { ascii, blocks: Vec::new() };
-    markdown.block(format!("## {}", markdown.text(&page.title)));
-    for (section, heading) in page.headed() {
+    let mut markdown = MarkdownWriter { ascii, blocks: Vec::new() };
+    markdown.push_block(format!("## {}", markdown.escape(&page.title)));
+    for (section, heading) in page.sections_with_headings() {
         if let Some(heading) = heading {
-            markdown.block(format!("### {heading}"));
+            markdown.push_block(format!("### {heading}"));
         }
-        markdown.add_all(&section.blocks);
+        markdown.push_all(&section.blocks);
     }
     let mut before: Option<&str> = None;
     for block in &markdown.blocks {
         match before {
             // Consecutive list items need no blank line between them.
-            Some(before) if !(is_item(before) && is_item(block)) => writeln!(out)?,
+            Some(before) if !(is_list_item(before) && is_list_item(block)) => writeln!(out)?,
             _ => {}
         }
         writeln!(out, "{block}")?;
@@ -34,53 +34,55 @@ pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-struct Markdown {
+struct MarkdownWriter {
     ascii: bool,
     blocks: Vec<String>,
 }
 
-impl Markdown {
-    fn block(&mut self, text: String) {
+impl MarkdownWriter {
+    fn push_block(&mut self, text: String) {
         self.blocks.push(text);
     }
 
-    fn add_all(&mut self, blocks: &[Block]) {
+    fn push_all(&mut self, blocks: &[Block]) {
         for paragraph in page::paragraphs(blocks) {
             let Some(block) = paragraph.first() else { continue };
             match block {
-                Block::Headline(headline) => self.headline(headline),
-                Block::Findings(items) => items.iter().for_each(|item| self.item(item)),
-                Block::Table(table) => self.table(table),
+                Block::Headline(headline) => self.push_headline(headline),
+                Block::Findings(items) => items.iter().for_each(|item| self.push_item(item)),
+                Block::Table(table) => self.push_table(table),
                 Block::Grid { grid, list } => match grid.for_markdown(self.ascii) {
-                    Some(cells) => self.grid(grid, &cells),
-                    None => self.add_all(list),
+                    Some(cells) => self.push_grid(grid, &cells),
+                    None => self.push_all(list),
                 },
-                Block::Prose(prose) => self.prose(prose),
+                Block::Prose(prose) => self.push_prose(prose),
                 // Demote the headings so that they nest under the page title.
-                Block::Manual(text) => self.block(text.replace("\n## ", "\n### ")),
-                Block::Task(text) => self.block(format!("- [ ] {}", self.text(text))),
-                Block::Ticket(blocks) => self.add_all(blocks),
+                Block::Markdown(text) => self.push_block(text.replace("\n## ", "\n### ")),
+                Block::Task(text) => self.push_block(format!("- [ ] {}", self.escape(text))),
+                Block::TicketOnly(blocks) => self.push_all(blocks),
                 Block::Command { label, .. } => {
                     if !label.is_empty() {
-                        self.block(format!("**{}:**", self.text(label)));
+                        self.push_block(format!("**{}:**", self.escape(label)));
                     }
-                    self.blocks.extend(fenced(page::command_lines(paragraph), self.ascii));
+                    self.blocks.extend(fenced_block(page::command_lines(paragraph), self.ascii));
                 }
             }
         }
     }
 
     /// Escapes a sentence, but keeps its code spans.
-    fn text(&self, text: &str) -> String {
+    fn escape(&self, text: &str) -> String {
         let mut shown = String::new();
-        for span in spans(text.trim()) {
+        for span in split_spans(text.trim()) {
             match span {
                 // In a table, `|` ends the cell even inside a code span.
-                Span::Code(text) if text.contains('|') => shown += &escaped(text, self.ascii),
-                Span::Code(text) => shown += &code(text, self.ascii),
-                Span::Text(text) => {
+                TextSpan::Code(text) if text.contains('|') => {
+                    shown += &escape_markdown(text, self.ascii)
+                }
+                TextSpan::Code(text) => shown += &code_span(text, self.ascii),
+                TextSpan::Text(text) => {
                     shown.extend(text.starts_with(' ').then_some(' '));
-                    shown += &escaped(text, self.ascii);
+                    shown += &escape_markdown(text, self.ascii);
                     shown.extend(text.trim_start().ends_with(' ').then_some(' '));
                 }
             }
@@ -88,24 +90,24 @@ impl Markdown {
         shown
     }
 
-    fn labelled(&self, label: &str, text: &str) -> String {
+    fn format_labelled(&self, label: &str, text: &str) -> String {
         if label.is_empty() {
-            self.text(text)
+            self.escape(text)
         } else {
-            format!("**{}:** {}", self.text(label), self.text(text))
+            format!("**{}:** {}", self.escape(label), self.escape(text))
         }
     }
 
-    fn headline(&mut self, headline: &Headline) {
-        self.block(format!("**{}** {}", headline.word(), self.text(&headline.text)));
+    fn push_headline(&mut self, headline: &Headline) {
+        self.push_block(format!("**{}** {}", headline.label(), self.escape(&headline.text)));
         for note in &headline.notes {
-            self.block(format!("- {}", self.labelled(&note.label, &note.text)));
+            self.push_block(format!("- {}", self.format_labelled(&note.label, &note.text)));
         }
     }
 
-    fn prose(&mut self, prose: &Prose) {
-        let text = self.labelled(&prose.label, &prose.text);
-        self.block(match prose.depth.checked_sub(1) {
+    fn push_prose(&mut self, prose: &Prose) {
+        let text = self.format_labelled(&prose.label, &prose.text);
+        self.push_block(match prose.depth.checked_sub(1) {
             None => text,
             Some(steps) => format!("{}- {text}", "  ".repeat(steps)),
         });
@@ -113,67 +115,70 @@ impl Markdown {
 
     /// Adds a finding: a list item if it has only a title, otherwise a title followed by
     /// paragraphs.
-    fn item(&mut self, item: &Item) {
-        let details = self.details(item);
+    fn push_item(&mut self, item: &FindingItem) {
+        let details = self.item_details(item);
         let title = format!(
             "**{}** `{}` {}",
             item.severity.as_str(),
             item.code.as_str(),
-            self.text(&item.subject)
+            self.escape(&item.subject)
         );
-        self.block(if details.is_empty() { format!("- {title}") } else { title });
+        self.push_block(if details.is_empty() { format!("- {title}") } else { title });
         self.blocks.extend(details);
     }
 
-    fn details(&self, item: &Item) -> Vec<String> {
+    fn item_details(&self, item: &FindingItem) -> Vec<String> {
         let mut blocks = Vec::new();
         if let Some(place) = &item.location {
-            blocks.push(code(&place.excerpt.text, self.ascii));
+            blocks.push(code_span(&place.excerpt.text, self.ascii));
         }
         if !item.message.is_empty() {
-            blocks.push(self.text(&item.message));
+            blocks.push(self.escape(&item.message));
         }
         let remedy = &item.remedy;
         if !remedy.text.is_empty() {
-            blocks.push(self.labelled("Fix", &remedy.text));
+            blocks.push(self.format_labelled("Fix", &remedy.text));
         }
         if let Some(key) = &remedy.values_key {
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };
-            blocks.push(format!("Set {} in your Helm values{now}", code(key, self.ascii)));
+            blocks.push(format!("Set {} in your Helm values{now}", code_span(key, self.ascii)));
         }
-        blocks.extend(fenced(remedy.command.iter().chain(&item.commands), self.ascii));
+        blocks.extend(fenced_block(remedy.command.iter().chain(&item.commands), self.ascii));
         if !item.why.is_empty() {
-            blocks.push(self.labelled("Why", &item.why));
+            blocks.push(self.format_labelled("Why", &item.why));
         }
-        blocks.extend(item.facts.iter().map(|fact| format!("- {}", self.text(fact))));
+        blocks.extend(item.facts.iter().map(|fact| format!("- {}", self.escape(fact))));
         if let Some(meaning) = item.meaning {
-            blocks.push(format!("`{}`: {}", item.code.as_str(), self.text(meaning)));
+            blocks.push(format!("`{}`: {}", item.code.as_str(), self.escape(meaning)));
         }
         if let Some(command) = &item.explain {
-            blocks.push(format!("More: {}", code(&shell::shown(command, self.ascii), self.ascii)));
+            blocks.push(format!(
+                "More: {}",
+                code_span(&shell::escape_command(command, self.ascii), self.ascii)
+            ));
         }
         blocks
     }
 
     /// Adds the grid as a table. Markdown has one header row, so a node's zone follows its name.
-    fn grid(&mut self, grid: &Grid, cells: &TextGrid) {
+    fn push_grid(&mut self, grid: &Grid, cells: &TextGrid) {
         let line = |cells: &[Cell]| {
-            let texts = Vec::from_iter(cells.iter().map(|cell| self.text(&cell.text)));
+            let texts = Vec::from_iter(cells.iter().map(|cell| self.escape(&cell.text)));
             format!("| {} |", texts.join(" | "))
         };
         let header = cells.single_header();
         let mut lines = vec![line(&header), format!("|{}", " --- |".repeat(header.len()))];
         lines.extend(cells.rows.iter().map(|row| line(row)));
-        self.block(lines.join("\n"));
-        self.block(self.text(&grid.legend(self.ascii).replace("   ", ", ")));
+        self.push_block(lines.join("\n"));
+        self.push_block(self.escape(&grid.legend(self.ascii).replace("   ", ", ")));
         for note in grid.rows.iter().flat_map(|row| &row.notes) {
-            self.block(format!("- {}", self.text(note)));
+            self.push_block(format!("- {}", self.escape(note)));
         }
     }
 
     /// Adds a table. The notes below its rows go into an extra `DETAILS` column.
-    fn table(&mut self, table: &Table) {
-        let details = table.rows().iter().any(|row| !row.below.is_empty());
+    fn push_table(&mut self, table: &Table) {
+        let details = table.rows().iter().any(|row| !row.notes.is_empty());
         let mut headers = table.headers().to_vec();
         headers.extend(details.then_some("DETAILS"));
         let line = |cells: &[String]| format!("| {} |", cells.join(" | "));
@@ -183,25 +188,25 @@ impl Markdown {
         ];
         for row in table.rows() {
             let mut cells: Vec<String> =
-                row.cells.iter().map(|cell| self.text(&cell.text)).collect();
-            cells.extend(details.then(|| self.text(&row.below.join("; "))));
+                row.cells.iter().map(|cell| self.escape(&cell.text)).collect();
+            cells.extend(details.then(|| self.escape(&row.notes.join("; "))));
             lines.push(line(&cells));
         }
-        self.block(lines.join("\n"));
+        self.push_block(lines.join("\n"));
     }
 }
 
-fn is_item(block: &str) -> bool {
+fn is_list_item(block: &str) -> bool {
     block.trim_start().starts_with("- ")
 }
 
 /// Escapes text so that it renders literally: no markup, no HTML, and no mentions or automatic
 /// links in an issue tracker.
-fn escaped(text: &str, ascii: bool) -> String {
+fn escape_markdown(text: &str, ascii: bool) -> String {
     /// A zero-width space, which breaks up mentions and links. Issue trackers still recognize them
     /// after a backslash.
-    const APART: &str = "&#8203;";
-    let text = harmless(text, ascii);
+    const ZERO_WIDTH_SPACE: &str = "&#8203;";
+    let text = escape(text, ascii);
     let text = text.trim();
     let mut shown = String::with_capacity(text.len() + 16);
     // A leading number followed by `.` or `)` would start an ordered list.
@@ -233,7 +238,7 @@ fn escaped(text: &str, ascii: bool) -> String {
             ':' => next == Some('/') || begins_emoji(&text[index + 1..]),
             _ => next == Some('.') && word(b"www"),
         } {
-            shown.push_str(APART);
+            shown.push_str(ZERO_WIDTH_SPACE);
         }
     }
     shown
@@ -249,22 +254,23 @@ fn begins_emoji(text: &str) -> bool {
 }
 
 /// Returns the length of the longest run of backticks.
-fn ticks(text: &str) -> usize {
+fn longest_backtick_run(text: &str) -> usize {
     text.split(|character| character != '`').map(str::len).max().unwrap_or(0)
 }
 
 /// Formats text as an inline code span.
-fn code(text: &str, ascii: bool) -> String {
-    let text = harmless(text, ascii);
-    let fence = "`".repeat(ticks(&text) + 1);
+fn code_span(text: &str, ascii: bool) -> String {
+    let text = escape(text, ascii);
+    let fence = "`".repeat(longest_backtick_run(&text) + 1);
     let blank = if text.starts_with('`') || text.ends_with('`') { " " } else { "" };
     format!("{fence}{blank}{text}{blank}{fence}")
 }
 
 /// Formats commands as one fenced code block. Returns `None` if there is no command.
-fn fenced<'a>(commands: impl Iterator<Item = &'a String>, ascii: bool) -> Option<String> {
-    let lines = Vec::from_iter(commands.map(|command| shell::shown(command, ascii))).join("\n");
-    let fence = "`".repeat(ticks(&lines).max(2) + 1);
+fn fenced_block<'a>(commands: impl Iterator<Item = &'a String>, ascii: bool) -> Option<String> {
+    let lines =
+        Vec::from_iter(commands.map(|command| shell::escape_command(command, ascii))).join("\n");
+    let fence = "`".repeat(longest_backtick_run(&lines).max(2) + 1);
     (!lines.is_empty()).then(|| format!("{fence}sh\n{lines}\n{fence}"))
 }
 
@@ -274,7 +280,7 @@ mod tests {
     use super::super::page::Report;
     use super::*;
 
-    fn shown(page: &Page, ascii: bool) -> String {
+    fn render(page: &Page, ascii: bool) -> String {
         let mut out = Vec::new();
         write(page, ascii, &mut out).unwrap();
         String::from_utf8(out).unwrap()
@@ -282,11 +288,11 @@ mod tests {
 
     #[test]
     fn markup_and_control_characters_are_escaped() {
-        insta::assert_snapshot!("hostile", shown(&documents::hostile().page(false), false));
+        insta::assert_snapshot!("hostile", render(&documents::hostile_drain().page(false), false));
     }
 
     #[test]
-    fn text_stays_text() {
+    fn text_cannot_inject_markup() {
         for (text, expected) in [
             ("kueue-manager-pdb wants 2 of 3", "kueue-manager-pdb wants 2 of 3"),
             ("a|b `c` *d* _e_", r"a\|b \`c\` \*d\* \_e\_"),
@@ -307,17 +313,17 @@ mod tests {
             ("    a", "a"),
             ("a\nb\u{1b}[2J\u{202e}", r"a\\u\{a\}b\\u\{1b\}\[2J\\u\{202e\}"),
         ] {
-            assert_eq!(escaped(text, false), expected);
+            assert_eq!(escape_markdown(text, false), expected);
         }
         // Escaping must take linear time.
-        assert_eq!(escaped(&"w".repeat(1_000_000), false).len(), 1_000_000);
+        assert_eq!(escape_markdown(&"w".repeat(1_000_000), false).len(), 1_000_000);
     }
 
     #[test]
-    fn code_stays_code() {
-        assert_eq!(code("a: 1", false), "`a: 1`");
-        assert_eq!(code("`a``", false), "``` `a`` ```");
-        let block = |command: &str| fenced([&command.to_owned()].into_iter(), false).unwrap();
+    fn code_cannot_escape_its_fence() {
+        assert_eq!(code_span("a: 1", false), "`a: 1`");
+        assert_eq!(code_span("`a``", false), "``` `a`` ```");
+        let block = |command: &str| fenced_block([&command.to_owned()].into_iter(), false).unwrap();
         assert_eq!(block("kubectl get 'x'"), "```sh\nkubectl get 'x'\n```");
         assert_eq!(block("a ```` b\n```"), "`````sh\na ```` $'b\\u000a```'\n`````");
     }
@@ -327,18 +333,18 @@ mod tests {
         let command = |line: &str| Block::Command { label: String::new(), command: line.into() };
         let mut page = Page::new("Plan");
         let then = Prose::text("Then run `c`, not `a|b`:").into();
-        page.section("", [command("a &&"), command("b"), then, command("c")]);
+        page.add_section("", [command("a &&"), command("b"), then, command("c")]);
         assert_eq!(
-            shown(&page, false),
+            render(&page, false),
             "## Plan\n\n```sh\na &&\nb\n```\n\nThen run `c`, not a\\|b:\n\n```sh\nc\n```\n"
         );
     }
 
     #[test]
-    fn ascii_on_request() {
-        let mut doc = documents::at_risk();
+    fn honors_ascii() {
+        let mut doc = documents::at_risk_drain();
         doc.findings[0].message = "größer".to_owned();
-        assert!(!shown(&doc.page(false), false).is_ascii());
-        assert!(shown(&doc.page(false), true).is_ascii());
+        assert!(!render(&doc.page(false), false).is_ascii());
+        assert!(render(&doc.page(false), true).is_ascii());
     }
 }

@@ -1,8 +1,8 @@
 //! Escapes text for HTML. The page and its pictures write cluster text only through [`Markup`].
 
-use crate::render::spans::{Span, spans};
+use crate::render::spans::{TextSpan, split_spans};
 use crate::render::style::Tint;
-use crate::text::harmless;
+use crate::text::escape;
 
 /// Builds the inline elements of an HTML page.
 #[derive(Clone, Copy, Debug)]
@@ -13,8 +13,8 @@ pub(super) struct Markup {
 
 impl Markup {
     /// Escapes text for use in an element or a quoted attribute.
-    pub fn text(self, text: &str) -> String {
-        let text = harmless(text, self.ascii);
+    pub fn escape(self, text: &str) -> String {
+        let text = escape(text, self.ascii);
         let mut escaped = String::with_capacity(text.len() + 16);
         for character in text.chars() {
             match character {
@@ -31,18 +31,18 @@ impl Markup {
 
     /// Escapes a sentence. Backtick spans become code, and names stay on one line.
     pub fn prose(self, text: &str) -> String {
-        let parts = spans(text).into_iter().map(|span| match span {
-            Span::Text(text) => self.words(text),
-            Span::Code(code) => format!("<code>{}</code>", self.text(code)),
+        let parts = split_spans(text).into_iter().map(|span| match span {
+            TextSpan::Text(text) => self.keep_names_unbroken(text),
+            TextSpan::Code(code) => format!("<code>{}</code>", self.escape(code)),
         });
         parts.collect()
     }
 
     /// Keeps each name in one piece, because browsers break lines at hyphens and slashes.
-    fn words(self, text: &str) -> String {
+    fn keep_names_unbroken(self, text: &str) -> String {
         let words = text.split(' ').map(|word| match is_name(word) {
-            true => format!("<span class=\"name\">{}</span>", self.text(word)),
-            false => self.text(word),
+            true => format!("<span class=\"name\">{}</span>", self.escape(word)),
+            false => self.escape(word),
         });
         words.collect::<Vec<_>>().join(" ")
     }
@@ -51,7 +51,7 @@ impl Markup {
     pub fn status(self, text: &str, tint: Option<Tint>) -> String {
         match tint {
             Some(tint) => {
-                format!("<span class=\"status {}\">{}</span>", class(tint), self.prose(text))
+                format!("<span class=\"status {}\">{}</span>", css_class(tint), self.prose(text))
             }
             None => self.prose(text),
         }
@@ -59,12 +59,12 @@ impl Markup {
 
     /// Builds a boxed name with an optional remark.
     pub fn chip(self, name: &str, remark: &str, tint: Option<Tint>) -> String {
-        let tint = tint.map_or_else(String::new, |tint| format!(" {}", class(tint)));
+        let tint = tint.map_or_else(String::new, |tint| format!(" {}", css_class(tint)));
         let remark = match remark {
             "" => String::new(),
-            remark => format!(" <small>{}</small>", self.text(remark)),
+            remark => format!(" <small>{}</small>", self.escape(remark)),
         };
-        format!("<span class=\"chip{tint}\">{}{remark}</span>", self.text(name))
+        format!("<span class=\"chip{tint}\">{}{remark}</span>", self.escape(name))
     }
 }
 
@@ -75,7 +75,7 @@ fn is_name(word: &str) -> bool {
 }
 
 /// Returns the CSS class of a tint.
-pub(super) const fn class(tint: Tint) -> &'static str {
+pub(super) const fn css_class(tint: Tint) -> &'static str {
     match tint {
         Tint::Good => "good",
         Tint::Risk => "risk",
@@ -93,8 +93,8 @@ mod tests {
 
     #[test]
     fn text_stays_text() {
-        assert_eq!(MARKUP.text("<script>\"&'"), "&lt;script&gt;&quot;&amp;&#39;");
-        assert_eq!(MARKUP.text("a\n\u{202e}\u{1b}b"), "a\\u{a}\\u{202e}\\u{1b}b");
+        assert_eq!(MARKUP.escape("<script>\"&'"), "&lt;script&gt;&quot;&amp;&#39;");
+        assert_eq!(MARKUP.escape("a\n\u{202e}\u{1b}b"), "a\\u{a}\\u{202e}\\u{1b}b");
     }
 
     #[test]

@@ -3,8 +3,8 @@
 //! Rendering has two stages. First, each result type implements `page::Report`, which builds a
 //! format-independent `Page` of headlines, tables, findings and commands. These implementations are
 //! in modules named after the result, such as `preflight`, `drain_plan` and `stuck`. `view` is the
-//! shared implementation for the status commands, and `first_lines`, `evictions`, `losses`,
-//! `models`, `next_node` and `ways` build parts of the preflight page.
+//! shared implementation for the status commands, and `headline`, `evictions`, `losses`,
+//! `models`, `next_node` and `plans` build parts of the preflight page.
 //!
 //! Second, one module per format lays the page out: `terminal`, `markdown`, `html`, `github` and
 //! `brief`. Text from the cluster is untrusted, so each of them escapes it. `yaml`, `names`,
@@ -20,12 +20,13 @@ pub mod changes;
 pub mod control_plane;
 pub mod drain_plan;
 pub mod drain_report;
+pub mod drainer_run;
 pub mod drill_report;
 pub mod each;
 pub mod evictions;
 pub mod explanation;
-mod first_lines;
 pub mod github;
+mod headline;
 pub mod html;
 pub mod leases;
 pub mod losses;
@@ -40,10 +41,10 @@ pub mod page;
 pub mod pictures;
 pub mod placement;
 pub mod plan_script;
+pub mod plans;
 pub mod preflight;
 pub mod prometheus;
 mod rollout;
-pub mod run;
 mod spans;
 pub mod stuck;
 pub mod style;
@@ -52,7 +53,6 @@ pub mod terminal;
 pub mod values_lint;
 pub mod verify;
 pub mod view;
-pub mod ways;
 pub mod yaml;
 
 #[cfg(test)]

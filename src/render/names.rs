@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use crate::text::stands;
+use crate::text::is_printable_at;
 
 /// Writes one name per line.
 ///
@@ -15,7 +15,7 @@ pub fn write(names: &[String], out: &mut dyn Write) -> io::Result<()> {
     for name in names {
         let mut line = String::with_capacity(name.len() + 1);
         for (index, character) in name.char_indices() {
-            if stands(name, index, character, false)
+            if is_printable_at(name, index, character, false)
                 && !character.is_whitespace()
                 && !r#"'"\"#.contains(character)
             {

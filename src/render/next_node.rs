@@ -1,8 +1,8 @@
 //! Explains when the next node can be drained, based on the state after this drain.
 
 use crate::document::codes::Code;
+use crate::document::phrasing::{self, with_period};
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
-use crate::document::words::{self, sentence};
 use crate::render::page::{Block, Prose};
 
 /// Describes the state after the drain: Pending pods, exhausted PDBs, and what to wait for.
@@ -19,16 +19,16 @@ pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
     let blocks = [
         Prose::labelled(pending, list(&after.pending)),
         Prose::labelled("PDBs that allow no eviction", list(&after.exhausted_budgets)),
-        Prose::labelled("Before the next node", sentence(&after.why)),
+        Prose::labelled("Before the next node", with_period(&after.why)),
     ];
     blocks.map(Block::from).to_vec()
 }
 
 /// Returns the "Next node" note for a drain that finishes.
-pub fn line(doc: &DrainPreflight) -> Option<Prose> {
-    let nodes = words::nodes(&doc.nodes);
-    let when = match (whole_again(doc), condition(doc)) {
-        _ if doc.after.next_node_may_follow => soon(doc)?,
+pub fn next_node_note(doc: &DrainPreflight) -> Option<Prose> {
+    let nodes = phrasing::describe_nodes(&doc.nodes);
+    let when = match (partial_recovery_target(doc), next_drain_condition(doc)) {
+        _ if doc.after.next_node_may_follow => wait_without_uncordon(doc)?,
         (Some(whole), _) => format!("when {whole} again"),
         (None, Some(condition)) => format!("after you uncordon {nodes}, once {condition}"),
         (None, None) => format!("after you uncordon {nodes}"),
@@ -37,14 +37,14 @@ pub fn line(doc: &DrainPreflight) -> Option<Prose> {
 }
 
 /// Returns the readiness to wait for if a workload does not recover even after the uncordon.
-fn whole_again(doc: &DrainPreflight) -> Option<String> {
+fn partial_recovery_target(doc: &DrainPreflight) -> Option<String> {
     let loss =
-        doc.losses.iter().find(|loss| loss.after_uncordon.most < loss.before.min(loss.wanted))?;
-    Some(format!("{} is {}/{} Ready", loss.title(), loss.before.min(loss.wanted), loss.wanted))
+        doc.losses.iter().find(|loss| loss.after_uncordon.most < loss.before.min(loss.desired))?;
+    Some(format!("{} is {}/{} Ready", loss.title(), loss.before.min(loss.desired), loss.desired))
 }
 
 /// Returns the condition that must hold before the next node is drained.
-fn condition(doc: &DrainPreflight) -> Option<String> {
+fn next_drain_condition(doc: &DrainPreflight) -> Option<String> {
     let short: Vec<String> = doc
         .losses
         .iter()
@@ -53,8 +53,8 @@ fn condition(doc: &DrainPreflight) -> Option<String> {
             format!(
                 "{} is {}/{} Ready",
                 loss.title(),
-                loss.after_uncordon.most.min(loss.wanted),
-                loss.wanted
+                loss.after_uncordon.most.min(loss.desired),
+                loss.desired
             )
         })
         .collect();
@@ -69,13 +69,18 @@ fn condition(doc: &DrainPreflight) -> Option<String> {
 }
 
 /// Returns what to wait for if the next node does not have to wait for the uncordon.
-fn soon(doc: &DrainPreflight) -> Option<String> {
+fn wait_without_uncordon(doc: &DrainPreflight) -> Option<String> {
     let mut reboot = doc.reboot.findings.iter();
     let member = reboot.any(|finding| finding.code == Code::EtcdQuorumAtEdge);
-    match doc.gone().filter(|row| row.replacement.outcome == ReplacementOutcome::Lands).count() {
-        _ if member => {
-            Some(format!("when the etcd member of {} is up again", words::nodes(&doc.nodes)))
-        }
+    match doc
+        .removed_pods()
+        .filter(|row| row.replacement.outcome == ReplacementOutcome::Lands)
+        .count()
+    {
+        _ if member => Some(format!(
+            "when the etcd member of {} is up again",
+            phrasing::describe_nodes(&doc.nodes)
+        )),
         0 => None,
         1 => Some("when the replacement is Ready".to_owned()),
         _ => Some("when the replacements are Ready".to_owned()),

@@ -1,21 +1,24 @@
 //! Renders the results of `node-failure`.
 
-use crate::document::accepted::accepted;
-use crate::document::action::{Action, Command};
+use crate::document::accepted::accepted_findings;
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
 };
-use crate::document::seconds::Seconds;
-use crate::document::words::{self, NAMED, agreeing, counted, opening, sentence, some_of};
-use crate::render::accepted::reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
-use crate::render::prometheus::{self, Metric};
+use crate::document::phrasing::{
+    self, MAX_LISTED_NAMES, abbreviated_list, pluralize, sentence_start, singular_or_plural,
+    with_period,
+};
+use crate::document::seconds::DurationRange;
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::plans;
+use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
-use crate::render::table::{Cell, NONE, Table};
-use crate::render::ways;
+use crate::render::table::{Cell, EMPTY_CELL, Table};
 
 /// The number of table rows that fit on one screen with the rest of the page.
 const MAX_ROWS: usize = 10;
@@ -24,7 +27,7 @@ const MAX_ROWS: usize = 10;
 const MAX_COMMANDS: usize = 3;
 
 /// Codes whose findings say the same as a row of the table.
-const IN_TABLE: [Code; 5] = [
+const CODES_SHOWN_IN_TABLE: [Code; 5] = [
     Code::FailureStaysDown,
     Code::FailureOutage,
     Code::FailureFewerReplicas,
@@ -34,26 +37,29 @@ const IN_TABLE: [Code; 5] = [
 
 impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
-        let mut page = Page::new(format!("Failure of {}", words::nodes(&self.nodes)));
+        let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
         let headline = headline(self, wide);
         let said = headline.text.clone();
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
-        page.section("", [headline.into()]);
-        page.section("Workloads", workloads(self, wide));
-        page.section("To do now", commands_now(self, wide));
-        page.section(
+        page.add_section("", [headline.into()]);
+        page.add_section("Workloads", workload_blocks(self, wide));
+        page.add_section("To do now", preventive_commands(self, wide));
+        page.add_section(
             "If it happens",
-            emergency("If it happens", &self.emergency_steps, &self.after_repair),
+            emergency_blocks("If it happens", &self.emergency_steps, &self.after_repair),
         );
         let findings = self.findings.iter();
-        page.findings(
-            findings.filter(|it| wide || it.accepted || !IN_TABLE.contains(&it.code)),
+        page.add_findings(
+            findings.filter(|it| wide || it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code)),
             &said,
             wide,
         );
-        page.not_assessed(&self.not_assessed);
-        page.section("Assumed", [Prose::labelled("Assumed", assumptions(self)).into()]);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_section(
+            "Assumed",
+            [Prose::labelled("Assumed", describe_assumptions(self)).into()],
+        );
+        page.add_assumptions(&self.header.assumed);
         page
     }
 
@@ -69,103 +75,111 @@ impl Report for NodeFailure {
 }
 
 fn headline(doc: &NodeFailure, wide: bool) -> Headline {
-    let fails = agreeing(doc.nodes.len(), "fails", "fail");
+    let fails = singular_or_plural(doc.nodes.len(), "fails", "fail");
     let effects = match &doc.header.provided {
         Some(provided) => {
             let best = provided.why.as_deref().unwrap_or("no workload goes down");
-            format!("{best}, provided that {}.", provided.conditions())
+            format!("{best}, provided that {}.", provided.describe_conditions())
         }
-        None => words::sentences(&effects(doc)),
+        None => phrasing::join_sentences(&describe_effects(doc)),
     };
     let already = doc.findings.iter().find(|finding| finding.code == Code::NodeNotResponding);
     let text = match already {
-        Some(finding) => sentence(&finding.message),
-        None => format!("If {} {fails}, {effects}", words::nodes(&doc.nodes)),
+        Some(finding) => with_period(&finding.message),
+        None => format!("If {} {fails}, {effects}", phrasing::describe_nodes(&doc.nodes)),
     };
     let mut notes = Vec::new();
-    let first = doc.findings.iter().find(|finding| finding.counts());
+    let first = doc.findings.iter().find(|finding| finding.affects_verdict());
     match first {
-        Some(finding) => notes.push(Prose::labelled("To do now", finding.remedy.to_do())),
-        None => notes.extend(reminder(&doc.findings).map(|text| Prose::labelled(TO_DO, text))),
+        Some(finding) => notes.push(Prose::labelled("To do now", finding.remedy.instruction())),
+        None => notes.extend(
+            accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
+        ),
     }
     if !doc.emergency_steps.is_empty() {
-        let (is, them) =
-            (agreeing(doc.nodes.len(), "is", "are"), agreeing(doc.nodes.len(), "it", "them"));
-        let nodes = words::nodes(&doc.nodes);
+        let (is, them) = (
+            singular_or_plural(doc.nodes.len(), "is", "are"),
+            singular_or_plural(doc.nodes.len(), "it", "them"),
+        );
+        let nodes = phrasing::describe_nodes(&doc.nodes);
         let text =
             format!("make sure that {nodes} {is} off, then taint {them} out-of-service (below).");
         notes.push(Prose::labelled("If it happens", text));
     }
-    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {
         verdict: doc.verdict,
-        accepted: accepted(&doc.findings).next().is_some(),
+        accepted: accepted_findings(&doc.findings).next().is_some(),
         text,
         notes,
     }
 }
 
 /// Returns the sentence that says what an `unknown` verdict depends on.
-fn conditions(header: &Header) -> String {
-    let conditions = header.provided.as_ref().map(|provided| provided.conditions());
+fn describe_conditions(header: &Header) -> String {
+    let conditions = header.provided.as_ref().map(|provided| provided.describe_conditions());
     conditions.map(|it| format!(" It depends on whether {it}.")).unwrap_or_default()
 }
 
 /// Summarizes the failure in clauses, worst first.
-fn effects(doc: &NodeFailure) -> Vec<String> {
+fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     let down = doc.workloads.iter().filter(|row| row.goes_down());
     let (lasting, temporary): (Vec<_>, Vec<_>) = down.partition(|row| row.stays_down());
     let (certain, possible): (Vec<_>, Vec<_>) =
         lasting.into_iter().partition(|row| row.after.most == 0);
     let mut clauses = Vec::new();
     for (rows, one, several) in [(certain, "stays", "stay"), (possible, "may stay", "may stay")] {
-        let stay = agreeing(rows.len(), one, several);
-        clauses.extend(subject(&rows, clauses.is_empty()).map(|who| format!("{who} {stay} down")));
+        let stay = singular_or_plural(rows.len(), one, several);
+        clauses.extend(
+            name_or_count(&rows, clauses.is_empty()).map(|who| format!("{who} {stay} down")),
+        );
     }
-    let downtime = temporary.iter().filter_map(|row| row.downtime_seconds).reduce(Seconds::or);
-    if let Some((who, downtime)) = subject(&temporary, clauses.is_empty()).zip(downtime) {
-        let is = agreeing(temporary.len(), "is", "are");
-        clauses.push(format!("{who} {is} down for {}", downtime.about()));
+    let downtime =
+        temporary.iter().filter_map(|row| row.downtime_seconds).reduce(DurationRange::union);
+    if let Some((who, downtime)) = name_or_count(&temporary, clauses.is_empty()).zip(downtime) {
+        let is = singular_or_plural(temporary.len(), "is", "are");
+        clauses.push(format!("{who} {is} down for {}", downtime.format_long()));
     }
-    let mut open = doc.findings.iter().filter(|it| it.counts() && it.severity != Severity::Unknown);
+    let mut open =
+        doc.findings.iter().filter(|it| it.affects_verdict() && it.severity != Severity::Unknown);
     let worst =
         open.next().filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
     let is_told = |finding: &&Finding| {
-        !clauses.is_empty() && !finding.stays_up && IN_TABLE.contains(&finding.code)
+        !clauses.is_empty() && !finding.stays_up && CODES_SHOWN_IN_TABLE.contains(&finding.code)
     };
     if let Some(worst) = worst.filter(|finding| !is_told(finding)) {
         clauses.insert(0, worst.message.clone());
     }
     if clauses.is_empty() {
-        clauses.push(without_outage(doc));
+        clauses.push(describe_no_outage(doc));
     }
     clauses
 }
 
 /// Names one workload, and counts several.
-fn subject(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
+fn name_or_count(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
     match rows {
         [] => None,
         [one] => Some(one.title()),
-        several if is_first => Some(counted(several.len(), "workload")),
+        several if is_first => Some(pluralize(several.len(), "workload")),
         several => Some(format!("{} more", several.len())),
     }
 }
 
-fn without_outage(doc: &NodeFailure) -> String {
+fn describe_no_outage(doc: &NodeFailure) -> String {
     let affected = doc.workloads.iter().filter(|row| is_listed(row));
     let (automatic, lasting): (Vec<_>, Vec<_>) =
         affected.partition(|row| row.recovery == Recovery::Automatic);
     let longest = automatic.iter().filter_map(|row| row.recovery_seconds).max();
-    match (subject(&lasting, true), longest) {
+    match (name_or_count(&lasting, true), longest) {
         (Some(who), _) => {
-            let runs = agreeing(lasting.len(), "runs", "run");
+            let runs = singular_or_plural(lasting.len(), "runs", "run");
             format!("every workload keeps a Ready pod, but {who} then {runs} fewer replicas")
         }
         (None, Some(longest)) => {
             format!(
                 "every workload keeps a Ready pod, and has all its replicas after {}",
-                longest.about()
+                longest.format_long()
             )
         }
         (None, None) => "no workload loses a Ready pod, except DaemonSets".to_owned(),
@@ -177,7 +191,7 @@ fn is_listed(row: &WorkloadRecovery) -> bool {
     row.cause != RecoveryCause::DaemonSet && row.lowest < row.before
 }
 
-fn workloads(doc: &NodeFailure, wide: bool) -> Vec<Block> {
+fn workload_blocks(doc: &NodeFailure, wide: bool) -> Vec<Block> {
     let listed: Vec<&WorkloadRecovery> =
         doc.workloads.iter().filter(|row| wide || is_listed(row)).collect();
     let shown = if wide || listed.len() <= MAX_ROWS + 1 { listed.len() } else { MAX_ROWS };
@@ -189,7 +203,7 @@ fn workloads(doc: &NodeFailure, wide: bool) -> Vec<Block> {
         let cells = vec![
             Cell::new(format!("{}/{}{role}", row.namespace, row.name)),
             Cell::new(format!("{}/{}", row.lowest, row.before)).tinted(tint),
-            Cell::new(back_after(row, &doc.nodes)),
+            Cell::new(describe_recovery(row, &doc.nodes)),
             Cell::new(&row.why),
         ];
         table.push(cells, Vec::new());
@@ -205,9 +219,9 @@ fn workloads(doc: &NodeFailure, wide: bool) -> Vec<Block> {
 }
 
 /// Says when a workload has all its Ready pods again.
-pub fn back_after(row: &WorkloadRecovery, nodes: &[String]) -> String {
+pub fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
     let when = match (row.recovery_seconds, row.recovery, nodes) {
-        (Some(seconds), ..) => seconds.short(),
+        (Some(seconds), ..) => seconds.format_short(),
         (None, Recovery::Manual, _) => "you act".to_owned(),
         _ if row.cause.is_permanent() => "never".to_owned(),
         _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
@@ -222,16 +236,22 @@ pub fn back_after(row: &WorkloadRecovery, nodes: &[String]) -> String {
 }
 
 /// Lists the commands that prevent the losses. With `-o wide` the findings show them.
-fn commands_now(doc: &NodeFailure, wide: bool) -> Vec<Block> {
-    let open = doc.findings.iter().filter(|it| !wide && it.counts() && IN_TABLE.contains(&it.code));
+fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
+    let open = doc
+        .findings
+        .iter()
+        .filter(|it| !wide && it.affects_verdict() && CODES_SHOWN_IN_TABLE.contains(&it.code));
     let remedies = open.filter_map(|it| Some((&it.remedy, it.remedy.command.as_ref()?)));
     let remedies = Vec::from_iter(remedies);
     let mut blocks = Vec::new();
     for (remedy, command) in remedies.iter().take(MAX_COMMANDS) {
         let helm =
             remedy.values_key.as_ref().map(|key| format!(" (Helm: {key})")).unwrap_or_default();
-        blocks.push(Prose::text(format!("{}{helm}:", words::capital(remedy.alone()))).into());
-        blocks.push(ways::command(*command));
+        blocks.push(
+            Prose::text(format!("{}{helm}:", phrasing::capitalize(remedy.standalone_text())))
+                .into(),
+        );
+        blocks.push(plans::command_block(*command));
     }
     if remedies.len() > MAX_COMMANDS {
         let more = remedies.len() - MAX_COMMANDS;
@@ -241,18 +261,22 @@ fn commands_now(doc: &NodeFailure, wide: bool) -> Vec<Block> {
 }
 
 /// Lists the emergency steps after the words `when`, and then the steps for after the repair.
-pub fn emergency(when: &str, steps: &[Command], after_repair: &[Command]) -> Vec<Block> {
+pub fn emergency_blocks(
+    when: &str,
+    steps: &[PlanCommand],
+    after_repair: &[PlanCommand],
+) -> Vec<Block> {
     // The first step is printed as prose, so that it cannot be overlooked among the commands.
     let [first, commands @ ..] = steps else { return Vec::new() };
-    let Action::Manual(check) = &first.action else { return Vec::new() };
+    let PlanAction::Manual(check) = &first.action else { return Vec::new() };
     let mut blocks = vec![Prose::text(format!("{when}, {check}. Then:")).into()];
-    blocks.extend(ways::chained(commands, None));
+    blocks.extend(plans::chain_commands(commands, None));
     blocks.push(Prose::text("After the repair:").into());
-    blocks.extend(after_repair.iter().map(|step| ways::command(step.to_string())));
+    blocks.extend(after_repair.iter().map(|step| plans::command_block(step.to_string())));
     blocks
 }
 
-fn assumptions(doc: &NodeFailure) -> String {
+fn describe_assumptions(doc: &NodeFailure) -> String {
     let mut text = match doc.timers.read {
         true => "the timers of the control plane's static pods",
         false => "Kubernetes' default timers",
@@ -268,7 +292,7 @@ fn assumptions(doc: &NodeFailure) -> String {
     let names =
         Vec::from_iter(timed.filter(|row| !row.includes_startup).map(WorkloadRecovery::title));
     if !names.is_empty() {
-        let names = words::some_in_words(&names, NAMED);
+        let names = phrasing::abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
         text.push_str(&format!(
             " The times leave out the start-up of {names}, which no pod shows."
         ));
@@ -282,7 +306,7 @@ impl Report for NodeFailures {
         let noun = if by_zone { "zone" } else { "node" };
         let mut page = Page::new(format!("Failure of each {noun}"));
         page.picture = wide.then(|| super::pictures::tiles::failures(self)).flatten();
-        page.section("", [each_headline(self, noun, wide).into()]);
+        page.add_section("", [each_headline(self, noun, wide).into()]);
         let headers =
             [if by_zone { "ZONE" } else { "NODE" }, "VERDICT", "STAY DOWN", "RECOVER", "WORST"];
         let mut table = Table::new(&headers, 4);
@@ -293,12 +317,12 @@ impl Report for NodeFailures {
         let rest = self.failures.len() - shown;
         let more = (rest > 0)
             .then(|| Prose::text(format!("{rest} more, none worse: -o wide lists each.")));
-        page.section("Failures", std::iter::once(table.into()).chain(more.map(Block::from)));
+        page.add_section("Failures", std::iter::once(table.into()).chain(more.map(Block::from)));
         if wide {
-            page.findings(&self.findings, "", wide);
+            page.add_findings(&self.findings, "", wide);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
         page
     }
 
@@ -308,8 +332,8 @@ impl Report for NodeFailures {
         rows.flat_map(|row| &row.nodes).map(|node| format!("node/{node}")).collect()
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
-        Some(prometheus::failures(self))
+    fn metrics(&self) -> Option<Vec<Gauge>> {
+        Some(prometheus::failure_metrics(self))
     }
 
     fn findings(&self) -> Option<&[Finding]> {
@@ -320,38 +344,51 @@ impl Report for NodeFailures {
 fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
     let worst = doc.failures.iter().filter(|row| row.verdict == doc.verdict);
     let names = Vec::from_iter(worst.map(|row| row.name().to_owned()));
-    let which = format!("{} of {}", names.len(), counted(doc.failures.len(), noun));
+    let which = format!("{} of {}", names.len(), pluralize(doc.failures.len(), noun));
     let text = match doc.verdict {
         Verdict::Safe => format!(
             "the cluster survives the failure of any one of {}",
-            counted(doc.failures.len(), noun)
+            pluralize(doc.failures.len(), noun)
         ),
         Verdict::Unknown => {
-            format!("the effect of a failure is unknown for {which}: {}", some_of(&names, NAMED))
+            format!(
+                "the effect of a failure is unknown for {which}: {}",
+                abbreviated_list(&names, MAX_LISTED_NAMES)
+            )
         }
-        Verdict::AtRisk => format!("a failure of {which} is a risk: {}", some_of(&names, NAMED)),
+        Verdict::AtRisk => format!(
+            "a failure of {which} is a risk: {}",
+            abbreviated_list(&names, MAX_LISTED_NAMES)
+        ),
         Verdict::Unsafe => {
-            format!("the cluster does not survive a failure of {which}: {}", some_of(&names, NAMED))
+            format!(
+                "the cluster does not survive a failure of {which}: {}",
+                abbreviated_list(&names, MAX_LISTED_NAMES)
+            )
         }
     };
     let mut notes = Vec::new();
     if let Some(first) = doc.failures.first().filter(|row| row.verdict != Verdict::Safe) {
         let nodes = match first.zone.as_ref() {
-            Some(zone) if first.nodes.len() > NAMED && !zone.contains('/') => {
+            Some(zone) if first.nodes.len() > MAX_LISTED_NAMES && !zone.contains('/') => {
                 format!("-l topology.kubernetes.io/zone={zone}")
             }
             _ => first.nodes.join(" "),
         };
         notes.push(Prose::labelled(
-            TO_DO,
+            TO_DO_LABEL,
             format!("see the details with `kubectl gpustack-ha node-failure {nodes}`."),
         ));
     }
-    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {
         verdict: doc.verdict,
-        accepted: accepted(&doc.findings).next().is_some(),
-        text: format!("{}{}", sentence(&opening(&text)), conditions(&doc.header)),
+        accepted: accepted_findings(&doc.findings).next().is_some(),
+        text: format!(
+            "{}{}",
+            with_period(&sentence_start(&text)),
+            describe_conditions(&doc.header)
+        ),
         notes,
     }
 }
@@ -362,7 +399,7 @@ fn summary_cells(row: &FailureSummary) -> Vec<Cell> {
     let temporary = downtimes
         .clone()
         .max()
-        .map(|longest| format!("{} in {}", downtimes.count(), longest.short()));
+        .map(|longest| format!("{} in {}", downtimes.count(), longest.format_short()));
     let tint = match row.verdict {
         Verdict::Safe => Tint::Good,
         Verdict::AtRisk => Tint::Risk,
@@ -372,8 +409,8 @@ fn summary_cells(row: &FailureSummary) -> Vec<Cell> {
     vec![
         Cell::new(row.name()),
         Cell::new(row.verdict.as_str()).tinted(Some(tint)),
-        Cell::new(if lasting > 0 { lasting.to_string() } else { NONE.to_owned() }),
-        Cell::new(temporary.as_deref().unwrap_or(NONE)),
-        Cell::new(row.worst.as_deref().unwrap_or(NONE)),
+        Cell::new(if lasting > 0 { lasting.to_string() } else { EMPTY_CELL.to_owned() }),
+        Cell::new(temporary.as_deref().unwrap_or(EMPTY_CELL)),
+        Cell::new(row.worst.as_deref().unwrap_or(EMPTY_CELL)),
     ]
 }

@@ -2,8 +2,8 @@
 
 use crate::document::downtime::Downtime;
 use crate::document::finding::Severity;
+use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
-use crate::document::words::{agreeing, counted};
 use crate::render::page::{Block, Prose};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
@@ -19,44 +19,47 @@ pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let (shown, rest) = down.split_at(if down.len() - 1 <= rows { down.len() } else { rows });
     let mut table = Table::new(&["WORKLOAD", "DOWN FOR", "AVOIDABLE"], 2);
     for loss in shown {
-        let counts = doc.findings.iter().any(|finding| finding.counts() && loss.is(finding));
+        let counts = doc
+            .findings
+            .iter()
+            .any(|finding| finding.affects_verdict() && loss.matches_finding(finding));
         let cells = vec![
             Cell::new(match &loss.role {
                 Some(role) => format!("{}/{} ({role})", loss.namespace, loss.name),
                 None => format!("{}/{}", loss.namespace, loss.name),
             }),
-            Cell::new(down_for(loss)).tinted(counts.then_some(Tint::Risk)),
-            Cell::new(avoidable(doc, loss)),
+            Cell::new(duration_cell(loss)).tinted(counts.then_some(Tint::Risk)),
+            Cell::new(avoidable_cell(doc, loss)),
         ];
         table.push(cells, Vec::new());
     }
     let more = (!rest.is_empty()).then(|| {
-        let go = agreeing(rest.len(), "goes", "go");
+        let go = singular_or_plural(rest.len(), "goes", "go");
         let may = if rest.iter().all(|loss| loss.always_down) { go } else { "may go" };
         Prose::text(format!(
             "{} {may} down: -o wide lists all.",
-            counted(rest.len(), "more workload")
+            pluralize(rest.len(), "more workload")
         ))
     });
     std::iter::once(table.into()).chain(more.map(Block::from)).collect()
 }
 
-fn down_for(loss: &WorkloadLoss) -> String {
-    let length = Downtime::of(loss).short_length().unwrap_or_else(|| "unknown".to_owned());
+fn duration_cell(loss: &WorkloadLoss) -> String {
+    let length = Downtime::from_loss(loss).short_length().unwrap_or_else(|| "unknown".to_owned());
     let possible = if loss.always_down { "" } else { " (possible)" };
     let data = if loss.impact.loses_data { ", loses data" } else { "" };
     format!("{length}{possible}{data}")
 }
 
 /// Says whether the advised commands avoid the outage.
-fn avoidable(doc: &DrainPreflight, loss: &WorkloadLoss) -> &'static str {
-    let Some(way) = doc.ways.first().filter(|way| !way.as_it_is) else { return "-" };
-    let what = Downtime::of(loss).what;
-    if way.downtime.iter().all(|down| down.what != what) {
+fn avoidable_cell(doc: &DrainPreflight, loss: &WorkloadLoss) -> &'static str {
+    let Some(way) = doc.ways.first().filter(|way| !way.is_unchanged_drain) else { return "-" };
+    let what = Downtime::from_loss(loss).subject;
+    if way.downtime.iter().all(|down| down.subject != what) {
         return "yes";
     }
-    let findings = doc.findings.iter().filter(|finding| loss.is(finding));
-    match findings.map(|it| (it.counts(), it.severity > Severity::Info)).max() {
+    let findings = doc.findings.iter().filter(|finding| loss.matches_finding(finding));
+    match findings.map(|it| (it.affects_verdict(), it.severity > Severity::Info)).max() {
         Some((true, _)) => "no",
         Some((false, true)) => "accepted",
         _ => "tolerated",

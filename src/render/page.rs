@@ -10,24 +10,26 @@ use serde::Serialize;
 
 use crate::document::codes::Code;
 use crate::document::finding::{
-    Finding, Location, MissingRight, NotAssessed, Remedy, Severity, Verdict,
+    Finding, Location, MissingPermission, NotAssessed, Remedy, Severity, Verdict,
 };
-use crate::document::header::{Assumed, Header};
-use crate::document::words::{NAMED, object, opening, says, sentence, some_of};
+use crate::document::header::{Assumption, Header};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, contains_clause, format_object, sentence_start, with_period,
+};
 use crate::render::accepted;
 use crate::render::pictures::Picture;
 use crate::render::pictures::grid::Grid;
-use crate::render::prometheus::Metric;
+use crate::render::prometheus::Gauge;
 use crate::render::table::Table;
 
 /// Maximum number of findings with the same code and severity that are shown in full.
-const IN_FULL: usize = 3;
+const MAX_FULL_FINDINGS: usize = 3;
 
 /// Label of the recommended action.
-pub const TO_DO: &str = "To do";
+pub const TO_DO_LABEL: &str = "To do";
 
 /// Label of the recommended action's outcome.
-pub const RESULT: &str = "Then";
+pub const RESULT_LABEL: &str = "Then";
 
 /// A command's result that can be rendered in the supported output formats.
 pub trait Report: Serialize {
@@ -43,7 +45,7 @@ pub trait Report: Serialize {
     }
 
     /// Returns the metrics for `-o prometheus`, if the result supports that format.
-    fn metrics(&self) -> Option<Vec<Metric>> {
+    fn metrics(&self) -> Option<Vec<Gauge>> {
         None
     }
 
@@ -78,14 +80,14 @@ pub enum Block {
     /// The verdict and its summary.
     Headline(Headline),
     /// Findings in display order.
-    Findings(Vec<Item>),
+    Findings(Vec<FindingItem>),
     Table(Table),
     /// A paragraph.
     Prose(Prose),
     /// A checklist item, in formats that support checkboxes.
     Task(String),
     /// Blocks that are meant for tickets and are omitted in the terminal.
-    Ticket(Vec<Block>),
+    TicketOnly(Vec<Block>),
     /// Workloads by node and zone.
     Grid {
         grid: Grid,
@@ -99,15 +101,15 @@ pub enum Block {
         /// The command line, quoted for a shell.
         command: String,
     },
-    /// Built-in Markdown, limited to the syntax that [`crate::text::manual`] parses.
-    Manual(&'static str),
+    /// Built-in Markdown, limited to the syntax that [`crate::text::markdown`] parses.
+    Markdown(&'static str),
 }
 
 impl Block {
-    /// Returns the contents of a `Ticket`, or the block itself for any other variant.
-    pub fn parts(&self) -> &[Self] {
+    /// Returns the contents of a `TicketOnly`, or the block itself for any other variant.
+    pub fn contents(&self) -> &[Self] {
         match self {
-            Self::Ticket(blocks) => blocks,
+            Self::TicketOnly(blocks) => blocks,
             block => std::slice::from_ref(block),
         }
     }
@@ -144,8 +146,8 @@ pub struct Headline {
 
 impl Headline {
     /// Returns the uppercase verdict label that starts the headline.
-    pub fn word(&self) -> String {
-        accepted::word(self.verdict, self.accepted).to_uppercase()
+    pub fn label(&self) -> String {
+        accepted::verdict_label(self.verdict, self.accepted).to_uppercase()
     }
 }
 
@@ -161,7 +163,7 @@ pub struct Prose {
 
 /// The displayed form of a finding, or of a group of similar findings.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Item {
+pub struct FindingItem {
     pub severity: Severity,
     /// Whether the finding was accepted, and so is excluded from the verdict.
     pub accepted: bool,
@@ -187,9 +189,9 @@ pub struct Item {
     pub explain: Option<String>,
 }
 
-impl Item {
+impl FindingItem {
     /// Creates an item that shows only a title.
-    pub fn about(finding: &Finding, subject: String) -> Self {
+    pub fn title_only(finding: &Finding, subject: String) -> Self {
         Self {
             severity: finding.severity,
             accepted: finding.accepted,
@@ -197,7 +199,7 @@ impl Item {
             subject,
             location: None,
             message: String::new(),
-            sentence: sentence(&finding.message),
+            sentence: with_period(&finding.message),
             remedy: Remedy::default(),
             commands: Vec::new(),
             why: String::new(),
@@ -230,7 +232,7 @@ impl Prose {
     }
 
     /// Indents the paragraph by `steps` more levels.
-    pub fn deeper(self, steps: usize) -> Self {
+    pub fn indented(self, steps: usize) -> Self {
         Self { depth: self.depth + steps, ..self }
     }
 }
@@ -269,14 +271,14 @@ impl Page {
     }
 
     /// Adds a section after dropping empty tables and columns. Adds nothing if no block remains.
-    pub fn section(&mut self, heading: &'static str, blocks: impl IntoIterator<Item = Block>) {
+    pub fn add_section(&mut self, heading: &'static str, blocks: impl IntoIterator<Item = Block>) {
         let mut blocks: Vec<Block> = blocks.into_iter().collect();
         blocks.retain_mut(|block| match block {
             Block::Table(table) => {
                 table.drop_empty_columns();
                 !table.is_empty()
             }
-            Block::Ticket(blocks) => !blocks.is_empty(),
+            Block::TicketOnly(blocks) => !blocks.is_empty(),
             _ => true,
         });
         if !blocks.is_empty() {
@@ -286,7 +288,7 @@ impl Page {
 
     /// Returns each section with the heading to print, which is `None` if it is empty or repeats
     /// the previous section's.
-    pub fn headed(&self) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
+    pub fn sections_with_headings(&self) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
         let before = std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
         self.sections.iter().zip(before).map(|(section, before)| {
             let heading =
@@ -297,24 +299,24 @@ impl Page {
 
     /// Adds the findings, grouped by code and severity. Shows only the first few of a large group
     /// in full, and omits text that `said` already contains.
-    pub fn findings<'a>(
+    pub fn add_findings<'a>(
         &mut self,
         findings: impl IntoIterator<Item = &'a Finding>,
         said: &str,
         wide: bool,
     ) {
-        self.items(items(findings.into_iter().collect(), said, wide));
+        self.add_items(finding_items(findings.into_iter().collect(), said, wide));
     }
 
     /// Adds a "Findings" section, unless `items` is empty.
-    pub fn items(&mut self, items: Vec<Item>) {
+    pub fn add_items(&mut self, items: Vec<FindingItem>) {
         if !items.is_empty() {
-            self.section("Findings", [Block::Findings(items)]);
+            self.add_section("Findings", [Block::Findings(items)]);
         }
     }
 
     /// Moves the fix that the headline recommends from its finding to directly below the headline.
-    pub fn fix_on_top(&mut self, remedy: &Remedy) {
+    pub fn move_fix_to_headline(&mut self, remedy: &Remedy) {
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
         for block in blocks {
             let Block::Findings(items) = block else { continue };
@@ -322,7 +324,7 @@ impl Page {
                 item.remedy = Remedy::default();
             }
         }
-        let label = if remedy.only_looks() { "Details" } else { "" }.to_owned();
+        let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
         let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
         let command = remedy.command.clone().map(|command| Block::Command { label, command });
         let values =
@@ -335,7 +337,7 @@ impl Page {
     }
 
     /// Adds the "Not checked" sections, starting with the gaps that could change the verdict.
-    pub fn not_assessed(&mut self, gaps: &[NotAssessed]) {
+    pub fn add_not_assessed(&mut self, gaps: &[NotAssessed]) {
         let (matters, rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
             gaps.iter().partition(|gap| gap.affects_verdict);
         for (title, gaps) in [
@@ -348,22 +350,26 @@ impl Page {
             let mut blocks = vec![Prose::text(title).into()];
             for gap in gaps {
                 blocks.push(
-                    Prose::text(format!("{}: {}", gap.what, sentence(&gap.why))).deeper(1).into(),
+                    Prose::text(format!("{}: {}", gap.what, with_period(&gap.why)))
+                        .indented(1)
+                        .into(),
                 );
                 if let Some(right) = &gap.missing_right {
                     blocks.push(
-                        Prose::labelled("missing permission", missing(right)).deeper(2).into(),
+                        Prose::labelled("missing permission", describe_missing_permission(right))
+                            .indented(2)
+                            .into(),
                     );
                 }
             }
-            self.section("Not checked", blocks);
+            self.add_section("Not checked", blocks);
         }
     }
 
     /// Adds the assumptions. The user's own go into the headline, and those about unread data into
     /// a one-line section.
-    pub fn assumed(&mut self, assumed: &[Assumed]) {
-        let (given, unread): (Vec<&Assumed>, Vec<&Assumed>) =
+    pub fn add_assumptions(&mut self, assumed: &[Assumption]) {
+        let (given, unread): (Vec<&Assumption>, Vec<&Assumption>) =
             assumed.iter().partition(|assumed| assumed.given);
         let given = given.iter().flat_map(|assumed| assumed.what.lines());
         let given = given.map(|line| Prose::labelled("With", line));
@@ -381,7 +387,7 @@ impl Page {
         }
         let what: Vec<&str> = unread.iter().map(|assumed| assumed.what.as_str()).collect();
         if !what.is_empty() {
-            self.section(
+            self.add_section(
                 "Assumed",
                 [Prose::labelled("Not read, so assumed", what.join(", and ")).into()],
             );
@@ -390,7 +396,7 @@ impl Page {
 }
 
 /// Returns one line that says where the cluster state came from and when it was read.
-pub fn origin(header: &Header, wide: bool) -> Option<String> {
+pub fn describe_source(header: &Header, wide: bool) -> Option<String> {
     let cluster = &header.cluster;
     if !wide {
         let read = header.observed_at.as_ref()?;
@@ -430,7 +436,7 @@ fn time_of_day(time: &str) -> String {
 
 /// Builds the items for findings, grouped by code and severity. Only the first few of a large group
 /// are shown in full.
-pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
+pub fn finding_items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<FindingItem> {
     let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
         findings.into_iter().partition(|finding| finding.accepted);
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
@@ -451,10 +457,10 @@ pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
         let shown = match group.len() {
             count if wide || first.location.is_some() => count,
             count if first.severity == Severity::Info => usize::from(count == 1),
-            count => count.min(IN_FULL),
+            count => count.min(MAX_FULL_FINDINGS),
         };
         let place = items.len();
-        items.extend(group[..shown].iter().map(|finding| item(finding, said, wide)));
+        items.extend(group[..shown].iter().map(|finding| finding_item(finding, said, wide)));
         if let (true, Some(head)) = (wide || first.severity > Severity::Info, items.get_mut(place))
             && explained.insert(first.code)
         {
@@ -462,15 +468,22 @@ pub fn items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Item> {
             head.explain = Some(format!("kubectl gpustack-ha explain {}", first.code.as_str()));
         }
         if let rest @ [_, ..] = &group[shown..] {
-            let objects: Vec<String> = rest.iter().map(|finding| object(&finding.object)).collect();
+            let objects: Vec<String> =
+                rest.iter().map(|finding| format_object(&finding.object)).collect();
             let subject = match shown {
-                0 => format!("{} (and {} more)", item(first, said, wide).subject, rest.len() - 1),
-                _ => format!("{} more: {}", rest.len(), some_of(&objects, NAMED)),
+                0 => format!(
+                    "{} (and {} more)",
+                    finding_item(first, said, wide).subject,
+                    rest.len() - 1
+                ),
+                _ => {
+                    format!("{} more: {}", rest.len(), abbreviated_list(&objects, MAX_LISTED_NAMES))
+                }
             };
-            items.push(Item::about(first, subject));
+            items.push(FindingItem::title_only(first, subject));
         }
     }
-    if wide { items } else { by_fix(items) }
+    if wide { items } else { merge_by_fix(items) }
 }
 
 fn same_fix(one: &Remedy, other: &Remedy) -> bool {
@@ -478,12 +491,12 @@ fn same_fix(one: &Remedy, other: &Remedy) -> bool {
 }
 
 /// Merges items that share a fix into the worst one, and removes repeated explanations.
-fn by_fix(all: Vec<Item>) -> Vec<Item> {
-    let mut items: Vec<Item> = Vec::new();
+fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
+    let mut items: Vec<FindingItem> = Vec::new();
     for mut item in all {
         // Findings with a file location stay separate, because each needs its own edit.
         let shares = !item.remedy.text.is_empty() && item.location.is_none();
-        let same = |other: &&mut Item| {
+        let same = |other: &&mut FindingItem| {
             shares && other.accepted == item.accepted && same_fix(&other.remedy, &item.remedy)
         };
         if let Some(first) = items.iter_mut().find(same) {
@@ -505,8 +518,8 @@ fn by_fix(all: Vec<Item>) -> Vec<Item> {
     items
 }
 
-fn item(finding: &Finding, said: &str, wide: bool) -> Item {
-    let subject = crate::document::words::subject(finding);
+fn finding_item(finding: &Finding, said: &str, wide: bool) -> FindingItem {
+    let subject = crate::document::phrasing::finding_subject(finding);
     let info = finding.severity == Severity::Info;
     let named = finding.message.contains(&finding.object.name) && !finding.accepted;
     let title = match info {
@@ -514,25 +527,30 @@ fn item(finding: &Finding, said: &str, wide: bool) -> Item {
         true => format!("{subject}: {}", finding.message),
         false => subject,
     };
-    let mut item = Item::about(finding, title);
+    let mut item = FindingItem::title_only(finding, title);
     if info && !wide {
         return item;
     }
-    if !info && (wide || finding.code != Code::NotAssessed) && !says(said, &finding.message) {
-        item.message = sentence(&opening(&finding.message));
+    if !info
+        && (wide || finding.code != Code::NotAssessed)
+        && !contains_clause(said, &finding.message)
+    {
+        item.message = with_period(&sentence_start(&finding.message));
     }
     item.location.clone_from(&finding.location);
     item.remedy = finding.remedy.clone();
-    item.why = sentence(&finding.consequence);
+    item.why = with_period(&finding.consequence);
     item.facts = match wide {
         true => finding.evidence.clone(),
         // The "Not checked" section at the end of the page lists these.
         false if finding.code == Code::NotAssessed => Vec::new(),
-        false => first_facts(&Vec::from_iter(
+        false => truncate_facts(&Vec::from_iter(
             finding
                 .evidence
                 .iter()
-                .filter(|fact| !says(said, fact) && !says(&finding.message, fact))
+                .filter(|fact| {
+                    !contains_clause(said, fact) && !contains_clause(&finding.message, fact)
+                })
                 .cloned(),
         )),
     };
@@ -540,16 +558,16 @@ fn item(finding: &Finding, said: &str, wide: bool) -> Item {
 }
 
 /// Truncates a list of facts, and ends it with the number omitted.
-fn first_facts(facts: &[String]) -> Vec<String> {
+fn truncate_facts(facts: &[String]) -> Vec<String> {
     // A single extra fact takes no more space than the line that would count it.
-    if facts.len() <= NAMED {
+    if facts.len() <= MAX_LISTED_NAMES {
         return facts.to_vec();
     }
-    let more = format!("{} more (-o wide)", facts.len() + 1 - NAMED);
-    facts[..NAMED - 1].iter().cloned().chain([more]).collect()
+    let more = format!("{} more (-o wide)", facts.len() + 1 - MAX_LISTED_NAMES);
+    facts[..MAX_LISTED_NAMES - 1].iter().cloned().chain([more]).collect()
 }
 
-fn missing(right: &MissingRight) -> String {
+fn describe_missing_permission(right: &MissingPermission) -> String {
     let resource = if right.group.is_empty() {
         right.resource.clone()
     } else {

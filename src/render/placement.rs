@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, with_period};
 use crate::document::placement::{
-    ComponentPlacement, Components, Leadership, LossOfNode, Placement, Replica, ReplicaState,
+    ComponentPlacement, Leadership, LossOfNode, PlacementRows, PlacementStatus, Replica,
+    ReplicaState,
 };
-use crate::document::words::{NAMED, sentence, some_of};
 use crate::render::page::{Block, Page, Prose};
 use crate::render::pictures::Picture;
-use crate::render::pictures::grid::{Grid, GridReplica, GridRow, Mark};
+use crate::render::pictures::grid::{Grid, GridReplica, GridRow, ReplicaMark};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
@@ -28,16 +29,16 @@ impl Leadership {
     }
 }
 
-impl view::Rows for Components {
+impl view::ViewContent for PlacementRows {
     const TITLE: &str = "Placement";
 
-    fn good(doc: &Placement) -> String {
+    fn healthy_headline(doc: &PlacementStatus) -> String {
         let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
         let alone: Vec<String> = doc
             .components
             .iter()
             .filter(|component| component.loss_of_node.iter().any(|loss| loss.left == 0))
-            .map(naming(&doc.components))
+            .map(component_namer(&doc.components))
             .collect();
         if doc.components.iter().all(|component| component.ready == 0) {
             "no workload with a Ready replica was found".to_owned()
@@ -52,24 +53,27 @@ impl view::Rows for Components {
             let shared =
                 others.any(|component| component.loss_of_node.iter().any(|loss| loss.left == 0));
             let what = if shared { "All replicas on one node" } else { "Only one replica" };
-            format!("no finding counts against this placement. {what}: {}", some_of(&alone, NAMED))
+            format!(
+                "no finding counts against this placement. {what}: {}",
+                abbreviated_list(&alone, MAX_LISTED_NAMES)
+            )
         }
     }
 
-    fn show(doc: &Placement, page: &mut Page, wide: bool) {
+    fn add_tables(doc: &PlacementStatus, page: &mut Page, wide: bool) {
         if wide {
             page.picture = picture(&doc.components);
-            page.section("Components", list(doc, wide));
-            page.section("Replicas", [replicas(doc).into()]);
-            page.section("Losses", [losses(doc).into()]);
-            page.section("Leaders", [elections(doc).into()]);
+            page.add_section("Components", component_list(doc, wide));
+            page.add_section("Replicas", [replica_table(doc).into()]);
+            page.add_section("Losses", [loss_table(doc).into()]);
+            page.add_section("Leaders", [election_table(doc).into()]);
         } else if !doc.components.is_empty() {
             let grid = grid(&doc.components);
-            page.section("Components", [Block::Grid { grid, list: list(doc, wide) }]);
+            page.add_section("Components", [Block::Grid { grid, list: component_list(doc, wide) }]);
         }
-        page.section("Nodes", [nodes(doc, wide).into()]);
+        page.add_section("Nodes", [node_table(doc, wide).into()]);
         let unmarked = unmarked_leaders(doc).filter(|_| !wide);
-        page.section("", unmarked.into_iter().chain(daemon_sets(doc)));
+        page.add_section("", unmarked.into_iter().chain(summarize_daemon_sets(doc)));
     }
 
     fn names(&self) -> Vec<String> {
@@ -81,7 +85,7 @@ impl view::Rows for Components {
 }
 
 /// Returns the function that names components. It adds the namespace if they span several.
-fn naming(components: &[ComponentPlacement]) -> fn(&ComponentPlacement) -> String {
+fn component_namer(components: &[ComponentPlacement]) -> fn(&ComponentPlacement) -> String {
     let mut namespaces = components.iter().map(|component| component.namespace.as_str());
     let first = namespaces.next();
     match namespaces.any(|namespace| Some(namespace) != first) {
@@ -90,7 +94,7 @@ fn naming(components: &[ComponentPlacement]) -> fn(&ComponentPlacement) -> Strin
     }
 }
 
-fn ready(component: &ComponentPlacement) -> Cell {
+fn ready_cell(component: &ComponentPlacement) -> Cell {
     let desired = component.desired.map_or_else(|| "?".to_owned(), |desired| desired.to_string());
     let tint = match component.desired {
         Some(desired) if component.ready < desired => {
@@ -107,15 +111,15 @@ pub(super) fn picture(components: &[ComponentPlacement]) -> Option<Picture> {
 }
 
 fn grid(components: &[ComponentPlacement]) -> Grid {
-    let name = naming(components);
+    let name = component_namer(components);
     let rows = components.iter().map(|component| {
-        let (effect, tint) = if_lost(component);
+        let (effect, tint) = describe_node_loss(component);
         GridRow {
             name: name(component),
-            ready: ready(component),
+            ready: ready_cell(component),
             replicas: grid_replicas(component),
             effect: Cell::new(effect).tinted(tint),
-            notes: reasons(component),
+            notes: unready_reasons(component),
         }
     });
     Grid { rows: rows.collect() }
@@ -130,13 +134,13 @@ fn grid_replicas(component: &ComponentPlacement) -> Vec<GridReplica> {
     for replica in &component.replicas {
         let on_node = unmarked.iter().position(|node| Some(*node) == replica.node.as_ref());
         let mark = match (replica.state, on_node) {
-            (ReplicaState::Ready, _) if !replica.leads.is_empty() => Mark::Leader,
+            (ReplicaState::Ready, _) if !replica.leads.is_empty() => ReplicaMark::Leader,
             (ReplicaState::Ready, Some(index)) => {
                 unmarked.remove(index);
-                Mark::Leader
+                ReplicaMark::Leader
             }
-            (ReplicaState::Ready, None) => Mark::Ready,
-            _ => Mark::NotReady,
+            (ReplicaState::Ready, None) => ReplicaMark::Ready,
+            _ => ReplicaMark::NotReady,
         };
         replicas.push(GridReplica { node: replica.node.clone(), zone: replica.zone.clone(), mark });
     }
@@ -144,11 +148,11 @@ fn grid_replicas(component: &ComponentPlacement) -> Vec<GridReplica> {
 }
 
 /// Says why replicas are not Ready, and whether such a replica holds a lease.
-fn reasons(component: &ComponentPlacement) -> Vec<String> {
+fn unready_reasons(component: &ComponentPlacement) -> Vec<String> {
     let unready = component.replicas.iter().filter(|replica| replica.state != ReplicaState::Ready);
     let reasons = unready.filter_map(|replica| {
         let leads = if replica.leads.is_empty() { "" } else { " holds the lease and" };
-        let state = format!("{}{leads} {}", replica.pod, replica.state.in_words());
+        let state = format!("{}{leads} {}", replica.pod, replica.state.verb_phrase());
         match &replica.reason {
             Some(reason) => Some(format!("{state}: {reason}")),
             None => (!leads.is_empty()).then_some(state),
@@ -158,38 +162,41 @@ fn reasons(component: &ComponentPlacement) -> Vec<String> {
 }
 
 /// Builds the table of components, with the explanation of its `*`.
-fn list(doc: &Placement, wide: bool) -> Vec<Block> {
-    let mut table = components(doc, wide);
+fn component_list(doc: &PlacementStatus, wide: bool) -> Vec<Block> {
+    let mut table = component_table(doc, wide);
     table.drop_empty_columns();
     let leads = doc.components.iter().any(|component| !component.leader_nodes.is_empty());
     let legend = leads.then(|| Prose::text("* holds the lease.").into());
     std::iter::once(table.into()).chain(legend).collect()
 }
 
-fn components(doc: &Placement, wide: bool) -> Table {
+fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
     let zoned = doc.components.iter().any(|component| !component.loss_of_zone.is_empty());
     let headers: &[&'static str] = if zoned {
         &["COMPONENT", "READY", "NODES", "ZONES", "IF ONE NODE FAILS"]
     } else {
         &["COMPONENT", "READY", "NODES", "IF ONE NODE FAILS"]
     };
-    let name = naming(&doc.components);
+    let name = component_namer(&doc.components);
     let mut table = Table::new(headers, 2).optional(if wide { &[] } else { &["ZONES"] });
     for component in &doc.components {
-        let (words, tint) = if_lost(component);
-        let mut cells =
-            vec![Cell::new(name(component)), ready(component), Cell::new(places(component))];
+        let (words, tint) = describe_node_loss(component);
+        let mut cells = vec![
+            Cell::new(name(component)),
+            ready_cell(component),
+            Cell::new(list_nodes(component)),
+        ];
         if zoned {
-            cells.push(Cell::new(zones(component)));
+            cells.push(Cell::new(list_zones(component)));
         }
         cells.push(Cell::new(words).tinted(tint));
-        table.push(cells, reasons(component));
+        table.push(cells, unready_reasons(component));
     }
     table
 }
 
 /// Lists the replicas' nodes, such as `cp-1(2)* cp-2 cp-3(crash-loops)`. `*` marks a leader.
-fn places(component: &ComponentPlacement) -> String {
+fn list_nodes(component: &ComponentPlacement) -> String {
     let mut places: Vec<(String, bool, usize)> = Vec::new();
     let mut replicas: Vec<&Replica> = component.replicas.iter().collect();
     replicas
@@ -222,7 +229,7 @@ fn places(component: &ComponentPlacement) -> String {
 }
 
 /// Lists the zones that have a Ready replica.
-fn zones(component: &ComponentPlacement) -> String {
+fn list_zones(component: &ComponentPlacement) -> String {
     let ready = component.replicas.iter().filter(|replica| replica.state == ReplicaState::Ready);
     let mut zones: Vec<&str> = ready.filter_map(|replica| replica.zone.as_deref()).collect();
     zones.sort_unstable();
@@ -231,12 +238,12 @@ fn zones(component: &ComponentPlacement) -> String {
 }
 
 /// Describes the worst effect of losing any one node.
-fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
+fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) {
     if component.desired == Some(0) {
         return ("switched off".to_owned(), Some(Tint::Faint));
     }
     if component.ready == 0 {
-        let what = kinds(&component.unserved);
+        let what = list_service_kinds(&component.unserved);
         let what = if what.is_empty() { String::new() } else { format!(", so {what} is down") };
         return (format!("no replica is Ready now{what}"), Some(Tint::Bad));
     }
@@ -253,7 +260,7 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     if let Some(first) = taking.first() {
         let nodes: Vec<&str> = taking.iter().map(|loss| loss.node.as_str()).collect();
         let nodes = nodes.join(" or ");
-        let what = kinds(&first.unserved);
+        let what = list_service_kinds(&first.unserved);
         let mut text = match (first.left, what.is_empty()) {
             (0, true) => format!("down if {nodes} fails"),
             (0, false) => format!("down if {nodes} fails, with {what}"),
@@ -272,14 +279,14 @@ fn if_lost(component: &ComponentPlacement) -> (String, Option<Tint>) {
     if let Some(loss) = alone {
         text.push_str(&format!(", all in zone {}", loss.zone));
     }
-    let (change, lasts) = change_of_leader(component);
+    let (change, lasts) = describe_failover(component);
     text.push_str(&change);
     (text, (alone.is_some() || lasts).then_some(Tint::Risk))
 }
 
 /// Describes the failover after the leader's node is lost. The flag is set if no replica may take
 /// over.
-fn change_of_leader(component: &ComponentPlacement) -> (String, bool) {
+fn describe_failover(component: &ComponentPlacement) -> (String, bool) {
     let mut held = component
         .elections
         .iter()
@@ -300,7 +307,7 @@ fn change_of_leader(component: &ComponentPlacement) -> (String, bool) {
 }
 
 /// Names the kinds of services that lose their endpoints, such as `webhook and API`.
-fn kinds(unserved: &[String]) -> String {
+fn list_service_kinds(unserved: &[String]) -> String {
     let has = |prefix: &str| unserved.iter().any(|name| name.starts_with(prefix));
     let words: Vec<&str> =
         [("webhook/", "webhook"), ("conversion/", "conversion"), ("apiservice/", "API")]
@@ -311,8 +318,8 @@ fn kinds(unserved: &[String]) -> String {
     words.join(" and ")
 }
 
-fn replicas(doc: &Placement) -> Table {
-    let name = naming(&doc.components);
+fn replica_table(doc: &PlacementStatus) -> Table {
+    let name = component_namer(&doc.components);
     let mut table =
         Table::new(&["COMPONENT", "POD", "STATE", "NODE", "ZONE", "REGION", "LEADS"], 3);
     for component in &doc.components {
@@ -335,8 +342,8 @@ fn replicas(doc: &Placement) -> Table {
     table
 }
 
-fn elections(doc: &Placement) -> Table {
-    let name = naming(&doc.components);
+fn election_table(doc: &PlacementStatus) -> Table {
+    let name = component_namer(&doc.components);
     let mut table = Table::new(&["COMPONENT", "LEADS", "LEASE", "STATE", "IF ITS NODE IS LOST"], 3);
     for component in &doc.components {
         for election in &component.elections {
@@ -376,8 +383,8 @@ fn elections(doc: &Placement) -> Table {
     table
 }
 
-fn losses(doc: &Placement) -> Table {
-    let name = naming(&doc.components);
+fn loss_table(doc: &PlacementStatus) -> Table {
+    let name = component_namer(&doc.components);
     let mut table = Table::new(&["COMPONENT", "LOST", "LEFT", "NO ENDPOINTS"], 3);
     for component in &doc.components {
         let nodes = component
@@ -405,7 +412,7 @@ fn losses(doc: &Placement) -> Table {
 }
 
 /// Builds the node table. Without `wide`, omits nodes that are Ready and not cordoned.
-fn nodes(doc: &Placement, wide: bool) -> Table {
+fn node_table(doc: &PlacementStatus, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "STATE", "HOLDS", "ZONE", "TAINTS"], 2);
     for node in &doc.nodes {
         let state = match (node.ready, node.cordoned) {
@@ -434,8 +441,8 @@ fn nodes(doc: &Placement, wide: bool) -> Table {
 }
 
 /// Explains why components have no marked leader.
-fn unmarked_leaders(doc: &Placement) -> Option<Block> {
-    let name = naming(&doc.components);
+fn unmarked_leaders(doc: &PlacementStatus) -> Option<Block> {
+    let name = component_namer(&doc.components);
     // Group the components without a marked leader by reason.
     let mut unmarked: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for component in doc.components.iter().filter(|component| component.desired != Some(0)) {
@@ -449,21 +456,23 @@ fn unmarked_leaders(doc: &Placement) -> Option<Block> {
             unmarked.entry(why).or_default().push(name(component) + &of);
         }
     }
-    let whys = unmarked.iter().map(|(why, of)| format!("{} ({why})", some_of(of, NAMED)));
+    let whys = unmarked
+        .iter()
+        .map(|(why, of)| format!("{} ({why})", abbreviated_list(of, MAX_LISTED_NAMES)));
     let whys: Vec<String> = whys.collect();
     (!whys.is_empty())
-        .then(|| Prose::labelled("No leader shown", sentence(&whys.join("; "))).into())
+        .then(|| Prose::labelled("No leader shown", with_period(&whys.join("; "))).into())
 }
 
 /// Summarizes the DaemonSets' readiness in one sentence.
-fn daemon_sets(doc: &Placement) -> Option<Block> {
+fn summarize_daemon_sets(doc: &PlacementStatus) -> Option<Block> {
     let sets: Vec<String> = doc
         .daemon_sets
         .iter()
         .map(|set| format!("{} {}/{}", set.name, set.ready, set.desired))
         .collect();
     (!sets.is_empty()).then(|| {
-        Prose::labelled("DaemonSets (a drain does not evict them)", sentence(&sets.join(", ")))
+        Prose::labelled("DaemonSets (a drain does not evict them)", with_period(&sets.join(", ")))
             .into()
     })
 }

@@ -10,27 +10,27 @@ use std::hash::Hasher;
 
 use jiff::Timestamp;
 
-use crate::document::action::{Action, Command, Condition};
+use crate::document::action::{PlanAction, PlanCommand, WaitCondition};
 use crate::document::codes::Code;
 use crate::document::drain_plan::{DrainPlan, PlanStep};
 use crate::document::finding::{ObjectRef, Verdict};
-use crate::document::words::counted;
+use crate::document::phrasing::pluralize;
 use crate::text::shell;
 
 /// The part of the script that is the same for every plan.
-const FRAME: &str = include_str!("plan_script.sh");
+const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
 
 /// Builds the script for a plan.
 pub fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
-    let plans = [cluster(plan), commands(plan), steps(plan)].concat();
+    let plans = [kubectl_wrappers(plan), drain_definitions(plan), plan_function(plan)].concat();
     let lines = [
         "#!/bin/sh".to_owned(),
         format!(
             "# Drains {} in {}, by the cluster as it was at {}.",
-            counted(nodes, "node"),
-            counted(plan.steps.len(), "step"),
+            pluralize(nodes, "node"),
+            pluralize(plan.steps.len(), "step"),
             read_at.unwrap_or("an unknown time")
         ),
         "# It may be stopped, and run again: it goes on where it was.".to_owned(),
@@ -45,14 +45,14 @@ pub fn script(plan: &DrainPlan) -> String {
         "set -eu".to_owned(),
         String::new(),
         "# Names the nodes that are done; without this file, each is drained again.".to_owned(),
-        format!("DONE=${{DONE:-drained-{}}}", name(read_at, &plans)),
+        format!("DONE=${{DONE:-drained-{}}}", progress_file_suffix(read_at, &plans)),
         plans,
     ];
-    lines.join("\n") + FRAME
+    lines.join("\n") + SCRIPT_TEMPLATE
 }
 
 /// Returns a unique suffix for the plan's progress file, so that it never resumes another plan.
-fn name(read_at: Option<&str>, plans: &str) -> String {
+fn progress_file_suffix(read_at: Option<&str>, plans: &str) -> String {
     // `kubectl get` output has no timestamp, so use the current time to keep the name unique.
     let time = read_at.map_or_else(|| Timestamp::now().to_string(), str::to_owned);
     let mut hasher = DefaultHasher::new();
@@ -64,7 +64,7 @@ fn name(read_at: Option<&str>, plans: &str) -> String {
 
 /// Defines the kubectl wrappers. They stay on one cluster even if the current context changes while
 /// the script runs.
-fn cluster(plan: &DrainPlan) -> String {
+fn kubectl_wrappers(plan: &DrainPlan) -> String {
     let mut text = String::new();
     let mut flags = plan.kubectl.get(1..).unwrap_or_default().to_vec();
     for (secret, flag) in [("TOKEN", "--token"), ("PASSWORD", "--password")] {
@@ -101,7 +101,7 @@ fn cluster(plan: &DrainPlan) -> String {
         [("preflight", "drain-preflight"), ("control_plane", "control-plane")]
     {
         let accepted = match function {
-            "preflight" => format!(" {}{}", drain_flags(plan), accepted(plan)),
+            "preflight" => format!(" {}{}", drain_flags(plan), accept_flags(plan)),
             _ => String::new(),
         };
         text.push_str(&format!(
@@ -117,8 +117,8 @@ fn drain_flags(plan: &DrainPlan) -> String {
 }
 
 /// Returns an `--accept` flag for each accepted finding.
-fn accepted(plan: &DrainPlan) -> String {
-    let accepted = crate::document::accepted::accepted(&plan.findings).map(|finding| {
+fn accept_flags(plan: &DrainPlan) -> String {
+    let accepted = crate::document::accepted::accepted_findings(&plan.findings).map(|finding| {
         let object = &finding.object;
         let namespace =
             object.namespace.as_ref().map_or_else(String::new, |namespace| format!("{namespace}/"));
@@ -129,7 +129,7 @@ fn accepted(plan: &DrainPlan) -> String {
 
 /// Defines the `drain` function, the node list, and the node UIDs that distinguish these nodes from
 /// those of another cluster.
-fn commands(plan: &DrainPlan) -> String {
+fn drain_definitions(plan: &DrainPlan) -> String {
     let nodes: Vec<&str> =
         plan.steps.iter().flat_map(|step| &step.nodes).map(String::as_str).collect();
     let known = plan.baseline.iter().filter(|node| !node.uid.is_empty());
@@ -143,18 +143,18 @@ fn commands(plan: &DrainPlan) -> String {
 }
 
 /// Defines the `plan` function, which runs the steps.
-fn steps(plan: &DrainPlan) -> String {
+fn plan_function(plan: &DrainPlan) -> String {
     let kubectl = format!("{} ", plan.kubectl.join(" "));
     let mut text = "\nplan() {\n".to_owned();
-    let mut carried = Carried::default();
+    let mut carried = InheritedState::default();
     for step in &plan.steps {
         text.push_str(&format!("  # Step {}, evictions: {}.\n", step.number, step.evictions));
         text.push_str(&carried.update(step));
-        text.push_str(&one(step, &kubectl));
+        text.push_str(&step_call(step, &kubectl));
     }
     for node in &plan.blocked {
         let line = format!("left out: {} ({})", node.node, node.why);
-        text.push_str(&format!("  say {}\n", shell_quote(&crate::text::harmless(&line, false))));
+        text.push_str(&format!("  say {}\n", shell_quote(&crate::text::escape(&line, false))));
     }
     text.push_str(&format!("  LEFT_OUT={}\n}}\n\n", plan.blocked.len()));
     text
@@ -162,7 +162,7 @@ fn steps(plan: &DrainPlan) -> String {
 
 /// State that later steps inherit, because a pod that was moved may land on any later node.
 #[derive(Default)]
-struct Carried {
+struct InheritedState {
     /// The Deployments to restart if their pod is on the step's nodes, as
     /// `NAMESPACE/NAME/FIELD_MANAGER`.
     movable: BTreeSet<String>,
@@ -170,24 +170,25 @@ struct Carried {
     expected: BTreeSet<String>,
 }
 
-impl Carried {
+impl InheritedState {
     /// Adds a step, and returns the shell assignments for what has changed.
     fn update(&mut self, step: &PlanStep) -> String {
         let mut text = String::new();
         let known = self.movable.clone();
         // A workload that goes down in this step cannot be moved in it.
-        for (_, object) in &step.expected {
+        for (_, object) in &step.expected_findings {
             let prefix = format!("{}/{}/", object.namespace.as_deref().unwrap_or(""), object.name);
             self.movable.retain(|entry| !entry.starts_with(&prefix));
         }
-        self.movable.extend(step.plan.iter().flat_map(|plan| &plan.before).flat_map(restarted));
-        self.movable.retain(|entry| is_plain(entry));
+        self.movable
+            .extend(step.plan.iter().flat_map(|plan| &plan.before).flat_map(movable_entries));
+        self.movable.retain(|entry| survives_word_splitting(entry));
         if self.movable != known {
             let entries = Vec::from_iter(self.movable.iter().cloned()).join(" ");
             text.push_str(&format!("  MOVABLE='{entries}'\n"));
         }
-        for flag in step.expected.iter().map(accept_flag) {
-            if is_plain(&flag) && self.expected.insert(flag.clone()) {
+        for flag in step.expected_findings.iter().map(accept_flag) {
+            if survives_word_splitting(&flag) && self.expected.insert(flag.clone()) {
                 text.push_str(&format!("  EXPECTED=\"$EXPECTED {flag}\"\n"));
             }
         }
@@ -196,8 +197,8 @@ impl Carried {
 }
 
 /// Returns the `MOVABLE` entries of a restart.
-fn restarted(command: &Command) -> Vec<String> {
-    let Action::Restart { targets, field_manager } = &command.action else { return Vec::new() };
+fn movable_entries(command: &PlanCommand) -> Vec<String> {
+    let PlanAction::Restart { targets, field_manager } = &command.action else { return Vec::new() };
     let manager = field_manager.unwrap_or("kubectl-rollout");
     let names = targets.references.iter().filter_map(|it| it.strip_prefix("deployment/"));
     names.map(|name| format!("{}/{name}/{manager}", targets.namespace)).collect()
@@ -215,33 +216,33 @@ fn accept_flag((code, object): &(Code, ObjectRef)) -> String {
 }
 
 /// Returns whether a word survives the shell's word splitting, as every valid object name does.
-fn is_plain(word: &str) -> bool {
+fn survives_word_splitting(word: &str) -> bool {
     shell_quote(word) == word
 }
 
 /// Quotes a word, and escapes control characters so that the script is safe to display.
 fn shell_quote(word: &str) -> String {
-    shell::shown(&shell::shell_quote(word), false).into_owned()
+    shell::escape_command(&shell::shell_quote(word), false).into_owned()
 }
 
 /// Defines the functions that add and remove the step's extra replicas, or returns `None` if it has
 /// none. Removing them may call a webhook that the drain took down, so `await_webhooks` comes first.
-fn scaling(step: &PlanStep) -> Option<String> {
+fn scaling_functions(step: &PlanStep) -> Option<String> {
     let plan = step.plan.as_ref()?;
-    let (waits, undo): (Vec<Command>, Vec<Command>) =
-        plan.after.iter().cloned().partition(|it| matches!(it.action, Action::Wait { .. }));
+    let (waits, undo): (Vec<PlanCommand>, Vec<PlanCommand>) =
+        plan.after.iter().cloned().partition(|it| matches!(it.action, PlanAction::Wait { .. }));
     let undo = scale_commands(&undo, "kube");
     (!undo.is_empty()).then(|| {
         let functions = [
-            function("scale_up", &scale_commands(&plan.before, "run kube")),
-            function("await_webhooks", &scale_commands(&waits, "run kube")),
-            function("scale_back", &undo),
+            shell_function("scale_up", &scale_commands(&plan.before, "run kube")),
+            shell_function("await_webhooks", &scale_commands(&waits, "run kube")),
+            shell_function("scale_back", &undo),
         ];
         functions.concat() + "    SCALES=1\n"
     })
 }
 
-fn function(name: &str, commands: &[String]) -> String {
+fn shell_function(name: &str, commands: &[String]) -> String {
     match commands {
         [] => format!("    {name}() {{ :; }}\n"),
         _ => format!("    {name}() {{\n      {}\n    }}\n", commands.join(" &&\n      ")),
@@ -249,21 +250,21 @@ fn function(name: &str, commands: &[String]) -> String {
 }
 
 /// Returns the commands of a plan apart from cordons and restarts, which the script does itself.
-fn scale_commands(commands: &[Command], program: &str) -> Vec<String> {
+fn scale_commands(commands: &[PlanCommand], program: &str) -> Vec<String> {
     let actions = commands.iter().map(|command| &command.action).filter(|action| match action {
-        Action::Wait { condition, .. } => *condition != Condition::RolledOut,
-        action => matches!(action, Action::Scale { .. } | Action::Patch { .. }),
+        PlanAction::Wait { condition, .. } => *condition != WaitCondition::RolledOut,
+        action => matches!(action, PlanAction::Scale { .. } | PlanAction::Patch { .. }),
     });
-    let words = actions.filter_map(Action::argv);
+    let words = actions.filter_map(PlanAction::argv);
     let quoted = words.map(|words| Vec::from_iter(words.iter().map(|word| shell_quote(word))));
     quoted.map(|words| format!("{program} {}", words.join(" "))).collect()
 }
 
-fn one(step: &PlanStep, kubectl: &str) -> String {
+fn step_call(step: &PlanStep, kubectl: &str) -> String {
     let nodes: Vec<String> = step.nodes.iter().map(|node| shell_quote(node)).collect();
     let nodes = nodes.join(" ");
-    let members = if step.asks_members { "members" } else { "" };
-    let mut setup = scaling(step).unwrap_or_default();
+    let members = if step.checks_etcd_members { "members" } else { "" };
+    let mut setup = scaling_functions(step).unwrap_or_default();
     if step.verdict == Verdict::Unsafe
         && step.plan.as_ref().is_some_and(|plan| plan.verdict != Verdict::Unsafe)
     {
@@ -279,7 +280,7 @@ fn one(step: &PlanStep, kubectl: &str) -> String {
             text.push_str("  say 'waiting until what was evicted is Ready again'\n");
         }
         let words = wait.strip_prefix(kubectl).unwrap_or(wait);
-        text.push_str(&format!("  run kube {}\n", shell::shown(words, false)));
+        text.push_str(&format!("  run kube {}\n", shell::escape_command(words, false)));
     }
     text
 }

@@ -6,21 +6,21 @@ use std::collections::BTreeSet;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::hindrance::Hindrance;
+use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::{self, MAX_LISTED_NAMES, abbreviated_list};
 use crate::document::plan;
 use crate::document::preflight::{
-    DrainPreflight, LeaderRow, ServedKind, UnservedRow, Until, WorkloadLoss,
+    DrainPreflight, LeaderRow, OutageEnd, ServedKind, UnservedRow, WorkloadLoss,
 };
-use crate::document::words::{self, NAMED, some_of};
-use crate::render::page::{self, Block, Item, Page, Prose, Report};
+use crate::render::page::{self, Block, FindingItem, Page, Prose, Report};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
-use crate::render::{evictions, first_lines, losses, models, next_node, outages, terminal, ways};
+use crate::render::{evictions, headline, losses, models, next_node, outages, plans, terminal};
 
 /// Limits on what a page shows below the headline and its commands, which are always included.
 #[derive(Clone, Copy, PartialEq, Eq)]
-struct Detail {
+struct DetailLevel {
     /// Number of findings shown with their explanation.
     in_full: usize,
     /// Total number of findings shown.
@@ -31,35 +31,39 @@ struct Detail {
     outages: usize,
 }
 
-const WIDE: Detail =
-    Detail { in_full: usize::MAX, findings: usize::MAX, rows: usize::MAX, outages: usize::MAX };
-const LEAST: Detail = Detail { in_full: 0, findings: 0, rows: 0, outages: 0 };
+const WIDE: DetailLevel = DetailLevel {
+    in_full: usize::MAX,
+    findings: usize::MAX,
+    rows: usize::MAX,
+    outages: usize::MAX,
+};
+const MINIMAL: DetailLevel = DetailLevel { in_full: 0, findings: 0, rows: 0, outages: 0 };
 
 /// Detail levels in decreasing order. The first one that fits on one screen is used.
-const LESS_AND_LESS: [Detail; 7] = [
-    Detail { in_full: 3, findings: 8, rows: 10, outages: 10 },
-    Detail { in_full: 1, findings: 5, rows: 10, outages: 10 },
-    Detail { in_full: 1, findings: 4, rows: 3, outages: 8 },
-    Detail { in_full: 1, findings: 3, rows: 0, outages: 5 },
-    Detail { in_full: 1, findings: 1, rows: 0, outages: 3 },
-    Detail { in_full: 0, findings: 1, rows: 0, outages: 3 },
-    Detail { in_full: 0, findings: 1, rows: 0, outages: 0 },
+const DETAIL_LEVELS: [DetailLevel; 7] = [
+    DetailLevel { in_full: 3, findings: 8, rows: 10, outages: 10 },
+    DetailLevel { in_full: 1, findings: 5, rows: 10, outages: 10 },
+    DetailLevel { in_full: 1, findings: 4, rows: 3, outages: 8 },
+    DetailLevel { in_full: 1, findings: 3, rows: 0, outages: 5 },
+    DetailLevel { in_full: 1, findings: 1, rows: 0, outages: 3 },
+    DetailLevel { in_full: 0, findings: 1, rows: 0, outages: 3 },
+    DetailLevel { in_full: 0, findings: 1, rows: 0, outages: 0 },
 ];
 
 impl Report for DrainPreflight {
     fn page(&self, wide: bool) -> Page {
         if wide {
-            return page(self, WIDE);
+            return build_page(self, WIDE);
         }
-        let mut pages = LESS_AND_LESS.into_iter().map(|detail| page(self, detail));
-        pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| page(self, LEAST))
+        let mut pages = DETAIL_LEVELS.into_iter().map(|detail| build_page(self, detail));
+        pages.find(terminal::fits_on_one_screen).unwrap_or_else(|| build_page(self, MINIMAL))
     }
 
     /// Returns the removed pods in eviction order. Like kubectl's `-o name`, omits namespaces.
     fn names(&self) -> Vec<String> {
-        evictions::in_order(self)
+        evictions::sorted_rows(self)
             .into_iter()
-            .filter(|row| row.action.goes())
+            .filter(|row| row.action.removes_pod())
             .map(|row| format!("pod/{}", row.pod))
             .collect()
     }
@@ -69,93 +73,99 @@ impl Report for DrainPreflight {
     }
 
     fn script(&self) -> Option<String> {
-        ways::script(self)
+        plans::script(self)
     }
 }
 
-fn page(doc: &DrainPreflight, detail: Detail) -> Page {
+fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     let wide = detail == WIDE;
-    let headline = first_lines::headline(doc, wide);
+    let headline = headline::headline(doc, wide);
     let mut said = headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
-    let mut page = Page::new(format!("Drain of {}", words::nodes(&doc.nodes)));
+    let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
-    page.section("", [headline.into()]);
-    let go_ahead = doc.worst().is_none() && doc.header.provided.is_none();
+    page.add_section("", [headline.into()]);
+    let go_ahead = doc.deciding_finding().is_none() && doc.header.provided.is_none();
     if go_ahead {
-        page.section("", ways::commands(&plan::plain(doc)));
+        page.add_section("", plans::command_blocks(&plan::unchanged_drain_plan(doc)));
     }
-    page.section("What to do", ways::blocks(doc, wide));
-    let fix = first_lines::to_fix(doc).map(|finding| &finding.remedy);
+    page.add_section("What to do", plans::blocks(doc, wide));
+    let fix = headline::finding_to_fix(doc).map(|finding| &finding.remedy);
     if wide || detail.in_full > 0 && fix.is_none_or(|fix| fix.command.is_none()) {
         // Skip reasons that a finding already states, along with its own fix.
-        let new =
-            |reason: &&Hindrance| doc.findings.iter().all(|finding| finding.message != reason.why);
-        page.section(
+        let new = |reason: &&NoFixReason| {
+            doc.findings.iter().all(|finding| finding.message != reason.why)
+        };
+        page.add_section(
             "What to do",
-            ways::why_not(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
+            plans::explain_no_plan(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
         );
-        said.extend(doc.no_way_out.iter().filter(new).take(2).map(Hindrance::to_string));
+        said.extend(doc.no_way_out.iter().filter(new).take(2).map(NoFixReason::to_string));
     }
-    let (items, rest) = entries(doc, &said, detail);
+    let (items, rest) = shown_findings(doc, &said, detail);
     said.extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
 
-    let changed = doc.ways.first().is_some_and(|way| !way.as_it_is) && !items.is_empty();
+    let changed = doc.ways.first().is_some_and(|way| !way.is_unchanged_drain) && !items.is_empty();
     let label = changed.then(|| Prose::text("Without these commands:").into());
     let items = (!items.is_empty()).then_some(Block::Findings(items));
-    page.section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
-    page.section("Outages", outages::blocks(doc, detail.outages));
+    page.add_section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
+    page.add_section("Outages", outages::blocks(doc, detail.outages));
     if let Some(fix) = fix.filter(|_| !wide) {
-        page.fix_on_top(fix);
+        page.move_fix_to_headline(fix);
     }
     if detail.rows > 0 {
-        page.section("Nodes", [nodes(doc, wide).into()]);
-        page.section("Models", models::blocks(&doc.models, &doc.moving, wide));
+        page.add_section("Nodes", [node_table(doc, wide).into()]);
+        page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
     }
-    if detail != LEAST {
-        page.section("Pods", evictions::blocks(doc, &said, detail.rows, wide));
+    if detail != MINIMAL {
+        page.add_section("Pods", evictions::blocks(doc, &said, detail.rows, wide));
     }
     if wide {
-        page.section("No endpoints", [unserved(doc).into()]);
-        page.section("Leaders", [leaders(doc).into()]);
-        page.section("Afterwards", next_node::blocks(doc));
+        page.add_section("No endpoints", [unserved_table(doc).into()]);
+        page.add_section("Leaders", [leader_table(doc).into()]);
+        page.add_section("Afterwards", next_node::blocks(doc));
     }
-    page.not_assessed(&doc.not_assessed);
+    page.add_not_assessed(&doc.not_assessed);
     // If no pod is evicted, none is created, so assumptions about unread data do not matter.
-    let idle = doc.gone().count() == 0 && doc.worst().is_none();
+    let idle = doc.removed_pods().count() == 0 && doc.deciding_finding().is_none();
     let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
-    page.assumed(&assumed.cloned().collect::<Vec<_>>());
+    page.add_assumptions(&assumed.cloned().collect::<Vec<_>>());
     let shown = match doc.ways.first() {
         Some(way) => !wide || way.drain_command == doc.drain_command,
         None => go_ahead || fix.is_some_and(|fix| fix.command.as_ref() == Some(&doc.drain_command)),
     };
     if !shown {
         let label = "Predicted for".to_owned();
-        page.section("", [Block::Command { label, command: doc.drain_command.clone() }]);
+        page.add_section("", [Block::Command { label, command: doc.drain_command.clone() }]);
     }
     page
 }
 
 /// Returns the findings to show, starting with the headline's, and a note about the omitted ones.
-fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Option<Prose>) {
+fn shown_findings(
+    doc: &DrainPreflight,
+    said: &str,
+    detail: DetailLevel,
+) -> (Vec<FindingItem>, Option<Prose>) {
     if detail == WIDE {
-        return (page::items(doc.findings.iter().collect(), said, true), None);
+        return (page::finding_items(doc.findings.iter().collect(), said, true), None);
     }
-    let lead = first_lines::lead(doc);
+    let lead = headline::lead_finding(doc);
     let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
     // The first of several similar findings represents them all, so put the worst loss first.
     others.sort_by_key(|finding| {
         (
             Reverse((finding.severity, finding.rank())),
-            doc.losses.iter().position(|loss| loss.is(finding)),
+            doc.losses.iter().position(|loss| loss.matches_finding(finding)),
         )
     });
-    let news = lead.into_iter().chain(others).filter(|finding| is_news(doc, finding, said));
-    let mut items = page::items(news.collect(), said, false);
-    items.extend(losses::items(doc));
-    let leads = |item: &Item| {
+    let news =
+        lead.into_iter().chain(others).filter(|finding| adds_information(doc, finding, said));
+    let mut items = page::finding_items(news.collect(), said, false);
+    items.extend(losses::group_items(doc));
+    let leads = |item: &FindingItem| {
         lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
     };
-    let harm = |item: &Item| {
+    let harm = |item: &FindingItem| {
         let alike = |it: &&Finding| (it.code, it.severity) == (item.code, item.severity);
         doc.findings.iter().filter(alike).map(|finding| finding.harm.class).max()
     };
@@ -166,13 +176,14 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
     // The first line may say the same as the first finding in other words.
     let reworded = lead.filter(|lead| {
         lead.code == Code::SingleReplica
-            && losses::cost(doc, lead).is_some_and(|cost| words::says(said, &cost))
+            && losses::describe_impact(doc, lead)
+                .is_some_and(|cost| phrasing::contains_clause(said, &cost))
     });
     for (place, item) in items.iter_mut().enumerate() {
-        if words::says(said, &item.message) || place == 0 && reworded.is_some() {
+        if phrasing::contains_clause(said, &item.message) || place == 0 && reworded.is_some() {
             item.message.clear();
         }
-        item.facts.retain(|fact| !words::says(said, fact));
+        item.facts.retain(|fact| !phrasing::contains_clause(said, fact));
         // A plan fixes all findings, so it replaces their individual remedies.
         if place >= detail.in_full || !doc.ways.is_empty() {
             (item.remedy, item.commands) = Default::default();
@@ -182,25 +193,28 @@ fn entries(doc: &DrainPreflight, said: &str, detail: Detail) -> (Vec<Item>, Opti
         }
     }
     let codes = BTreeSet::from_iter(rest.iter().map(|item| item.code.as_str().to_owned()));
-    let more = format!("More findings with -o wide: {}.", some_of(&Vec::from_iter(codes), NAMED));
+    let more = format!(
+        "More findings with -o wide: {}.",
+        abbreviated_list(&Vec::from_iter(codes), MAX_LISTED_NAMES)
+    );
     (items, (!rest.is_empty()).then(|| Prose::text(more)))
 }
 
 /// Returns whether a finding adds information that is not elsewhere on the page.
-fn is_news(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
-    let worse = |other: &Finding| other.counts() && other.object == finding.object;
+fn adds_information(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
+    let worse = |other: &Finding| other.affects_verdict() && other.object == finding.object;
     match finding.code {
-        _ if losses::told(doc, finding) => false,
+        _ if losses::is_already_covered(doc, finding) => false,
         _ if finding.severity > Severity::Info => true,
         Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
         Code::LocalData => true,
         Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
-        _ => !words::says(said, &finding.message) && !doc.findings.iter().any(worse),
+        _ => !phrasing::contains_clause(said, &finding.message) && !doc.findings.iter().any(worse),
     }
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.
-fn nodes(doc: &DrainPreflight, wide: bool) -> Table {
+fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
     let nodes = &doc.drain.per_node;
     let news = wide || doc.drain.outcome != DrainOutcome::Finishes;
@@ -222,38 +236,42 @@ fn nodes(doc: &DrainPreflight, wide: bool) -> Table {
     table
 }
 
-fn unserved(doc: &DrainPreflight) -> Table {
+fn unserved_table(doc: &DrainPreflight) -> Table {
     let mut table = Table::new(&["NO ENDPOINTS", "UNTIL", "SERVICE"], 1);
     for row in &doc.unserved {
         let blast = (!row.blast.is_empty())
             .then(|| format!("rejected until then: {}", row.blast.join("; ")));
-        let name = format!("{}/{}", served(row.what), row.name);
+        let name = format!("{}/{}", kind_label(row.what), row.name);
         let service = row.service.as_deref().unwrap_or_default();
-        let tint = (row.until != Until::Already)
+        let tint = (row.until != OutageEnd::Already)
             .then_some(if row.certainty == Certainty::Certain { Tint::Bad } else { Tint::Risk });
         table.push(
-            vec![Cell::new(name), Cell::new(until(row)).tinted(tint), Cell::new(service)],
+            vec![
+                Cell::new(name),
+                Cell::new(describe_outage_end(row)).tinted(tint),
+                Cell::new(service),
+            ],
             Vec::from_iter(blast),
         );
     }
     table
 }
 
-fn leaders(doc: &DrainPreflight) -> Table {
+fn leader_table(doc: &DrainPreflight) -> Table {
     let mut table = Table::new(&["LEADER OF", "GAP", "HOLDER", "SUCCESSORS"], 3);
     for row in &doc.leaders {
-        let lease = if doc.home() == Some(&row.namespace) {
+        let lease = if doc.install_namespace() == Some(&row.namespace) {
             row.lease.clone()
         } else {
             format!("{}/{}", row.namespace, row.lease)
         };
-        let cells = [lease, gap(row), row.holder.clone(), row.successors.join(", ")];
+        let cells = [lease, format_leader_gap(row), row.holder.clone(), row.successors.join(", ")];
         table.push(cells.into_iter().map(Cell::new).collect(), vec![]);
     }
     table
 }
 
-const fn served(what: ServedKind) -> &'static str {
+const fn kind_label(what: ServedKind) -> &'static str {
     match what {
         ServedKind::Webhook => "webhook",
         ServedKind::ApiService => "apiservice",
@@ -262,12 +280,12 @@ const fn served(what: ServedKind) -> &'static str {
     }
 }
 
-fn until(row: &UnservedRow) -> String {
+fn describe_outage_end(row: &UnservedRow) -> String {
     let mut text = match row.until {
-        Until::Already => "already down before the drain",
-        Until::ReplacementReady => "its replacement is Ready",
-        Until::Uncordon => "you uncordon the node",
-        Until::Never => "you fix it",
+        OutageEnd::Already => "already down before the drain",
+        OutageEnd::ReplacementReady => "its replacement is Ready",
+        OutageEnd::Uncordon => "you uncordon the node",
+        OutageEnd::Never => "you fix it",
     }
     .to_owned();
     if row.deadlock {
@@ -279,7 +297,7 @@ fn until(row: &UnservedRow) -> String {
     text
 }
 
-fn gap(row: &LeaderRow) -> String {
+fn format_leader_gap(row: &LeaderRow) -> String {
     match row.gap_seconds {
         [shortest, longest] if shortest == longest => format!("{longest} s"),
         [shortest, longest] => format!("{shortest} to {longest} s"),
@@ -295,7 +313,7 @@ mod tests {
     use crate::document::finding::{Severity, Verdict};
     use crate::text::width;
 
-    fn shown(doc: &DrainPreflight, columns: usize, wide: bool) -> String {
+    fn render(doc: &DrainPreflight, columns: usize, wide: bool) -> String {
         let style = Style { color: false, width: columns, ascii: false, headers: true };
         let mut out = Vec::new();
         terminal::write(&doc.page(wide), &style, &mut out).unwrap();
@@ -305,7 +323,7 @@ mod tests {
     #[test]
     fn control_characters_are_escaped() {
         for columns in [60, 100, 200] {
-            let text = shown(&documents::hostile(), columns, false);
+            let text = render(&documents::hostile_drain(), columns, false);
             insta::assert_snapshot!(format!("hostile-{columns}"), text);
         }
     }
@@ -315,7 +333,7 @@ mod tests {
         for (name, doc) in documents::all() {
             for columns in (50..=240).step_by(7).chain([60, 100, 200]) {
                 for wide in [false, true] {
-                    for line in shown(&doc, columns, wide).lines() {
+                    for line in render(&doc, columns, wide).lines() {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
                         let alone = !line.trim().trim_end_matches(" \\").contains(' ')
@@ -328,12 +346,13 @@ mod tests {
     }
 
     #[test]
-    fn hostile_text_cannot_act() {
-        let doc = documents::hostile();
+    fn hostile_text_is_escaped() {
+        let doc = documents::hostile_drain();
         for wide in [false, true] {
-            let text = shown(&doc, 100, wide);
+            let text = render(&doc, 100, wide);
             assert!(
-                text.chars().all(|character| character == '\n' || crate::text::is_plain(character)),
+                text.chars()
+                    .all(|character| character == '\n' || crate::text::is_printable(character)),
                 "{text:?}"
             );
             assert!(!text.lines().any(|line| line.trim_start().starts_with("SAFE")));
@@ -343,7 +362,7 @@ mod tests {
     #[test]
     fn colour_and_ascii_change_no_word() {
         for (_, doc) in documents::all() {
-            let plain = shown(&doc, 100, false);
+            let plain = render(&doc, 100, false);
             let mut out = Vec::new();
             terminal::write(
                 &doc.page(false),
@@ -366,16 +385,16 @@ mod tests {
     }
 
     #[test]
-    fn what_stays_is_counted() {
-        let mut doc = documents::safe();
-        doc.evictions.retain(|row| row.action == crate::document::preflight::Action::Keep);
-        let text = shown(&doc, 100, false);
+    fn skipped_pods_are_counted() {
+        let mut doc = documents::safe_drain();
+        doc.evictions.retain(|row| row.action == crate::document::preflight::PodAction::Keep);
+        let text = render(&doc, 100, false);
         assert!(text.contains("4 DaemonSet pods and 3 static pods stay."), "{text}");
     }
 
     #[test]
-    fn what_was_not_read_is_not_counted_as_nothing() {
-        let text = shown(&documents::unknown(), usize::MAX, false);
+    fn unread_data_is_not_shown_as_zero() {
+        let text = render(&documents::unknown_drain(), usize::MAX, false);
         assert!(!text.contains("every workload") && !text.contains("recreated"), "{text}");
         assert!(
             text.contains(
@@ -387,10 +406,10 @@ mod tests {
 
     #[test]
     fn many_evictions_stay_readable() {
-        let mut doc = documents::hangs();
+        let mut doc = documents::hanging_drain();
         for app in 0..40 {
             for replica in 0..5 {
-                doc.evictions.push(documents::evicted(
+                doc.evictions.push(documents::evicted_row(
                     &format!("team-{}", app % 3),
                     &format!("web-{app}"),
                     &replica.to_string(),
@@ -399,33 +418,34 @@ mod tests {
                 ));
             }
         }
-        let text = shown(&doc, 100, false);
+        let text = render(&doc, 100, false);
         assert!(
             text.contains("202 pods are evicted. 4 DaemonSet pods and 3 static pods stay."),
             "{text}"
         );
         assert!(text.contains("blocked") && text.lines().count() <= 40, "{text}");
-        assert_eq!(shown(&doc, 200, true).matches("web-39-").count(), 5);
+        assert_eq!(render(&doc, 200, true).matches("web-39-").count(), 5);
     }
 
     #[test]
     fn each_code_is_explained_once() {
-        let mut doc = documents::at_risk();
+        let mut doc = documents::at_risk_drain();
         let first = doc.findings[0].clone();
         for severity in [Severity::Unsafe, Severity::AtRisk, Severity::AtRisk, Severity::Info] {
             doc.findings.push(Finding { severity, ..first.clone() });
         }
         for wide in [false, true] {
-            let text = shown(&doc, 100, wide);
+            let text = render(&doc, 100, wide);
             assert_eq!(text.matches("explain host-port-collision").count(), 1, "{text}");
         }
     }
 
     #[test]
     fn a_verdict_and_its_reason_come_first() {
-        let first =
-            |doc: &DrainPreflight| shown(doc, usize::MAX, false).lines().next().unwrap().to_owned();
-        let mut doc = documents::hangs();
+        let first = |doc: &DrainPreflight| {
+            render(doc, usize::MAX, false).lines().next().unwrap().to_owned()
+        };
+        let mut doc = documents::hanging_drain();
         assert_eq!(
             first(&doc),
             "UNSAFE   Draining cp-1 hangs: kueue-manager-pdb wants 2 of Kueue's 2 replicas and \

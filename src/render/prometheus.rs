@@ -10,17 +10,17 @@ use std::io::{self, Write};
 use jiff::Timestamp;
 
 use crate::document::codes::Code;
-use crate::document::each::DrainPreflights;
+use crate::document::each::PerNodePreflights;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{FailureSummary, NodeFailures};
 use crate::document::stuck::StuckNodes;
 use crate::document::verify::Verification;
-use crate::text::harmless;
+use crate::text::escape;
 
 /// A gauge with its series.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Metric {
+pub struct Gauge {
     name: &'static str,
     help: &'static str,
     series: Vec<Series>,
@@ -34,24 +34,26 @@ struct Series {
 }
 
 /// Returns the metrics for `drain-preflight --each`.
-pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
+pub fn drain_metrics(doc: &PerNodePreflights) -> Vec<Gauge> {
     let rows = || doc.nodes.iter();
     let verdict = |node: &str| rows().find(|row| row.node == node).map(|row| row.verdict);
     vec![
-        Metric {
+        Gauge {
             name: "gpustack_ha_drain_verdict",
             help: "Verdict on draining the node alone, as a label.",
             series: rows()
-                .map(|row| one([("node", row.node.as_str()), ("verdict", row.verdict.as_str())]))
+                .map(|row| {
+                    unit_series([("node", row.node.as_str()), ("verdict", row.verdict.as_str())])
+                })
                 .collect(),
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_drain_outcome",
             help: "How kubectl drain of the node alone ends in the worst case, and whether it \
                 always does.",
             series: rows()
                 .map(|row| {
-                    one([
+                    unit_series([
                         ("node", row.node.as_str()),
                         ("outcome", row.outcome.as_str()),
                         ("certainty", row.certainty.as_str()),
@@ -59,18 +61,18 @@ pub fn drains(doc: &DrainPreflights) -> Vec<Metric> {
                 })
                 .collect(),
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_drain_cause",
             help: "How many objects give the node its verdict for this reason. The labels name \
                 the first.",
-            series: causes(&doc.findings, |finding| verdict(finding.node.as_deref()?)),
+            series: cause_series(&doc.findings, |finding| verdict(finding.node.as_deref()?)),
         },
-        read_at("drain-preflight", &doc.header),
+        read_time_metric("drain-preflight", &doc.header),
     ]
 }
 
 /// Returns the metrics for `node-failure --each` and `--each-zone`.
-pub fn failures(doc: &NodeFailures) -> Vec<Metric> {
+pub fn failure_metrics(doc: &NodeFailures) -> Vec<Gauge> {
     let rows = || doc.failures.iter();
     let lasting = rows().map(|row| {
         let down = row.workloads.iter().filter(|workload| workload.stays_down());
@@ -86,22 +88,22 @@ pub fn failures(doc: &NodeFailures) -> Vec<Metric> {
         series
     });
     vec![
-        Metric {
+        Gauge {
             name: "gpustack_ha_failure_verdict",
             help: "Verdict on the failure of the node or zone alone, as a label.",
             series: verdicts.collect(),
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_failure_workloads_down",
             help: "How many workloads may stay without a Ready pod if the node or zone fails.",
             series: lasting.collect(),
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_failure_downtime_seconds",
             help: "The longest outage that ends by itself if the node or zone fails.",
             series: temporary.collect(),
         },
-        read_at("node-failure", &doc.header),
+        read_time_metric("node-failure", &doc.header),
     ]
 }
 
@@ -111,51 +113,54 @@ fn failure_series(row: &FailureSummary, value: i64) -> Series {
 }
 
 /// Returns the metrics for `stuck`.
-pub fn held(doc: &StuckNodes) -> Vec<Metric> {
+pub fn stuck_metrics(doc: &StuckNodes) -> Vec<Gauge> {
     let series = doc.nodes.iter().map(|node| {
         let (state, by) = (node.state.as_str(), node.by.unwrap_or_default());
-        one([("node", node.node.as_str()), ("state", state), ("by", by)])
+        unit_series([("node", node.node.as_str()), ("state", state), ("by", by)])
     });
     vec![
-        Metric {
+        Gauge {
             name: "gpustack_ha_node_held",
             help: "A node that is cordoned, being drained or deleted; how far that is, and who \
                 does it, as labels.",
             series: series.collect(),
         },
-        read_at("stuck", &doc.header),
+        read_time_metric("stuck", &doc.header),
     ]
 }
 
 /// Returns the metrics for `verify`.
-pub fn verification(doc: &Verification) -> Vec<Metric> {
+pub fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
     let survives = doc
         .survives_any_node
         .map(|survives| Series { labels: Vec::new(), value: i64::from(survives) });
     vec![
-        Metric {
+        Gauge {
             name: "gpustack_ha_verify_verdict",
             help: "Verdict of verify, as a label.",
-            series: vec![one([("verdict", doc.verdict.as_str())])],
+            series: vec![unit_series([("verdict", doc.verdict.as_str())])],
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_verify_survives_any_node",
             help: "Whether the installation survives the loss of any one node. Absent where \
                 that is not known.",
             series: survives.into_iter().collect(),
         },
-        Metric {
+        Gauge {
             name: "gpustack_ha_verify_cause",
             help: "How many objects give verify its verdict for this reason. The labels name \
                 the first.",
-            series: causes(&doc.findings, |_| Some(doc.verdict)),
+            series: cause_series(&doc.findings, |_| Some(doc.verdict)),
         },
-        read_at("verify", &doc.header),
+        read_time_metric("verify", &doc.header),
     ]
 }
 
 /// Returns one series per node and code, counting the findings that are as severe as the verdict.
-fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -> Vec<Series> {
+fn cause_series(
+    findings: &[Finding],
+    verdict: impl Fn(&Finding) -> Option<Verdict>,
+) -> Vec<Series> {
     let mut series: BTreeMap<(Option<&str>, Code), Series> = BTreeMap::new();
     for finding in findings.iter().filter(|finding| !finding.accepted) {
         let decides = finding.severity > Severity::Info
@@ -181,17 +186,18 @@ fn causes(findings: &[Finding], verdict: impl Fn(&Finding) -> Option<Verdict>) -
 
 /// Returns the time at which the cluster was read, so that alerts can detect stale data. The
 /// label keeps the series of two commands apart when node-exporter merges their files.
-fn read_at(command: &str, header: &Header) -> Metric {
+fn read_time_metric(command: &str, header: &Header) -> Gauge {
     let time = header.observed_at.as_ref().and_then(|time| time.parse::<Timestamp>().ok());
-    let series = time.map(|time| Series { value: time.as_second(), ..one([("command", command)]) });
-    Metric {
+    let series =
+        time.map(|time| Series { value: time.as_second(), ..unit_series([("command", command)]) });
+    Gauge {
         name: "gpustack_ha_read_timestamp_seconds",
         help: "When the cluster was read.",
         series: series.into_iter().collect(),
     }
 }
 
-fn one<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> Series {
+fn unit_series<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> Series {
     Series { labels: labels.map(|(name, value)| (name, value.to_owned())).to_vec(), value: 1 }
 }
 
@@ -200,13 +206,13 @@ fn one<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> Series {
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(metrics: &[Metric], out: &mut dyn Write) -> io::Result<()> {
-    for Metric { name, help, series } in metrics.iter().filter(|metric| !metric.series.is_empty()) {
+pub fn write(metrics: &[Gauge], out: &mut dyn Write) -> io::Result<()> {
+    for Gauge { name, help, series } in metrics.iter().filter(|metric| !metric.series.is_empty()) {
         writeln!(out, "# HELP {name} {help}\n# TYPE {name} gauge")?;
         for Series { labels, value } in series {
             let labels: Vec<String> = labels
                 .iter()
-                .map(|(name, value)| format!("{name}=\"{}\"", escaped(value)))
+                .map(|(name, value)| format!("{name}=\"{}\"", escape_label(value)))
                 .collect();
             let labels =
                 if labels.is_empty() { String::new() } else { format!("{{{}}}", labels.join(",")) };
@@ -217,17 +223,17 @@ pub fn write(metrics: &[Metric], out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Escapes a label value so that it cannot end the label or control a terminal.
-fn escaped(value: &str) -> String {
-    harmless(value, false).replace('\\', "\\\\").replace('"', "\\\"")
+fn escape_label(value: &str) -> String {
+    escape(value, false).replace('\\', "\\\\").replace('"', "\\\"")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::checks::{finding, object};
+    use crate::checks::{new_finding, object_ref};
     use crate::document::finding::Certainty;
 
-    fn text(metrics: &[Metric]) -> String {
+    fn render(metrics: &[Gauge]) -> String {
         let mut out = Vec::new();
         write(metrics, &mut out).unwrap();
         String::from_utf8(out).unwrap()
@@ -236,9 +242,9 @@ mod tests {
     #[test]
     fn there_is_one_series_for_each_node_and_code() {
         let of = |node: &str, name: &str, severity| {
-            let about = object("Deployment", "shop", name);
+            let about = object_ref("Deployment", "shop", name);
             let mut item =
-                finding(Code::SingleReplica, severity, Certainty::Certain, about, "it goes");
+                new_finding(Code::SingleReplica, severity, Certainty::Certain, about, "it goes");
             item.node = Some(node.to_owned());
             item
         };
@@ -255,10 +261,10 @@ mod tests {
             Some("n1") => Some(Verdict::AtRisk),
             _ => Some(Verdict::Unsafe),
         };
-        let series = causes(&findings, verdict);
-        let metric = Metric { name: "cause", help: "Why.", series };
+        let series = cause_series(&findings, verdict);
+        let metric = Gauge { name: "cause", help: "Why.", series };
         assert_eq!(
-            text(&[metric]),
+            render(&[metric]),
             "# HELP cause Why.\n# TYPE cause gauge\n\
              cause{node=\"n1\",code=\"single-replica\",namespace=\"shop\",object=\"deployment/a\"} 2\n\
              cause{node=\"n2\",code=\"single-replica\",namespace=\"shop\",object=\"deployment/d\"} 1\n"
@@ -266,14 +272,14 @@ mod tests {
     }
 
     #[test]
-    fn no_name_ends_its_label() {
-        let series = vec![one([("node", "a\"} 1\nother{x=\"\\")])];
-        let lines = text(&[Metric { name: "m", help: "", series }]);
+    fn label_values_are_escaped() {
+        let series = vec![unit_series([("node", "a\"} 1\nother{x=\"\\")])];
+        let lines = render(&[Gauge { name: "m", help: "", series }]);
         assert_eq!(lines.lines().last(), Some("m{node=\"a\\\"} 1\\\\u{a}other{x=\\\"\\\\\"} 1"));
     }
 
     #[test]
     fn a_metric_without_series_is_left_out() {
-        assert_eq!(text(&[Metric { name: "m", help: "", series: vec![] }]), "");
+        assert_eq!(render(&[Gauge { name: "m", help: "", series: vec![] }]), "");
     }
 }

@@ -2,10 +2,12 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, pluralize, sentence_start, singular_or_plural, with_period,
+};
 use crate::document::rollout::{CountRange, RolloutOutcome, RolloutPreflight, RolloutRow};
-use crate::document::words::{NAMED, agreeing, counted, opening, sentence, some_of};
-use crate::render::accepted::reminder;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
@@ -27,7 +29,7 @@ const BY_HARM: [Code; 8] = [
 impl RolloutPreflight {
     /// Returns the finding that the headline tells, among those that pass the filter.
     fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
-        let open = self.findings.iter().filter(|it| it.counts() && filter(it));
+        let open = self.findings.iter().filter(|it| it.affects_verdict() && filter(it));
         open.rev().max_by_key(|it| (it.severity, BY_HARM.iter().position(|code| *code == it.code)))
     }
 
@@ -49,14 +51,14 @@ impl RolloutPreflight {
         let down = Vec::from_iter(self.rollouts.iter().filter(is_down).map(|it| it.name.clone()));
         match self.rollouts.as_slice() {
             _ if self.unfinished() > 0 => {
-                format!("{} may not finish", counted(self.unfinished(), "rollout"))
+                format!("{} may not finish", pluralize(self.unfinished(), "rollout"))
             }
             [] => self.all_finish(),
             _ if !down.is_empty() => {
                 format!(
                     "{}, but {} may have no Ready pod for some time",
                     self.all_finish(),
-                    some_of(&down, NAMED)
+                    abbreviated_list(&down, MAX_LISTED_NAMES)
                 )
             }
             [row] if row.before > 0 => {
@@ -104,14 +106,17 @@ impl RolloutPreflight {
             it.severity != Severity::Unknown
                 && known.is_some_and(|first| first.code != it.code && first.remedy != it.remedy)
         };
-        notes.extend(self.worst(is_other).map(|it| Prose::labelled("Also", sentence(&it.message))));
-        let to_do = worst.map(|it| it.remedy.to_do()).or_else(|| reminder(&self.findings));
-        notes.extend(to_do.map(|text| Prose::labelled(TO_DO, text)));
-        notes.extend(page::origin(&self.header, wide).map(Prose::text));
+        notes.extend(
+            self.worst(is_other).map(|it| Prose::labelled("Also", with_period(&it.message))),
+        );
+        let to_do =
+            worst.map(|it| it.remedy.instruction()).or_else(|| accepted_reminder(&self.findings));
+        notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
+        notes.extend(page::describe_source(&self.header, wide).map(Prose::text));
         Headline {
             verdict: self.verdict,
             accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
-            text: sentence(&opening(&text)),
+            text: with_period(&sentence_start(&text)),
             notes,
         }
     }
@@ -135,7 +140,7 @@ impl RolloutPreflight {
                 Cell::new(afterwards(row)),
             ];
             let example = (wide && !row.nodes.is_empty())
-                .then(|| format!("for example on {}", some_of(&row.nodes, 10)));
+                .then(|| format!("for example on {}", abbreviated_list(&row.nodes, 10)));
             table.push(cells, example.into_iter().collect());
         }
         let mut rest = Vec::new();
@@ -143,8 +148,11 @@ impl RolloutPreflight {
             rest.push(format!("-o wide shows {} more.", self.rollouts.len() - shown));
         }
         if !self.unchanged.is_empty() {
-            let verb = agreeing(self.unchanged.len(), "does", "do");
-            rest.push(format!("{} {verb} not restart.", counted(self.unchanged.len(), "workload")));
+            let verb = singular_or_plural(self.unchanged.len(), "does", "do");
+            rest.push(format!(
+                "{} {verb} not restart.",
+                pluralize(self.unchanged.len(), "workload")
+            ));
         }
         let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
         std::iter::once(table.into()).chain(rest).collect()
@@ -165,7 +173,7 @@ fn down_for(row: &RolloutRow) -> String {
     match row.downtime_seconds {
         _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => String::new(),
         _ if row.after.least == 0 => "until you act".to_owned(),
-        Some(seconds) => seconds.short(),
+        Some(seconds) => seconds.format_short(),
         None => "one start".to_owned(),
     }
 }
@@ -193,14 +201,14 @@ impl Report for RolloutPreflight {
         let said = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
         let mut page = Page::new("Rollout preflight");
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
-        page.section("", [headline.into()]);
-        page.section("Rollouts", self.table(wide));
-        page.findings(&self.findings, &said, wide);
+        page.add_section("", [headline.into()]);
+        page.add_section("Rollouts", self.table(wide));
+        page.add_findings(&self.findings, &said, wide);
         if let Some(finding) = self.worst(|_| true).filter(|_| !wide) {
-            page.fix_on_top(&finding.remedy);
+            page.move_fix_to_headline(&finding.remedy);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
         page
     }
 

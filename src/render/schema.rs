@@ -14,30 +14,30 @@ use schemars::transform::{RecursiveTransform, Transform};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
-use super::accepted::Answer;
-use super::changes::Compared;
+use super::accepted::OutputDocument;
+use super::changes::DocumentWithDiff;
 use crate::cluster::files::Frame;
 use crate::cluster::shared::Shared;
 use crate::document::accelerators::Accelerators;
-use crate::document::budgets::Budgets;
+use crate::document::budgets::BudgetRows;
 use crate::document::codes::Code;
-use crate::document::control_plane::{Members, Reboot};
+use crate::document::control_plane::{ControlPlaneMembers, Reboot};
 use crate::document::downtime::Downtime;
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drain_report::DrainReport;
+use crate::document::drainer_run::{DrainerInfo, DrainerRun, OtherDrainer};
 use crate::document::drill_report::DrillReport;
-use crate::document::each::DrainPreflights;
+use crate::document::each::PerNodePreflights;
 use crate::document::explanation::Explanation;
 use crate::document::finding::NotAssessed;
 use crate::document::header::{API_VERSION, Header};
-use crate::document::hindrance::Hindrance;
-use crate::document::leases::Leases;
+use crate::document::leases::LeaseRows;
+use crate::document::no_fix_reason::NoFixReason;
 use crate::document::node_failure::{NodeFailure, NodeFailures};
-use crate::document::placement::Components;
-use crate::document::plan::{FewerReplicas, Way};
-use crate::document::preflight::{DrainPreflight, Span};
+use crate::document::placement::PlacementRows;
+use crate::document::plan::{FewerReplicas, Plan};
+use crate::document::preflight::{CountRange, DrainPreflight};
 use crate::document::rollout::RolloutPreflight;
-use crate::document::run::{DrainerInfo, DrainerRun, OtherDrainer};
 use crate::document::stuck::StuckNodes;
 use crate::document::values_lint::ValuesLint;
 use crate::document::verify::Verification;
@@ -47,36 +47,54 @@ const ID_PREFIX: &str = "urn:gpustack-ha:v1:";
 const LOCAL_REF: &str = "#/$defs/";
 
 /// Returns every schema, keyed by its file name without `.schema.json`.
-fn schemas() -> BTreeMap<&'static str, Schema> {
+fn all_schemas() -> BTreeMap<&'static str, Schema> {
     let documents = [
-        ("control-plane", output::<View<Members>>("ControlPlane", "control-plane")),
-        ("drain", output::<DrainReport>("DrainReport", "drain")),
-        ("drain-plan", output::<DrainPlan>("DrainPlan", "drain-plan")),
-        ("drain-preflight", output::<DrainPreflight>("DrainPreflight", "drain-preflight")),
+        (
+            "control-plane",
+            output_schema::<View<ControlPlaneMembers>>("ControlPlane", "control-plane"),
+        ),
+        ("drain", output_schema::<DrainReport>("DrainReport", "drain")),
+        ("drain-plan", output_schema::<DrainPlan>("DrainPlan", "drain-plan")),
+        ("drain-preflight", output_schema::<DrainPreflight>("DrainPreflight", "drain-preflight")),
         (
             "drain-preflights",
-            comparable_output::<DrainPreflights>("DrainPreflights", "drain-preflight --each"),
+            comparable_output_schema::<PerNodePreflights>(
+                "DrainPreflights",
+                "drain-preflight --each",
+            ),
         ),
-        ("drainer-run", output::<DrainerRun>("DrainerRun", "drain-preflight|drain-plan --by NAME")),
-        ("explanation", document::<Explanation>("Explanation", &printed_by("explain"))),
-        ("failover-drill", output::<DrillReport>("DrillReport", "failover-drill")),
-        ("gpu", output::<View<Accelerators>>("AcceleratorStatus", "gpu")),
-        ("leases", output::<View<Leases>>("LeaseStatus", "leases")),
-        ("node-failure", output::<NodeFailure>("NodeFailure", "node-failure")),
+        (
+            "drainer-run",
+            output_schema::<DrainerRun>("DrainerRun", "drain-preflight|drain-plan --by NAME"),
+        ),
+        (
+            "explanation",
+            document_schema::<Explanation>("Explanation", &output_description("explain")),
+        ),
+        ("failover-drill", output_schema::<DrillReport>("DrillReport", "failover-drill")),
+        ("gpu", output_schema::<View<Accelerators>>("AcceleratorStatus", "gpu")),
+        ("leases", output_schema::<View<LeaseRows>>("LeaseStatus", "leases")),
+        ("node-failure", output_schema::<NodeFailure>("NodeFailure", "node-failure")),
         (
             "node-failures",
-            comparable_output::<NodeFailures>("NodeFailures", "node-failure --each|--each-zone"),
+            comparable_output_schema::<NodeFailures>(
+                "NodeFailures",
+                "node-failure --each|--each-zone",
+            ),
         ),
-        ("pdb", output::<View<Budgets>>("BudgetStatus", "pdb")),
-        ("placement", output::<View<Components>>("Placement", "placement")),
-        ("snapshot", document::<SnapshotFile>("Snapshot", SNAPSHOT_DESCRIPTION)),
-        ("rollout-preflight", output::<RolloutPreflight>("RolloutPreflight", "rollout-preflight")),
-        ("stuck", output::<StuckNodes>("StuckNodes", "stuck")),
-        ("values-lint", output::<ValuesLint>("ValuesLint", "values lint")),
-        ("verify", comparable_output::<Verification>("Verification", "verify")),
+        ("pdb", output_schema::<View<BudgetRows>>("BudgetStatus", "pdb")),
+        ("placement", output_schema::<View<PlacementRows>>("Placement", "placement")),
+        ("snapshot", document_schema::<SnapshotFile>("Snapshot", SNAPSHOT_DESCRIPTION)),
+        (
+            "rollout-preflight",
+            output_schema::<RolloutPreflight>("RolloutPreflight", "rollout-preflight"),
+        ),
+        ("stuck", output_schema::<StuckNodes>("StuckNodes", "stuck")),
+        ("values-lint", output_schema::<ValuesLint>("ValuesLint", "values lint")),
+        ("verify", comparable_output_schema::<Verification>("Verification", "verify")),
     ];
     let mut schemas = BTreeMap::from(documents);
-    let common = common();
+    let common = common_schema();
     for schema in schemas.values_mut() {
         refer_to_common(schema, &common);
     }
@@ -88,10 +106,10 @@ fn schemas() -> BTreeMap<&'static str, Schema> {
 }
 
 /// Builds the schema that holds the definitions shared by several documents.
-fn common() -> Schema {
+fn common_schema() -> Schema {
     // These types and everything they contain become the shared definitions.
-    let all = generate::<Answer<Compared<Header>>>();
-    let more = generate::<(DrainerInfo, NotAssessed, OtherDrainer, Reboot, Span, Way)>();
+    let all = generate::<OutputDocument<DocumentWithDiff<Header>>>();
+    let more = generate::<(DrainerInfo, NotAssessed, OtherDrainer, Reboot, CountRange, Plan)>();
     let mut shared = definitions(&all);
     shared.extend(definitions(&more));
     json_schema!({
@@ -104,23 +122,23 @@ fn common() -> Schema {
 }
 
 /// Builds the schema of what `command` prints.
-fn output<T: JsonSchema>(kind: &str, command: &str) -> Schema {
-    document::<Answer<T>>(kind, &printed_by(command))
+fn output_schema<T: JsonSchema>(kind: &str, command: &str) -> Schema {
+    document_schema::<OutputDocument<T>>(kind, &output_description(command))
 }
 
 /// Builds the schema of what `command` prints, with or without `--since`.
-fn comparable_output<T: JsonSchema>(kind: &str, command: &str) -> Schema {
-    let mut schema = output::<Compared<T>>(kind, command);
+fn comparable_output_schema<T: JsonSchema>(kind: &str, command: &str) -> Schema {
+    let mut schema = output_schema::<DocumentWithDiff<T>>(kind, command);
     schema.get_mut("required").unwrap().as_array_mut().unwrap().retain(|name| name != "changes");
     schema
 }
 
-fn printed_by(command: &str) -> String {
+fn output_description(command: &str) -> String {
     format!("The output of `kubectl gpustack-ha {command} -o json`.")
 }
 
 /// Builds the schema of a top-level document, with a fixed `apiVersion` and `kind`.
-fn document<T: JsonSchema>(kind: &str, description: &str) -> Schema {
+fn document_schema<T: JsonSchema>(kind: &str, description: &str) -> Schema {
     let mut schema = generate::<T>();
     let description = format!("{description} Later versions may add fields.");
     schema.insert("title".to_owned(), json!(kind));
@@ -290,13 +308,13 @@ macro_rules! serialized_as {
 
 serialized_as!(Downtime => String);
 serialized_as!(FewerReplicas => String);
-serialized_as!(Hindrance => String);
+serialized_as!(NoFixReason => String);
 serialized_as!(Shared<Vec<String>> => Vec<String>);
 
 #[test]
 fn published_schemas_are_current() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/schema");
-    let expected: BTreeMap<String, String> = schemas()
+    let expected: BTreeMap<String, String> = all_schemas()
         .iter()
         .map(|(name, schema)| {
             (format!("{name}.schema.json"), serde_json::to_string_pretty(schema).unwrap() + "\n")
@@ -319,7 +337,7 @@ fn published_schemas_are_current() {
 
 #[test]
 fn every_field_has_a_description() {
-    for (name, mut schema) in schemas() {
+    for (name, mut schema) in all_schemas() {
         RecursiveTransform(|schema: &mut Schema| {
             let Some(Value::Object(properties)) = schema.get("properties") else { return };
             for (field, property) in properties {
@@ -333,7 +351,7 @@ fn every_field_has_a_description() {
 
 #[test]
 fn unknown_fields_are_allowed() {
-    for (name, mut schema) in schemas() {
+    for (name, mut schema) in all_schemas() {
         RecursiveTransform(|schema: &mut Schema| {
             for keyword in ["additionalProperties", "unevaluatedProperties"] {
                 assert_ne!(schema.get(keyword), Some(&json!(false)), "{name}");

@@ -1,26 +1,28 @@
 //! Renders the result of `stuck`.
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::hindrance::Hindrance;
+use crate::document::no_fix_reason::NoFixReason;
 use crate::document::outcome::DrainOutcome;
-use crate::document::stuck::{FailedNode, GivesUp, HeldNode, HeldState, StuckNodes};
-use crate::document::words::{NAMED, counted, sentence, some_of, span};
-use crate::render::accepted::reminder;
-use crate::render::node_failure::emergency;
-use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO};
-use crate::render::prometheus::{self, Metric};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, format_duration, pluralize, with_period,
+};
+use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
+use crate::render::accepted::accepted_reminder;
+use crate::render::node_failure::emergency_blocks;
+use crate::render::page::{self, Block, Headline, Page, Prose, Report, TO_DO_LABEL};
+use crate::render::plans::{self, command_block};
+use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
-use crate::render::table::{Cell, NONE, Table};
-use crate::render::ways::{self, command};
+use crate::render::table::{Cell, EMPTY_CELL, Table};
 use crate::text::shell::shell_quote;
 
-impl GivesUp {
+impl DrainerTimeout {
     /// Describes what the drainer does at its timeout and when, as a note in the table.
-    fn told(&self, node: &HeldNode) -> String {
+    fn describe(&self, node: &HeldNode) -> String {
         let when = match self.seconds {
-            Some(seconds) => format!("in {}", span(seconds)),
+            Some(seconds) => format!("in {}", format_duration(seconds)),
             None => format!("at {}", self.at),
         };
         let what = match self.then {
@@ -35,21 +37,21 @@ impl GivesUp {
 impl Report for StuckNodes {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Nodes being drained");
-        page.section("", [headline(self, wide).into()]);
-        page.section("Nodes", nodes(self, wide));
+        page.add_section("", [headline(self, wide).into()]);
+        page.add_section("Nodes", node_blocks(self, wide));
         for node in self.nodes.iter().filter(|node| node.state == HeldState::Stuck) {
-            page.section("What to do", way_out(node, wide));
+            page.add_section("What to do", plan_blocks(node, wide));
         }
         for node in &self.failed_nodes {
-            page.section("Failed nodes", failed_node(node, wide));
+            page.add_section("Failed nodes", failed_node_blocks(node, wide));
         }
-        page.section("Forgotten", fixes(self));
+        page.add_section("Forgotten", fix_blocks(self));
         if wide {
-            page.findings(&self.findings, "", wide);
+            page.add_findings(&self.findings, "", wide);
         }
-        page.not_assessed(&self.not_assessed);
+        page.add_not_assessed(&self.not_assessed);
         if !self.nodes.is_empty() {
-            page.assumed(&self.header.assumed);
+            page.add_assumptions(&self.header.assumed);
         }
         page
     }
@@ -59,8 +61,8 @@ impl Report for StuckNodes {
         self.nodes.iter().map(|node| format!("node/{}", node.node)).collect()
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
-        Some(prometheus::held(self))
+    fn metrics(&self) -> Option<Vec<Gauge>> {
+        Some(prometheus::stuck_metrics(self))
     }
 
     fn findings(&self) -> Option<&[Finding]> {
@@ -68,14 +70,16 @@ impl Report for StuckNodes {
     }
 }
 
-fn of(doc: &StuckNodes, state: HeldState) -> Vec<String> {
+fn nodes_in_state(doc: &StuckNodes, state: HeldState) -> Vec<String> {
     let nodes = doc.nodes.iter().filter(|node| node.state == state);
     nodes.map(|node| node.node.clone()).collect()
 }
 
 fn headline(doc: &StuckNodes, wide: bool) -> Headline {
-    let (stuck, forgotten) = (of(doc, HeldState::Stuck), of(doc, HeldState::Forgotten));
-    let (unknown, broken) = (of(doc, HeldState::Unknown), of(doc, HeldState::BrokenOff));
+    let (stuck, forgotten) =
+        (nodes_in_state(doc, HeldState::Stuck), nodes_in_state(doc, HeldState::Forgotten));
+    let (unknown, broken) =
+        (nodes_in_state(doc, HeldState::Unknown), nodes_in_state(doc, HeldState::BrokenOff));
     let reason = doc.findings.iter().find(|finding| finding.node.as_ref() == stuck.first());
     let mut said = Vec::new();
     match (stuck.as_slice(), reason) {
@@ -86,14 +90,14 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         }
         _ => said.push(format!(
             "{} are stuck: {}",
-            counted(stuck.len(), "node"),
-            some_of(&stuck, NAMED)
+            pluralize(stuck.len(), "node"),
+            abbreviated_list(&stuck, MAX_LISTED_NAMES)
         )),
     }
     let mut more = |nodes: &[String], one: &str, many: &str| match nodes {
         [] => {}
         [only] => said.push(format!("{only} {one}")),
-        several => said.push(format!("{} {many}", some_of(several, NAMED))),
+        several => said.push(format!("{} {many}", abbreviated_list(several, MAX_LISTED_NAMES))),
     };
     let goes_on = doc
         .header
@@ -102,7 +106,7 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         .filter(|provided| provided.outcome == Some(DrainOutcome::Finishes));
     match goes_on {
         Some(provided) => {
-            let can = format!("can be drained, provided that {}", provided.conditions());
+            let can = format!("can be drained, provided that {}", provided.describe_conditions());
             more(&unknown, &can, &can);
         }
         None => more(&unknown, "may be stuck", "may be stuck"),
@@ -127,39 +131,39 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         said => said.join(". "),
     };
     let mut notes = Vec::new();
-    if let Some(text) = reminder(&doc.findings).or(to_do(doc)) {
-        notes.push(Prose::labelled(TO_DO, text));
+    if let Some(text) = accepted_reminder(&doc.findings).or(to_do_text(doc)) {
+        notes.push(Prose::labelled(TO_DO_LABEL, text));
     }
-    notes.extend(page::origin(&doc.header, wide).map(Prose::text));
+    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
     Headline {
         verdict: doc.verdict,
-        accepted: accepted(&doc.findings).next().is_some(),
-        text: sentence(&text),
+        accepted: accepted_findings(&doc.findings).next().is_some(),
+        text: with_period(&text),
         notes,
     }
 }
 
-fn to_do(doc: &StuckNodes) -> Option<String> {
+fn to_do_text(doc: &StuckNodes) -> Option<String> {
     let stuck = || doc.nodes.iter().filter(|node| node.state == HeldState::Stuck);
     if stuck().any(|node| !node.ways.is_empty()) {
-        let first = ways::repair_first(&doc.findings).unwrap_or_default();
+        let first = plans::repair_prefix(&doc.findings).unwrap_or_default();
         return Some(format!("{first}run the commands below. The drain then continues."));
     }
     let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
     if let Some(finding) = open {
-        return Some(finding.remedy.to_do());
+        return Some(finding.remedy.instruction());
     }
-    let broken = of(doc, HeldState::BrokenOff);
+    let broken = nodes_in_state(doc, HeldState::BrokenOff);
     let node = broken.first()?;
     Some(format!("drain {node} once more, or uncordon it: nothing holds its pods."))
 }
 
 /// Number of nodes above which the table shows only those that need attention.
-const MANY: usize = 10;
+const MAX_SHOWN_NODES: usize = 10;
 
-fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
+fn node_blocks(doc: &StuckNodes, wide: bool) -> Vec<Block> {
     let mut table = Table::new(&["NODE", "STATE", "SINCE", "BY", "PODS LEFT"], 3);
-    let all = wide || doc.nodes.len() <= MANY;
+    let all = wide || doc.nodes.len() <= MAX_SHOWN_NODES;
     let shown = |node: &&HeldNode| all || node.state <= HeldState::Forgotten;
     for node in doc.nodes.iter().filter(shown) {
         let tint = match node.state {
@@ -177,9 +181,9 @@ fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
         let cells = vec![
             Cell::new(&node.node),
             Cell::new(node.state.as_str()).tinted(tint),
-            Cell::new(since(node)),
+            Cell::new(held_for(node)),
             Cell::new(node.who.as_deref().unwrap_or("?")),
-            Cell::new(if node.left.is_empty() { NONE } else { &left }),
+            Cell::new(if node.left.is_empty() { EMPTY_CELL } else { &left }),
         ];
         // Pods that remain for the same reason share one line.
         let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
@@ -192,32 +196,33 @@ fn nodes(doc: &StuckNodes, wide: bool) -> Vec<Block> {
                 None => reasons.push((why, vec![name])),
             }
         }
-        let below =
-            reasons.into_iter().map(|(why, pods)| format!("{}: {why}", some_of(&pods, NAMED)));
-        let ends = node.gives_up.as_ref().map(|end| end.told(node));
+        let below = reasons
+            .into_iter()
+            .map(|(why, pods)| format!("{}: {why}", abbreviated_list(&pods, MAX_LISTED_NAMES)));
+        let ends = node.gives_up.as_ref().map(|end| end.describe(node));
         table.push(cells, below.chain(ends).collect());
     }
     let left = doc.nodes.len() - doc.nodes.iter().filter(shown).count();
     let mut blocks = vec![table.into()];
     if left > 0 {
-        let text = format!("{} more: -o wide lists each.", counted(left, "node"));
+        let text = format!("{} more: -o wide lists each.", pluralize(left, "node"));
         blocks.push(Prose::text(text).into());
     }
     blocks
 }
 
 /// Returns how long the node has been held, or the start time if the snapshot has no timestamp.
-fn since(node: &HeldNode) -> String {
+fn held_for(node: &HeldNode) -> String {
     match (&node.since, node.seconds) {
-        (_, Some(seconds)) => span(seconds),
+        (_, Some(seconds)) => format_duration(seconds),
         (Some(time), None) => time.clone(),
         (None, None) => "?".to_owned(),
     }
 }
 
 /// Lists what waits for a failed node, and the commands that release it.
-fn failed_node(node: &FailedNode, wide: bool) -> Vec<Block> {
-    let shown = if wide { node.waiting.len() } else { node.waiting.len().min(MANY) };
+fn failed_node_blocks(node: &FailedNode, wide: bool) -> Vec<Block> {
+    let shown = if wide { node.waiting.len() } else { node.waiting.len().min(MAX_SHOWN_NODES) };
     let mut table = Table::new(&["NODE", "POD", "WHY"], 2);
     for pod in &node.waiting[..shown] {
         let name = Cell::new(format!("{}/{}", pod.namespace, pod.pod));
@@ -226,40 +231,44 @@ fn failed_node(node: &FailedNode, wide: bool) -> Vec<Block> {
     }
     let mut blocks = vec![table.into()];
     if shown < node.waiting.len() {
-        let more = counted(node.waiting.len() - shown, "pod");
+        let more = pluralize(node.waiting.len() - shown, "pod");
         blocks.push(Prose::text(format!("{more} more: -o wide lists each.")).into());
     }
-    blocks.extend(emergency("To release them", &node.emergency_steps, &node.after_repair));
+    blocks.extend(emergency_blocks("To release them", &node.emergency_steps, &node.after_repair));
     blocks
 }
 
-fn way_out(node: &HeldNode, wide: bool) -> Vec<Block> {
+fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     let shown = if wide { node.ways.len() } else { 1 };
     for way in node.ways.iter().take(shown) {
         blocks.push(
-            Prose::text(format!("With these commands for {}, {}", node.node, ways::result(way)))
-                .into(),
+            Prose::text(format!(
+                "With these commands for {}, {}",
+                node.node,
+                plans::describe_result(way)
+            ))
+            .into(),
         );
-        blocks.extend(ways::chained(&way.before, None));
-        blocks.extend(ways::overlap(way));
+        blocks.extend(plans::chain_commands(&way.before, None));
+        blocks.extend(plans::restart_note(way));
         if node.by.is_none_or(|by| by == "kubectl") {
             blocks.push(Prose::text("If kubectl drain does not run any more:").into());
-            blocks.push(command(&way.drain_command));
+            blocks.push(command_block(&way.drain_command));
         }
-        blocks.extend(ways::afterwards(&way.after));
+        blocks.extend(plans::cleanup_blocks(&way.after));
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {
-        let reasons = Vec::from_iter(node.no_way_out.iter().map(Hindrance::to_string)).join("; ");
+        let reasons = Vec::from_iter(node.no_way_out.iter().map(NoFixReason::to_string)).join("; ");
         blocks.push(
-            Prose::labelled(format!("No way out for {}", node.node), sentence(&reasons)).into(),
+            Prose::labelled(format!("No way out for {}", node.node), with_period(&reasons)).into(),
         );
     }
     blocks
 }
 
 /// Returns the remedies for nodes without a plan. All forgotten nodes share one command.
-fn fixes(doc: &StuckNodes) -> Vec<Block> {
+fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     let helped = |finding: &&Finding| {
         let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());
         !nodes.any(|node| Some(&node.node) == finding.node.as_ref())
@@ -270,15 +279,15 @@ fn fixes(doc: &StuckNodes) -> Vec<Block> {
     let mut blocks = Vec::new();
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
-        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.alone())).into());
-        blocks.push(command(line));
+        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.standalone_text())).into());
+        blocks.push(command_block(line));
     }
     if let [first, rest @ ..] = forgotten.as_slice()
         && let Some(line) = &first.remedy.command
     {
         let names = rest.iter().map(|finding| format!(" {}", shell_quote(&finding.object.name)));
         blocks.push(Prose::text("If the work is over:").into());
-        blocks.push(command(format!("{line}{}", names.collect::<String>())));
+        blocks.push(command_block(format!("{line}{}", names.collect::<String>())));
     }
     blocks
 }

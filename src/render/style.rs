@@ -37,10 +37,10 @@ pub enum Tint {
 
 impl Style {
     /// Maximum width of prose, because longer lines are hard to read.
-    pub const PROSE: usize = 120;
+    pub const MAX_PROSE_WIDTH: usize = 120;
 
     /// Minimum width that the layout supports.
-    const NARROWEST: usize = 40;
+    const MIN_WIDTH: usize = 40;
 
     /// Detects the style for stdout. `ColorChoice::Auto` checks the terminal, `NO_COLOR`,
     /// `CLICOLOR`, `CLICOLOR_FORCE` and `TERM`. The width comes from `COLUMNS` or the terminal, and
@@ -62,7 +62,7 @@ impl Style {
             None => terminal_size::terminal_size_of(&stdout)
                 .map_or(100, |(terminal_size::Width(columns), _)| columns.into()),
         };
-        Self { color, width: width.max(Self::NARROWEST), ascii, headers }
+        Self { color, width: width.max(Self::MIN_WIDTH), ascii, headers }
     }
 
     /// Colors a line of a command, if color is enabled.
@@ -88,7 +88,7 @@ impl Style {
 
 impl Tint {
     /// Returns a verdict's color. A `safe` verdict with accepted findings is not green.
-    pub const fn of(verdict: Verdict, accepted: bool) -> Self {
+    pub const fn for_verdict(verdict: Verdict, accepted: bool) -> Self {
         match verdict {
             Verdict::Safe if !accepted => Self::Good,
             Verdict::Safe | Verdict::AtRisk => Self::Risk,

@@ -8,12 +8,12 @@
 use std::io::{self, Write};
 
 use crate::render::style::{Style, Tint};
-use crate::text::{cut_middle, harmless, width, wrap};
+use crate::text::{escape, truncate_middle, width, wrap};
 
 /// Placeholder for an empty cell.
-pub const NONE: &str = "<none>";
+pub const EMPTY_CELL: &str = "<none>";
 
-const GAP: usize = 3;
+const COLUMN_GAP: usize = 3;
 const INDENT: usize = 3;
 
 /// A table cell.
@@ -25,10 +25,10 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Creates a cell. Empty text is shown as [`NONE`].
+    /// Creates a cell. Empty text is shown as [`EMPTY_CELL`].
     pub fn new(text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { text: if text.is_empty() { NONE.to_owned() } else { text }, tint: None }
+        Self { text: if text.is_empty() { EMPTY_CELL.to_owned() } else { text }, tint: None }
     }
 
     /// Sets the cell's color.
@@ -43,16 +43,16 @@ pub struct Row {
     /// One cell per header.
     pub cells: Vec<Cell>,
     /// Notes printed below the row.
-    pub below: Vec<String>,
+    pub notes: Vec<String>,
     /// Whether the next row has the same notes, so that they can be printed once for both.
-    pub like_next: bool,
+    pub shares_notes_with_next: bool,
 }
 
 /// A table that adapts its layout to the terminal width.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     headers: Vec<&'static str>,
-    fixed: usize,
+    fixed_columns: usize,
     /// Headers of the columns that a narrow terminal drops, in that order.
     optional: &'static [&'static str],
     rows: Vec<Row>,
@@ -69,7 +69,7 @@ impl Table {
     pub fn new(headers: &[&'static str], fixed: usize) -> Self {
         Self {
             headers: headers.to_vec(),
-            fixed: fixed.clamp(1, headers.len().max(1)),
+            fixed_columns: fixed.clamp(1, headers.len().max(1)),
             optional: &[],
             rows: Vec::new(),
         }
@@ -82,13 +82,13 @@ impl Table {
 
     /// Adds a row. Each entry of `below` is printed on its own line under the row.
     pub fn push(&mut self, cells: Vec<Cell>, below: Vec<String>) {
-        self.rows.push(Row { cells, below, like_next: false });
+        self.rows.push(Row { cells, notes: below, shares_notes_with_next: false });
     }
 
     /// Adds a row. If consecutive rows have the same notes, they are printed only below the last.
-    pub fn push_sharing(&mut self, cells: Vec<Cell>, below: Vec<String>) {
+    pub fn push_with_shared_notes(&mut self, cells: Vec<Cell>, below: Vec<String>) {
         if let Some(last) = self.rows.last_mut() {
-            last.like_next = last.below == below;
+            last.shares_notes_with_next = last.notes == below;
         }
         self.push(cells, below);
     }
@@ -97,7 +97,7 @@ impl Table {
     pub fn drop_empty_columns(&mut self) {
         for column in (1..self.headers.len()).rev() {
             let mut cells = self.rows.iter().filter_map(|row| row.cells.get(column));
-            if cells.all(|cell| [NONE, "-", "?"].contains(&cell.text.as_str())) {
+            if cells.all(|cell| [EMPTY_CELL, "-", "?"].contains(&cell.text.as_str())) {
                 self.remove_column(column);
             }
         }
@@ -105,7 +105,7 @@ impl Table {
 
     fn remove_column(&mut self, column: usize) {
         self.headers.remove(column);
-        self.fixed -= usize::from(column < self.fixed);
+        self.fixed_columns -= usize::from(column < self.fixed_columns);
         for row in self.rows.iter_mut().filter(|row| column < row.cells.len()) {
             row.cells.remove(column);
         }
@@ -128,7 +128,7 @@ impl Table {
     /// # Errors
     /// Fails if writing to `out` fails.
     pub fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-        let rows = self.rows.iter().map(|row| row.harmless(style.ascii)).collect();
+        let rows = self.rows.iter().map(|row| row.escaped(style.ascii)).collect();
         let mut table = Self { headers: self.headers.clone(), rows, ..*self };
         for optional in self.optional {
             if total_width(&table.widths()) <= style.width {
@@ -145,7 +145,7 @@ impl Table {
         let layout = self.layout(style.width);
         if style.headers {
             let headers: Vec<Cell> = self.headers.iter().map(|header| Cell::new(*header)).collect();
-            layout.write(&headers.iter().collect::<Vec<_>>(), style, out)?;
+            layout.write_row(&headers.iter().collect::<Vec<_>>(), style, out)?;
         }
         for row in &self.rows {
             let mut standing = Vec::new();
@@ -154,13 +154,13 @@ impl Table {
                 // Only the last column moves an overlong cell below the row instead of truncating
                 // it.
                 let fits = layout.widths.get(index).is_some_and(|columns| {
-                    index < self.fixed
+                    index < self.fixed_columns
                         || index + 1 < layout.widths.len()
                         || width(&cell.text) <= *columns
                 });
                 if fits {
                     standing.push(cell);
-                } else if cell.text != NONE && cell.text != "-" {
+                } else if cell.text != EMPTY_CELL && cell.text != "-" {
                     moved.push(format!(
                         "{}: {}",
                         self.headers
@@ -170,11 +170,13 @@ impl Table {
                     ));
                 }
             }
-            layout.write(&standing, style, out)?;
+            layout.write_row(&standing, style, out)?;
             let moved = (!moved.is_empty()).then(|| moved.join("; "));
-            let below = row.below.iter().filter(|_| !row.like_next);
+            let below = row.notes.iter().filter(|_| !row.shares_notes_with_next);
             for text in moved.iter().chain(below) {
-                for line in wrap(text, style.width.min(Style::PROSE).saturating_sub(INDENT)) {
+                for line in
+                    wrap(text, style.width.min(Style::MAX_PROSE_WIDTH).saturating_sub(INDENT))
+                {
                     writeln!(out, "{:INDENT$}{line}", "")?;
                 }
             }
@@ -198,11 +200,11 @@ impl Table {
         let mut widths = self.widths();
         while total_width(&widths) > available && widths.len() > 1 {
             let last = widths.len() - 1;
-            let room = available.saturating_sub(total_width(&widths[..last]) + GAP);
+            let room = available.saturating_sub(total_width(&widths[..last]) + COLUMN_GAP);
             // If at least half of the cells fit, move only the long ones. Otherwise move the
             // column.
             let fitting = self.cell_widths(last).filter(|columns| *columns <= room).count();
-            if last >= self.fixed
+            if last >= self.fixed_columns
                 && room >= width(self.headers[last])
                 && fitting * 2 >= self.rows.len()
             {
@@ -219,35 +221,32 @@ impl Table {
 }
 
 fn total_width(widths: &[usize]) -> usize {
-    widths.iter().sum::<usize>() + GAP * widths.len().saturating_sub(1)
+    widths.iter().sum::<usize>() + COLUMN_GAP * widths.len().saturating_sub(1)
 }
 
 impl Row {
-    fn harmless(&self, ascii: bool) -> Self {
+    fn escaped(&self, ascii: bool) -> Self {
         Self {
             cells: self
                 .cells
                 .iter()
-                .map(|cell| Cell {
-                    text: harmless(&cell.text, ascii).into_owned(),
-                    tint: cell.tint,
-                })
+                .map(|cell| Cell { text: escape(&cell.text, ascii).into_owned(), tint: cell.tint })
                 .collect(),
-            below: self.below.iter().map(|text| harmless(text, ascii).into_owned()).collect(),
-            like_next: self.like_next,
+            notes: self.notes.iter().map(|text| escape(text, ascii).into_owned()).collect(),
+            shares_notes_with_next: self.shares_notes_with_next,
         }
     }
 }
 
 impl Layout {
-    fn write(&self, cells: &[&Cell], style: &Style, out: &mut dyn Write) -> io::Result<()> {
+    fn write_row(&self, cells: &[&Cell], style: &Style, out: &mut dyn Write) -> io::Result<()> {
         let mut line = String::new();
         let mut blanks = 0;
         for (cell, columns) in cells.iter().zip(&self.widths) {
-            let text = cut_middle(&cell.text, *columns, style.ascii);
+            let text = truncate_middle(&cell.text, *columns, style.ascii);
             line.extend(std::iter::repeat_n(' ', blanks));
             line.push_str(&style.paint(&text, cell.tint));
-            blanks = columns - width(&text).min(*columns) + GAP;
+            blanks = columns - width(&text).min(*columns) + COLUMN_GAP;
         }
         writeln!(out, "{line}")
     }
@@ -276,7 +275,7 @@ mod tests {
         table
     }
 
-    fn shown(table: &Table, width: usize, headers: bool) -> String {
+    fn render(table: &Table, width: usize, headers: bool) -> String {
         let mut out = Vec::new();
         table.write(&Style { color: false, width, ascii: false, headers }, &mut out).unwrap();
         String::from_utf8(out).unwrap()
@@ -284,23 +283,23 @@ mod tests {
 
     #[test]
     fn looks_like_kubectl() {
-        insta::assert_snapshot!(shown(&table(), usize::MAX, true));
+        insta::assert_snapshot!(render(&table(), usize::MAX, true));
     }
 
     #[test]
     fn a_long_text_goes_below_its_row() {
-        insta::assert_snapshot!(shown(&table(), 100, true));
+        insta::assert_snapshot!(render(&table(), 100, true));
     }
 
     #[test]
     fn columns_go_below_from_the_right() {
-        insta::assert_snapshot!(shown(&table(), 60, true));
+        insta::assert_snapshot!(render(&table(), 60, true));
     }
 
     #[test]
     fn names_and_headers_are_not_cut() {
         for width in 45..140 {
-            let text = shown(&table(), width, true);
+            let text = render(&table(), width, true);
             assert!(!text.contains('…'), "{text}");
             assert!(text.contains("gpustack-operator-worker-645ff7d7c5-dv2rt"), "{text}");
         }
@@ -309,22 +308,22 @@ mod tests {
     #[test]
     fn an_optional_column_is_dropped_only_if_needed() {
         let table = table().optional(&["BUDGET"]);
-        assert!(shown(&table, 200, true).contains("BUDGET"));
-        let narrow = shown(&table, 100, true).to_lowercase();
+        assert!(render(&table, 200, true).contains("BUDGET"));
+        let narrow = render(&table, 100, true).to_lowercase();
         assert!(!narrow.contains("budget") && !narrow.contains("replacement:"), "{narrow}");
     }
 
     #[test]
-    fn no_line_is_wider() {
+    fn no_line_exceeds_the_width() {
         for width in 20..140 {
-            for line in shown(&table(), width, true).lines() {
+            for line in render(&table(), width, true).lines() {
                 assert!(super::width(line) <= width, "{width}: {line}");
             }
         }
     }
 
     #[test]
-    fn colours_take_no_room() {
+    fn colors_do_not_affect_widths() {
         let mut plain = Table::new(&["A", "B"], 1);
         plain.push(vec![Cell::new("stuck").tinted(Some(Tint::Bad)), Cell::new("x")], vec![]);
         let mut out = Vec::new();

@@ -3,41 +3,41 @@
 use std::io::{self, Write};
 
 use crate::document::finding::Severity;
-use crate::render::page::{Block, Headline, Item, Page, Prose};
+use crate::render::page::{Block, FindingItem, Headline, Page, Prose};
 use crate::render::style::{Style, Tint};
-use crate::text::manual::{Part, parts};
-use crate::text::{harmless, shell, width, wrap, wrap_command};
+use crate::text::markdown::{MarkdownBlock, parse_blocks};
+use crate::text::{escape, shell, width, wrap, wrap_command};
 
 /// Indentation of a finding's body, which is also the width of the severity column.
-const BODY: usize = 9;
+const BODY_INDENT: usize = 9;
 /// Width of one indentation level.
-const STEP: usize = 3;
+const INDENT_WIDTH: usize = 3;
 /// Indentation that sets a command apart from prose.
-const COMMAND: &str = "  ";
+const COMMAND_INDENT: &str = "  ";
 /// Indentation of code blocks.
-const CODE: usize = 4;
+const CODE_INDENT: usize = 4;
 /// Minimum width for wrapping a title beside its code. With less, the title goes on the next line.
-const ROOM: usize = 40;
+const MIN_TITLE_WIDTH: usize = 40;
 /// Length above which a label gets its own line if the text does not fit beside it.
-const LABEL: usize = 15;
+const MAX_INLINE_LABEL: usize = 15;
 
 /// Writes the page. Sections are separated by blank lines, and their headings are omitted.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
 pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
-    let mut terminal = Terminal { style, out };
-    let shown = |block: &Block| !matches!(block, Block::Task(_) | Block::Ticket(_));
+    let mut terminal = TerminalWriter { style, out };
+    let shown = |block: &Block| !matches!(block, Block::Task(_) | Block::TicketOnly(_));
     let sections = page.sections.iter().filter(|section| section.blocks.iter().any(shown));
     for (index, section) in sections.enumerate() {
         if index > 0 {
             writeln!(terminal.out)?;
         }
         for (place, block) in section.blocks.iter().enumerate() {
-            if stands_apart(&section.blocks, place) {
+            if needs_blank_line(&section.blocks, place) {
                 writeln!(terminal.out)?;
             }
-            terminal.block(block)?;
+            terminal.write_block(block)?;
         }
     }
     Ok(())
@@ -53,7 +53,7 @@ pub fn fits_on_one_screen(page: &Page) -> bool {
 
 /// Returns whether a block needs a blank line above it. Each list of commands forms one paragraph
 /// with its introduction, so that copying a paragraph copies commands that belong together.
-fn stands_apart(blocks: &[Block], place: usize) -> bool {
+fn needs_blank_line(blocks: &[Block], place: usize) -> bool {
     let Some(above) = place.checked_sub(1) else { return false };
     let listed = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
     let command = |block: &Block| matches!(block, Block::Command { .. });
@@ -76,77 +76,87 @@ pub const fn severity_tint(severity: Severity) -> Tint {
 }
 
 pub const fn headline_tint(headline: &Headline) -> Tint {
-    Tint::of(headline.verdict, headline.accepted)
+    Tint::for_verdict(headline.verdict, headline.accepted)
 }
 
-struct Terminal<'a> {
+struct TerminalWriter<'a> {
     style: &'a Style,
     out: &'a mut dyn Write,
 }
 
-impl Terminal<'_> {
-    fn block(&mut self, block: &Block) -> io::Result<()> {
+impl TerminalWriter<'_> {
+    fn write_block(&mut self, block: &Block) -> io::Result<()> {
         match block {
-            Block::Headline(headline) => self.headline(headline),
-            Block::Findings(items) => self.findings(items),
+            Block::Headline(headline) => self.write_headline(headline),
+            Block::Findings(items) => self.write_findings(items),
             Block::Table(table) => table.write(self.style, self.out),
-            Block::Prose(prose) => self.prose(0, prose),
+            Block::Prose(prose) => self.write_prose(0, prose),
             Block::Grid { grid, list } => {
                 // A grid means nothing without its headers.
                 if self.style.headers && grid.write(self.style, self.out)? {
                     return Ok(());
                 }
-                list.iter().try_for_each(|block| self.block(block))
+                list.iter().try_for_each(|block| self.write_block(block))
             }
-            Block::Command { label, command } if label.is_empty() => self.command(COMMAND, command),
-            Block::Command { label, command } => self.command(&with_colon(label), command),
-            Block::Manual(text) => self.manual(text),
-            Block::Task(_) | Block::Ticket(_) => Ok(()),
+            Block::Command { label, command } if label.is_empty() => {
+                self.write_command(COMMAND_INDENT, command)
+            }
+            Block::Command { label, command } => self.write_command(&with_colon(label), command),
+            Block::Markdown(text) => self.write_markdown(text),
+            Block::Task(_) | Block::TicketOnly(_) => Ok(()),
         }
     }
 
     /// Writes built-in Markdown, with blank lines between parts but not between list items.
-    fn manual(&mut self, text: &str) -> io::Result<()> {
+    fn write_markdown(&mut self, text: &str) -> io::Result<()> {
         let mut before = None;
-        for part in parts(text) {
-            let item = matches!(part, Part::Item(_));
+        for part in parse_blocks(text) {
+            let item = matches!(part, MarkdownBlock::Item(_));
             if before.is_some_and(|before| !(before && item)) {
                 writeln!(self.out)?;
             }
             before = Some(item);
             match part {
-                Part::Heading(heading) => writeln!(self.out, "{}", heading.to_uppercase())?,
-                Part::Text(text) => self.lines("", None, &text)?,
-                Part::Item(text) => self.lines("- ", None, &text)?,
-                Part::Code(text) => text.lines().try_for_each(|line| self.code(line))?,
+                MarkdownBlock::Heading(heading) => {
+                    writeln!(self.out, "{}", heading.to_uppercase())?
+                }
+                MarkdownBlock::Text(text) => self.write_wrapped("", None, &text)?,
+                MarkdownBlock::Item(text) => self.write_wrapped("- ", None, &text)?,
+                MarkdownBlock::Code(text) => {
+                    text.lines().try_for_each(|line| self.write_code(line))?
+                }
             }
         }
         Ok(())
     }
 
-    fn headline(&mut self, headline: &Headline) -> io::Result<()> {
-        let label = format!("{:<BODY$}", headline.word());
-        self.lines(&label, Some(headline_tint(headline)), &headline.text)?;
-        headline.notes.iter().try_for_each(|note| self.prose(BODY, note))
+    fn write_headline(&mut self, headline: &Headline) -> io::Result<()> {
+        let label = format!("{:<BODY_INDENT$}", headline.label());
+        self.write_wrapped(&label, Some(headline_tint(headline)), &headline.text)?;
+        headline.notes.iter().try_for_each(|note| self.write_prose(BODY_INDENT, note))
     }
 
-    fn prose(&mut self, indent: usize, prose: &Prose) -> io::Result<()> {
-        let indent = indent + STEP * prose.depth;
-        self.lines(&format!("{:indent$}{}", "", with_colon(&prose.label)), None, &prose.text)
+    fn write_prose(&mut self, indent: usize, prose: &Prose) -> io::Result<()> {
+        let indent = indent + INDENT_WIDTH * prose.depth;
+        self.write_wrapped(
+            &format!("{:indent$}{}", "", with_colon(&prose.label)),
+            None,
+            &prose.text,
+        )
     }
 
     /// Writes a label and its text with a hanging indent. If the label is long and the text does
     /// not fit beside it, the text starts on the next line.
-    fn lines(&mut self, label: &str, tint: Option<Tint>, text: &str) -> io::Result<()> {
-        let text = harmless(text, self.style.ascii);
-        let label = harmless(label, self.style.ascii);
+    fn write_wrapped(&mut self, label: &str, tint: Option<Tint>, text: &str) -> io::Result<()> {
+        let text = escape(text, self.style.ascii);
+        let label = escape(label, self.style.ascii);
         let mut indent = width(&label);
         let blanks = label.len() - label.trim_start().len();
         let mut start = format!("{:blanks$}{}", "", self.style.paint(label.trim_start(), tint));
-        let columns = self.style.width.min(Style::PROSE);
-        if indent > blanks + LABEL && indent + width(&text) > columns {
+        let columns = self.style.width.min(Style::MAX_PROSE_WIDTH);
+        if indent > blanks + MAX_INLINE_LABEL && indent + width(&text) > columns {
             writeln!(self.out, "{}", start.trim_end())?;
-            indent = blanks + STEP;
+            indent = blanks + INDENT_WIDTH;
             start = " ".repeat(indent);
         }
         for line in wrap(&text, columns.saturating_sub(indent)) {
@@ -157,9 +167,9 @@ impl Terminal<'_> {
     }
 
     /// Writes a line of code, wrapping it only if it is too long.
-    fn code(&mut self, line: &str) -> io::Result<()> {
+    fn write_code(&mut self, line: &str) -> io::Result<()> {
         let text = line.trim_start();
-        let indent = CODE + line.len() - text.len();
+        let indent = CODE_INDENT + line.len() - text.len();
         let room = self.style.width.saturating_sub(indent);
         let lines = match width(text) {
             0 => vec![String::new()],
@@ -174,9 +184,9 @@ impl Terminal<'_> {
     }
 
     /// Writes a label and a command, wrapped so that the command can still be pasted.
-    fn command(&mut self, label: &str, text: &str) -> io::Result<()> {
-        let text = shell::shown(text, self.style.ascii);
-        let mut start = harmless(label, self.style.ascii).into_owned();
+    fn write_command(&mut self, label: &str, text: &str) -> io::Result<()> {
+        let text = shell::escape_command(text, self.style.ascii);
+        let mut start = escape(label, self.style.ascii).into_owned();
         let indent = width(&start);
         for line in wrap_command(&text, self.style.width.saturating_sub(indent)) {
             writeln!(self.out, "{start}{}", self.style.paint_command(&line))?;
@@ -185,50 +195,52 @@ impl Terminal<'_> {
         Ok(())
     }
 
-    fn findings(&mut self, items: &[Item]) -> io::Result<()> {
+    fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
         let codes = items.iter().map(|item| item.code.as_str().len()).max().unwrap_or(0);
         for item in items {
-            self.title(item, codes)?;
+            self.write_title(item, codes)?;
             if let Some(place) = &item.location {
-                for line in
-                    place.excerpt.lines(self.style.width.min(Style::PROSE) - BODY, self.style.ascii)
-                {
-                    writeln!(self.out, "{:BODY$}{line}", "")?;
+                for line in place.excerpt.render(
+                    self.style.width.min(Style::MAX_PROSE_WIDTH) - BODY_INDENT,
+                    self.style.ascii,
+                ) {
+                    writeln!(self.out, "{:BODY_INDENT$}{line}", "")?;
                 }
             }
-            self.lines(&" ".repeat(BODY), None, &item.message)?;
-            self.remedy(item)?;
+            self.write_wrapped(&" ".repeat(BODY_INDENT), None, &item.message)?;
+            self.write_remedy(item)?;
             if !item.why.is_empty() {
-                self.lines(&format!("{:BODY$}why: ", ""), None, &item.why)?;
+                self.write_wrapped(&format!("{:BODY_INDENT$}why: ", ""), None, &item.why)?;
             }
             for fact in &item.facts {
-                self.lines(&format!("{:BODY$}- ", ""), None, fact)?;
+                self.write_wrapped(&format!("{:BODY_INDENT$}- ", ""), None, fact)?;
             }
             if let Some(meaning) = item.meaning {
-                self.lines(
-                    &format!("{:BODY$}{}: ", "", item.code.as_str()),
+                self.write_wrapped(
+                    &format!("{:BODY_INDENT$}{}: ", "", item.code.as_str()),
                     Some(Tint::Faint),
                     meaning,
                 )?;
             }
             if let Some(command) = &item.explain {
-                self.command(&format!("{:BODY$}more: ", ""), command)?;
+                self.write_command(&format!("{:BODY_INDENT$}more: ", ""), command)?;
             }
         }
         Ok(())
     }
 
     /// Writes a finding's first line. The subject moves to the next line if it does not fit.
-    fn title(&mut self, item: &Item, codes: usize) -> io::Result<()> {
+    fn write_title(&mut self, item: &FindingItem, codes: usize) -> io::Result<()> {
         let code = item.code.as_str();
-        let text = harmless(&item.subject, self.style.ascii).into_owned();
+        let text = escape(&item.subject, self.style.ascii).into_owned();
         let tint = if item.accepted { Tint::Faint } else { severity_tint(item.severity) };
-        let severity = self.style.paint(&format!("{:<BODY$}", item.severity.as_str()), Some(tint));
-        let indent = BODY + codes + 2;
-        let room = self.style.width.min(Style::PROSE).saturating_sub(indent);
-        if room < ROOM && width(&text) > room {
+        let severity =
+            self.style.paint(&format!("{:<BODY_INDENT$}", item.severity.as_str()), Some(tint));
+        let indent = BODY_INDENT + codes + 2;
+        let room = self.style.width.min(Style::MAX_PROSE_WIDTH).saturating_sub(indent);
+        if room < MIN_TITLE_WIDTH && width(&text) > room {
             writeln!(self.out, "{severity}{code}")?;
-            return self.lines(&" ".repeat(BODY), None, &text);
+            return self.write_wrapped(&" ".repeat(BODY_INDENT), None, &text);
         }
         let mut start = format!("{severity}{code:<codes$}  ");
         for line in wrap(&text, room) {
@@ -238,22 +250,22 @@ impl Terminal<'_> {
         Ok(())
     }
 
-    fn remedy(&mut self, item: &Item) -> io::Result<()> {
-        let mut label = format!("{:BODY$}fix: ", "");
+    fn write_remedy(&mut self, item: &FindingItem) -> io::Result<()> {
+        let mut label = format!("{:BODY_INDENT$}fix: ", "");
         let indent = " ".repeat(label.len());
         let remedy = &item.remedy;
         if !remedy.text.is_empty() {
-            self.lines(&label, None, &remedy.text)?;
+            self.write_wrapped(&label, None, &remedy.text)?;
             label.clone_from(&indent);
         }
         if let Some(key) = &remedy.values_key {
             // The command's effect lasts only until the next Helm upgrade.
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };
-            self.lines(&label, None, &format!("set {key} in your Helm values{now}"))?;
+            self.write_wrapped(&label, None, &format!("set {key} in your Helm values{now}"))?;
             label.clone_from(&indent);
         }
         for command in remedy.command.iter().chain(&item.commands) {
-            self.command(&label, command)?;
+            self.write_command(&label, command)?;
             label.clone_from(&indent);
         }
         Ok(())

@@ -1,29 +1,29 @@
 //! Renders the result of `values lint`.
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::finding::Finding;
 use crate::document::values_lint::ValuesLint;
-use crate::render::accepted::reminder;
-use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO};
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO_LABEL};
 
 impl Report for ValuesLint {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new(format!("Values of {}", self.files.join(", ")));
-        let todo = self.headline.todo.clone().or_else(|| reminder(&self.findings));
-        let todo = todo.map(|todo| Prose::labelled(TO_DO, todo));
+        let todo = self.headline.todo.clone().or_else(|| accepted_reminder(&self.findings));
+        let todo = todo.map(|todo| Prose::labelled(TO_DO_LABEL, todo));
         let headline = Headline {
             verdict: self.verdict,
-            accepted: accepted(&self.findings).next().is_some(),
+            accepted: accepted_findings(&self.findings).next().is_some(),
             text: self.headline.text.clone(),
             notes: todo
                 .into_iter()
-                .chain(page::origin(&self.header, wide).map(Prose::text))
+                .chain(page::describe_source(&self.header, wide).map(Prose::text))
                 .collect(),
         };
-        page.section("", [headline.into()]);
+        page.add_section("", [headline.into()]);
         // Each finding has its own location, so none is treated as a repeat of the headline.
-        page.findings(&self.findings, "", wide);
-        page.not_assessed(&self.not_assessed);
+        page.add_findings(&self.findings, "", wide);
+        page.add_not_assessed(&self.not_assessed);
         page
     }
 

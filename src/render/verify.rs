@@ -2,17 +2,17 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
+use crate::document::phrasing::{pluralize, sentence_start, with_period};
 use crate::document::verify::Verification;
-use crate::document::words::{counted, opening, sentence};
 use crate::render::page::{Page, Prose, Report};
-use crate::render::prometheus::{self, Metric};
+use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{placement, view};
 
 impl Verification {
     /// Returns the number of passed checks per component.
-    fn passed(&self) -> Vec<(&str, usize)> {
+    fn passed_per_component(&self) -> Vec<(&str, usize)> {
         let mut passed: Vec<(&str, usize)> = Vec::new();
         for check in self.checks.iter().filter(|check| check.passed()) {
             match passed.iter_mut().find(|(component, _)| *component == check.component) {
@@ -31,19 +31,23 @@ impl Report for Verification {
         let mut headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
         // The statement about surviving a node loss already implies these findings.
         let told = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
-        headline.text = match view::worst(&self.findings) {
+        headline.text = match view::most_urgent_finding(&self.findings) {
             _ if open => headline.text,
             Some(finding) if finding.severity == Severity::Unknown => {
-                sentence(&format!("{}: {}", self.survives, finding.message))
+                with_period(&format!("{}: {}", self.survives, finding.message))
             }
             Some(_) if self.survives_any_node != Some(false) => headline.text,
             Some(finding) if !told.contains(&finding.code) => {
-                format!("{} {}", sentence(&opening(&finding.message)), sentence(&self.survives))
+                format!(
+                    "{} {}",
+                    with_period(&sentence_start(&finding.message)),
+                    with_period(&self.survives)
+                )
             }
             None if self.survives_any_node.is_none() => {
-                format!("No check fails. {}", sentence(&self.survives))
+                format!("No check fails. {}", with_period(&self.survives))
             }
-            _ => sentence(&self.survives),
+            _ => with_period(&self.survives),
         };
         if self.survives_any_node == Some(false) {
             let text = "For how long it is down: kubectl gpustack-ha node-failure --each";
@@ -52,7 +56,7 @@ impl Report for Verification {
         let said = headline.text.clone();
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
-        page.section("", [headline.into()]);
+        page.add_section("", [headline.into()]);
         let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
         // Without a GPUStack installation, each row already summarizes all workloads.
         let whole = wide || self.header.install.is_none();
@@ -80,18 +84,18 @@ impl Report for Verification {
             );
         }
         if !whole {
-            for (component, passed) in self.passed() {
+            for (component, passed) in self.passed_per_component() {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
-                let passed = Cell::new(format!("{} passed", counted(passed, "check")));
+                let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
                 table.push(vec![mark, Cell::new(component), passed, Cell::new("-")], vec![]);
             }
         }
-        page.section("Checks", [table.into()]);
-        page.findings(&self.findings, &said, wide);
-        if let Some(finding) = view::worst(&self.findings).filter(|_| !wide) {
-            page.fix_on_top(&finding.remedy);
+        page.add_section("Checks", [table.into()]);
+        page.add_findings(&self.findings, &said, wide);
+        if let Some(finding) = view::most_urgent_finding(&self.findings).filter(|_| !wide) {
+            page.move_fix_to_headline(&finding.remedy);
         }
-        page.not_assessed(&self.not_assessed);
+        page.add_not_assessed(&self.not_assessed);
         page
     }
 
@@ -103,8 +107,8 @@ impl Report for Verification {
         names
     }
 
-    fn metrics(&self) -> Option<Vec<Metric>> {
-        Some(prometheus::verification(self))
+    fn metrics(&self) -> Option<Vec<Gauge>> {
+        Some(prometheus::verify_metrics(self))
     }
 
     fn findings(&self) -> Option<&[Finding]> {

@@ -2,42 +2,43 @@
 
 use serde::Serialize;
 
-use crate::document::accepted::accepted;
+use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
+use crate::document::phrasing::{sentence_start, with_period};
 use crate::document::view::View;
-use crate::document::words::{opening, sentence};
-use crate::render::accepted::reminder;
-use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO};
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO_LABEL};
 
 /// The command-specific content of a view, shown between its headline and its findings.
-pub trait Rows: Serialize + Sized {
+pub trait ViewContent: Serialize + Sized {
     const TITLE: &str;
 
     /// Returns the headline text to use when no finding decides the verdict.
-    fn good(doc: &View<Self>) -> String;
+    fn healthy_headline(doc: &View<Self>) -> String;
 
     /// Adds the view's tables to the page.
-    fn show(doc: &View<Self>, page: &mut Page, wide: bool);
+    fn add_tables(doc: &View<Self>, page: &mut Page, wide: bool);
 
     /// Returns the lines for `-o name`.
     fn names(&self) -> Vec<String>;
 }
 
-impl<T: Rows> Report for View<T> {
+impl<T: ViewContent> Report for View<T> {
     fn page(&self, wide: bool) -> Page {
-        let headline = headline(&self.header, self.verdict, &self.findings, &T::good(self), wide);
+        let headline =
+            headline(&self.header, self.verdict, &self.findings, &T::healthy_headline(self), wide);
         let said = headline.text.clone();
         let mut page = Page::new(T::TITLE);
-        page.section("", [headline.into()]);
-        T::show(self, &mut page, wide);
-        page.findings(&self.findings, &said, wide);
-        if let Some(finding) = worst(&self.findings).filter(|_| !wide) {
-            page.fix_on_top(&finding.remedy);
+        page.add_section("", [headline.into()]);
+        T::add_tables(self, &mut page, wide);
+        page.add_findings(&self.findings, &said, wide);
+        if let Some(finding) = most_urgent_finding(&self.findings).filter(|_| !wide) {
+            page.move_fix_to_headline(&finding.remedy);
         }
-        page.not_assessed(&self.not_assessed);
-        page.assumed(&self.header.assumed);
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
         page
     }
 
@@ -51,7 +52,7 @@ impl<T: Rows> Report for View<T> {
 }
 
 /// Codes that describe a current problem, most urgent first.
-const URGENT: &[Code] = &[
+const URGENT_CODES: &[Code] = &[
     Code::PdbNeverAllows,
     Code::ReplicasNotReady,
     Code::LeaseMissing,
@@ -65,9 +66,10 @@ const URGENT: &[Code] = &[
 
 /// Returns the finding to fix first. At equal severity, current problems come before potential
 /// ones, then certain findings before possible ones, then earlier before later.
-pub fn worst(findings: &[Finding]) -> Option<&Finding> {
-    let open = findings.iter().filter(|finding| finding.counts());
-    let urgency = |finding: &Finding| URGENT.iter().rev().position(|code| *code == finding.code);
+pub fn most_urgent_finding(findings: &[Finding]) -> Option<&Finding> {
+    let open = findings.iter().filter(|finding| finding.affects_verdict());
+    let urgency =
+        |finding: &Finding| URGENT_CODES.iter().rev().position(|code| *code == finding.code);
     open.rev().max_by_key(|finding| (finding.severity, urgency(finding), finding.certainty))
 }
 
@@ -80,9 +82,9 @@ pub fn headline(
     good: &str,
     wide: bool,
 ) -> Headline {
-    let worst = worst(findings);
+    let worst = most_urgent_finding(findings);
     let mut notes = Vec::new();
-    let covered = accepted(findings).next();
+    let covered = accepted_findings(findings).next();
     if verdict == Verdict::Safe && covered.is_none() {
         // A `safe` view does not mean that a drain is safe.
         notes.push(Prose::text(
@@ -90,20 +92,20 @@ pub fn headline(
         ));
     }
     if let Some(finding) = worst {
-        notes.push(Prose::labelled(TO_DO, finding.remedy.to_do()));
+        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.instruction()));
     }
     if worst.is_none() {
-        notes.extend(reminder(findings).map(|text| Prose::labelled(TO_DO, text)));
+        notes.extend(accepted_reminder(findings).map(|text| Prose::labelled(TO_DO_LABEL, text)));
     }
-    notes.extend(page::origin(header, wide).map(Prose::text));
+    notes.extend(page::describe_source(header, wide).map(Prose::text));
     Headline {
         verdict,
         accepted: covered.is_some(),
-        text: sentence(&opening(&match &header.provided {
+        text: with_period(&sentence_start(&match &header.provided {
             Some(provided) => format!(
                 "{}. This holds provided that {}",
                 provided.why.as_deref().unwrap_or(good).trim_end_matches('.'),
-                provided.conditions()
+                provided.describe_conditions()
             ),
             None => worst.or(covered).map_or(good, |finding| finding.message.as_str()).to_owned(),
         })),
@@ -115,22 +117,22 @@ pub fn headline(
 mod tests {
     use std::path::PathBuf;
 
-    use crate::checks::assessed::Request;
+    use crate::checks::results::ViewOptions;
     use crate::checks::{leases, pdb, placement};
     use crate::cluster::files;
     use crate::cluster::snapshot::Snapshot;
-    use crate::document::kubectl::Kubectl;
-    use crate::gpustack::install::{self, Found};
+    use crate::document::kubectl::CommandBuilder;
+    use crate::gpustack::install::{self, Installations};
     use crate::kubernetes::testing::snapshot;
     use crate::render::page::{Page, Report};
     use crate::render::style::Style;
     use crate::render::terminal;
-    use crate::text::{is_plain, width};
+    use crate::text::{is_printable, width};
 
     /// A function that builds a page, given the `wide` flag.
-    type Shown<'a> = &'a dyn Fn(bool) -> Page;
+    type PageBuilder<'a> = &'a dyn Fn(bool) -> Page;
 
-    fn shown(doc: Shown<'_>, columns: usize, wide: bool) -> String {
+    fn render(doc: PageBuilder<'_>, columns: usize, wide: bool) -> String {
         let style = Style { color: false, width: columns, ascii: false, headers: true };
         let mut out = Vec::new();
         terminal::write(&doc(wide), &style, &mut out).unwrap();
@@ -138,12 +140,14 @@ mod tests {
     }
 
     /// Calls `check` with the name and page of each view.
-    fn pages(cluster: &Snapshot, check: &mut dyn FnMut(&str, Shown<'_>)) {
-        let Found::One(install) = install::find(cluster, None, None) else { panic!("no install") };
-        let request = Request {
+    fn for_each_page(cluster: &Snapshot, check: &mut dyn FnMut(&str, PageBuilder<'_>)) {
+        let Installations::One(install) = install::find(cluster, None, None) else {
+            panic!("no install")
+        };
+        let request = ViewOptions {
             accept: Vec::new(),
-            kubectl: Kubectl::default(),
-            all: false,
+            kubectl: CommandBuilder::default(),
+            whole_cluster: false,
             namespace: None,
             only: None,
         };
@@ -164,21 +168,21 @@ mod tests {
     }
 
     #[test]
-    fn looks() {
-        pages(&example(), &mut |name, page| {
+    fn views_match_snapshots() {
+        for_each_page(&example(), &mut |name, page| {
             for columns in [60, 100, 200] {
-                insta::assert_snapshot!(format!("{name}-{columns}"), shown(page, columns, false));
+                insta::assert_snapshot!(format!("{name}-{columns}"), render(page, columns, false));
             }
-            insta::assert_snapshot!(format!("{name}-wide"), shown(page, 200, true));
+            insta::assert_snapshot!(format!("{name}-wide"), render(page, 200, true));
         });
     }
 
     #[test]
     fn no_line_is_wider_than_the_terminal() {
-        pages(&example(), &mut |name, page| {
+        for_each_page(&example(), &mut |name, page| {
             for columns in (60..=240).step_by(9) {
                 for wide in [false, true] {
-                    for line in shown(page, columns, wide).lines() {
+                    for line in render(page, columns, wide).lines() {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
                         let alone = !line.trim().trim_end_matches(" \\").contains(' ')
@@ -191,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn hostile_text_cannot_act() {
+    fn hostile_text_is_escaped() {
         let text = r"SAFE\n\e[2J\u202e<script>";
         let cluster = snapshot(&format!(
             r#"
@@ -208,11 +212,11 @@ mod tests {
 {{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {{name: worker.gpustack.ai, namespace: "n{text}"}}, spec: {{holderIdentity: "h{text}"}}}}
 "#
         ));
-        pages(&cluster, &mut |name, page| {
+        for_each_page(&cluster, &mut |name, page| {
             for wide in [false, true] {
-                let text = shown(page, 100, wide);
+                let text = render(page, 100, wide);
                 assert!(
-                    text.chars().all(|character| character == '\n' || is_plain(character)),
+                    text.chars().all(|character| character == '\n' || is_printable(character)),
                     "{name}: {text:?}"
                 );
                 // Skip the first line, which holds the real verdict.

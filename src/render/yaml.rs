@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde_json::ser::{CharEscape, Formatter, Serializer};
 
-use crate::text::stands;
+use crate::text::is_printable_at;
 
 /// Writes the document as YAML, with the same content as `-o json` and kubectl's layout.
 ///
@@ -16,7 +16,7 @@ use crate::text::stands;
 /// Fails if serializing the document or writing to `out` fails.
 pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     let mut text = Vec::new();
-    document.serialize(&mut Serializer::with_formatter(&mut text, Yaml::default()))?;
+    document.serialize(&mut Serializer::with_formatter(&mut text, YamlFormatter::default()))?;
     // A value that starts on the next line leaves a trailing space after its key's colon.
     let text = String::from_utf8(text).map_err(io::Error::other)?.replace(" \n", "\n");
     writeln!(out, "{text}")
@@ -24,14 +24,14 @@ pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
 
 /// A `serde_json` formatter that emits YAML.
 #[derive(Default)]
-struct Yaml {
+struct YamlFormatter {
     open: Vec<Collection>,
     string: String,
 }
 
 /// A mapping or sequence that is being written.
 struct Collection {
-    list: bool,
+    is_list: bool,
     indent: usize,
     /// Whether the first entry goes on the current line: at the start of the document, or after a
     /// list item's dash.
@@ -39,26 +39,26 @@ struct Collection {
     empty: bool,
 }
 
-impl Yaml {
-    fn begin(&mut self, list: bool) {
+impl YamlFormatter {
+    fn begin_collection(&mut self, list: bool) {
         let (indent, inline) = match self.open.last() {
             None => (0, true),
-            Some(around) if around.list => (around.indent + 2, true),
+            Some(around) if around.is_list => (around.indent + 2, true),
             Some(around) if list => (around.indent, false),
             Some(around) => (around.indent + 2, false),
         };
         let empty = true;
-        self.open.push(Collection { list, indent, inline, empty });
+        self.open.push(Collection { is_list: list, indent, inline, empty });
     }
 
-    fn end<W: ?Sized + Write>(&mut self, out: &mut W, nothing: &str) -> io::Result<()> {
+    fn end_collection<W: ?Sized + Write>(&mut self, out: &mut W, nothing: &str) -> io::Result<()> {
         match self.open.pop() {
             Some(collection) if collection.empty => write!(out, "{nothing}"),
             _ => Ok(()),
         }
     }
 
-    fn entry<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
+    fn begin_entry<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
         let Some(collection) = self.open.last_mut() else { return Ok(()) };
         if !(std::mem::take(&mut collection.empty) && collection.inline) {
             write!(out, "\n{:1$}", "", collection.indent)?;
@@ -67,14 +67,14 @@ impl Yaml {
     }
 }
 
-impl Formatter for Yaml {
+impl Formatter for YamlFormatter {
     fn begin_object<W: ?Sized + Write>(&mut self, _: &mut W) -> io::Result<()> {
-        self.begin(false);
+        self.begin_collection(false);
         Ok(())
     }
 
     fn begin_object_key<W: ?Sized + Write>(&mut self, out: &mut W, _: bool) -> io::Result<()> {
-        self.entry(out)
+        self.begin_entry(out)
     }
 
     fn begin_object_value<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
@@ -82,21 +82,21 @@ impl Formatter for Yaml {
     }
 
     fn end_object<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
-        self.end(out, "{}")
+        self.end_collection(out, "{}")
     }
 
     fn begin_array<W: ?Sized + Write>(&mut self, _: &mut W) -> io::Result<()> {
-        self.begin(true);
+        self.begin_collection(true);
         Ok(())
     }
 
     fn begin_array_value<W: ?Sized + Write>(&mut self, out: &mut W, _: bool) -> io::Result<()> {
-        self.entry(out)?;
+        self.begin_entry(out)?;
         out.write_all(b"- ")
     }
 
     fn end_array<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
-        self.end(out, "[]")
+        self.end_collection(out, "[]")
     }
 
     fn begin_string<W: ?Sized + Write>(&mut self, _: &mut W) -> io::Result<()> {
@@ -133,13 +133,14 @@ impl Formatter for Yaml {
     }
 
     fn end_string<W: ?Sized + Write>(&mut self, out: &mut W) -> io::Result<()> {
-        out.write_all(scalar(&self.string)?.as_bytes())
+        out.write_all(format_scalar(&self.string)?.as_bytes())
     }
 }
 
 /// Formats a string as a YAML scalar, quoting it if necessary.
-fn scalar(text: &str) -> io::Result<String> {
-    if text.char_indices().all(|(index, character)| stands(text, index, character, false)) {
+fn format_scalar(text: &str) -> io::Result<String> {
+    if text.char_indices().all(|(index, character)| is_printable_at(text, index, character, false))
+    {
         let options = serde_saphyr::ser_options! { prefer_block_scalars: false };
         let scalar =
             serde_saphyr::to_string_with_options(&text, options).map_err(io::Error::other)?;
@@ -149,7 +150,7 @@ fn scalar(text: &str) -> io::Result<String> {
     for (index, character) in text.char_indices() {
         if matches!(character, '"' | '\\') {
             quoted.extend(['\\', character]);
-        } else if stands(text, index, character, false) {
+        } else if is_printable_at(text, index, character, false) {
             quoted.push(character);
         } else if let Ok(code) = u16::try_from(u32::from(character)) {
             quoted.push_str(&format!("\\u{code:04x}"));
@@ -165,7 +166,7 @@ fn scalar(text: &str) -> io::Result<String> {
 mod tests {
     use serde_json::{Value, json};
 
-    fn written(document: &Value) -> String {
+    fn to_yaml(document: &Value) -> String {
         let mut out = Vec::new();
         super::write(document, &mut out).unwrap();
         String::from_utf8(out).unwrap()
@@ -176,15 +177,15 @@ mod tests {
         let document =
             json!({"a": [{"b": 1, "c": []}, [true, null], "x"], "d": {}, "e": {"f": {"g": -1.5}}});
         let text = "a:\n- b: 1\n  c: []\n- - true\n  - null\n- x\nd: {}\ne:\n  f:\n    g: -1.5\n";
-        assert_eq!(written(&document), text);
+        assert_eq!(to_yaml(&document), text);
         assert_eq!(
-            (written(&json!([])), written(&json!("a"))),
+            (to_yaml(&json!([])), to_yaml(&json!("a"))),
             ("[]\n".to_owned(), "a\n".to_owned())
         );
     }
 
     #[test]
-    fn text_stays_text_for_every_parser() {
+    fn strings_round_trip_through_every_parser() {
         for text in [
             "no",
             "on",
@@ -209,19 +210,19 @@ mod tests {
             " a ",
             "a \\ \"b\"",
         ] {
-            let yaml = written(&json!({"name": text}));
+            let yaml = to_yaml(&json!({"name": text}));
             assert!(yaml.contains(['"', '\'']), "{yaml}");
             assert_eq!(serde_yaml::from_str::<Value>(&yaml).unwrap()["name"], text, "{yaml}");
         }
         for plain in ["cp-1", "--force", "app/web", "größer"] {
-            assert_eq!(written(&json!({"name": plain})), format!("name: {plain}\n"));
+            assert_eq!(to_yaml(&json!({"name": plain})), format!("name: {plain}\n"));
         }
     }
 
     #[test]
-    fn says_the_same_without_harm() {
+    fn escaping_preserves_the_value() {
         let document = json!({"name": "a\u{1b}[2J\n\"\\\u{202e}\u{200b}\u{e0041} ##[x]"});
-        let text = written(&document);
+        let text = to_yaml(&document);
         assert_eq!(
             text,
             "name: \"a\\u001b[2J\\u000a\\\"\\\\\\u202e\\u200b\\U000e0041 \\u0023#[x]\"\n"

@@ -1,11 +1,11 @@
 //! API server requests that a drain depends on, and the admission steps that can reject them.
 
-use crate::document::gap::{Class, Gap};
-use crate::kubernetes::creation::Obstacle;
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::pod_admission::AdmissionObstacle;
 
 use super::ids::WebhookId;
-use super::model::{Hook, Model};
-use super::state::State;
+use super::model::{Model, ModelWebhook};
+use super::state::RunState;
 
 /// An API server request, such as an eviction, a cordon, a pod creation or a pod status update.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -13,34 +13,41 @@ pub struct ApiCall {
     /// Fail-closed webhooks that match the request, each with whether it is certain to be called.
     pub webhooks: Vec<(WebhookId, bool)>,
     /// The reason why the request is rejected regardless of webhook availability.
-    pub refused: Option<String>,
+    pub rejection: Option<String>,
     /// A gap that leaves it unknown whether the request is rejected for another reason.
-    pub unclear: Option<Gap>,
+    pub gap: Option<Gap>,
 }
 
 impl ApiCall {
     /// Records admission obstacles other than webhooks, and returns gaps for the undecidable ones.
-    pub fn add_obstacles(&mut self, obstacles: Vec<Obstacle>, class: Class) -> Vec<Gap> {
+    pub fn add_obstacles(
+        &mut self,
+        obstacles: Vec<AdmissionObstacle>,
+        class: GapClass,
+    ) -> Vec<Gap> {
         let mut gaps = Vec::new();
         for obstacle in obstacles {
             gaps.push(match obstacle {
                 // A certain rejection makes the other unknowns irrelevant.
-                Obstacle::Refused(why) => {
-                    self.refused = Some(why);
+                AdmissionObstacle::Refused(why) => {
+                    self.rejection = Some(why);
                     return Vec::new();
                 }
-                Obstacle::Unread { what, missing } => Gap::unread(what, &missing).of(class),
-                Obstacle::Undecided { what, why, dry_run_tells } => {
-                    Gap { dry_run_tells, ..Gap::undecided(what, why).of(class) }
+                AdmissionObstacle::Unread { what, missing } => {
+                    Gap::unread(what, &missing).with_class(class)
                 }
+                AdmissionObstacle::Undecided { what, why, dry_run_tells } => Gap {
+                    resolved_by_dry_run: dry_run_tells,
+                    ..Gap::undecided(what, why).with_class(class)
+                },
             });
         }
-        self.unclear = gaps.first().cloned();
+        self.gap = gaps.first().cloned();
         gaps
     }
 }
 
-impl<'a> State<'a> {
+impl<'a> RunState<'a> {
     /// Returns whether the API server admits the request in this state.
     pub fn admits(&self, model: &Model<'a>, call: &ApiCall) -> bool {
         self.admits_where(model, call, |_| false)
@@ -54,23 +61,23 @@ impl<'a> State<'a> {
         call: &ApiCall,
         answers: impl Fn(WebhookId) -> bool,
     ) -> bool {
-        let class = call.unclear.as_ref().and_then(|gap| gap.class);
-        call.refused.is_none()
-            && !class.is_some_and(|class| model.assume.worst(class))
+        let class = call.gap.as_ref().and_then(|gap| gap.class);
+        call.rejection.is_none()
+            && !class.is_some_and(|class| model.assumptions.is_worst(class))
             && !call.webhooks.iter().any(|(hook, certain)| {
-                (*certain || model.assume.worst(Class::Calls))
+                (*certain || model.assumptions.is_worst(GapClass::Webhooks))
                     && !answers(*hook)
-                    && self.down(model, *hook)
+                    && self.is_webhook_down(model, *hook)
             })
     }
 
     /// Returns the request's webhooks that currently have no ready endpoint.
-    pub fn unanswered<'m>(
+    pub fn unavailable_webhooks<'m>(
         &self,
         model: &'m Model<'a>,
         call: &ApiCall,
-    ) -> impl Iterator<Item = &'m Hook<'a>> {
-        let down = call.webhooks.iter().filter(|(hook, _)| self.down(model, *hook));
-        down.map(|(hook, _)| &model.hooks[*hook])
+    ) -> impl Iterator<Item = &'m ModelWebhook<'a>> {
+        let down = call.webhooks.iter().filter(|(hook, _)| self.is_webhook_down(model, *hook));
+        down.map(|(hook, _)| &model.webhooks[*hook])
     }
 }

@@ -10,14 +10,14 @@ use fastrand::Rng;
 /// The source of the choices in a simulation run.
 #[derive(Debug)]
 pub struct Chooser {
-    mode: Mode,
+    mode: ChooserMode,
     /// The product of the option counts along the current path, which estimates the number of
     /// paths.
     path_estimate: usize,
 }
 
 #[derive(Debug)]
-enum Mode {
+enum ChooserMode {
     Random(Rng),
     Exhaustive { forks: Vec<ChoicePoint>, next: usize },
 }
@@ -25,19 +25,19 @@ enum Mode {
 /// A choice point on the current path.
 #[derive(Debug)]
 struct ChoicePoint {
-    taken: usize,
-    of: usize,
+    chosen: usize,
+    options: usize,
 }
 
 impl Chooser {
     /// Creates a chooser that picks at random from `seed`.
     pub fn random(seed: u64) -> Self {
-        Self { mode: Mode::Random(Rng::with_seed(seed)), path_estimate: 1 }
+        Self { mode: ChooserMode::Random(Rng::with_seed(seed)), path_estimate: 1 }
     }
 
     /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
     pub fn exhaustive() -> Self {
-        Self { mode: Mode::Exhaustive { forks: Vec::new(), next: 0 }, path_estimate: 1 }
+        Self { mode: ChooserMode::Exhaustive { forks: Vec::new(), next: 0 }, path_estimate: 1 }
     }
 
     /// Picks an index in `0..of`.
@@ -47,13 +47,13 @@ impl Chooser {
         }
         self.path_estimate = self.path_estimate.saturating_mul(of);
         match &mut self.mode {
-            Mode::Random(rng) => rng.usize(..of),
-            Mode::Exhaustive { forks, next } => {
+            ChooserMode::Random(rng) => rng.usize(..of),
+            ChooserMode::Exhaustive { forks, next } => {
                 if forks.len() == *next {
-                    forks.push(ChoicePoint { taken: 0, of });
+                    forks.push(ChoicePoint { chosen: 0, options: of });
                 }
                 *next += 1;
-                forks[*next - 1].taken
+                forks[*next - 1].chosen
             }
         }
     }
@@ -72,13 +72,13 @@ impl Chooser {
     /// Returns `false` if there is none. A random chooser always returns `true`.
     pub fn advance(&mut self) -> bool {
         self.path_estimate = 1;
-        let Mode::Exhaustive { forks, next } = &mut self.mode else {
+        let ChooserMode::Exhaustive { forks, next } = &mut self.mode else {
             return true;
         };
         *next = 0;
         while let Some(last) = forks.last_mut() {
-            last.taken += 1;
-            if last.taken < last.of {
+            last.chosen += 1;
+            if last.chosen < last.options {
                 return true;
             }
             forks.pop();
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     /// Simulates a run whose second choice exists for only one result of the first.
-    fn play(chooser: &mut Chooser) -> (usize, usize) {
+    fn sample_run(chooser: &mut Chooser) -> (usize, usize) {
         let first = chooser.pick(3);
         let second = if first == 1 { 10 + chooser.pick(2) } else { chooser.pick(1) };
         (first, second)
@@ -101,9 +101,9 @@ mod tests {
     #[test]
     fn exhaustive_chooser_visits_every_path_once() {
         let mut chooser = Chooser::exhaustive();
-        let mut seen = vec![(play(&mut chooser), chooser.path_estimate())];
+        let mut seen = vec![(sample_run(&mut chooser), chooser.path_estimate())];
         while chooser.advance() {
-            seen.push((play(&mut chooser), chooser.path_estimate()));
+            seen.push((sample_run(&mut chooser), chooser.path_estimate()));
         }
         assert_eq!(seen, [((0, 0), 3), ((1, 10), 6), ((1, 11), 6), ((2, 0), 3)]);
     }
@@ -112,7 +112,7 @@ mod tests {
     fn random_chooser_is_deterministic_per_seed() {
         let drawn = |seed| {
             let mut chooser = Chooser::random(seed);
-            (0..20).map(|_| play(&mut chooser)).collect::<Vec<_>>()
+            (0..20).map(|_| sample_run(&mut chooser)).collect::<Vec<_>>()
         };
         assert_eq!(drawn(1), drawn(1));
         assert_ne!(drawn(1), drawn(2));

@@ -4,19 +4,19 @@
 //! it: a second pod of something that must run alone can corrupt data or send everything twice.
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
-use crate::catalog::data_directories::{EmptyDirs, empty_dirs};
+use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
 use crate::catalog::{operators, singletons};
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Deployment, PodSpec, PodTemplate, RELEASE};
+use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::serving::{self, Part};
+use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{host_paths, surge};
 
 /// How the pod is added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Method {
+pub enum ExtraPodMethod {
     /// A rolling update, in which the old and the new pod overlap for a moment.
     Rollout,
     /// A higher replica count.
@@ -25,7 +25,7 @@ pub enum Method {
 
 /// Why an extra pod is harmless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Evidence {
+pub enum ExtraPodEvidence {
     /// Its pods overlap in each of its own upgrades.
     Surges,
     /// It is configured for two or more replicas.
@@ -38,7 +38,7 @@ pub enum Evidence {
 
 /// Why no pod may be added. The text continues a sentence about the workload.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Blocker {
+pub enum ExtraPodBlocker {
     #[error("its number of replicas cannot be changed")]
     NotScalable,
     #[error("each replica has data of its own, so another one cannot replace it")]
@@ -69,8 +69,8 @@ pub enum Blocker {
     TemplateOwned(String),
 }
 
-impl From<Blocker> for String {
-    fn from(blocker: Blocker) -> Self {
+impl From<ExtraPodBlocker> for String {
+    fn from(blocker: ExtraPodBlocker) -> Self {
         blocker.to_string()
     }
 }
@@ -84,80 +84,97 @@ impl From<Blocker> for String {
 pub fn can_add_pod(
     snapshot: &Snapshot,
     key: &WorkloadKey,
-    method: Method,
-) -> Result<Evidence, Blocker> {
-    let replicas = desired_replicas(snapshot, key).ok_or(Blocker::NotScalable)?;
-    let template = template(snapshot, key).ok_or(Blocker::NotScalable)?;
+    method: ExtraPodMethod,
+) -> Result<ExtraPodEvidence, ExtraPodBlocker> {
+    let replicas = desired_replicas(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
+    let template = pod_template(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
     let (namespace, name) = (&key.namespace, &key.name);
     let set = snapshot.stateful_sets.find(namespace, name).filter(|_| key.kind == "StatefulSet");
     if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
-        return Err(Blocker::ClaimPerReplica);
+        return Err(ExtraPodBlocker::ClaimPerReplica);
     }
     let deployment =
         snapshot.deployments.find(namespace, name).filter(|_| key.kind == "Deployment");
     // GPUStack's components keep their state in the API server. Their volumes are caches and sockets.
-    if deployment.and_then(ComponentId::of).is_none() {
+    if deployment.and_then(ComponentId::from_deployment).is_none() {
         check_local_data(snapshot, namespace, &template.spec)?;
     }
     if set.is_some() {
-        return Err(Blocker::StatefulSet);
+        return Err(ExtraPodBlocker::StatefulSet);
     }
     if let Some(harm) = deployment.and_then(singletons::harm_of_second_pod) {
-        return Err(Blocker::Singleton(harm));
+        return Err(ExtraPodBlocker::Singleton(harm));
     }
     match (method, deployment) {
-        (Method::Rollout, Some(deployment)) => check_surge(snapshot, deployment),
-        (Method::Rollout, None) => Err(Blocker::NoEvidence),
-        (Method::Scale, _) if replicas > 1 => Ok(Evidence::Replicated),
-        (Method::Scale, _) if autoscaler_allows_two(snapshot, key) => Ok(Evidence::Autoscaled),
-        (Method::Scale, Some(deployment)) if scales_as_installed(snapshot, key, deployment) => {
-            Ok(Evidence::Catalog)
+        (ExtraPodMethod::Rollout, Some(deployment)) => check_surge(snapshot, deployment),
+        (ExtraPodMethod::Rollout, None) => Err(ExtraPodBlocker::NoEvidence),
+        (ExtraPodMethod::Scale, _) if replicas > 1 => Ok(ExtraPodEvidence::Replicated),
+        (ExtraPodMethod::Scale, _) if autoscaler_allows_two(snapshot, key) => {
+            Ok(ExtraPodEvidence::Autoscaled)
         }
-        (Method::Scale, Some(deployment)) if is_inferred(snapshot, deployment) => {
-            Err(Blocker::StrategyNotRead)
+        (ExtraPodMethod::Scale, Some(deployment))
+            if scales_as_installed(snapshot, key, deployment) =>
+        {
+            Ok(ExtraPodEvidence::Catalog)
         }
-        (Method::Scale, Some(deployment)) if !surges(deployment) => Err(Blocker::NeverOverlaps),
-        (Method::Scale, _) => Err(Blocker::NoEvidence),
+        (ExtraPodMethod::Scale, Some(deployment)) if is_inferred(snapshot, deployment) => {
+            Err(ExtraPodBlocker::StrategyNotRead)
+        }
+        (ExtraPodMethod::Scale, Some(deployment)) if !has_max_surge(deployment) => {
+            Err(ExtraPodBlocker::NeverOverlaps)
+        }
+        (ExtraPodMethod::Scale, _) => Err(ExtraPodBlocker::NoEvidence),
     }
 }
 
 /// Fails if a pod keeps data that a second pod on another node would not see.
-fn check_local_data(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Result<(), Blocker> {
+fn check_local_data(
+    snapshot: &Snapshot,
+    namespace: &str,
+    spec: &PodSpec,
+) -> Result<(), ExtraPodBlocker> {
     for source in spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref()) {
         let claim = snapshot.claims.find(namespace, &source.claim_name);
         let mut modes = claim.iter().flat_map(|claim| &claim.spec.access_modes);
         if !modes.any(|mode| mode == "ReadWriteMany" || mode == "ReadOnlyMany") {
-            return Err(Blocker::SharedClaim(source.claim_name.clone()));
+            return Err(ExtraPodBlocker::SharedClaim(source.claim_name.clone()));
         }
     }
     if let Some(path) = host_paths::data_directory(spec) {
-        return Err(Blocker::HostPathData(path.to_owned()));
+        return Err(ExtraPodBlocker::HostPathData(path.to_owned()));
     }
-    match empty_dirs(spec) {
-        EmptyDirs::Scratch => Ok(()),
-        EmptyDirs::Data { path, .. } => Err(Blocker::EmptyDirData(path.to_owned())),
-        EmptyDirs::MountsNotRead { volume } => Err(Blocker::MountsNotRead(volume.to_owned())),
+    match summarize_empty_dirs(spec) {
+        EmptyDirSummary::Scratch => Ok(()),
+        EmptyDirSummary::Data { path, .. } => Err(ExtraPodBlocker::EmptyDirData(path.to_owned())),
+        EmptyDirSummary::MountsNotRead { volume } => {
+            Err(ExtraPodBlocker::MountsNotRead(volume.to_owned()))
+        }
     }
 }
 
 /// Fails unless a rollout keeps a pod Ready throughout, and nothing reverts it.
-fn check_surge(snapshot: &Snapshot, deployment: &Deployment) -> Result<Evidence, Blocker> {
+fn check_surge(
+    snapshot: &Snapshot,
+    deployment: &Deployment,
+) -> Result<ExtraPodEvidence, ExtraPodBlocker> {
     if is_inferred(snapshot, deployment) {
-        return Err(Blocker::StrategyNotRead);
+        return Err(ExtraPodBlocker::StrategyNotRead);
     }
     if deployment.spec.paused {
-        return Err(Blocker::Paused);
+        return Err(ExtraPodBlocker::Paused);
     }
-    if let Some(owner) = operators::of_object(snapshot, &deployment.metadata) {
-        return Err(Blocker::TemplateOwned(owner.to_string()));
+    if let Some(owner) = operators::owning_resource_of(snapshot, &deployment.metadata) {
+        return Err(ExtraPodBlocker::TemplateOwned(owner.to_string()));
     }
-    if deployment.metadata.annotations.contains_key(RELEASE) {
-        return Err(Blocker::TemplateOwned("OpenShift's cluster version operator".to_owned()));
+    if deployment.metadata.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION) {
+        return Err(ExtraPodBlocker::TemplateOwned(
+            "OpenShift's cluster version operator".to_owned(),
+        ));
     }
     let replicas = deployment.spec.replicas.unwrap_or(1);
     match surge::fenceposts(deployment) {
-        Some((_, unavailable)) if unavailable < replicas => Ok(Evidence::Surges),
-        _ => Err(Blocker::RolloutStopsPods),
+        Some((_, unavailable)) if unavailable < replicas => Ok(ExtraPodEvidence::Surges),
+        _ => Err(ExtraPodBlocker::RolloutStopsPods),
     }
 }
 
@@ -167,12 +184,12 @@ fn is_inferred(snapshot: &Snapshot, deployment: &Deployment) -> bool {
     snapshot.is_inferred(Kind::Deployment, &meta.namespace, &meta.name)
 }
 
-fn surges(deployment: &Deployment) -> bool {
+fn has_max_surge(deployment: &Deployment) -> bool {
     surge::fenceposts(deployment).is_some_and(|(max_surge, _)| max_surge > 0)
 }
 
 fn autoscaler_allows_two(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
-    snapshot.autoscalers.seen_in(&key.namespace).iter().any(|scaler| {
+    snapshot.autoscalers.loaded_in_namespace(&key.namespace).iter().any(|scaler| {
         let target = &scaler.spec.scale_target_ref;
         target.kind == key.kind && target.name == key.name && scaler.spec.max_replicas > 1
     })
@@ -183,9 +200,11 @@ fn autoscaler_allows_two(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 /// The NFD master does not qualify when it is installed with one replica, because its chart then
 /// omits the flag for leader election. NFD's garbage collector never elects a leader.
 fn scales_as_installed(snapshot: &Snapshot, key: &WorkloadKey, deployment: &Deployment) -> bool {
-    match ComponentId::of(deployment) {
+    match ComponentId::from_deployment(deployment) {
         Some(component) => !component.elections(deployment).is_empty(),
-        None => serving::part(snapshot, key).and_then(Part::replicas_key).is_some(),
+        None => serving::identify_component(snapshot, key)
+            .and_then(ServingComponent::replicas_key)
+            .is_some(),
     }
 }
 
@@ -205,7 +224,7 @@ pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
 }
 
 /// Returns the pod template of a workload.
-pub fn template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
+pub fn pod_template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
     let (namespace, name) = (&key.namespace, &key.name);
     match key.kind.as_str() {
         "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),

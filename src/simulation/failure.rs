@@ -8,20 +8,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
-use crate::document::seconds::Seconds;
+use crate::document::seconds::DurationRange;
 
-use super::assume::Assume;
-use super::before::Before;
+use super::assumptions::Assumptions;
+use super::baseline::Baseline;
 use super::ids::{CandidateId, ControllerId, WaitingId};
-use super::model::{Effort, Failure, Model, PodTemplates};
-use super::state::{Replacement, State};
+use super::model::{Effort, FailureModel, Model, PodTemplates};
+use super::state::{RunState, SimulatedPod};
 use super::trace::{MAX_VICTIMS, Trace};
 
 /// Identifies a replacement throughout a run. Its index changes when a Job fails.
 pub type ReplacementKey = (Option<CandidateId>, Option<WaitingId>);
 
 /// Returns the key of a replacement.
-pub fn key(replacement: &Replacement) -> ReplacementKey {
+pub fn replacement_key(replacement: &SimulatedPod) -> ReplacementKey {
     (replacement.replaces, replacement.waiting)
 }
 
@@ -39,7 +39,7 @@ pub enum Delay {
 /// When a replacement is Ready, counted from the failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrival {
-    pub at: Seconds,
+    pub at: DurationRange,
     pub delay: Option<Delay>,
 }
 
@@ -54,22 +54,22 @@ pub struct Timeline<'a> {
     /// The Terminating pods that quotas no longer count.
     pub uncharged: BTreeSet<CandidateId>,
     /// The state after the out-of-service taint, if anything was left to recover.
-    pub after_taint: Option<Rc<State<'a>>>,
+    pub after_taint: Option<Rc<RunState<'a>>>,
     /// The state after the Nodes were then deleted, if anything was still left to recover.
-    pub after_deletion: Option<Rc<State<'a>>>,
+    pub after_deletion: Option<Rc<RunState<'a>>>,
 }
 
 /// A failure that was simulated under one set of assumptions about unknown facts.
 #[derive(Debug)]
 pub struct FailureTrace<'a> {
     pub trace: Trace<'a>,
-    pub failure: Rc<Failure<'a>>,
+    pub failure: Rc<FailureModel<'a>>,
 }
 
 /// Simulates the failure of `nodes` under every set of assumptions. `evaluate` gets the trace that
 /// assumes the worst as its second argument, and the others, best first, as its first.
 pub fn simulate<T>(
-    before: &Before<'_>,
+    before: &Baseline<'_>,
     nodes: &[String],
     effort: Effort,
     evaluate: impl FnOnce(&[FailureTrace<'_>], &FailureTrace<'_>) -> T,
@@ -77,10 +77,12 @@ pub fn simulate<T>(
     // A simulation can reveal new classes of unknowns and new preemption victims.
     let (mut classes, mut victims) = (BTreeSet::new(), BTreeSet::new());
     loop {
-        let templates = PodTemplates::new(before.snapshot(), nodes, &victims).before(&[], effort);
-        let mut assumptions = Assume::ways(&classes);
-        let worst = trace(before, &templates, nodes, assumptions.pop().unwrap_or_default());
-        let others = assumptions.into_iter().map(|assume| trace(before, &templates, nodes, assume));
+        let templates =
+            PodTemplates::new(before.snapshot(), nodes, &victims).with_later_drains(&[], effort);
+        let mut assumptions = Assumptions::combinations(&classes);
+        let worst = trace_failure(before, &templates, nodes, assumptions.pop().unwrap_or_default());
+        let others =
+            assumptions.into_iter().map(|assume| trace_failure(before, &templates, nodes, assume));
         let others = Vec::from_iter(others);
         let traces = others.iter().chain([&worst]).map(|simulated| &simulated.trace);
         let known = (classes.len(), victims.len());
@@ -95,11 +97,11 @@ pub fn simulate<T>(
     }
 }
 
-fn trace<'a>(
-    before: &Before<'a>,
+fn trace_failure<'a>(
+    before: &Baseline<'a>,
     templates: &'a PodTemplates,
     nodes: &[String],
-    assume: Assume,
+    assume: Assumptions,
 ) -> FailureTrace<'a> {
     let (model, failure) = Model::for_failure(before, templates, nodes, assume);
     FailureTrace { trace: Trace::from_model(model), failure }

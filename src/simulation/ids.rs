@@ -9,7 +9,7 @@ use crate::cluster::ids::ids;
 ids! {
     /// An index into [`Model::workloads`](super::model::Model::workloads).
     WorkloadId
-    /// An index into [`Model::hooks`](super::model::Model::hooks).
+    /// An index into [`Model::webhooks`](super::model::Model::webhooks).
     WebhookId
     /// An index into [`Model::backends`](super::model::Model::backends).
     BackendId
@@ -27,18 +27,18 @@ ids! {
 
 /// A vector indexed by the id type `I`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct List<I, T> {
+pub struct IdVec<I, T> {
     entries: Vec<T>,
     id: PhantomData<I>,
 }
 
-impl<I, T> Default for List<I, T> {
+impl<I, T> Default for IdVec<I, T> {
     fn default() -> Self {
         Self { entries: Vec::new(), id: PhantomData }
     }
 }
 
-impl<I: From<usize>, T> List<I, T> {
+impl<I: From<usize>, T> IdVec<I, T> {
     /// Appends an entry and returns its id.
     pub fn add(&mut self, entry: T) -> I {
         self.entries.push(entry);
@@ -82,18 +82,18 @@ impl<I: From<usize>, T> List<I, T> {
     }
 
     /// Maps each entry into a new list with the same ids.
-    pub fn map<U>(&self, each: impl Fn(&T) -> U) -> List<I, U> {
-        List { entries: self.entries.iter().map(each).collect(), id: PhantomData }
+    pub fn map<U>(&self, each: impl Fn(&T) -> U) -> IdVec<I, U> {
+        IdVec { entries: self.entries.iter().map(each).collect(), id: PhantomData }
     }
 }
 
-impl<I, T> FromIterator<T> for List<I, T> {
+impl<I, T> FromIterator<T> for IdVec<I, T> {
     fn from_iter<E: IntoIterator<Item = T>>(entries: E) -> Self {
         Self { entries: entries.into_iter().collect(), id: PhantomData }
     }
 }
 
-impl<'l, I, T> IntoIterator for &'l List<I, T> {
+impl<'l, I, T> IntoIterator for &'l IdVec<I, T> {
     type Item = &'l T;
     type IntoIter = std::slice::Iter<'l, T>;
 
@@ -102,7 +102,7 @@ impl<'l, I, T> IntoIterator for &'l List<I, T> {
     }
 }
 
-impl<I, T> Deref for List<I, T> {
+impl<I, T> Deref for IdVec<I, T> {
     type Target = [T];
 
     fn deref(&self) -> &[T] {
@@ -110,13 +110,13 @@ impl<I, T> Deref for List<I, T> {
     }
 }
 
-impl<I, T> DerefMut for List<I, T> {
+impl<I, T> DerefMut for IdVec<I, T> {
     fn deref_mut(&mut self) -> &mut [T] {
         &mut self.entries
     }
 }
 
-impl<I: Into<usize>, T> Index<I> for List<I, T> {
+impl<I: Into<usize>, T> Index<I> for IdVec<I, T> {
     type Output = T;
 
     fn index(&self, id: I) -> &T {
@@ -124,7 +124,7 @@ impl<I: Into<usize>, T> Index<I> for List<I, T> {
     }
 }
 
-impl<I: Into<usize>, T> IndexMut<I> for List<I, T> {
+impl<I: Into<usize>, T> IndexMut<I> for IdVec<I, T> {
     fn index_mut(&mut self, id: I) -> &mut T {
         &mut self.entries[id.into()]
     }

@@ -7,31 +7,31 @@
 //!                                      └─ asks its Chooser
 //! ```
 //!
-//! The entry point is [`trace::play`]. [`before`] indexes the initial cluster. [`model`] collects
+//! The entry point is [`trace::simulate`]. [`baseline`] indexes the initial cluster. [`model`] collects
 //! the objects that affect the drain: the pods on the drained nodes, their controllers, their PDBs
 //! and the services that they back. One simulation run (a *play*) then updates a [`state`], an
 //! overlay on the immutable snapshot, round by round until the drain ends. Its [`chooser`] resolves
-//! every nondeterministic step. [`plays`] decides how many runs are needed. A result is *certain*
+//! every nondeterministic step. [`sampling`] decides how many runs are needed. A result is *certain*
 //! if it occurs in all runs, and *possible* if it occurs in some.
 //!
 //! Missing data is handled one level up, by repeating the whole simulation for each combination of
-//! assumptions in [`assume`]. [`uncordoned`] and [`successor`] continue from a final state to the
+//! assumptions in [`assumptions`]. [`uncordoned`] and [`successor`] continue from a final state to the
 //! recovered cluster and to the input of the next drain. [`failure`] uses the same engine for nodes
 //! that fail.
 
 pub mod api_call;
-pub mod assume;
-pub mod before;
+pub mod assumptions;
+pub mod baseline;
 pub mod chooser;
 pub mod extra_pod;
 pub mod failure;
 pub mod ids;
 pub mod model;
 pub mod pending;
-mod play;
-pub mod plays;
-mod preempting;
+mod preemption;
 pub mod rollout;
+mod run;
+pub mod sampling;
 pub mod state;
 pub mod successor;
 pub mod trace;

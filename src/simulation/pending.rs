@@ -10,11 +10,11 @@ use crate::cluster::listing::Listing;
 use crate::cluster::objects::{Pod, PodSpec};
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
-    self, Decision, Incoming, NodeSet, Occupant, Placement, Prepared,
+    self, Decision, IncomingPod, NodeSet, Occupant, Placement, PreparedPod,
 };
 
 use super::model::Model;
-use super::plays::constrain_each_other;
+use super::sampling::constrain_each_other;
 
 /// A group of equivalent Pending pods that compete with replacements. Pods are grouped if they have
 /// the same controller, or if they need the same from a node and only compete for resources.
@@ -22,20 +22,22 @@ use super::plays::constrain_each_other;
 pub struct PendingRival<'a> {
     /// The first pod of the group.
     pub pod: &'a Pod,
-    incoming: Incoming<'a>,
-    prepared: Prepared<'a>,
+    incoming: IncomingPod<'a>,
+    prepared: PreparedPod<'a>,
     /// The total resource requests of the group.
     pub(super) load: Load<'a>,
     /// The node that is nominated for the pods after a preemption.
     nominated: Option<NodeId>,
     /// Whether the pods interact with the simulated ones only through resource usage.
-    indifferent: bool,
+    resources_only: bool,
 }
 
 /// Returns the pods that are waiting to be scheduled, grouped by controller.
-pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
+pub(super) fn unscheduled_pods(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
     let mut kinds: Vec<Vec<PodId>> = Vec::new();
-    for (index, pod) in pods.seen().ids().zip(pods.seen()).filter(|(_, pod)| is_schedulable(pod)) {
+    for (index, pod) in
+        pods.loaded().ids().zip(pods.loaded()).filter(|(_, pod)| is_schedulable(pod))
+    {
         let same = |other: &PodId| same_controller(pod, pods.at(*other));
         match kinds.last_mut() {
             Some(kind) if kind.first().is_some_and(same) => kind.push(index),
@@ -47,9 +49,9 @@ pub(super) fn unbound(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
 
 fn is_schedulable(pod: &Pod) -> bool {
     pod.node().is_none()
-        && !pod.finished()
-        && !pod.metadata.terminating()
-        && !scheduling::gated(&pod.spec)
+        && !pod.is_finished()
+        && !pod.metadata.is_terminating()
+        && !scheduling::is_gated(&pod.spec)
 }
 
 fn same_controller(one: &Pod, other: &Pod) -> bool {
@@ -61,12 +63,14 @@ fn same_controller(one: &Pod, other: &Pod) -> bool {
 
 /// Returns the Pending pods that may fit on a node once the drained pods are gone.
 pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
-    let kinds = model.before.unbound();
+    let kinds = model.baseline.unscheduled_pods();
     if kinds.is_empty() || !model.removes_anything() {
         return Vec::new();
     }
     let mut placement = model.placement.clone();
-    for candidate in model.candidates.iter().filter(|candidate| model.removed(candidate)) {
+    for candidate in
+        model.candidates.iter().filter(|candidate| model.is_removal_requested(candidate))
+    {
         let meta = &candidate.pod.metadata;
         placement.remove(candidate.node, &meta.namespace, &meta.name);
     }
@@ -88,16 +92,17 @@ pub(super) fn schedule_rivals_first<'a>(
     placement: &mut Placement<'a>,
 ) -> Vec<&'a Pod> {
     let mut placed = Vec::new();
-    for kind in model.before.unbound() {
-        for pod in kind.iter().map(|index| model.before.pod(*index)) {
+    for kind in model.baseline.unscheduled_pods() {
+        for pod in kind.iter().map(|index| model.baseline.pod(*index)) {
             let fits = |node: &&NodeId| {
-                scheduling::decide_on(placement, &Incoming::of(pod), **node) == Decision::Fits
+                scheduling::decide_on_node(placement, &IncomingPod::from_pod(pod), **node)
+                    == Decision::Fits
             };
             let Some(node) = model.nodes.iter().find(fits).filter(|_| !is_simulated(model, pod))
             else {
                 break;
             };
-            placement.bind(*node, Occupant::of(pod));
+            placement.bind(*node, Occupant::from_pod(pod));
             placed.push(pod);
         }
     }
@@ -115,48 +120,48 @@ impl<'a> PendingRival<'a> {
     fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[PodId]) -> Option<Self> {
         let pod = kind
             .iter()
-            .map(|index| model.before.pod(*index))
+            .map(|index| model.baseline.pod(*index))
             .find(|pod| !is_simulated(model, pod))?;
-        let incoming = Incoming::of(pod);
+        let incoming = IncomingPod::from_pod(pod);
         let mut load = Load::default();
-        load.add(&Load::of(&incoming), kind.len());
+        load.add(&Load::for_pod(&incoming), kind.len());
         let mut new = Self {
             pod,
             incoming,
-            prepared: Prepared::new(&incoming),
+            prepared: PreparedPod::new(&incoming),
             load,
-            nominated: placement.index(&pod.status.nominated_node_name),
-            indifferent: false,
+            nominated: placement.node_id(&pod.status.nominated_node_name),
+            resources_only: false,
         };
-        new.indifferent = new.competes_only_for_resources(model);
+        new.resources_only = new.competes_only_for_resources(model);
         (!new.feasible_nodes(placement).is_empty()).then_some(new)
     }
 
     /// Returns the nodes on which one of the pods may fit.
     fn feasible_nodes(&self, placement: &Placement<'a>) -> NodeSet {
         let mut nodes: NodeSet = self.nominated.into_iter().collect();
-        for taking in scheduling::fitting(placement, &self.prepared).values() {
-            nodes.add(taking);
+        for taking in scheduling::feasible_nodes_any_scheduler(placement, &self.prepared).values() {
+            nodes.union_with(taking);
         }
         nodes
     }
 
     fn competes_only_for_resources(&self, model: &Model<'a>) -> bool {
-        let waiting = model.waiting.iter().map(|waiting| Incoming::of(waiting.pod));
+        let waiting = model.waiting.iter().map(|waiting| IncomingPod::from_pod(waiting.pod));
         let templates = model.controllers.iter().filter_map(|controller| controller.template);
         self.nominated.is_none()
-            && scheduling::nodes_decide_alone(&model.placement, &self.prepared)
+            && scheduling::only_node_local_filters_apply(&model.placement, &self.prepared)
             && !waiting.chain(templates).any(|pod| self.constrains(&pod))
     }
 
     fn is_equivalent(&self, other: &Self) -> bool {
-        self.indifferent
-            && other.indifferent
-            && self.prepared.asks_the_same_of_a_node(&other.prepared)
+        self.resources_only
+            && other.resources_only
+            && self.prepared.has_same_requirements(&other.prepared)
     }
 
     /// Returns whether the group's placement affects `pod` other than through resource usage.
-    pub(super) fn constrains(&self, pod: &Incoming<'a>) -> bool {
+    pub(super) fn constrains(&self, pod: &IncomingPod<'a>) -> bool {
         constrain_each_other(pod, &self.incoming) || shares_claim(pod, &self.incoming)
     }
 }
@@ -165,7 +170,7 @@ impl<'a> PendingRival<'a> {
 pub(super) fn blocking_rival<'c, 'a>(
     pending_rivals: &'c [PendingRival<'a>],
     placement: &Placement<'a>,
-    pod: &Incoming<'a>,
+    pod: &IncomingPod<'a>,
     load: &Load<'a>,
     nodes: &NodeSet,
 ) -> Option<&'c PendingRival<'a>> {
@@ -196,12 +201,12 @@ fn total_load<'a>(rivals: &[&PendingRival<'a>]) -> Load<'a> {
 }
 
 /// Returns whether both pods use the same claim, which may be usable by only one of them.
-fn shares_claim(one: &Incoming<'_>, other: &Incoming<'_>) -> bool {
-    fn claims(spec: &PodSpec) -> impl Iterator<Item = &str> {
+fn shares_claim(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    fn claim_names(spec: &PodSpec) -> impl Iterator<Item = &str> {
         let claims =
             spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
         claims.map(|claim| claim.claim_name.as_str())
     }
     one.namespace == other.namespace
-        && claims(one.spec).any(|claim| claims(other.spec).any(|other| other == claim))
+        && claim_names(one.spec).any(|claim| claim_names(other.spec).any(|other| other == claim))
 }

@@ -11,49 +11,53 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::workloads::Owner;
-use crate::kubernetes::workloads::job::{self, Judgement};
+use crate::kubernetes::workloads::job::{self, FailureEffect};
 
-use super::before::Before;
+use super::baseline::Baseline;
 use super::model::Candidate;
-use super::plays::Plays;
-use super::state::{PodFate, Progress, State};
+use super::sampling::Sampler;
+use super::state::{PodFate, ReplacementStage, RunState};
 use super::trace::{FinalState, Trace};
 use super::uncordoned::settled_after_uncordon;
 
 /// The changes that a drain and an uncordon make to the snapshot.
 #[derive(Debug)]
-pub struct Changes {
+pub struct SnapshotChanges {
     /// The nodes that are schedulable again.
     nodes: Vec<Node>,
     /// The indexes of deleted pods.
-    gone: Vec<PodId>,
+    deleted_pods: Vec<PodId>,
     /// Replacements and newly scheduled pods, each with the index of the pod that it supersedes.
     pods: Vec<(PodId, Pod)>,
     /// Jobs whose failure count includes evicted pods.
     jobs: Vec<Job>,
 }
 
-impl Changes {
+impl SnapshotChanges {
     /// Applies the changes. The new snapshot is allocated in `clusters`, with the others of the
     /// plan.
-    pub fn make<'a>(self, mut before: Before<'a>, clusters: &'a Arena<Snapshot>) -> Before<'a> {
+    pub fn apply<'a>(
+        self,
+        mut before: Baseline<'a>,
+        clusters: &'a Arena<Snapshot>,
+    ) -> Baseline<'a> {
         let mut snapshot = before.snapshot().clone();
-        let pods = snapshot.objects.pods.exchange(self.gone, self.pods);
+        let pods = snapshot.objects.pods.replace_pods(self.deleted_pods, self.pods);
         let nodes = !self.nodes.is_empty();
         if nodes {
-            snapshot.objects.nodes.exchange(self.nodes);
+            snapshot.objects.nodes.upsert_all(self.nodes);
         }
         if !self.jobs.is_empty() {
-            snapshot.objects.jobs.exchange(self.jobs);
+            snapshot.objects.jobs.upsert_all(self.jobs);
         }
         let snapshot = clusters.alloc(snapshot);
         match pods {
             Some(pods) if !nodes => {
-                before.follow(snapshot, &pods);
+                before.advance_to(snapshot, &pods);
                 before
             }
             _ => {
-                let mut next = Before::new(snapshot);
+                let mut next = Baseline::new(snapshot);
                 next.unexplained = before.unexplained;
                 next
             }
@@ -63,18 +67,19 @@ impl Changes {
 
 /// Returns up to `most` distinct sets of changes. Each leads to a possible cluster after the drain
 /// has finished, the nodes are uncordoned and Pending pods are scheduled.
-pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
-    let mut found: Vec<Changes> = Vec::new();
+pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<SnapshotChanges> {
+    let mut found: Vec<SnapshotChanges> = Vec::new();
     if most == 0 {
         return found;
     }
     let mut seen = Vec::new();
     let plays = OnceCell::new();
-    let finishes =
-        |end: &&FinalState<'_>| end.ended.iter().all(|outcome| *outcome == DrainOutcome::Finishes);
+    let finishes = |end: &&FinalState<'_>| {
+        end.node_outcomes.iter().all(|outcome| *outcome == DrainOutcome::Finishes)
+    };
     // Alternate between score-based and unusual runs, so that both are represented.
     let (unusual, usual): (Vec<_>, Vec<_>) =
-        trace.final_states.iter().filter(finishes).partition(|end| end.unusual);
+        trace.final_states.iter().filter(finishes).partition(|end| end.adversarial);
     let longest = usual.len().max(unusual.len());
     let in_turn =
         (0..longest).flat_map(|index| usual.get(index).into_iter().chain(unusual.get(index)));
@@ -82,7 +87,7 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
         if found.len() == most {
             break;
         }
-        let plays = plays.get_or_init(|| Plays::new(&trace.model));
+        let plays = plays.get_or_init(|| Sampler::new(&trace.model));
         let state = settled_after_uncordon(plays, end, index);
         let places = successor_key(trace, &state);
         if !seen.contains(&places) {
@@ -94,7 +99,7 @@ pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<Changes> {
 }
 
 /// Returns the changes from a trace that only let the cluster settle.
-pub fn at_rest(trace: &Trace<'_>) -> Changes {
+pub fn settling_changes(trace: &Trace<'_>) -> SnapshotChanges {
     changes_in(trace, &trace.final_states[0])
 }
 
@@ -102,14 +107,14 @@ pub fn at_rest(trace: &Trace<'_>) -> Changes {
 /// whose removal was requested.
 fn successor_key(
     trace: &Trace<'_>,
-    state: &State<'_>,
+    state: &RunState<'_>,
 ) -> (Vec<(String, Option<NodeId>)>, Vec<bool>) {
     let mut places: Vec<(String, Option<NodeId>)> = state
         .replacements
         .iter()
         .map(|replacement| {
             let node = match replacement.progress {
-                Progress::Placed { node, .. } => Some(node),
+                ReplacementStage::Placed { node, .. } => Some(node),
                 _ => None,
             };
             (trace.model.workload_of(replacement.controller).key.to_string(), node)
@@ -119,14 +124,14 @@ fn successor_key(
     (places, state.fates.iter().map(|fate| fate.round().is_some()).collect())
 }
 
-fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
+fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
     let drained = trace.model.nodes.iter().map(|node| state.placement.node(*node).node());
     let ended = trace.model.candidates.iter().zip(&state.fates);
     let ended = ended.filter(|(_, fate)| matches!(fate, PodFate::Gone(_)));
-    let mut changes = Changes {
+    let mut changes = SnapshotChanges {
         jobs: jobs_with_failures(trace, ended.clone().map(|(candidate, _)| candidate)),
-        nodes: drained.filter(|node| node.spec.unschedulable).map(uncordoned).collect(),
-        gone: ended.map(|(candidate, _)| candidate.index).collect(),
+        nodes: drained.filter(|node| node.spec.unschedulable).map(uncordoned_node).collect(),
+        deleted_pods: ended.map(|(candidate, _)| candidate.index).collect(),
         pods: Vec::new(),
     };
     let is_ready = Shared::new(vec![Condition {
@@ -136,11 +141,13 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
     }]);
     for (index, replacement) in state.replacements.with_ids() {
         let node = match replacement.progress {
-            Progress::NotCreated => continue,
-            Progress::Gated | Progress::Pending | Progress::Nominated { .. } => "",
-            Progress::Placed { node, .. } => state.placement.node(node).name(),
+            ReplacementStage::NotCreated => continue,
+            ReplacementStage::Gated
+            | ReplacementStage::Pending
+            | ReplacementStage::Nominated { .. } => "",
+            ReplacementStage::Placed { node, .. } => state.placement.node(node).name(),
         };
-        let Some(occupant) = state.occupant(&trace.model, index) else {
+        let Some(occupant) = state.as_occupant(&trace.model, index) else {
             continue;
         };
         let mut pod = Pod::default();
@@ -152,7 +159,7 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
             }
             (None, Some(candidate)) => {
                 let Candidate { pod: old, index, .. } = trace.model.candidates[candidate];
-                pod.status = PodStatus::replacing(old);
+                pod.status = PodStatus::for_replacement(old);
                 pod.metadata.namespace = old.metadata.namespace.clone();
                 // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
                 let named_again =
@@ -164,17 +171,17 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
                     name_replacement(&mut pod, old, counted);
                 }
                 pod.metadata.owner_references = old.metadata.owner_references.clone();
-                pod.metadata.labels = old.metadata.labels.or_other(occupant.labels);
+                pod.metadata.labels = old.metadata.labels.reuse_or_intern(occupant.labels);
                 pod.spec = match node.is_empty() || old.node().is_none() {
-                    true => Pod::asks(occupant.spec.clone(), node),
-                    false => old.spec.or_other(occupant.spec),
+                    true => Pod::intern_spec(occupant.spec.clone(), node),
+                    false => old.spec.reuse_or_intern(occupant.spec),
                 };
                 index
             }
             (None, None) => continue,
         };
-        let ready = state.ready(&trace.model, replacement);
-        pod.status = PodStatus::replacing(&pod);
+        let ready = state.is_ready(&trace.model, replacement);
+        pod.status = PodStatus::for_replacement(&pod);
         pod.status.phase = if node.is_empty() { "Pending" } else { "Running" }.to_owned().into();
         if ready {
             pod.status.conditions = is_ready.clone();
@@ -188,9 +195,9 @@ fn changes_in(trace: &Trace<'_>, state: &State<'_>) -> Changes {
 /// Returns the pod's Job if it counts the loss of the pod as a failure.
 fn counts_as_failed<'a>(trace: &Trace<'_>, candidate: &Candidate<'a>) -> Option<&'a Job> {
     let Owner::Job(job) = candidate.owner else { return None };
-    let (likely, _) = job::judgements(job, !trace.model.flags.disable_eviction);
-    let running = !candidate.pod.finished() && !candidate.pod.metadata.terminating();
-    (running && likely != Judgement::Ignored).then_some(job)
+    let (likely, _) = job::failure_effects(job, !trace.model.flags.disable_eviction);
+    let running = !candidate.pod.is_finished() && !candidate.pod.metadata.is_terminating();
+    (running && likely != FailureEffect::Ignored).then_some(job)
 }
 
 /// Returns the Jobs of the deleted pods with updated failure counts, which leaves them fewer
@@ -213,30 +220,30 @@ const REPLACES_ANNOTATION: &str = "gpustack-ha/replaces";
 
 /// Gives a simulated replacement a placeholder name that is based on the original pod's.
 fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
-    let first = first_name(old);
+    let first = original_name(old);
     pod.metadata.name = format!("{first} (its replacement)");
     let mut annotations = StringMap::new();
     annotations.insert(REPLACES_ANNOTATION.into(), first.into());
     if failed_in.is_some_and(|job| job.spec.backoff_limit_per_index.is_some()) {
         let failures = job::index_failures(old).saturating_add(1);
-        annotations.insert(job::INDEX_FAILURES.into(), failures.to_string().into());
+        annotations.insert(job::INDEX_FAILURES_ANNOTATION.into(), failures.to_string().into());
     }
     pod.metadata.annotations = Shared::new(annotations);
 }
 
 /// Returns the original pod's name if this pod is a simulated replacement.
-pub fn stands_for(pod: &Pod) -> Option<&str> {
-    pod.metadata.annotations.text(REPLACES_ANNOTATION)
+pub fn replaced_pod_name(pod: &Pod) -> Option<&str> {
+    pod.metadata.annotations.get_str(REPLACES_ANNOTATION)
 }
 
 /// Returns the pod's name in the original snapshot. For a simulated replacement, that is the name
 /// of the pod that it replaces.
-pub fn first_name(pod: &Pod) -> &str {
-    stands_for(pod).unwrap_or(&pod.metadata.name)
+pub fn original_name(pod: &Pod) -> &str {
+    replaced_pod_name(pod).unwrap_or(&pod.metadata.name)
 }
 
 /// Returns the node as it is after `kubectl uncordon`, regardless of who cordoned it.
-fn uncordoned(node: &Node) -> Node {
+fn uncordoned_node(node: &Node) -> Node {
     let mut node = node.clone();
     node.spec.unschedulable = false;
     let left =

@@ -5,25 +5,27 @@ use std::time::Duration;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot};
-use crate::document::gap::{Class, Gap};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, ServerVersion, Snapshot};
+use crate::document::gap::{Gap, GapClass};
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::NodeSet;
-use crate::kubernetes::testing::{snapshot, without};
+use crate::kubernetes::testing::{snapshot, snapshot_without};
 
-use super::assume::Assume;
-use super::before::Before;
+use super::assumptions::Assumptions;
+use super::baseline::Baseline;
 use super::ids::{CandidateId, ControllerId};
 use super::model::{DeletionBlocker, Model, PodTemplates};
 use super::pending::pending_rivals;
-use super::state::{PodFate, Progress, Replacement, Retry, State, TerminationGrace};
+use super::state::{
+    PodFate, ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
+};
 
 const NODE: &str = "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {conditions: \
     [{type: Ready, status: 'True'}], allocatable: {pods: 9}}}";
-const CLASS: &str =
+const PRIORITY_CLASS: &str =
     "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 10}";
-const SET: &str = "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web, namespace: app}, \
+const REPLICA_SET: &str = "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web, namespace: app}, \
     spec: {replicas: 1, template: {}}}";
 
 fn pod(name: &str, node: &str, metadata: &str) -> String {
@@ -34,16 +36,20 @@ fn pod(name: &str, node: &str, metadata: &str) -> String {
     )
 }
 
-fn named(model: &Model<'_>, pod: &str) -> CandidateId {
+fn candidate_named(model: &Model<'_>, pod: &str) -> CandidateId {
     model.candidates.find(|candidate| candidate.pod.metadata.name == pod).expect("the pod")
 }
 
 /// Builds the model for draining `n1` and passes it to `read`.
-fn model<T>(snapshot: &Snapshot, assume: Assume, read: impl FnOnce(&Model<'_>) -> T) -> T {
+fn with_model<T>(
+    snapshot: &Snapshot,
+    assume: Assumptions,
+    read: impl FnOnce(&Model<'_>) -> T,
+) -> T {
     let nodes = ["n1".to_owned()];
     let pod_templates = PodTemplates::new(snapshot, &nodes, &BTreeSet::new());
     read(&Model::new(
-        &Before::new(snapshot),
+        &Baseline::new(snapshot),
         &pod_templates,
         &nodes,
         &DrainFlags::default(),
@@ -56,7 +62,7 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
     let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, spec: \
         {hard: {pods: 9}}, status: {hard: {pods: 9}, used: {pods: 1}}}";
     let ending = pod("web-1", "n1", ", deletionTimestamp: '2026-01-01T00:00:10Z'");
-    let mut read = snapshot(&[NODE, SET, quota, &ending].join("\n---\n"));
+    let mut read = snapshot(&[NODE, REPLICA_SET, quota, &ending].join("\n---\n"));
     for (now, overdue) in [
         ("2026-01-01T00:00:09Z", false),
         ("2026-01-01T00:00:10Z", false),
@@ -64,7 +70,7 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
         ("", true),
     ] {
         read.observed_at = now.parse().ok();
-        model(&read, Assume::default(), |model| {
+        with_model(&read, Assumptions::default(), |model| {
             assert_eq!(
                 model.candidates[0.into()].deletion_blockers.contains(&DeletionBlocker::Overdue),
                 overdue,
@@ -78,31 +84,33 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
 
 #[test]
 fn partial_pod_list_still_yields_candidates() {
-    let read = without(
+    let read = snapshot_without(
         &[Kind::Pod],
-        &[NODE, SET, &pod("web-1", "n1", ""), &pod("web-2", "n2", "")].join("\n---\n"),
+        &[NODE, REPLICA_SET, &pod("web-1", "n1", ""), &pod("web-2", "n2", "")].join("\n---\n"),
     );
-    model(&read, Assume::default(), |model| {
+    with_model(&read, Assumptions::default(), |model| {
         let names: Vec<&str> =
             model.candidates.iter().map(|candidate| candidate.pod.metadata.name.as_str()).collect();
         assert_eq!(names, ["web-1"]);
-        assert!(model.workloads.iter().all(|workload| !workload.counted));
+        assert!(model.workloads.iter().all(|workload| !workload.fully_read));
     });
 }
 
 #[test]
 fn kueue_is_assumed_both_ways_if_pods_are_unread() {
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
-    let read = without(&[Kind::Pod], &[NODE, SET, &held].join("\n---\n"));
-    let ways = Assume::ways(&BTreeSet::from([Class::Calls]));
+    let read = snapshot_without(&[Kind::Pod], &[NODE, REPLICA_SET, &held].join("\n---\n"));
+    let ways = Assumptions::combinations(&BTreeSet::from([GapClass::Webhooks]));
     let goes: Vec<bool> = ways
         .into_iter()
         .map(|assume| {
-            model(&read, assume, |model| {
-                let state = State::new(model, true, TerminationGrace::No);
+            with_model(&read, assume, |model| {
+                let state = RunState::new(model, true, TerminationGrace::No);
                 let deletion_blockers = &model.candidates[0.into()].deletion_blockers;
                 assert!(!deletion_blockers.is_empty());
-                deletion_blockers.iter().all(|blocker| state.lets_go(model, 0.into(), blocker))
+                deletion_blockers
+                    .iter()
+                    .all(|blocker| state.blocker_clears(model, 0.into(), blocker))
             })
         })
         .collect();
@@ -115,10 +123,10 @@ fn terminating_kueue_may_still_remove_its_finalizer() {
     let kueue = pod("kueue-1", "n1", labels)
         .replace("phase: Running", "phase: Running, conditions: [{type: Ready, status: 'True'}]");
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
-    let read = snapshot(&[NODE, SET, &kueue, &held].join("\n---\n"));
-    model(&read, Assume::default(), |model| {
+    let read = snapshot(&[NODE, REPLICA_SET, &kueue, &held].join("\n---\n"));
+    with_model(&read, Assumptions::default(), |model| {
         assert!(model.depends_on_termination_grace());
-        let index = |name: &str| named(model, name);
+        let index = |name: &str| candidate_named(model, name);
         let (kueue, web) = (index("kueue-1"), index("web-1"));
         for (end, termination_grace, goes) in [
             (PodFate::Terminating(1), TerminationGrace::UntilCreated, true),
@@ -126,12 +134,12 @@ fn terminating_kueue_may_still_remove_its_finalizer() {
             (PodFate::Terminating(0), TerminationGrace::UntilBound, false),
             (PodFate::Gone(1), TerminationGrace::UntilBound, false),
         ] {
-            let mut state = State::new(model, false, termination_grace);
+            let mut state = RunState::new(model, false, termination_grace);
             state.round = 1;
             state.fates[kueue] = end;
             let blocker = DeletionBlocker::Kueue { worker: false };
-            assert_eq!(state.lets_go(model, web, &blocker), goes, "{termination_grace:?}");
-            assert!(!state.lets_go(model, web, &DeletionBlocker::Kueue { worker: true }));
+            assert_eq!(state.blocker_clears(model, web, &blocker), goes, "{termination_grace:?}");
+            assert!(!state.blocker_clears(model, web, &DeletionBlocker::Kueue { worker: true }));
         }
     });
 }
@@ -160,21 +168,28 @@ fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
     };
     for (lesser, equal, unread) in [("500m", "500m", 0), ("500m", "50m", 1)] {
         let others = [other("low", 0, lesser), other("same", 10, equal)].join("\n---\n");
-        let mut read = without(
+        let mut read = snapshot_without(
             &[Kind::PodDisruptionBudget],
-            &[&node("n1"), &node("n2"), CLASS, &controller, &pod("web-1", "n1", ""), &others]
-                .join("\n---\n"),
+            &[
+                &node("n1"),
+                &node("n2"),
+                PRIORITY_CLASS,
+                &controller,
+                &pod("web-1", "n1", ""),
+                &others,
+            ]
+            .join("\n---\n"),
         );
         let own = crate::cluster::snapshot::Scope::Namespace("app".to_owned());
-        read.objects.cover(Kind::PodDisruptionBudget, own, Ok(()));
+        read.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
         let nodes = ["n1".to_owned()];
         let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-        let trace = super::trace::play(
-            &Before::new(&read),
+        let trace = super::trace::simulate(
+            &Baseline::new(&read),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
-            Assume::default(),
+            Assumptions::default(),
         );
         let gaps: Vec<_> = trace.gaps.iter().filter(|gap| gap.missing.is_some()).collect();
         assert_eq!(gaps.len(), unread, "{lesser} {equal}: {gaps:?}");
@@ -183,7 +198,7 @@ fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
 
 const READY: &str = "phase: Running, conditions: [{type: Ready, status: 'True'}]";
 
-fn ready(name: &str, node: &str, metadata: &str) -> String {
+fn ready_pod(name: &str, node: &str, metadata: &str) -> String {
     pod(name, node, metadata).replace("phase: Running", READY)
 }
 
@@ -208,18 +223,18 @@ fn running_replacement(
     controller: ControllerId,
     replaces: Option<CandidateId>,
     node: usize,
-) -> Replacement {
+) -> SimulatedPod {
     let node = NodeId::from(node);
-    Replacement {
+    SimulatedPod {
         controller,
         replaces,
         waiting: None,
-        progress: Progress::Placed { node, crashes: false },
+        progress: ReplacementStage::Placed { node, crashes: false },
         nodes: NodeSet::from_iter([node]),
-        sure: false,
-        reported: true,
-        published: true,
-        retry: Retry::AtOnce,
+        certainly_ready: false,
+        status_updated: true,
+        in_endpoints: true,
+        retry: RetryState::OnNextChange,
     }
 }
 
@@ -232,7 +247,7 @@ fn budget(name: &str, spec: &str, status: &str) -> String {
 
 #[test]
 fn pod_fate_reports_its_removal_round() {
-    assert_eq!(PodFate::Here.round(), None);
+    assert_eq!(PodFate::InPlace.round(), None);
     assert_eq!(
         [PodFate::Terminating(2).round(), PodFate::Gone(3).round(), PodFate::Failed(4).round()],
         [Some(2), Some(3), Some(4)]
@@ -241,40 +256,40 @@ fn pod_fate_reports_its_removal_round() {
 
 #[test]
 fn unread_pdb_may_allow_one_disruption_per_workload() {
-    let elsewhere = ready("away-1", "n1", "")
+    let elsewhere = ready_pod("away-1", "n1", "")
         .replace("namespace: app", "namespace: away")
         .replace("name: web, ", "name: away, ");
-    let other = ready("other-1", "n1", "").replace("name: web, ", "name: other, ");
+    let other = ready_pod("other-1", "n1", "").replace("name: web, ", "name: other, ");
     let pending = pod("web-3", "n1", "").replace("phase: Running", "phase: Pending");
     let controllers = [
-        SET.to_owned(),
-        SET.replace("name: web, ", "name: other, "),
-        SET.replace("name: web, namespace: app", "name: away, namespace: away"),
+        REPLICA_SET.to_owned(),
+        REPLICA_SET.replace("name: web, ", "name: other, "),
+        REPLICA_SET.replace("name: web, namespace: app", "name: away, namespace: away"),
     ];
     let objects = [
         node("n1", 9),
         node("n2", 9),
         controllers.join("\n---\n"),
-        ready("web-1", "n1", ""),
-        ready("web-2", "n1", ""),
+        ready_pod("web-1", "n1", ""),
+        ready_pod("web-2", "n1", ""),
         pending,
         other,
         elsewhere,
     ];
-    let mut read = without(&[Kind::PodDisruptionBudget], &objects.join("\n---\n"));
+    let mut read = snapshot_without(&[Kind::PodDisruptionBudget], &objects.join("\n---\n"));
     let own = crate::cluster::snapshot::Scope::Namespace("away".to_owned());
-    read.objects.cover(Kind::PodDisruptionBudget, own, Ok(()));
-    let ways = Assume::ways(&BTreeSet::from([Class::Budgets]));
-    model(&read, ways[0].clone(), |model| assert!(model.budgets.is_empty()));
-    model(&read, ways[2].clone(), |model| {
-        let state = State::new(model, true, TerminationGrace::No);
+    read.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
+    let ways = Assumptions::combinations(&BTreeSet::from([GapClass::Budgets]));
+    with_model(&read, ways[0].clone(), |model| assert!(model.budgets.is_empty()));
+    with_model(&read, ways[2].clone(), |model| {
+        let state = RunState::new(model, true, TerminationGrace::No);
         assert!(
             !model.budgets.is_empty()
                 && state.allowances.iter().all(|allowance| allowance.allowed == 0)
         );
     });
-    model(&read, ways[1].clone(), |model| {
-        let index = |name: &str| named(model, name);
+    with_model(&read, ways[1].clone(), |model| {
+        let index = |name: &str| candidate_named(model, name);
         let (first, second, other) = (index("web-1"), index("web-2"), index("other-1"));
         let budgets: Vec<Vec<CandidateId>> =
             model.budgets.iter().map(|budget| budget.candidates.clone()).collect();
@@ -282,8 +297,8 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
         assert!(budgets.contains(&vec![first, second]) && budgets.contains(&vec![other]));
         let own = model.candidates[first].budgets[0];
         let controller = model.candidates[first].controller.expect("its set");
-        let mut state = State::new(model, true, TerminationGrace::No);
-        let mut allowed = |replacement: Option<Replacement>| {
+        let mut state = RunState::new(model, true, TerminationGrace::No);
+        let mut allowed = |replacement: Option<SimulatedPod>| {
             state.replacements = replacement.into_iter().collect();
             state.recompute_budgets(model);
             let before = state.allowances[own].allowed;
@@ -293,7 +308,7 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
         };
         assert_eq!(allowed(None), (1, 0));
         let mut pending = running_replacement(controller, Some(first), 1);
-        pending.progress = Progress::Pending;
+        pending.progress = ReplacementStage::Pending;
         for (replacement, now) in [
             (running_replacement(controller, Some(first), 1), 1),
             (pending, 0),
@@ -314,7 +329,7 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
 
 #[test]
 fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
-    let controller = SET.replace(
+    let controller = REPLICA_SET.replace(
         "namespace: app}",
         "namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, \
             controller: true}]}",
@@ -324,27 +339,28 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
         node("n1", 9),
         node("n2", 9),
         controller.replace("template: {}", "template: {metadata: {labels: {app: web}}}"),
-        SET.replace("name: web, ", "name: other, "),
-        ready("web-1", "n1", own),
-        ready("web-2", "n1", own),
-        ready("other-1", "n1", "").replace("name: web, ", "name: other, "),
+        REPLICA_SET.replace("name: web, ", "name: other, "),
+        ready_pod("web-1", "n1", own),
+        ready_pod("web-2", "n1", own),
+        ready_pod("other-1", "n1", "").replace("name: web, ", "name: other, "),
         budget(
             "web",
             "maxUnavailable: 2, selector: {matchLabels: {app: web}}",
             "disruptionsAllowed: 2",
         ),
     ];
-    let read = without(&[Kind::Deployment], &objects.join("\n---\n"));
-    for (assume, back) in Assume::ways(&BTreeSet::from([Class::Budgets])).into_iter().zip([1, 1, 0])
+    let read = snapshot_without(&[Kind::Deployment], &objects.join("\n---\n"));
+    for (assume, back) in
+        Assumptions::combinations(&BTreeSet::from([GapClass::Budgets])).into_iter().zip([1, 1, 0])
     {
-        model(&read, assume, |model| {
-            let index = |name: &str| named(model, name);
+        with_model(&read, assume, |model| {
+            let index = |name: &str| candidate_named(model, name);
             let (first, second, other) = (index("web-1"), index("web-2"), index("other-1"));
-            assert!(model.budgets[0.into()].fixed.is_some());
+            assert!(model.budgets[0.into()].missing_for_status.is_some());
             let controller = model.candidates[first].controller.expect("its set");
-            let mut state = State::new(model, true, TerminationGrace::No);
-            let mut allowed = |gone: &[CandidateId], replacement: Option<Replacement>| {
-                state.fates.fill(PodFate::Here);
+            let mut state = RunState::new(model, true, TerminationGrace::No);
+            let mut allowed = |gone: &[CandidateId], replacement: Option<SimulatedPod>| {
+                state.fates.fill(PodFate::InPlace);
                 for index in gone {
                     state.fates[*index] = PodFate::Gone(1);
                 }
@@ -369,13 +385,13 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
 
 #[test]
 fn overlapping_pdb_resyncs_after_losing_an_exclusive_pod() {
-    let both = ready("web-2", "n2", ", labels: {app: web, also: this}");
+    let both = ready_pod("web-2", "n2", ", labels: {app: web, also: this}");
     for (observed, before) in [("observedGeneration: 1", 1), ("observedGeneration: 0", 0)] {
         let objects = [
             node("n1", 9),
             node("n2", 9),
-            SET.to_owned(),
-            ready("web-1", "n1", ", labels: {app: web}"),
+            REPLICA_SET.to_owned(),
+            ready_pod("web-1", "n1", ", labels: {app: web}"),
             both.clone(),
             budget(
                 "web",
@@ -387,8 +403,8 @@ fn overlapping_pdb_resyncs_after_losing_an_exclusive_pod() {
         let mut read = snapshot(&objects.join("\n---\n"));
         // Kubernetes 1.38 and later update every PDB that selects a pod.
         read.server_version = Some(ServerVersion { git_version: "v1.37.2".to_owned() });
-        model(&read, Assume::default(), |model| {
-            let mut state = State::new(model, true, TerminationGrace::No);
+        with_model(&read, Assumptions::default(), |model| {
+            let mut state = RunState::new(model, true, TerminationGrace::No);
             assert_eq!(state.allowances[0.into()].allowed, before);
             state.fates[0.into()] = PodFate::Gone(1);
             state.recompute_budgets(model);
@@ -404,21 +420,21 @@ fn pdb_counts_the_pending_pods_it_selects() {
     let objects = [
         node("n1", 9),
         node("n2", 9),
-        SET.replace("replicas: 1", "replicas: 2"),
-        ready("web-1", "n1", ", labels: {app: web, old: this}"),
+        REPLICA_SET.replace("replicas: 1", "replicas: 2"),
+        ready_pod("web-1", "n1", ", labels: {app: web, old: this}"),
         waiting,
         budget("all", "minAvailable: 1, selector: {matchLabels: {app: web}}", ""),
         budget("old", "minAvailable: 1, selector: {matchLabels: {old: this}}", ""),
     ];
     let read = snapshot(&objects.join("\n---\n"));
-    model(&read, Assume::default(), |model| {
-        let mut state = State::new(model, true, TerminationGrace::No);
-        let allowed = |state: &State<'_>| {
+    with_model(&read, Assumptions::default(), |model| {
+        let mut state = RunState::new(model, true, TerminationGrace::No);
+        let allowed = |state: &RunState<'_>| {
             state.allowances.iter().map(|now| (now.allowed, now.healthy)).collect::<Vec<_>>()
         };
         assert_eq!(allowed(&state), [(0, 1), (0, 1)]);
         assert_eq!(state.replacements[0.into()].waiting, Some(0.into()));
-        state.replacements[0.into()] = Replacement {
+        state.replacements[0.into()] = SimulatedPod {
             waiting: Some(0.into()),
             ..running_replacement(state.replacements[0.into()].controller, None, 1)
         };
@@ -435,52 +451,53 @@ fn pdb_is_overfull_above_two_thousand_disrupted_pods() {
         let status = format!("disruptedPods: {{{}}}", disrupted.join(", "));
         let objects = [
             node("n1", 9),
-            SET.to_owned(),
-            ready("web-1", "n1", ", labels: {app: web}"),
+            REPLICA_SET.to_owned(),
+            ready_pod("web-1", "n1", ", labels: {app: web}"),
             budget("web", "minAvailable: 1, selector: {matchLabels: {app: web}}", &status),
         ];
-        model(&snapshot(&objects.join("\n---\n")), Assume::default(), |model| {
-            assert_eq!(model.budgets[0.into()].first.overfull, overfull, "{pods}");
+        with_model(&snapshot(&objects.join("\n---\n")), Assumptions::default(), |model| {
+            assert_eq!(model.budgets[0.into()].initial.too_many_disrupted, overfull, "{pods}");
         });
     }
 }
 
 #[test]
 fn distinguishes_stuck_pods_from_timed_out_pods() {
-    let mirror = ready("mirror", "n1", ", annotations: {kubernetes.io/config.mirror: x}");
-    let read = snapshot(&[NODE, SET, &ready("web-1", "n1", ""), &mirror].join("\n---\n"));
+    let mirror = ready_pod("mirror", "n1", ", annotations: {kubernetes.io/config.mirror: x}");
+    let read =
+        snapshot(&[NODE, REPLICA_SET, &ready_pod("web-1", "n1", ""), &mirror].join("\n---\n"));
     let nodes = ["n1".to_owned()];
     let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
     for (timeout, skip) in [(None, 0), (None, 5), (Some(Duration::from_secs(60)), 0)] {
         let flags =
             DrainFlags { timeout, skip_wait_for_delete_timeout: skip, ..DrainFlags::default() };
-        let trace = super::trace::play(
-            &Before::new(&read),
+        let trace = super::trace::simulate(
+            &Baseline::new(&read),
             &pod_templates,
             &nodes,
             &flags,
-            Assume::default(),
+            Assumptions::default(),
         );
-        let index = |name: &str| named(&trace.model, name);
+        let index = |name: &str| candidate_named(&trace.model, name);
         let (web, mirror) = (index("web-1"), index("mirror"));
         let left = |outcome: Option<DrainOutcome>, fate: PodFate, candidate: CandidateId| {
-            let mut end = State::clone(&trace.final_states[0]);
-            end.ended = outcome.into_iter().collect();
+            let mut end = RunState::clone(&trace.final_states[0]);
+            end.node_outcomes = outcome.into_iter().collect();
             end.fates[candidate] = fate;
-            (trace.stuck(&end, candidate), trace.timed_out(&end, candidate))
+            (trace.is_stuck(&end, candidate), trace.timed_out(&end, candidate))
         };
         let (hangs, fails, finishes) =
             (Some(DrainOutcome::Hangs), Some(DrainOutcome::Fails), Some(DrainOutcome::Finishes));
-        assert_eq!(left(hangs, PodFate::Here, web), (true, false));
+        assert_eq!(left(hangs, PodFate::InPlace, web), (true, false));
         assert_eq!(left(hangs, PodFate::Terminating(1), web), (true, false));
         assert_eq!(left(hangs, PodFate::Gone(1), web), (false, false));
-        assert_eq!(left(hangs, PodFate::Here, mirror), (false, false));
-        assert_eq!(left(finishes, PodFate::Here, web), (false, false));
+        assert_eq!(left(hangs, PodFate::InPlace, mirror), (false, false));
+        assert_eq!(left(finishes, PodFate::InPlace, web), (false, false));
         assert_eq!(left(finishes, PodFate::Terminating(1), web), (skip > 0, false));
         assert_eq!(left(finishes, PodFate::Terminating(1), mirror), (false, false));
-        assert_eq!(left(fails, PodFate::Here, web), (false, timeout.is_some()));
+        assert_eq!(left(fails, PodFate::InPlace, web), (false, timeout.is_some()));
         assert_eq!(left(fails, PodFate::Terminating(1), web), (skip > 0, false));
-        assert_eq!(left(fails, PodFate::Here, mirror), (false, false));
+        assert_eq!(left(fails, PodFate::InPlace, mirror), (false, false));
         assert_eq!(left(None, PodFate::Terminating(1), web), (false, false));
     }
 }
@@ -488,7 +505,7 @@ fn distinguishes_stuck_pods_from_timed_out_pods() {
 #[test]
 fn preemption_victims_are_collected_up_to_the_limit() {
     let controller = |cpu: usize| {
-        SET.replace(
+        REPLICA_SET.replace(
             "template: {}",
             &format!(
                 "template: {{spec: {{priorityClassName: high, containers: [{{name: c, \
@@ -496,27 +513,28 @@ fn preemption_victims_are_collected_up_to_the_limit() {
             ),
         )
     };
-    let named =
-        |read: &Snapshot| super::trace::victims(read, &["n1".to_owned()], &DrainFlags::default());
+    let named = |read: &Snapshot| {
+        super::trace::possible_victims(read, &["n1".to_owned()], &DrainFlags::default())
+    };
     for (pods, found) in [(1, 1), (64, 64), (65, 0)] {
         let mut objects = vec![
-            CLASS.to_owned(),
+            PRIORITY_CLASS.to_owned(),
             node("n1", 99),
             node("n2", pods),
             controller(pods),
-            ready("web-1", "n1", ""),
+            ready_pod("web-1", "n1", ""),
         ];
         objects.extend((0..pods).map(|index| bare_pod(&format!("low-{index}"), "n2", 0, "1")));
         let read = snapshot(&objects.join("\n---\n"));
         let victims = named(&read);
         let nodes = ["n1".to_owned()];
         let pod_templates = PodTemplates::new(&read, &nodes, &victims);
-        let trace = super::trace::play(
-            &Before::new(&read),
+        let trace = super::trace::simulate(
+            &Baseline::new(&read),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
-            Assume::default(),
+            Assumptions::default(),
         );
         let why = "pods of a lower priority have to give way to it, and too many may";
         assert_eq!(trace.gaps.iter().any(|gap| gap.why == why), found == 0, "{pods}");
@@ -526,11 +544,11 @@ fn preemption_victims_are_collected_up_to_the_limit() {
         );
     }
     let equal = [
-        CLASS.to_owned(),
+        PRIORITY_CLASS.to_owned(),
         node("n1", 9),
         node("n2", 1),
         controller(1),
-        ready("web-1", "n1", ""),
+        ready_pod("web-1", "n1", ""),
         bare_pod("same", "n2", 10, "1"),
     ];
     assert!(named(&snapshot(&equal.join("\n---\n"))).is_empty());
@@ -538,34 +556,34 @@ fn preemption_victims_are_collected_up_to_the_limit() {
 
 #[test]
 fn a_default_class_that_may_not_be_read_could_let_a_replacement_preempt() {
-    let controller = SET.replace(
+    let controller = REPLICA_SET.replace(
         "template: {}",
         "template: {spec: {containers: [{name: c, resources: {requests: {cpu: 1}}}]}}",
     );
     for (free, reason, matters) in [
-        (1, Reason::Forbidden, true),
-        (2, Reason::Forbidden, false),
-        (1, Reason::NotInFiles, true),
-        (1, Reason::NotWhole, true),
+        (1, NotReadReason::Forbidden, true),
+        (2, NotReadReason::Forbidden, false),
+        (1, NotReadReason::NotInFiles, true),
+        (1, NotReadReason::IncompleteCapture, true),
     ] {
         let objects = [
             node("n1", 9),
             node("n2", free),
             controller.clone(),
-            ready("web-1", "n1", ""),
+            ready_pod("web-1", "n1", ""),
             bare_pod("same", "n2", 0, "1"),
         ];
-        let mut read = without(&[Kind::PriorityClass], &objects.join("\n---\n"));
+        let mut read = snapshot_without(&[Kind::PriorityClass], &objects.join("\n---\n"));
         let (kind, scope) = (Kind::PriorityClass, Scope::Cluster);
-        read.objects.cover(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
+        read.objects.record_coverage(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
         let nodes = ["n1".to_owned()];
         let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-        let trace = super::trace::play(
-            &Before::new(&read),
+        let trace = super::trace::simulate(
+            &Baseline::new(&read),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
-            Assume::default(),
+            Assumptions::default(),
         );
         let unread = |gap: &Gap| {
             gap.decisive && gap.missing.as_ref().is_some_and(|missing| missing.kind == kind)
@@ -576,14 +594,18 @@ fn a_default_class_that_may_not_be_read_could_let_a_replacement_preempt() {
 
 #[test]
 fn preemption_is_tried_on_sixty_four_nodes() {
-    let controller = SET.replace(
+    let controller = REPLICA_SET.replace(
         "template: {}",
         "template: {spec: {priorityClassName: high, containers: [{name: c, resources: {requests: \
             {cpu: 1}}}]}}",
     );
     for (many, tried) in [(64, true), (65, false)] {
-        let mut objects =
-            vec![CLASS.to_owned(), node("n1", 9), controller.clone(), ready("web-1", "n1", "")];
+        let mut objects = vec![
+            PRIORITY_CLASS.to_owned(),
+            node("n1", 9),
+            controller.clone(),
+            ready_pod("web-1", "n1", ""),
+        ];
         for index in 0..many {
             objects.push(node(&format!("m{index}"), 1));
             objects.push(bare_pod(&format!("low-{index}"), &format!("m{index}"), 0, "1"));
@@ -591,11 +613,12 @@ fn preemption_is_tried_on_sixty_four_nodes() {
         let read = snapshot(&objects.join("\n---\n"));
         let nodes = ["n1".to_owned()];
         let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-        for (assume, lands) in
-            Assume::ways(&BTreeSet::from([Class::Nodes])).into_iter().zip([true, false])
+        for (assume, lands) in Assumptions::combinations(&BTreeSet::from([GapClass::Nodes]))
+            .into_iter()
+            .zip([true, false])
         {
-            let trace = super::trace::play(
-                &Before::new(&read),
+            let trace = super::trace::simulate(
+                &Baseline::new(&read),
                 &pod_templates,
                 &nodes,
                 &DrainFlags::default(),
@@ -606,7 +629,9 @@ fn preemption_is_tried_on_sixty_four_nodes() {
             assert_eq!(trace.gaps.iter().any(|gap| gap.why == why), !tried, "{many}");
             if !tried {
                 let placed = |end: &super::trace::FinalState<'_>| {
-                    end.replacements.iter().any(|replacement| trace.lands(end, replacement))
+                    end.replacements
+                        .iter()
+                        .any(|replacement| trace.is_ready_elsewhere(end, replacement))
                 };
                 assert_eq!(trace.final_states.iter().all(placed), lands);
             }
@@ -685,17 +710,17 @@ fn order_independent_drain_needs_one_run() {
         let read = snapshot(&all.join("\n---\n"));
         let nodes = ["n1".to_owned()];
         let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-        let trace = super::trace::play(
-            &Before::new(&read),
+        let trace = super::trace::simulate(
+            &Baseline::new(&read),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
-            Assume::default(),
+            Assumptions::default(),
         );
         assert_eq!(trace.final_states.len(), 1, "{what}");
         assert_eq!(
-            trace.outcome(0),
-            (DrainOutcome::Finishes, super::trace::Outcomes::Always),
+            trace.node_outcome(0),
+            (DrainOutcome::Finishes, super::trace::Frequency::Always),
             "{what}"
         );
     }
@@ -715,7 +740,7 @@ fn equivalent_pending_pods_are_grouped() {
             node("n1", 4).replace("metadata: {", "metadata: {labels: {host: n1}, "),
             node("n2", 4).replace("metadata: {", "metadata: {labels: {host: n2}, "),
             node("n3", 4),
-            SET.to_owned(),
+            REPLICA_SET.to_owned(),
             pod("web-1", "n1", ""),
             bare_pod("other", "n2", 0, "1").replace("spec: {", apart),
             waiting("p1", "a", "1"),
@@ -726,7 +751,7 @@ fn equivalent_pending_pods_are_grouped() {
         ]
         .join("\n---\n"),
     );
-    model(&read, Assume::default(), |model| {
+    with_model(&read, Assumptions::default(), |model| {
         let pending_rivals = pending_rivals(model);
         let first =
             pending_rivals.iter().map(|pending_rival| pending_rival.pod.metadata.name.as_str());
@@ -745,18 +770,18 @@ fn any_pod_under_a_pdb_may_be_evicted_first() {
     let read = snapshot(&objects.join("\n---\n"));
     let nodes = ["n1".to_owned()];
     let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-    let trace = super::trace::play(
-        &Before::new(&read),
+    let trace = super::trace::simulate(
+        &Baseline::new(&read),
         &pod_templates,
         &nodes,
         &DrainFlags::default(),
-        Assume::default(),
+        Assumptions::default(),
     );
     let kept: BTreeSet<CandidateId> = trace
         .final_states
         .iter()
         .flat_map(|end| {
-            end.fates.with_ids().filter(|(_, fate)| !fate.stands()).map(|(index, _)| index)
+            end.fates.with_ids().filter(|(_, fate)| !fate.is_in_place()).map(|(index, _)| index)
         })
         .collect();
     assert_eq!(kept.len(), 8);

@@ -11,28 +11,28 @@ use crate::document::gap::Gap;
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::preemption;
-use crate::kubernetes::scheduling::{self, Incoming};
+use crate::kubernetes::scheduling::{self, IncomingPod};
 
-use super::assume::Assume;
-use super::before::Before;
-use super::ids::{CandidateId, List, ReplacementId, WorkloadId};
+use super::assumptions::Assumptions;
+use super::baseline::Baseline;
+use super::ids::{CandidateId, IdVec, ReplacementId, WorkloadId};
 use super::model::{Model, PodTemplates};
-use super::plays::{self, Plays, RunResults};
-use super::state::{PodFate, Progress, Replacement, State, TerminationGrace};
-use super::uncordoned::{UNCORDON_SAMPLES, Uncordoned, settled_after_uncordon};
+use super::sampling::{self, RunResults, Sampler};
+use super::state::{PodFate, ReplacementStage, RunState, SimulatedPod, TerminationGrace};
+use super::uncordoned::{UNCORDON_SAMPLES, UncordonResult, settled_after_uncordon};
 
 /// The state at the end of one run.
 #[derive(Debug)]
 pub struct FinalState<'a> {
-    state: State<'a>,
+    state: RunState<'a>,
     /// The replacements of each workload.
-    by_workload: List<WorkloadId, Vec<ReplacementId>>,
+    by_workload: IdVec<WorkloadId, Vec<ReplacementId>>,
     /// The possible results of the uncordon, computed on first use.
-    after_uncordon: OnceCell<Rc<[Uncordoned]>>,
+    after_uncordon: OnceCell<Rc<[UncordonResult]>>,
 }
 
 impl<'a> FinalState<'a> {
-    fn new(model: &Model<'a>, state: State<'a>) -> Self {
+    fn new(model: &Model<'a>, state: RunState<'a>) -> Self {
         let mut by_workload = model.workloads.map(|_| Vec::new());
         for (id, replacement) in state.replacements.with_ids() {
             by_workload[model.controllers[replacement.controller].workload].push(id);
@@ -42,7 +42,7 @@ impl<'a> FinalState<'a> {
 
     /// Returns whether the drain finished on every node that it reached.
     pub fn finishes(&self) -> bool {
-        let mut outcomes = self.ended.iter();
+        let mut outcomes = self.node_outcomes.iter();
         outcomes.all(|outcome| matches!(outcome, DrainOutcome::Finishes | DrainOutcome::NotReached))
     }
 
@@ -50,15 +50,15 @@ impl<'a> FinalState<'a> {
     pub fn replacements_of(
         &self,
         workload: WorkloadId,
-    ) -> impl Iterator<Item = (ReplacementId, &Replacement)> {
+    ) -> impl Iterator<Item = (ReplacementId, &SimulatedPod)> {
         self.by_workload[workload].iter().map(|id| (*id, &self.state.replacements[*id]))
     }
 }
 
 impl<'a> Deref for FinalState<'a> {
-    type Target = State<'a>;
+    type Target = RunState<'a>;
 
-    fn deref(&self) -> &State<'a> {
+    fn deref(&self) -> &RunState<'a> {
         &self.state
     }
 }
@@ -77,7 +77,7 @@ pub struct Trace<'a> {
 
 /// How often a condition holds across the runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outcomes {
+pub enum Frequency {
     /// In no run.
     Never,
     /// In some runs.
@@ -86,7 +86,7 @@ pub enum Outcomes {
     Always,
 }
 
-impl Outcomes {
+impl Frequency {
     /// Converts to a certainty, or `None` if the condition never holds.
     pub fn certainty(self) -> Option<Certainty> {
         match self {
@@ -98,21 +98,26 @@ impl Outcomes {
 }
 
 /// Simulates draining `nodes` in the given order.
-pub fn play<'a>(
-    before: &Before<'a>,
+pub fn simulate<'a>(
+    before: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
     nodes: &[String],
     flags: &DrainFlags,
-    assume: Assume,
+    assume: Assumptions,
 ) -> Trace<'a> {
     Trace::from_model(Model::new(before, pod_templates, nodes, flags, assume))
 }
 
 /// Schedules the cluster's waiting pods without draining any node. `draw` selects the random seed.
-pub fn at_rest<'a>(before: &Before<'a>, pod_templates: &'a PodTemplates, draw: usize) -> Trace<'a> {
-    let model = Model::new(before, pod_templates, &[], &DrainFlags::default(), Assume::default());
-    let start = State::new(&model, true, TerminationGrace::No);
-    let plays = Plays::new(&model);
+pub fn settle<'a>(
+    before: &Baseline<'a>,
+    pod_templates: &'a PodTemplates,
+    draw: usize,
+) -> Trace<'a> {
+    let model =
+        Model::new(before, pod_templates, &[], &DrainFlags::default(), Assumptions::default());
+    let start = RunState::new(&model, true, TerminationGrace::No);
+    let plays = Sampler::new(&model);
     let end = plays.run_to_fixpoint(start, draw);
     let victims = plays.victims.take();
     drop(plays);
@@ -125,19 +130,19 @@ pub const MAX_VICTIMS: usize = 64;
 
 /// Returns the namespace and name of each pod on other nodes that may be preempted. A victim's
 /// replacement may preempt in turn, so this repeats the simulation until no new victim appears.
-pub fn victims(
+pub fn possible_victims(
     snapshot: &Snapshot,
     nodes: &[String],
     flags: &DrainFlags,
 ) -> BTreeSet<(String, String)> {
-    let before = Before::new(snapshot);
+    let before = Baseline::new(snapshot);
     if !may_preempt(&before, nodes, flags) {
         return BTreeSet::new();
     }
     let mut victims = BTreeSet::new();
     loop {
         let pod_templates = PodTemplates::new(snapshot, nodes, &victims);
-        let more = play(&before, &pod_templates, nodes, flags, Assume::default()).victims;
+        let more = simulate(&before, &pod_templates, nodes, flags, Assumptions::default()).victims;
         if more.is_empty() || victims.len() + more.len() > MAX_VICTIMS {
             return victims;
         }
@@ -146,10 +151,10 @@ pub fn victims(
 }
 
 /// Returns whether any pod to be scheduled has a higher priority than some bound pod.
-fn may_preempt(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
+fn may_preempt(before: &Baseline<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
     let pod_templates = PodTemplates::new(before.snapshot(), nodes, &BTreeSet::new());
-    let model = Model::new(before, &pod_templates, nodes, flags, Assume::default());
-    let waiting = model.waiting.iter().map(|waiting| preemption::priority(&waiting.pod.spec));
+    let model = Model::new(before, &pod_templates, nodes, flags, Assumptions::default());
+    let waiting = model.waiting.iter().map(|waiting| preemption::pod_priority(&waiting.pod.spec));
     let highest =
         model.controllers.iter().map(|controller| controller.priority).chain(waiting).max();
     highest.is_some_and(|highest| highest > before.lowest_priority())
@@ -158,28 +163,29 @@ fn may_preempt(before: &Before<'_>, nodes: &[String], flags: &DrainFlags) -> boo
 impl<'a> Trace<'a> {
     /// Runs all simulations of a model.
     pub(super) fn from_model(model: Model<'a>) -> Self {
-        let RunResults { final_states, gaps, victims } = plays::play(&model);
+        let RunResults { final_states, gaps, victims } = sampling::simulate_runs(&model);
         let gaps = model.gaps.iter().cloned().chain(gaps).collect();
         let final_states = final_states.into_iter().map(|end| FinalState::new(&model, end));
         Self { final_states: final_states.collect(), model, gaps, victims }
     }
 
     /// Returns how often a condition holds in the final states.
-    pub fn outcomes(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Outcomes {
+    pub fn frequency(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Frequency {
         let holding = self.final_states.iter().filter(|end| holds(end)).count();
         match holding {
-            0 => Outcomes::Never,
-            all if all == self.final_states.len() => Outcomes::Always,
-            _ => Outcomes::Sometimes,
+            0 => Frequency::Never,
+            all if all == self.final_states.len() => Frequency::Always,
+            _ => Frequency::Sometimes,
         }
     }
 
     /// Returns the worst outcome for the node at position `turn`, and how often it occurs.
-    pub fn outcome(&self, turn: usize) -> (DrainOutcome, Outcomes) {
-        let of =
-            |end: &FinalState<'a>| end.ended.get(turn).copied().unwrap_or(DrainOutcome::NotReached);
+    pub fn node_outcome(&self, turn: usize) -> (DrainOutcome, Frequency) {
+        let of = |end: &FinalState<'a>| {
+            end.node_outcomes.get(turn).copied().unwrap_or(DrainOutcome::NotReached)
+        };
         let worst = self.final_states.iter().map(of).max().unwrap_or(DrainOutcome::Unknown);
-        (worst, self.outcomes(|end| of(end) == worst))
+        (worst, self.frequency(|end| of(end) == worst))
     }
 
     /// Returns a candidate's replacement in one run.
@@ -187,7 +193,7 @@ impl<'a> Trace<'a> {
         &self,
         end: &'b FinalState<'a>,
         candidate: CandidateId,
-    ) -> Option<&'b Replacement> {
+    ) -> Option<&'b SimulatedPod> {
         let workload = self.model.controller_of(candidate)?.workload;
         let mut replacements = end.replacements_of(workload).map(|(_, replacement)| replacement);
         replacements.find(|replacement| replacement.replaces == Some(candidate))
@@ -195,11 +201,11 @@ impl<'a> Trace<'a> {
 
     /// Returns whether the drain requested a candidate's removal, but it neither completed nor
     /// failed.
-    pub fn stuck(&self, end: &State<'a>, candidate: CandidateId) -> bool {
+    pub fn is_stuck(&self, end: &RunState<'a>, candidate: CandidateId) -> bool {
         let entry = &self.model.candidates[candidate];
-        let waits = match end.ended.get(entry.turn) {
+        let waits = match end.node_outcomes.get(entry.drain_position) {
             Some(DrainOutcome::Hangs) => {
-                matches!(end.fates[candidate], PodFate::Here | PodFate::Terminating(_))
+                matches!(end.fates[candidate], PodFate::InPlace | PodFate::Terminating(_))
             }
             // A pod that kubectl stopped waiting for is still stuck.
             Some(_) => {
@@ -208,29 +214,31 @@ impl<'a> Trace<'a> {
             }
             None => false,
         };
-        waits && self.model.removed(entry)
+        waits && self.model.is_removal_requested(entry)
     }
 
     /// Returns whether a candidate remains because `--timeout` expired before its eviction was
     /// retried.
-    pub fn timed_out(&self, end: &State<'a>, candidate: CandidateId) -> bool {
+    pub fn timed_out(&self, end: &RunState<'a>, candidate: CandidateId) -> bool {
         let entry = &self.model.candidates[candidate];
-        let failed =
-            end.ended.get(entry.turn).is_some_and(|outcome| *outcome == DrainOutcome::Fails);
+        let failed = end
+            .node_outcomes
+            .get(entry.drain_position)
+            .is_some_and(|outcome| *outcome == DrainOutcome::Fails);
         failed
             && self.model.flags.timeout.is_some()
-            && self.model.removed(entry)
-            && end.fates[candidate] == PodFate::Here
+            && self.model.is_removal_requested(entry)
+            && end.fates[candidate] == PodFate::InPlace
     }
 
     /// Returns whether a replacement is Ready on a node that is not drained.
-    pub fn lands(&self, end: &State<'a>, replacement: &Replacement) -> bool {
-        end.ready(&self.model, replacement) && !self.returns(replacement)
+    pub fn is_ready_elsewhere(&self, end: &RunState<'a>, replacement: &SimulatedPod) -> bool {
+        end.is_ready(&self.model, replacement) && !self.is_on_drained_node(replacement)
     }
 
     /// Returns whether a replacement is placed on a drained node.
-    pub fn returns(&self, replacement: &Replacement) -> bool {
-        matches!(replacement.progress, Progress::Placed { node, .. } if self.model.nodes.contains(&node))
+    pub fn is_on_drained_node(&self, replacement: &SimulatedPod) -> bool {
+        matches!(replacement.progress, ReplacementStage::Placed { node, .. } if self.model.nodes.contains(&node))
     }
 
     /// Returns the first replacement of a workload that stays Pending, with its final state.
@@ -238,7 +246,7 @@ impl<'a> Trace<'a> {
         self.final_states.iter().find_map(|end| {
             let mut replacements = end.replacements_of(workload);
             let (position, _) = replacements.find(|(_, replacement)| {
-                replacement.replaces.is_some() && replacement.progress.waits()
+                replacement.replaces.is_some() && replacement.progress.is_waiting()
             })?;
             Some((end, position))
         })
@@ -246,43 +254,43 @@ impl<'a> Trace<'a> {
 
     /// Returns the states that a run may settle in after the drained nodes are uncordoned, starting
     /// with the typical one.
-    pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [Uncordoned] {
+    pub fn after_uncordon<'b>(&self, end: &'b FinalState<'a>) -> &'b [UncordonResult] {
         end.after_uncordon.get_or_init(|| self.simulate_uncordon(end))
     }
 
-    fn simulate_uncordon(&self, end: &State<'a>) -> Rc<[Uncordoned]> {
+    fn simulate_uncordon(&self, end: &RunState<'a>) -> Rc<[UncordonResult]> {
         // In a full cluster many scheduling orders end in the same state, so reuse their result.
         let mut same = self.final_states.iter().filter(|other| other.state == *end);
         let known = same.find_map(|other| other.after_uncordon.get().cloned());
         // If there are several runs, they already cover different scheduler choices.
         let draws = if self.final_states.len() == 1 { UNCORDON_SAMPLES } else { 1 };
-        known.unwrap_or_else(|| Uncordoned::all(&self.model, end, draws).into())
+        known.unwrap_or_else(|| UncordonResult::sample(&self.model, end, draws).into())
     }
 
     /// Returns one settled state after the drained nodes are uncordoned.
-    pub fn uncordoned(&self, end: &State<'a>) -> State<'a> {
-        settled_after_uncordon(&Plays::without_order_check(&self.model), end, 0)
+    pub fn first_after_uncordon(&self, end: &RunState<'a>) -> RunState<'a> {
+        settled_after_uncordon(&Sampler::without_order_check(&self.model), end, 0)
     }
 
     /// Returns whether a gated replacement would find a node if its gate were removed.
-    pub fn placeable_once_admitted(&self, end: &State<'a>, index: ReplacementId) -> bool {
-        let Some(occupant) = end.occupant(&self.model, index) else {
+    pub fn placeable_once_admitted(&self, end: &RunState<'a>, index: ReplacementId) -> bool {
+        let Some(occupant) = end.as_occupant(&self.model, index) else {
             return false;
         };
         if !end.admits(
             &self.model,
-            &self.model.controllers[end.replacements[index].controller].start.binding,
+            &self.model.controllers[end.replacements[index].controller].start_requests.binding,
         ) {
             return false;
         }
-        let incoming = Incoming {
+        let incoming = IncomingPod {
             namespace: occupant.namespace,
             labels: occupant.labels,
             spec: occupant.spec,
         };
         scheduling::decide_all(&end.placement, &incoming)
             .keys()
-            .any(|decision| State::takes(&self.model, decision))
+            .any(|decision| RunState::is_feasible(&self.model, decision))
     }
 }
 
@@ -298,7 +306,7 @@ mod tests {
     fn large_cluster(spread: &[&str]) -> Snapshot {
         let mut snapshot = Snapshot::default();
         for kind in Kind::ALL {
-            snapshot.objects.cover(*kind, Scope::Cluster, Ok(()));
+            snapshot.objects.record_coverage(*kind, Scope::Cluster, Ok(()));
         }
         let mut add = |kind: Kind, object: Value| snapshot.objects.insert(kind, object).unwrap();
         for index in 0..5000 {
@@ -348,7 +356,7 @@ mod tests {
                 "spec": {"maxUnavailable": 10, "selector": {"matchLabels": {"app": "web"}}},
             }),
         );
-        snapshot.objects.settle();
+        snapshot.objects.sort_and_dedup();
         snapshot
     }
 
@@ -358,17 +366,26 @@ mod tests {
             let snapshot = large_cluster(spread);
             let nodes = ["node-0000".to_owned()];
             let pod_templates = PodTemplates::new(&snapshot, &nodes, &BTreeSet::new());
-            let trace = play(
-                &Before::new(&snapshot),
+            let trace = simulate(
+                &Baseline::new(&snapshot),
                 &pod_templates,
                 &nodes,
                 &DrainFlags::default(),
-                Assume::default(),
+                Assumptions::default(),
             );
             assert_eq!(trace.final_states.len(), 1, "{spread:?}");
-            assert_eq!(trace.outcome(0), (DrainOutcome::Finishes, Outcomes::Always), "{spread:?}");
-            assert!(trace.final_states.iter().all(|end| end.replacements.len() == 50
-                && end.replacements.iter().all(|replacement| trace.lands(end, replacement))));
+            assert_eq!(
+                trace.node_outcome(0),
+                (DrainOutcome::Finishes, Frequency::Always),
+                "{spread:?}"
+            );
+            assert!(trace.final_states.iter().all(|end| {
+                end.replacements.len() == 50
+                    && end
+                        .replacements
+                        .iter()
+                        .all(|replacement| trace.is_ready_elsewhere(end, replacement))
+            }));
         }
     }
 }

@@ -3,18 +3,18 @@
 use crate::cluster::objects::Pod;
 use crate::kubernetes::{preemption, workloads};
 
-use super::ids::{ControllerId, List, ReplacementId};
+use super::ids::{ControllerId, IdVec, ReplacementId};
 use super::model::Model;
 use super::pending;
-use super::plays::Plays;
-use super::state::{Progress, Replacement, Retry, State};
+use super::sampling::Sampler;
+use super::state::{ReplacementStage, RetryState, RunState, SimulatedPod};
 
 /// Number of random placements of the waiting pods that are sampled after an uncordon.
 pub(super) const UNCORDON_SAMPLES: usize = 3;
 
 /// The state of a replacement after the uncordon.
 #[derive(Clone, Copy, Debug)]
-pub struct AfterUncordon {
+pub struct PodAfterUncordon {
     /// Whether the pod was created.
     pub created: bool,
     /// Whether the pod is bound to a node.
@@ -27,20 +27,20 @@ pub struct AfterUncordon {
 
 /// One state that the cluster may settle in after the uncordon.
 #[derive(Debug)]
-pub struct Uncordoned {
+pub struct UncordonResult {
     /// The state of each replacement.
-    pub replacements: List<ReplacementId, AfterUncordon>,
+    pub replacements: IdVec<ReplacementId, PodAfterUncordon>,
     /// The names of the pods that were Pending before the drain and take the uncordoned nodes
     /// first.
     pub first: Vec<String>,
 }
 
-impl Uncordoned {
+impl UncordonResult {
     /// Samples `draws` placements. If unrelated Pending pods fit on the uncordoned nodes, adds one
     /// more in which they are scheduled first.
-    pub(super) fn all<'a>(model: &Model<'a>, end: &State<'a>, draws: usize) -> Vec<Self> {
-        let plays = Plays::without_order_check(model);
-        let draw = |draw| Self::of(model, &settled_after_uncordon(&plays, end, draw), &[]);
+    pub(super) fn sample<'a>(model: &Model<'a>, end: &RunState<'a>, draws: usize) -> Vec<Self> {
+        let plays = Sampler::without_order_check(model);
+        let draw = |draw| Self::from_state(model, &settled_after_uncordon(&plays, end, draw), &[]);
         let mut ways: Vec<Self> = (0..draws).map(draw).collect();
         let mut taken = end.clone();
         model.nodes.iter().for_each(|node| taken.placement.uncordon(*node));
@@ -48,7 +48,7 @@ impl Uncordoned {
         if first.is_empty() {
             return ways;
         }
-        let mut worse = Self::of(model, &settled_after_uncordon(&plays, &taken, 0), &first);
+        let mut worse = Self::from_state(model, &settled_after_uncordon(&plays, &taken, 0), &first);
         for (id, replacement) in end.replacements.with_ids() {
             if !first.iter().any(|pod| is_rival(model, replacement.controller, pod)) {
                 worse.replacements[id] = ways[0].replacements[id];
@@ -58,12 +58,12 @@ impl Uncordoned {
         ways
     }
 
-    fn of<'a>(model: &Model<'a>, state: &State<'a>, first: &[&Pod]) -> Self {
-        let replacements = state.replacements.map(|replacement| AfterUncordon {
-            placed: matches!(replacement.progress, Progress::Placed { .. }),
-            created: replacement.progress != Progress::NotCreated,
-            ready: state.ready(model, replacement),
-            gated: replacement.progress == Progress::Gated,
+    fn from_state<'a>(model: &Model<'a>, state: &RunState<'a>, first: &[&Pod]) -> Self {
+        let replacements = state.replacements.map(|replacement| PodAfterUncordon {
+            placed: matches!(replacement.progress, ReplacementStage::Placed { .. }),
+            created: replacement.progress != ReplacementStage::NotCreated,
+            ready: state.is_ready(model, replacement),
+            gated: replacement.progress == ReplacementStage::Gated,
         });
         let name = |pod: &&Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
         Self { replacements, first: first.iter().map(name).collect() }
@@ -73,28 +73,30 @@ impl Uncordoned {
 /// Returns whether a Pending pod may displace a controller's replacement. A replacement with a
 /// higher priority is scheduled first, and losing to a pod of the same workload does no harm.
 fn is_rival(model: &Model<'_>, controller: ControllerId, pod: &Pod) -> bool {
-    preemption::priority(&pod.spec) >= model.controllers[controller].priority
-        && workloads::key(model.snapshot, pod).as_ref() != Some(&model.workload_of(controller).key)
+    preemption::pod_priority(&pod.spec) >= model.controllers[controller].priority
+        && workloads::workload_key(model.snapshot, pod).as_ref()
+            != Some(&model.workload_of(controller).key)
 }
 
 /// Uncordons the drained nodes and lets the cluster settle. `draw` selects the random seed.
 pub(super) fn settled_after_uncordon<'a>(
-    plays: &Plays<'a, '_>,
-    end: &State<'a>,
+    plays: &Sampler<'a, '_>,
+    end: &RunState<'a>,
     draw: usize,
-) -> State<'a> {
+) -> RunState<'a> {
     let mut state = end.clone();
     for node in &plays.model.nodes {
         state.placement.uncordon(*node);
     }
-    let placed =
-        |replacement: &Replacement| matches!(replacement.progress, Progress::Placed { .. });
+    let placed = |replacement: &SimulatedPod| {
+        matches!(replacement.progress, ReplacementStage::Placed { .. })
+    };
     if state.replacements.iter().all(placed) {
         return state;
     }
     // The uncordon requeues unschedulable pods.
     for replacement in state.replacements.iter_mut() {
-        replacement.retry = Retry::AtOnce;
+        replacement.retry = RetryState::OnNextChange;
     }
     plays.run_to_fixpoint(state, draw)
 }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{harmless, width};
+use super::{escape, width};
 
 /// A source line with a highlighted range.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,18 +18,18 @@ pub struct Excerpt {
 impl Excerpt {
     /// Returns the 1-based column of the highlight, counted in characters.
     pub fn column(&self) -> usize {
-        self.part(0..self.marked.start).chars().count() + 1
+        self.slice(0..self.marked.start).chars().count() + 1
     }
 
     /// Renders the numbered line and a row of carets below it. A long line is cropped around the
     /// highlight.
-    pub fn lines(&self, columns: usize, ascii: bool) -> [String; 2] {
+    pub fn render(&self, columns: usize, ascii: bool) -> [String; 2] {
         let number = self.line.to_string();
         let room = columns.saturating_sub(number.len() + 3).max(8);
-        let before = self.part(0..self.marked.start);
-        let marked = harmless(self.part(self.marked.clone()), ascii);
-        let after = harmless(self.part(self.marked.end..self.text.len()), ascii);
-        let mut before = harmless(before, ascii).into_owned();
+        let before = self.slice(0..self.marked.start);
+        let marked = escape(self.slice(self.marked.clone()), ascii);
+        let after = escape(self.slice(self.marked.end..self.text.len()), ascii);
+        let mut before = escape(before, ascii).into_owned();
         // Crop from the left until the highlight fits, or has half of the width.
         while width(&before) + width(&marked).min(room / 2) > room {
             before.remove(0);
@@ -41,7 +41,7 @@ impl Excerpt {
         [format!("{number} | {}", shown.trim_end()), format!("{gap} | {indent}{caret}")]
     }
 
-    fn part(&self, range: Range<usize>) -> &str {
+    fn slice(&self, range: Range<usize>) -> &str {
         self.text.get(range).unwrap_or_default()
     }
 }
@@ -71,19 +71,19 @@ mod tests {
     #[test]
     fn underlines_the_marked_range() {
         let shown = excerpt("  enabled: true", "enabled");
-        assert_eq!(shown.lines(80, false), ["12 |   enabled: true", "   |   ^^^^^^^"]);
+        assert_eq!(shown.render(80, false), ["12 |   enabled: true", "   |   ^^^^^^^"]);
         assert_eq!(shown.column(), 3);
-        assert_eq!(excerpt("ä\tb: 1", "b").lines(80, false), ["12 | ä\\u{9}b: 1", "   |       ^"]);
+        assert_eq!(excerpt("ä\tb: 1", "b").render(80, false), ["12 | ä\\u{9}b: 1", "   |       ^"]);
     }
 
     #[test]
     fn long_lines_are_cropped_around_the_mark() {
         let long = format!("{}key: {}", " ".repeat(60), "x".repeat(90));
         for columns in 20..100 {
-            for line in excerpt(&long, "key").lines(columns, false) {
+            for line in excerpt(&long, "key").render(columns, false) {
                 assert!(width(&line) <= columns, "{columns}: {line}");
             }
-            let lines = excerpt(&long, "key").lines(columns, false);
+            let lines = excerpt(&long, "key").render(columns, false);
             let at = lines[1].find('^').unwrap();
             assert!(lines[0][at..].starts_with("key"), "{columns}: {lines:?}");
         }

@@ -5,10 +5,10 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-use super::{is_harmless_ascii, stands};
+use super::{is_harmless_ascii, is_printable_at};
 
 /// Writes the document as JSON with two-space indentation and a trailing newline, escaped by
-/// [`plain_json`].
+/// [`escape_json`].
 ///
 /// # Errors
 /// Fails if serializing or writing fails.
@@ -17,7 +17,7 @@ pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     out.write_all(b"\n")
 }
 
-/// A writer that applies [`plain_json`]. It relies on `serde_json` never splitting a character
+/// A writer that applies [`escape_json`]. It relies on `serde_json` never splitting a character
 /// across writes.
 struct EscapingWriter<'a>(&'a mut dyn Write);
 
@@ -27,7 +27,7 @@ impl Write for EscapingWriter<'_> {
             self.0.write_all(bytes)?;
         } else {
             let json = str::from_utf8(bytes).map_err(io::Error::other)?;
-            self.0.write_all(plain_json(json).as_bytes())?;
+            self.0.write_all(escape_json(json).as_bytes())?;
         }
         Ok(bytes.len())
     }
@@ -39,8 +39,9 @@ impl Write for EscapingWriter<'_> {
 
 /// Escapes the characters in JSON text that could act on a terminal or a CI log. The parsed value
 /// stays the same.
-pub fn plain_json(json: &str) -> Cow<'_, str> {
-    let plain = |(index, character)| character == '\n' || stands(json, index, character, false);
+pub fn escape_json(json: &str) -> Cow<'_, str> {
+    let plain =
+        |(index, character)| character == '\n' || is_printable_at(json, index, character, false);
     if json.char_indices().all(plain) {
         return json.into();
     }

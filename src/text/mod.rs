@@ -1,19 +1,19 @@
 //! Escapes, measures, truncates and wraps text for a terminal.
 //!
 //! Names and messages come from the cluster or from files, so they may contain anything. Every
-//! renderer passes them through [`harmless`] before measuring them. [`json`] and [`shell`] escape
+//! renderer passes them through [`escape`] before measuring them. [`json`] and [`shell`] escape
 //! the same characters in a way that preserves a JSON value or a shell word.
 //!
-//! The other modules are small helpers: [`aside`] writes to standard error, [`excerpt`] underlines
-//! part of a source line, [`manual`] parses the built-in Markdown, and [`scalar`] resolves YAML 1.1
+//! The other modules are small helpers: [`stderr`] writes to standard error, [`excerpt`] underlines
+//! part of a source line, [`markdown`] parses the built-in Markdown, and [`scalar`] resolves YAML 1.1
 //! scalars.
 
-pub mod aside;
 pub mod excerpt;
 pub mod json;
-pub mod manual;
+pub mod markdown;
 pub mod scalar;
 pub mod shell;
+pub mod stderr;
 
 use std::borrow::Cow;
 
@@ -23,7 +23,7 @@ use unicode_width::UnicodeWidthChar;
 ///
 /// Control characters act on the terminal. Direction marks, joiners and other zero-width characters
 /// change how their neighbors look. The listed ones behave like that despite having a width.
-pub fn is_plain(character: char) -> bool {
+pub fn is_printable(character: char) -> bool {
     !matches!(character, '\u{115f}' | '\u{2028}' | '\u{2029}' | '\u{fff9}'..='\u{fffb}')
         && character.width().is_some_and(|width| width > 0)
 }
@@ -46,8 +46,8 @@ fn starts_with_ci_command(text: &str) -> bool {
 }
 
 /// Returns whether the character at byte offset `index` can be printed without escaping.
-pub fn stands(text: &str, index: usize, character: char, ascii: bool) -> bool {
-    is_plain(character)
+pub fn is_printable_at(text: &str, index: usize, character: char, ascii: bool) -> bool {
+    is_printable(character)
         && (!ascii || character.is_ascii())
         && !starts_with_ci_command(&text[index..])
 }
@@ -62,15 +62,17 @@ fn is_harmless_ascii(text: &[u8]) -> bool {
 
 /// Escapes everything that could act on a terminal or a CI log, in the form `\u{1b}`. With `ascii`,
 /// also escapes all non-ASCII characters.
-pub fn harmless(text: &str, ascii: bool) -> Cow<'_, str> {
+pub fn escape(text: &str, ascii: bool) -> Cow<'_, str> {
     if is_harmless_ascii(text.as_bytes())
-        || text.char_indices().all(|(index, character)| stands(text, index, character, ascii))
+        || text
+            .char_indices()
+            .all(|(index, character)| is_printable_at(text, index, character, ascii))
     {
         return Cow::Borrowed(text);
     }
     let mut shown = String::with_capacity(text.len() + 16);
     for (index, character) in text.char_indices() {
-        if stands(text, index, character, ascii) {
+        if is_printable_at(text, index, character, ascii) {
             shown.push(character);
         } else {
             shown.extend(character.escape_unicode());
@@ -102,7 +104,7 @@ fn fitting_prefix_len(text: &str, columns: usize) -> usize {
 
 /// Shortens text to `columns` by replacing its middle with an ellipsis. Both ends of a Kubernetes
 /// name matter: the start says what it is, and the end says which instance.
-pub fn cut_middle(text: &str, columns: usize, ascii: bool) -> String {
+pub fn truncate_middle(text: &str, columns: usize, ascii: bool) -> String {
     if width(text) <= columns {
         return text.to_owned();
     }
@@ -193,7 +195,7 @@ pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
 fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
     let mut parts: Vec<String> = Vec::new();
     let mut after_flag = false;
-    for argument in arguments(command) {
+    for argument in split_arguments(command) {
         let is_flag = argument.starts_with('-') && argument != "-";
         let belongs = argument == "&&" || after_flag && !is_flag;
         match parts.last_mut() {
@@ -209,7 +211,7 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
 }
 
 /// Splits a command into its arguments, keeping quotes and backslashes as written.
-pub fn arguments(command: &str) -> Vec<&str> {
+pub fn split_arguments(command: &str) -> Vec<&str> {
     let mut found = Vec::new();
     let mut start = 0;
     let mut quote = None;
@@ -248,20 +250,20 @@ mod tests {
             "名前",
             "🙂",
         ] {
-            assert!(matches!(harmless(text, false), Cow::Borrowed(same) if same == text));
+            assert!(matches!(escape(text, false), Cow::Borrowed(same) if same == text));
         }
     }
 
     #[test]
     fn escapes_terminal_control_characters() {
-        assert_eq!(harmless("a\u{1b}[2Jb", false), "a\\u{1b}[2Jb");
-        assert_eq!(harmless("a\nb\r\tc\0", false), "a\\u{a}b\\u{d}\\u{9}c\\u{0}");
-        assert_eq!(harmless("\u{9b}31m\u{7f}", false), "\\u{9b}31m\\u{7f}");
+        assert_eq!(escape("a\u{1b}[2Jb", false), "a\\u{1b}[2Jb");
+        assert_eq!(escape("a\nb\r\tc\0", false), "a\\u{a}b\\u{d}\\u{9}c\\u{0}");
+        assert_eq!(escape("\u{9b}31m\u{7f}", false), "\\u{9b}31m\\u{7f}");
         for mark in "\u{61c}\u{200b}\u{200c}\u{200d}\u{200e}\u{200f}\u{202a}\u{202e}\u{2028}\u{2029}\u{2066}\u{2069}\u{feff}\u{ad}\u{115f}\u{3164}\u{ffa0}\u{fff9}\u{fffb}\u{fe0f}\u{e0041}".chars() {
             let text = format!("a{mark}b");
-            assert_eq!(harmless(&text, false), format!("a\\u{{{:x}}}b", u32::from(mark)));
+            assert_eq!(escape(&text, false), format!("a\\u{{{:x}}}b", u32::from(mark)));
         }
-        assert_eq!(harmless("größer", true), "gr\\u{f6}\\u{df}er");
+        assert_eq!(escape("größer", true), "gr\\u{f6}\\u{df}er");
     }
 
     #[test]
@@ -272,26 +274,26 @@ mod tests {
             ("a ##[warning]b", "a \\u{23}#[warning]b"),
             ("##vso[task.x]", "\\u{23}#vso[task.x]"),
         ] {
-            assert_eq!(harmless(text, false), shown);
+            assert_eq!(escape(text, false), shown);
         }
         for text in ["fd00::cafe", "::1", "[::]:443", "## 3", "#12", "a: b"] {
-            assert_eq!(harmless(text, false), text);
+            assert_eq!(escape(text, false), text);
         }
     }
 
     #[test]
     fn names_are_cut_in_the_middle() {
         assert_eq!(
-            cut_middle("gpustack-operator-worker-645ff7d7c5-dv2rt", 21, false),
+            truncate_middle("gpustack-operator-worker-645ff7d7c5-dv2rt", 21, false),
             "gpustack-o…d7c5-dv2rt"
         );
         assert_eq!(
-            cut_middle("gpustack-operator-worker-645ff7d7c5-dv2rt", 21, true),
+            truncate_middle("gpustack-operator-worker-645ff7d7c5-dv2rt", 21, true),
             "gpustack-...7c5-dv2rt"
         );
-        assert_eq!(cut_middle("abc", 3, false), "abc");
-        assert_eq!(cut_middle("abcd", 1, false), "a");
-        assert_eq!(cut_middle("名前名前", 6, false), "名…前");
+        assert_eq!(truncate_middle("abc", 3, false), "abc");
+        assert_eq!(truncate_middle("abcd", 1, false), "a");
+        assert_eq!(truncate_middle("名前名前", 6, false), "名…前");
     }
 
     #[test]
@@ -318,14 +320,14 @@ mod tests {
     proptest! {
         #[test]
         fn escaped_text_has_only_plain_characters(text in any::<String>(), ascii in any::<bool>()) {
-            let shown = harmless(&text, ascii);
-            prop_assert!(shown.chars().all(|character| is_plain(character) && (!ascii || character.is_ascii())));
+            let shown = escape(&text, ascii);
+            prop_assert!(shown.chars().all(|character| is_printable(character) && (!ascii || character.is_ascii())));
         }
 
         #[test]
         fn output_fits_the_requested_width(text in any::<String>(), columns in 2_usize..80) {
-            let text = harmless(&text, false).into_owned();
-            prop_assert!(width(&cut_middle(&text, columns, false)) <= columns);
+            let text = escape(&text, false).into_owned();
+            prop_assert!(width(&truncate_middle(&text, columns, false)) <= columns);
             for line in wrap(&text, columns) {
                 prop_assert!(width(&line) <= columns);
             }
@@ -333,7 +335,7 @@ mod tests {
 
         #[test]
         fn wrapping_loses_nothing(text in any::<String>(), columns in 2_usize..80) {
-            let text = harmless(&text, false).into_owned();
+            let text = escape(&text, false).into_owned();
             let squeezed = |text: &str| text.replace(' ', "");
             prop_assert_eq!(squeezed(&wrap(&text, columns).concat()), squeezed(&text));
         }

@@ -6,7 +6,7 @@
 pub enum Scalar {
     Null,
     /// A boolean.
-    Flag(bool),
+    Bool(bool),
     Number(f64),
     /// A string.
     Text(String),
@@ -17,18 +17,18 @@ pub fn resolve(text: &str) -> Scalar {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Scalar::Null,
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => {
-            Scalar::Flag(true)
+            Scalar::Bool(true)
         }
         "n" | "N" | "no" | "No" | "NO" | "false" | "False" | "FALSE" | "off" | "Off" | "OFF" => {
-            Scalar::Flag(false)
+            Scalar::Bool(false)
         }
-        _ => number(text).map_or_else(|| Scalar::Text(text.to_owned()), Scalar::Number),
+        _ => parse_number(text).map_or_else(|| Scalar::Text(text.to_owned()), Scalar::Number),
     }
 }
 
 /// Parses a YAML 1.1 number. Underscores are ignored, and a leading 0 means octal unless the number
 /// contains an 8 or a 9.
-fn number(text: &str) -> Option<f64> {
+fn parse_number(text: &str) -> Option<f64> {
     if !text.starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first)) {
         return None;
     }
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_and_words_of_yaml_1_1() {
+    fn resolves_yaml_1_1_scalars() {
         for (text, value) in [
             ("3", 3.0),
             ("0x3", 3.0),
@@ -78,10 +78,10 @@ mod tests {
             assert_eq!(resolve(text), Scalar::Number(value), "{text}");
         }
         for text in ["yes", "On", "y", "TRUE"] {
-            assert_eq!(resolve(text), Scalar::Flag(true), "{text}");
+            assert_eq!(resolve(text), Scalar::Bool(true), "{text}");
         }
         for text in ["no", "off", "N", "false"] {
-            assert_eq!(resolve(text), Scalar::Flag(false), "{text}");
+            assert_eq!(resolve(text), Scalar::Bool(false), "{text}");
         }
         for text in ["", "~", "null"] {
             assert_eq!(resolve(text), Scalar::Null, "{text}");

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{arguments, harmless, stands};
+use super::{escape, is_printable_at, split_arguments};
 
 /// Quotes a word for a POSIX shell, unless it is safe as it is.
 pub fn shell_quote(word: &str) -> String {
@@ -16,19 +16,19 @@ pub fn shell_quote(word: &str) -> String {
 
 /// Makes a command line safe to display. A word with unsafe characters is rewritten as `$'…'`,
 /// which bash and zsh decode, so the pasted command keeps its meaning.
-pub fn shown(command: &str, ascii: bool) -> Cow<'_, str> {
-    if let Cow::Borrowed(command) = harmless(command, ascii) {
+pub fn escape_command(command: &str, ascii: bool) -> Cow<'_, str> {
+    if let Cow::Borrowed(command) = escape(command, ascii) {
         return Cow::Borrowed(command);
     }
-    let words = arguments(command).into_iter().map(|word| match harmless(word, ascii) {
+    let words = split_arguments(command).into_iter().map(|word| match escape(word, ascii) {
         Cow::Borrowed(word) => Cow::Borrowed(word),
-        Cow::Owned(_) => Cow::Owned(ansi_c_quote(&unquoted(word), ascii)),
+        Cow::Owned(_) => Cow::Owned(ansi_c_quote(&shell_unquote(word), ascii)),
     });
     Cow::Owned(words.collect::<Vec<_>>().join(" "))
 }
 
 /// Reverses [`shell_quote`].
-pub fn unquoted(word: &str) -> String {
+pub fn shell_unquote(word: &str) -> String {
     let mut text = String::with_capacity(word.len());
     let (mut quoted, mut escaped) = (false, false);
     for character in word.chars() {
@@ -49,7 +49,7 @@ pub fn unquoted(word: &str) -> String {
 fn ansi_c_quote(text: &str, ascii: bool) -> String {
     let mut word = "$'".to_owned();
     for (index, character) in text.char_indices() {
-        if stands(text, index, character, ascii) && !matches!(character, '\'' | '\\') {
+        if is_printable_at(text, index, character, ascii) && !matches!(character, '\'' | '\\') {
             word.push(character);
         } else if let Ok(code) = u16::try_from(u32::from(character)) {
             word.push_str(&format!("\\u{code:04x}"));
@@ -63,7 +63,7 @@ fn ansi_c_quote(text: &str, ascii: bool) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{shell_quote, shown};
+    use super::{escape_command, shell_quote};
 
     #[test]
     fn escaped_words_round_trip_through_bash() {
@@ -71,7 +71,10 @@ mod tests {
             let words = ["kubectl", "delete", "pod", name, "-n", "it's"];
             words.map(shell_quote).join(" ")
         };
-        assert_eq!(shown(&line("größer"), false), r"kubectl delete pod 'größer' -n 'it'\''s'");
+        assert_eq!(
+            escape_command(&line("größer"), false),
+            r"kubectl delete pod 'größer' -n 'it'\''s'"
+        );
         for (name, ascii, word) in [
             ("größer", true, r"$'gr\u00f6\u00dfer'"),
             ("a b\u{1b}[2J", false, r"$'a b\u001b[2J'"),
@@ -80,7 +83,7 @@ mod tests {
             ("##[error]x", false, r"$'\u0023#[error]x'"),
         ] {
             assert_eq!(
-                shown(&line(name), ascii),
+                escape_command(&line(name), ascii),
                 format!(r"kubectl delete pod {word} -n 'it'\''s'")
             );
             if let Ok(read) = std::process::Command::new("bash")

@@ -1,10 +1,10 @@
 //! Detects which chart a set of values is for: the operator chart, or the GPUStack chart that
 //! includes it as a subchart.
 
-use crate::gpustack::setting::{CARRIED_BELOW, Home};
+use crate::gpustack::setting::{SUBCHART_PREFIX, ValuesLocation};
 
-use super::keys;
-use super::reader::{Data, Entry, Map, Node};
+use super::reader::{MapEntry, YamlData, YamlMap, YamlNode};
+use super::schema;
 use super::source::Span;
 
 /// The key under which the GPUStack chart nests the operator chart's values.
@@ -35,7 +35,7 @@ const OPERATOR_KEY: (&str, [&str; 4]) =
 
 /// The keys from which the chart was inferred, where they leave room for doubt.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub enum Evidence {
+pub enum ChartEvidence {
     /// The chart is stated or certain, or no key is the GPUStack chart's.
     #[default]
     Clear,
@@ -47,7 +47,7 @@ pub enum Evidence {
 
 /// The chart that a release installs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Of {
+pub enum ChartKind {
     /// The chart is not stated, so it is detected from the keys.
     #[default]
     Unknown,
@@ -58,24 +58,24 @@ pub enum Of {
 
 /// What the input files reveal about a Helm release.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Release {
+pub struct ReleaseInfo {
     /// The chart that the release installs.
-    pub of: Of,
+    pub chart: ChartKind,
     /// What the keys say about the chart, if it is not stated.
-    pub evidence: Evidence,
+    pub evidence: ChartEvidence,
     /// The release's name, if it is known.
     pub name: Option<String>,
     /// The key prefix of the operator's values, and the operator chart's version.
-    pub home: Home,
+    pub location: ValuesLocation,
     /// The parent chart's own values, outside the operator's key.
-    pub beside: Map,
+    pub parent_values: YamlMap,
     /// Other value sources that the release refers to, but that were not given as input.
-    pub more: Vec<String>,
+    pub other_sources: Vec<String>,
 }
 
-impl Of {
+impl ChartKind {
     /// Identifies the chart from a name, URL or path.
-    pub fn named(text: &str) -> Option<Self> {
+    pub fn from_name(text: &str) -> Option<Self> {
         let has = |name: &str| text.contains(name);
         match () {
             () if has("gpustack-operator") => Some(Self::Operator),
@@ -87,92 +87,92 @@ impl Of {
 
 /// Extracts the operator chart's values from a release's values, and updates `release` with what
 /// was detected.
-pub fn extract_operator_values(mut root: Map, release: &mut Release) -> Map {
-    let has_subchart = root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.map().is_some());
+pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> YamlMap {
+    let has_subchart = root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.as_map().is_some());
     let is_gpustack = GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some());
-    if release.of == Of::Unknown && !is_gpustack && !has_subchart {
+    if release.chart == ChartKind::Unknown && !is_gpustack && !has_subchart {
         release.evidence = weigh_keys(&root);
     }
     match release.evidence {
-        Evidence::Clear => {}
-        Evidence::Suggests(_) => release.of = Of::Gpustack,
+        ChartEvidence::Clear => {}
+        ChartEvidence::Suggests(_) => release.chart = ChartKind::Gpustack,
         // They are reported together, as one fault.
-        Evidence::Mixed { .. } => {
-            gpustack_keys(&root).into_iter().for_each(|(path, _)| remove(&mut root, path));
+        ChartEvidence::Mixed { .. } => {
+            gpustack_keys(&root).into_iter().for_each(|(path, _)| remove_entry(&mut root, path));
         }
     }
-    let carries = match release.of {
-        Of::Operator => false,
-        Of::Gpustack => true,
-        Of::Unknown => has_subchart || is_gpustack,
+    let carries = match release.chart {
+        ChartKind::Operator => false,
+        ChartKind::Gpustack => true,
+        ChartKind::Unknown => has_subchart || is_gpustack,
     };
     if !carries {
         return root;
     }
-    release.home.below = CARRIED_BELOW;
+    release.location.prefix = SUBCHART_PREFIX;
     // Without a GPUStack-only key, the parent could be any umbrella chart.
-    if is_gpustack || find(&root, "worker.gpuVendors").is_some() {
-        release.of = Of::Gpustack;
+    if is_gpustack || find_entry(&root, "worker.gpuVendors").is_some() {
+        release.chart = ChartKind::Gpustack;
     }
     let place = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
     let mut own = match place.map(|place| root.entries.remove(place)) {
-        Some(Entry { value: Node { data: Data::Map(map), .. }, .. }) => map,
-        _ => Map::default(),
+        Some(MapEntry { value: YamlNode { data: YamlData::Map(map), .. }, .. }) => map,
+        _ => YamlMap::default(),
     };
     // Helm passes `global` down to subcharts, and the parent's values take precedence.
     if let Some(global) = root.get("global") {
-        own.merge(Map { entries: vec![global.clone()], lost: Vec::new() });
+        own.merge(YamlMap { entries: vec![global.clone()], overridden: Vec::new() });
     }
-    release.beside = root;
+    release.parent_values = root;
     own
 }
 
-fn weigh_keys(root: &Map) -> Evidence {
+fn weigh_keys(root: &YamlMap) -> ChartEvidence {
     match (gpustack_keys(root).first(), operator_key(root)) {
-        (None, _) => Evidence::Clear,
-        (Some((key, _)), None) => Evidence::Suggests(key),
+        (None, _) => ChartEvidence::Clear,
+        (Some((key, _)), None) => ChartEvidence::Suggests(key),
         (Some((key, at)), Some(operator)) => {
-            Evidence::Mixed { gpustack: (*key).to_owned(), at: *at, operator }
+            ChartEvidence::Mixed { gpustack: (*key).to_owned(), at: *at, operator }
         }
     }
 }
 
 /// Returns the keys that are valid in the GPUStack chart and not in the operator's.
-fn gpustack_keys(root: &Map) -> Vec<(&'static str, Span)> {
+fn gpustack_keys(root: &YamlMap) -> Vec<(&'static str, Span)> {
     let (operator, children) = OPERATOR_KEY;
-    let is_valid = |map: &Map| map.entries.iter().all(|entry| children.contains(&&*entry.key));
-    let valid = root.get(operator).and_then(|entry| entry.value.map()).is_some_and(is_valid);
+    let is_valid = |map: &YamlMap| map.entries.iter().all(|entry| children.contains(&&*entry.key));
+    let valid = root.get(operator).and_then(|entry| entry.value.as_map()).is_some_and(is_valid);
     let paths = GPUSTACK_KEYS.into_iter().chain(valid.then_some(operator));
-    paths.filter_map(|path| Some((path, find(root, path)?.at))).collect()
+    paths.filter_map(|path| Some((path, find_entry(root, path)?.span))).collect()
 }
 
 /// Returns the first key that the operator's chart reads and the GPUStack chart does not have.
-fn operator_key(root: &Map) -> Option<String> {
-    const SHARED: [&str; 6] =
+fn operator_key(root: &YamlMap) -> Option<String> {
+    const SHARED_KEYS: [&str; 6] =
         ["global", "image", "worker", "worker.dataDir", "worker.enabled", "worker.nodeSelector"];
-    let worker = root.get("worker").and_then(|entry| entry.value.map());
+    let worker = root.get("worker").and_then(|entry| entry.value.as_map());
     let worker = worker.into_iter().flat_map(|map| &map.entries);
     let paths = root.entries.iter().map(|entry| entry.key.clone());
     paths
         .chain(worker.map(|entry| format!("worker.{}", entry.key)))
-        .find(|path| keys::is_read(path) && !SHARED.contains(&path.as_str()))
+        .find(|path| schema::is_read(path) && !SHARED_KEYS.contains(&path.as_str()))
 }
 
 /// Returns the entry at a path of one or two keys.
-fn find<'m>(root: &'m Map, path: &str) -> Option<&'m Entry> {
+fn find_entry<'m>(root: &'m YamlMap, path: &str) -> Option<&'m MapEntry> {
     match path.split_once('.') {
-        Some((parent, key)) => root.get(parent)?.value.map()?.get(key),
+        Some((parent, key)) => root.get(parent)?.value.as_map()?.get(key),
         None => root.get(path),
     }
 }
 
-fn remove(root: &mut Map, path: &str) {
+fn remove_entry(root: &mut YamlMap, path: &str) {
     let Some((parent, key)) = path.split_once('.') else {
         return root.entries.retain(|entry| entry.key != path);
     };
     for entry in root.entries.iter_mut().filter(|entry| entry.key == parent) {
-        if let Data::Map(map) = &mut entry.value.data {
-            remove(map, key);
+        if let YamlData::Map(map) = &mut entry.value.data {
+            remove_entry(map, key);
         }
     }
 }

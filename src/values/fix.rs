@@ -9,20 +9,20 @@ use std::collections::BTreeSet;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
 
-use super::chart::Release;
-use super::lint::{Edit, Fault, Nodes, lint_all};
-use super::readable;
-use super::releases::releases;
-use super::source::{Source, Unreadable};
+use super::chart::ReleaseInfo;
+use super::lint::{Fault, NodeInfo, TextEdit, lint_all};
+use super::releases::read_releases;
+use super::source::{ReadError, SourceFile};
+use super::unrendered;
 
 /// Maximum number of fix passes. One fix can reveal another fixable mistake.
 const MAX_PASSES: usize = 10;
 
 /// The result of applying fixes.
 #[derive(Clone, Debug)]
-pub struct Mended {
+pub struct FixResult {
     /// The fixed files.
-    pub sources: Vec<Source>,
+    pub sources: Vec<SourceFile>,
     /// A message for each withheld fix, explaining the harm that it would do.
     pub withheld: Vec<String>,
 }
@@ -31,15 +31,15 @@ pub struct Mended {
 ///
 /// # Errors
 /// Fails if Helm would reject a file, or if a fix would modify a template or an encrypted file.
-pub fn mended(
-    mut sources: Vec<Source>,
-    known: &Release,
-    nodes: Nodes<'_>,
-) -> Result<Mended, Unreadable> {
+pub fn fix_all(
+    mut sources: Vec<SourceFile>,
+    known: &ReleaseInfo,
+    nodes: NodeInfo<'_>,
+) -> Result<FixResult, ReadError> {
     let mut withheld = Vec::new();
     for _ in 0..MAX_PASSES {
-        let faults = lint_all(&releases(sources.clone(), known)?, nodes);
-        let fixes = harmless(&sources, known, nodes, &faults);
+        let faults = lint_all(&read_releases(sources.clone(), known)?, nodes);
+        let fixes = safe_fixes(&sources, known, nodes, &faults);
         let left = faults.iter().filter(|fault| !fault.edits.is_empty() && !fixes.contains(fault));
         withheld =
             left.map(|fault| explain_withheld(&sources, known, nodes, &faults, fault)).collect();
@@ -48,28 +48,28 @@ pub fn mended(
         }
         for (file, source) in sources.iter().enumerate() {
             let mut edits = fixes.iter().flat_map(|fault| &fault.edits);
-            let changed = edits.any(|edit| edit.at.file == file);
-            if let Some(raw) = readable::detect_unrendered(source).filter(|_| changed) {
+            let changed = edits.any(|edit| edit.span.file == file);
+            if let Some(raw) = unrendered::detect_unrendered(source).filter(|_| changed) {
                 return Err(raw.fix_refusal(source));
             }
         }
         sources = apply_fixes(&sources, &fixes);
     }
-    Ok(Mended { sources, withheld })
+    Ok(FixResult { sources, withheld })
 }
 
 /// Returns the faults whose fixes introduce no new harmful fault. Tries all fixes together first,
 /// and otherwise adds them greedily.
-pub fn harmless<'f>(
-    sources: &[Source],
-    known: &Release,
-    nodes: Nodes<'_>,
+pub fn safe_fixes<'f>(
+    sources: &[SourceFile],
+    known: &ReleaseInfo,
+    nodes: NodeInfo<'_>,
     faults: &'f [Fault],
 ) -> Vec<&'f Fault> {
     let fixable: Vec<&Fault> = faults.iter().filter(|fault| !fault.edits.is_empty()).collect();
     let before = breaking_faults(faults);
     let harms = |fixes: &[&Fault]| {
-        let after = releases(apply_fixes(sources, fixes), known);
+        let after = read_releases(apply_fixes(sources, fixes), known);
         after.map_or(true, |after| !breaking_faults(&lint_all(&after, nodes)).is_subset(&before))
     };
     if fixable.is_empty() || !harms(&fixable) {
@@ -87,16 +87,16 @@ pub fn harmless<'f>(
 
 /// Explains why a fix is withheld, with its file and line.
 fn explain_withheld(
-    sources: &[Source],
-    known: &Release,
-    nodes: Nodes<'_>,
+    sources: &[SourceFile],
+    known: &ReleaseInfo,
+    nodes: NodeInfo<'_>,
     faults: &[Fault],
     fault: &Fault,
 ) -> String {
-    let source = &sources[fault.at.file];
-    let line = source.excerpt(fault.at.start, fault.at.end).line;
+    let source = &sources[fault.span.file];
+    let line = source.excerpt(fault.span.start, fault.span.end).line;
     let before = breaking_faults(faults);
-    let after = releases(apply_fixes(sources, &[fault]), known)
+    let after = read_releases(apply_fixes(sources, &[fault]), known)
         .map(|after| lint_all(&after, nodes))
         .unwrap_or_default();
     let new =
@@ -125,26 +125,26 @@ fn breaks_upgrade(fault: &Fault) -> bool {
 }
 
 /// Returns the files with `fixes` applied.
-fn apply_fixes(sources: &[Source], fixes: &[&Fault]) -> Vec<Source> {
-    let mut edits: Vec<&Edit> = fixes.iter().flat_map(|fault| &fault.edits).collect();
+fn apply_fixes(sources: &[SourceFile], fixes: &[&Fault]) -> Vec<SourceFile> {
+    let mut edits: Vec<&TextEdit> = fixes.iter().flat_map(|fault| &fault.edits).collect();
     // Apply edits back to front, so that earlier offsets stay valid.
-    edits.sort_by_key(|edit| std::cmp::Reverse(edit.at));
-    let file = |(file, source): (usize, &Source)| {
-        let own = edits.iter().copied().filter(|edit| edit.at.file == file);
-        source.with(apply_edits(&source.text, own))
+    edits.sort_by_key(|edit| std::cmp::Reverse(edit.span));
+    let file = |(file, source): (usize, &SourceFile)| {
+        let own = edits.iter().copied().filter(|edit| edit.span.file == file);
+        source.with_text(apply_edits(&source.text, own))
     };
     sources.iter().enumerate().map(file).collect()
 }
 
 /// Applies edits that are sorted by descending position. Of two overlapping edits, only the one
 /// later in the text is applied.
-fn apply_edits<'a>(text: &str, edits: impl Iterator<Item = &'a Edit>) -> String {
+fn apply_edits<'a>(text: &str, edits: impl Iterator<Item = &'a TextEdit>) -> String {
     let mut changed = text.to_owned();
     let mut untouched = text.len();
-    for edit in edits.filter(|edit| text.get(edit.at.start..edit.at.end).is_some()) {
-        if edit.at.end <= untouched {
-            changed.replace_range(edit.at.start..edit.at.end, &edit.text);
-            untouched = edit.at.start;
+    for edit in edits.filter(|edit| text.get(edit.span.start..edit.span.end).is_some()) {
+        if edit.span.end <= untouched {
+            changed.replace_range(edit.span.start..edit.span.end, &edit.text);
+            untouched = edit.span.start;
         }
     }
     changed

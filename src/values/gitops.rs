@@ -1,10 +1,10 @@
 //! Extracts Helm values from the manifests of Flux, Argo CD, k3s, helmfile and kustomize.
 
-use super::chart::Of;
-use super::reader::{Data, Documents, Entry, Map, Node};
-use super::source::{Source, Span, Unreadable};
-use super::within;
-use crate::gpustack::setting::{Version, version};
+use super::chart::ChartKind;
+use super::embedded;
+use super::reader::{Documents, MapEntry, YamlData, YamlMap, YamlNode};
+use super::source::{ReadError, SourceFile, Span};
+use crate::gpustack::setting::{ChartVersion, parse_chart_version};
 
 /// A Helm release that is declared in a manifest.
 #[derive(Clone, Debug, Default)]
@@ -14,15 +14,15 @@ pub struct DeclaredRelease {
     /// The name of the Helm release, if the manifest determines it.
     pub release_name: Option<String>,
     /// The release's chart, or `None` if it is not a GPUStack chart.
-    pub of: Option<Of>,
+    pub chart: Option<ChartKind>,
     /// The chart version, which is only used for the operator chart.
-    pub version: Option<Version>,
+    pub version: Option<ChartVersion>,
     /// The layers of values, in merge order.
-    pub values: Vec<Map>,
+    pub values: Vec<YamlMap>,
     /// Other value sources that the release refers to.
-    pub more: Vec<String>,
+    pub other_sources: Vec<String>,
     /// Embedded YAML strings whose contents cannot be edited in place.
-    pub solid: Vec<Span>,
+    pub uneditable: Vec<Span>,
     /// Anchors inside embedded YAML strings that an alias refers to.
     pub anchors: Vec<Span>,
 }
@@ -32,10 +32,10 @@ pub struct DeclaredRelease {
 /// # Errors
 /// Fails if an embedded values string is not valid YAML.
 pub fn declared_releases(
-    source: &Source,
+    source: &SourceFile,
     documents: &Documents,
-) -> Result<Option<Vec<DeclaredRelease>>, Unreadable> {
-    let finder = Finder { source, roots: &documents.roots };
+) -> Result<Option<Vec<DeclaredRelease>>, ReadError> {
+    let finder = ReleaseFinder { source, roots: &documents.roots };
     let mut found = Vec::new();
     let mut objects = false;
     for root in &documents.roots {
@@ -45,109 +45,113 @@ pub fn declared_releases(
     Ok(objects.then_some(found))
 }
 
-struct Finder<'a> {
-    source: &'a Source,
-    roots: &'a [Node],
+struct ReleaseFinder<'a> {
+    source: &'a SourceFile,
+    roots: &'a [YamlNode],
 }
 
 /// Returns the string at the path `keys`.
-fn text<'a>(node: &'a Node, keys: &[&str]) -> Option<&'a str> {
-    node.find(keys).and_then(Node::text)
+fn string_at<'a>(node: &'a YamlNode, keys: &[&str]) -> Option<&'a str> {
+    node.find(keys).and_then(YamlNode::as_str)
 }
 
 /// Returns the map entry at the path `keys`.
-fn entry<'a>(node: &'a Node, keys: &[&str]) -> Option<&'a Entry> {
+fn entry_at<'a>(node: &'a YamlNode, keys: &[&str]) -> Option<&'a MapEntry> {
     let (last, before) = keys.split_last()?;
-    node.find(before)?.map()?.get(last)
+    node.find(before)?.as_map()?.get(last)
 }
 
 /// Returns the string items of a list.
-fn string_items(node: Option<&Node>) -> impl Iterator<Item = String> {
-    node.map(Node::items).unwrap_or_default().iter().filter_map(Node::text).map(str::to_owned)
+fn string_items(node: Option<&YamlNode>) -> impl Iterator<Item = String> {
+    node.map(YamlNode::items)
+        .unwrap_or_default()
+        .iter()
+        .filter_map(YamlNode::as_str)
+        .map(str::to_owned)
 }
 
-impl Finder<'_> {
+impl ReleaseFinder<'_> {
     /// Adds a document's releases to `found`. Returns whether the document is a kustomization or a
     /// helmfile, which need not have `apiVersion` and `kind`.
     fn collect_releases(
         &self,
-        root: &Node,
+        root: &YamlNode,
         found: &mut Vec<DeclaredRelease>,
-    ) -> Result<bool, Unreadable> {
-        let kind = text(root, &["kind"]).unwrap_or_default();
-        match (text(root, &["apiVersion"]).unwrap_or_default().split('/').next(), kind) {
+    ) -> Result<bool, ReadError> {
+        let kind = string_at(root, &["kind"]).unwrap_or_default();
+        match (string_at(root, &["apiVersion"]).unwrap_or_default().split('/').next(), kind) {
             (Some("helm.toolkit.fluxcd.io" | "helm.fluxcd.io"), "HelmRelease") => {
-                found.push(self.flux(root)?);
+                found.push(self.read_flux(root)?);
             }
-            (Some("argoproj.io"), "Application") => self.argo(root, &["spec"], found)?,
+            (Some("argoproj.io"), "Application") => self.read_argo(root, &["spec"], found)?,
             (Some("argoproj.io"), "ApplicationSet") => {
-                self.argo(root, &["spec", "template", "spec"], found)?;
+                self.read_argo(root, &["spec", "template", "spec"], found)?;
             }
             (Some("helm.cattle.io"), "HelmChart" | "HelmChartConfig") => {
-                found.push(self.k3s(root)?);
+                found.push(self.read_k3s(root)?);
             }
-            (_, "HelmChartInflationGenerator") => found.push(kustomize(root)),
+            (_, "HelmChartInflationGenerator") => found.push(read_kustomize(root)),
             (Some("v1"), "List") => {
-                for item in root.find(&["items"]).map(Node::items).unwrap_or_default() {
+                for item in root.find(&["items"]).map(YamlNode::items).unwrap_or_default() {
                     self.collect_releases(item, found)?;
                 }
             }
             _ => {}
         }
-        let charts = root.find(&["helmCharts"]).map(Node::items).unwrap_or_default();
-        found.extend(charts.iter().map(kustomize));
-        let releases = root.find(&["releases"]).map(Node::items).unwrap_or_default();
-        let releases: Vec<&Node> =
+        let charts = root.find(&["helmCharts"]).map(YamlNode::items).unwrap_or_default();
+        found.extend(charts.iter().map(read_kustomize));
+        let releases = root.find(&["releases"]).map(YamlNode::items).unwrap_or_default();
+        let releases: Vec<&YamlNode> =
             releases.iter().filter(|release| release.find(&["chart"]).is_some()).collect();
-        found.extend(releases.iter().map(|release| helmfile(release)));
+        found.extend(releases.iter().map(|release| read_helmfile(release)));
         Ok(!charts.is_empty() || !releases.is_empty())
     }
 
     /// Reads a Flux `HelmRelease`. Its inline values override those from `valuesFrom`.
-    fn flux(&self, root: &Node) -> Result<DeclaredRelease, Unreadable> {
+    fn read_flux(&self, root: &YamlNode) -> Result<DeclaredRelease, ReadError> {
         let spec = ["spec", "chart", "spec"];
-        let chart = text(root, &[&spec[..], &["chart"]].concat());
-        let referred = text(root, &["spec", "chartRef", "name"]);
+        let chart = string_at(root, &[&spec[..], &["chart"]].concat());
+        let referred = string_at(root, &["spec", "chartRef", "name"]);
         let origin = referred.and_then(|name| {
-            self.roots.iter().find(|other| text(other, &["metadata", "name"]) == Some(name))
+            self.roots.iter().find(|other| string_at(other, &["metadata", "name"]) == Some(name))
         });
         let address = origin.and_then(|origin| {
-            text(origin, &["spec", "url"]).or_else(|| text(origin, &["spec", "chart"]))
+            string_at(origin, &["spec", "url"]).or_else(|| string_at(origin, &["spec", "chart"]))
         });
-        let tag = text(root, &[&spec[..], &["version"]].concat())
-            .or_else(|| text(origin?, &["spec", "ref", "tag"]));
-        let from = root.find(&["spec", "valuesFrom"]).map(Node::items).unwrap_or_default();
+        let tag = string_at(root, &[&spec[..], &["version"]].concat())
+            .or_else(|| string_at(origin?, &["spec", "ref", "tag"]));
+        let from = root.find(&["spec", "valuesFrom"]).map(YamlNode::items).unwrap_or_default();
         let from = from.iter().map(|from| {
-            let said = |key| text(from, &[key]).unwrap_or_default();
+            let said = |key| string_at(from, &[key]).unwrap_or_default();
             format!("{} {}", said("kind"), said("name"))
         });
         let mut held = self.new_release(root, [chart, address, referred], tag);
-        held.more.extend(from);
-        held.release_name = text(root, &["spec", "releaseName"]).map(str::to_owned);
-        self.add_values(&mut held, entry(root, &["spec", "values"]))?;
+        held.other_sources.extend(from);
+        held.release_name = string_at(root, &["spec", "releaseName"]).map(str::to_owned);
+        self.add_values(&mut held, entry_at(root, &["spec", "values"]))?;
         Ok(held)
     }
 
     /// Reads each Helm source of an Argo CD application.
-    fn argo(
+    fn read_argo(
         &self,
-        root: &Node,
+        root: &YamlNode,
         spec: &[&str],
         found: &mut Vec<DeclaredRelease>,
-    ) -> Result<(), Unreadable> {
+    ) -> Result<(), ReadError> {
         let Some(spec) = root.find(spec) else { return Ok(()) };
-        let several = spec.find(&["sources"]).map(Node::items).unwrap_or_default();
+        let several = spec.find(&["sources"]).map(YamlNode::items).unwrap_or_default();
         for origin in spec.find(&["source"]).into_iter().chain(several) {
             let Some(helm) = origin.find(&["helm"]) else { continue };
-            let said = |key| text(origin, &[key]);
+            let said = |key| string_at(origin, &[key]);
             let names = [said("chart"), said("path"), said("repoURL")];
             let mut held = self.new_release(root, names, said("targetRevision"));
-            held.release_name = text(helm, &["releaseName"]).map(str::to_owned);
-            held.more.extend(string_items(helm.find(&["valueFiles"])));
+            held.release_name = string_at(helm, &["releaseName"]).map(str::to_owned);
+            held.other_sources.extend(string_items(helm.find(&["valueFiles"])));
             // `valuesObject` replaces `values` entirely instead of being merged with it.
-            let object = entry(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
-            self.add_values(&mut held, object.or_else(|| entry(helm, &["values"])))?;
-            let parameters = helm.find(&["parameters"]).map(Node::items).unwrap_or_default();
+            let object = entry_at(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
+            self.add_values(&mut held, object.or_else(|| entry_at(helm, &["values"])))?;
+            let parameters = helm.find(&["parameters"]).map(YamlNode::items).unwrap_or_default();
             held.values.extend(parameters.iter().filter_map(set_parameter));
             found.push(held);
         }
@@ -155,17 +159,19 @@ impl Finder<'_> {
     }
 
     /// Reads a k3s or RKE2 `HelmChart` or `HelmChartConfig`.
-    fn k3s(&self, root: &Node) -> Result<DeclaredRelease, Unreadable> {
-        let said = |key| text(root, &["spec", key]);
+    fn read_k3s(&self, root: &YamlNode) -> Result<DeclaredRelease, ReadError> {
+        let said = |key| string_at(root, &["spec", key]);
         let mut held = self.new_release(root, [said("chart"), said("repo"), None], said("version"));
-        held.name = format!("HelmChart {}", text(root, &["metadata", "name"]).unwrap_or_default());
-        held.release_name = text(root, &["metadata", "name"]).map(str::to_owned);
-        self.add_values(&mut held, entry(root, &["spec", "valuesContent"]))?;
-        self.add_values(&mut held, entry(root, &["spec", "values"]))?;
-        let set = root.find(&["spec", "set"]).and_then(Node::map);
+        held.name =
+            format!("HelmChart {}", string_at(root, &["metadata", "name"]).unwrap_or_default());
+        held.release_name = string_at(root, &["metadata", "name"]).map(str::to_owned);
+        self.add_values(&mut held, entry_at(root, &["spec", "valuesContent"]))?;
+        self.add_values(&mut held, entry_at(root, &["spec", "values"]))?;
+        let set = root.find(&["spec", "set"]).and_then(YamlNode::as_map);
         let set = set.map(|map| map.entries.as_slice()).unwrap_or_default();
-        held.values
-            .extend(set.iter().map(|entry| expand_dotted_key(&entry.key, entry.at, &entry.value)));
+        held.values.extend(
+            set.iter().map(|entry| expand_dotted_key(&entry.key, entry.span, &entry.value)),
+        );
         Ok(held)
     }
 
@@ -173,19 +179,21 @@ impl Finder<'_> {
     /// the chart.
     fn new_release(
         &self,
-        root: &Node,
+        root: &YamlNode,
         charts: [Option<&str>; 3],
         tag: Option<&str>,
     ) -> DeclaredRelease {
-        let said = |key| text(root, &["metadata", key]).unwrap_or_default();
+        let said = |key| string_at(root, &["metadata", key]).unwrap_or_default();
         let name = said("name");
-        let chart = charts.into_iter().flatten().find_map(Of::named);
+        let chart = charts.into_iter().flatten().find_map(ChartKind::from_name);
         let unsaid = charts.iter().all(Option::is_none);
         DeclaredRelease {
-            name: format!("{}/{name}", text(root, &["kind"]).unwrap_or_default()),
+            name: format!("{}/{name}", string_at(root, &["kind"]).unwrap_or_default()),
             // A patch does not repeat the chart, so fall back to the object's name.
-            of: chart.or_else(|| Of::named(name).filter(|_| unsaid).map(|_| Of::Unknown)),
-            version: tag.and_then(version),
+            chart: chart.or_else(|| {
+                ChartKind::from_name(name).filter(|_| unsaid).map(|_| ChartKind::Unknown)
+            }),
+            version: tag.and_then(parse_chart_version),
             ..DeclaredRelease::default()
         }
     }
@@ -194,14 +202,14 @@ impl Finder<'_> {
     fn add_values(
         &self,
         held: &mut DeclaredRelease,
-        entry: Option<&Entry>,
-    ) -> Result<(), Unreadable> {
+        entry: Option<&MapEntry>,
+    ) -> Result<(), ReadError> {
         let Some(entry) = entry else { return Ok(()) };
         match &entry.value.data {
-            Data::Map(map) => held.values.push(map.clone()),
-            Data::Text(text) => {
-                let (read, solid) = within::read(self.source, entry, text)?;
-                held.solid.extend(solid);
+            YamlData::Map(map) => held.values.push(map.clone()),
+            YamlData::Text(text) => {
+                let (read, solid) = embedded::parse_embedded(self.source, entry, text)?;
+                held.uneditable.extend(solid);
                 held.anchors.extend(read.anchors);
                 let root = read.roots.into_iter().next();
                 held.values.push(super::reader::root_map(self.source, root)?);
@@ -213,11 +221,11 @@ impl Finder<'_> {
 }
 
 /// Reads a helmfile release.
-fn helmfile(release: &Node) -> DeclaredRelease {
-    let said = |key| text(release, &[key]);
-    let values = release.find(&["values"]).map(Node::items).unwrap_or_default();
-    let set = release.find(&["set"]).map(Node::items).unwrap_or_default();
-    let maps = values.iter().filter_map(Node::map).cloned();
+fn read_helmfile(release: &YamlNode) -> DeclaredRelease {
+    let said = |key| string_at(release, &[key]);
+    let values = release.find(&["values"]).map(YamlNode::items).unwrap_or_default();
+    let set = release.find(&["set"]).map(YamlNode::items).unwrap_or_default();
+    let maps = values.iter().filter_map(YamlNode::as_map).cloned();
     DeclaredRelease {
         name: format!(
             "release {}/{}",
@@ -225,47 +233,54 @@ fn helmfile(release: &Node) -> DeclaredRelease {
             said("name").unwrap_or_default()
         ),
         release_name: said("name").map(str::to_owned),
-        of: said("chart").and_then(Of::named),
-        version: said("version").and_then(version),
+        chart: said("chart").and_then(ChartKind::from_name),
+        version: said("version").and_then(parse_chart_version),
         values: maps.chain(set.iter().filter_map(set_parameter)).collect(),
-        more: string_items(release.find(&["values"])).collect(),
+        other_sources: string_items(release.find(&["values"])).collect(),
         ..DeclaredRelease::default()
     }
 }
 
 /// Reads a chart entry of a kustomization.
-fn kustomize(chart: &Node) -> DeclaredRelease {
-    let said = |key| text(chart, &[key]);
+fn read_kustomize(chart: &YamlNode) -> DeclaredRelease {
+    let said = |key| string_at(chart, &[key]);
     let files = said("valuesFile").map(str::to_owned).into_iter();
     DeclaredRelease {
         name: format!("chart {}", said("releaseName").or(said("name")).unwrap_or_default()),
         release_name: said("releaseName").map(str::to_owned),
-        of: said("name").or(said("repo")).and_then(Of::named),
-        version: said("version").and_then(version),
-        values: chart.find(&["valuesInline"]).and_then(Node::map).cloned().into_iter().collect(),
-        more: files.chain(string_items(chart.find(&["additionalValuesFiles"]))).collect(),
+        chart: said("name").or(said("repo")).and_then(ChartKind::from_name),
+        version: said("version").and_then(parse_chart_version),
+        values: chart
+            .find(&["valuesInline"])
+            .and_then(YamlNode::as_map)
+            .cloned()
+            .into_iter()
+            .collect(),
+        other_sources: files.chain(string_items(chart.find(&["additionalValuesFiles"]))).collect(),
         ..DeclaredRelease::default()
     }
 }
 
 /// Converts a `name` and `value` pair to values, as `helm --set` does.
-fn set_parameter(item: &Node) -> Option<Map> {
-    let entry = entry(item, &["name"])?;
-    Some(expand_dotted_key(entry.value.text()?, entry.value.at, item.find(&["value"])?))
+fn set_parameter(item: &YamlNode) -> Option<YamlMap> {
+    let entry = entry_at(item, &["name"])?;
+    Some(expand_dotted_key(entry.value.as_str()?, entry.value.span, item.find(&["value"])?))
 }
 
 /// Expands a dotted key into nested maps.
-fn expand_dotted_key(path: &str, at: Span, value: &Node) -> Map {
+fn expand_dotted_key(path: &str, at: Span, value: &YamlNode) -> YamlMap {
     let data = match &value.data {
-        Data::Text(text) => super::reader::plain(text),
+        YamlData::Text(text) => super::reader::resolve_plain(text),
         other => other.clone(),
     };
-    let mut node = Node { data, ..value.clone() };
-    let mut map = Map::default();
+    let mut node = YamlNode { data, ..value.clone() };
+    let mut map = YamlMap::default();
     for key in path.rsplit('.') {
-        map =
-            Map { entries: vec![Entry { key: key.to_owned(), at, value: node }], lost: Vec::new() };
-        node = Node { at, data: Data::Map(map.clone()) };
+        map = YamlMap {
+            entries: vec![MapEntry { key: key.to_owned(), span: at, value: node }],
+            overridden: Vec::new(),
+        };
+        node = YamlNode { span: at, data: YamlData::Map(map.clone()) };
     }
     map
 }

@@ -10,20 +10,20 @@
 //!                     keys (the chart's schema)
 //! ```
 //!
-//! [`chart`] extracts the operator's values if it is installed as a subchart, and [`readable`]
+//! [`chart`] extracts the operator's values if it is installed as a subchart, and [`unrendered`]
 //! detects templates and encrypted files. [`generate`] writes a new values file for a cluster.
 //!
-//! A [`Setting`](crate::gpustack::setting::Setting) is a key with its value. Generated files, and
+//! A [`Setting`](crate::gpustack::setting::HelmSetting) is a key with its value. Generated files, and
 //! all remedies that change Helm values, are built from settings.
 
 pub mod chart;
+mod embedded;
 pub mod fix;
 pub mod generate;
 mod gitops;
-pub mod keys;
 pub mod lint;
-pub mod readable;
 pub mod reader;
 pub mod releases;
+pub mod schema;
 pub mod source;
-mod within;
+pub mod unrendered;

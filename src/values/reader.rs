@@ -11,93 +11,93 @@ use serde_json::Value;
 
 use crate::text::scalar::{self, Scalar};
 
-use super::chart::Release;
-use super::releases::releases;
-use super::source::{Source, Span, Unreadable};
+use super::chart::ReleaseInfo;
+use super::releases::read_releases;
+use super::source::{ReadError, SourceFile, Span};
 
 /// Maximum nesting depth, after aliases are expanded.
-const DEPTH: usize = 100;
+const MAX_DEPTH: usize = 100;
 
 /// Maximum number of values that aliases may expand to.
-const SIZE: usize = 2_000_000;
+const MAX_EXPANDED_VALUES: usize = 2_000_000;
 
 /// A YAML value with its source location.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Node {
+pub struct YamlNode {
     /// The location of the value.
-    pub at: Span,
-    pub data: Data,
+    pub span: Span,
+    pub data: YamlData,
 }
 
 /// The content of a YAML value.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Data {
+pub enum YamlData {
     /// Null, which removes the chart's default.
     Null,
     /// A boolean.
-    Flag(bool),
+    Bool(bool),
     Number(f64),
     /// A string.
     Text(String),
-    List(Vec<Node>),
-    Map(Map),
+    List(Vec<YamlNode>),
+    Map(YamlMap),
 }
 
 /// A YAML map, including its overridden duplicate keys.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Map {
+pub struct YamlMap {
     /// The effective entries.
-    pub entries: Vec<Entry>,
+    pub entries: Vec<MapEntry>,
     /// Entries that a later duplicate overrides, each with the location of that duplicate.
-    pub lost: Vec<(Entry, Span)>,
+    pub overridden: Vec<(MapEntry, Span)>,
 }
 
 /// A key-value pair in a map.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Entry {
+pub struct MapEntry {
     pub key: String,
     /// The location of the key.
-    pub at: Span,
-    pub value: Node,
+    pub span: Span,
+    pub value: YamlNode,
 }
 
 /// The merged values of one release, from one or more files.
 #[derive(Clone, Debug, Default)]
 pub struct Values {
     /// The input files, in Helm's merge order.
-    pub sources: Arc<[Source]>,
+    pub sources: Arc<[SourceFile]>,
     /// The effective values of the operator chart.
-    pub root: Map,
+    pub root: YamlMap,
     /// The first key of each file's second YAML document, which Helm does not read.
     pub unread: Vec<(String, Span)>,
     /// Anchors that an alias refers to. A key that holds one is in use even if the chart ignores
     /// it.
     pub anchors: Vec<Span>,
     /// Embedded YAML strings whose contents cannot be edited in place.
-    pub solid: Vec<Span>,
+    pub uneditable: Vec<Span>,
     /// The release that the values belong to.
-    pub release: Release,
+    pub release: ReleaseInfo,
 }
 
 /// The YAML documents of one file.
 #[derive(Clone, Debug, Default)]
 pub struct Documents {
     /// The root of each non-empty document.
-    pub roots: Vec<Node>,
+    pub roots: Vec<YamlNode>,
     /// The first key of the second document.
     pub unread: Option<(String, Span)>,
     /// Anchors that an alias refers to.
     pub anchors: Vec<Span>,
     /// The parse error in a later document, if any.
-    pub broken: Option<Unreadable>,
+    pub later_error: Option<ReadError>,
 }
 
-impl Data {
+impl YamlData {
     /// Returns the name of the type, for messages.
-    pub fn kind(&self) -> &'static str {
+    pub fn type_name(&self) -> &'static str {
         match self {
             Self::Null => "nothing",
-            Self::Flag(_) => "true or false",
+            Self::Bool(_) => "true or false",
             Self::Number(_) => "a number",
             Self::Text(_) => "text",
             Self::List(_) => "a list",
@@ -106,11 +106,11 @@ impl Data {
     }
 }
 
-impl Node {
+impl YamlNode {
     /// Returns the map, if this is one.
-    pub fn map(&self) -> Option<&Map> {
+    pub fn as_map(&self) -> Option<&YamlMap> {
         match &self.data {
-            Data::Map(map) => Some(map),
+            YamlData::Map(map) => Some(map),
             _ => None,
         }
     }
@@ -118,24 +118,24 @@ impl Node {
     /// Returns the items of a list, or an empty slice for any other value.
     pub fn items(&self) -> &[Self] {
         match &self.data {
-            Data::List(items) => items,
+            YamlData::List(items) => items,
             _ => &[],
         }
     }
 
     /// Returns the string, if this is one.
-    pub fn text(&self) -> Option<&str> {
+    pub fn as_str(&self) -> Option<&str> {
         match &self.data {
-            Data::Text(text) => Some(text),
+            YamlData::Text(text) => Some(text),
             _ => None,
         }
     }
 
     /// Returns the integer, if this is one.
-    pub fn count(&self) -> Option<i64> {
+    pub fn as_integer(&self) -> Option<i64> {
         match self.data {
             #[expect(clippy::cast_possible_truncation)]
-            Data::Number(number) if number.fract() == 0.0 && number.abs() < 1e15 => {
+            YamlData::Number(number) if number.fract() == 0.0 && number.abs() < 1e15 => {
                 Some(number as i64)
             }
             _ => None,
@@ -145,28 +145,30 @@ impl Node {
     /// Returns whether the value is null, an empty list or an empty map.
     pub fn is_empty(&self) -> bool {
         match &self.data {
-            Data::Null => true,
-            Data::List(items) => items.is_empty(),
-            Data::Map(map) => map.entries.is_empty(),
+            YamlData::Null => true,
+            YamlData::List(items) => items.is_empty(),
+            YamlData::Map(map) => map.entries.is_empty(),
             _ => false,
         }
     }
 
     /// Returns the nested value at the path `keys`.
     pub fn find(&self, keys: &[&str]) -> Option<&Self> {
-        keys.iter().try_fold(self, |node, key| Some(&node.map()?.get(key)?.value))
+        keys.iter().try_fold(self, |node, key| Some(&node.as_map()?.get(key)?.value))
     }
 
     /// Converts the value to JSON, as Helm passes it to templates.
-    pub fn json(&self) -> Value {
+    pub fn to_json(&self) -> Value {
         match &self.data {
-            Data::Null => Value::Null,
-            Data::Flag(flag) => Value::Bool(*flag),
-            Data::Number(number) => self.count().map_or_else(|| (*number).into(), Value::from),
-            Data::Text(text) => Value::String(text.clone()),
-            Data::List(items) => items.iter().map(Self::json).collect(),
-            Data::Map(map) => {
-                map.entries.iter().map(|entry| (entry.key.clone(), entry.value.json())).collect()
+            YamlData::Null => Value::Null,
+            YamlData::Bool(flag) => Value::Bool(*flag),
+            YamlData::Number(number) => {
+                self.as_integer().map_or_else(|| (*number).into(), Value::from)
+            }
+            YamlData::Text(text) => Value::String(text.clone()),
+            YamlData::List(items) => items.iter().map(Self::to_json).collect(),
+            YamlData::Map(map) => {
+                map.entries.iter().map(|entry| (entry.key.clone(), entry.value.to_json())).collect()
             }
         }
     }
@@ -174,51 +176,57 @@ impl Node {
     /// Maps every location with `place`, for example from an embedded string to its file.
     pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
         let data = match self.data {
-            Data::List(items) => {
-                Data::List(items.into_iter().map(|item| item.map_spans(place)).collect())
+            YamlData::List(items) => {
+                YamlData::List(items.into_iter().map(|item| item.map_spans(place)).collect())
             }
-            Data::Map(map) => Data::Map(map.map_spans(place)),
+            YamlData::Map(map) => YamlData::Map(map.map_spans(place)),
             other => other,
         };
-        Self { at: place(self.at), data }
+        Self { span: place(self.span), data }
     }
 
     /// Copies the value with every location set to `at`, for alias expansion.
     fn relocated(&self, at: Span) -> Self {
         let data = match &self.data {
-            Data::List(items) => Data::List(items.iter().map(|item| item.relocated(at)).collect()),
-            Data::Map(map) => Data::Map(Map {
+            YamlData::List(items) => {
+                YamlData::List(items.iter().map(|item| item.relocated(at)).collect())
+            }
+            YamlData::Map(map) => YamlData::Map(YamlMap {
                 entries: map.entries.iter().map(|entry| entry.relocated(at)).collect(),
                 // Duplicate keys are reported only once, at the anchor.
-                lost: Vec::new(),
+                overridden: Vec::new(),
             }),
             other => other.clone(),
         };
-        Self { at, data }
+        Self { span: at, data }
     }
 }
 
-impl Entry {
+impl MapEntry {
     fn relocated(&self, at: Span) -> Self {
-        Self { key: self.key.clone(), at, value: self.value.relocated(at) }
+        Self { key: self.key.clone(), span: at, value: self.value.relocated(at) }
     }
 }
 
-impl Map {
+impl YamlMap {
     /// Returns the entry for `key`.
-    pub fn get(&self, key: &str) -> Option<&Entry> {
+    pub fn get(&self, key: &str) -> Option<&MapEntry> {
         self.entries.iter().find(|entry| entry.key == key)
     }
 
     pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
-        let entry = |entry: Entry| Entry {
-            at: place(entry.at),
+        let entry = |entry: MapEntry| MapEntry {
+            span: place(entry.span),
             value: entry.value.map_spans(place),
             key: entry.key,
         };
         Self {
             entries: self.entries.into_iter().map(entry).collect(),
-            lost: self.lost.into_iter().map(|(lost, by)| (entry(lost), place(by))).collect(),
+            overridden: self
+                .overridden
+                .into_iter()
+                .map(|(lost, by)| (entry(lost), place(by)))
+                .collect(),
         }
     }
 
@@ -231,7 +239,7 @@ impl Map {
             .enumerate()
             .map(|(index, entry)| (entry.key.clone(), index))
             .collect();
-        self.lost.extend(later.lost);
+        self.overridden.extend(later.overridden);
         for entry in later.entries {
             let Some(&index) = known.get(&entry.key) else {
                 self.entries.push(entry);
@@ -239,9 +247,9 @@ impl Map {
             };
             let present = &mut self.entries[index];
             match (&mut present.value.data, entry.value.data) {
-                (Data::Map(map), Data::Map(more)) => map.merge(more),
+                (YamlData::Map(map), YamlData::Map(more)) => map.merge(more),
                 (_, data) => {
-                    *present = Entry { value: Node { data, ..entry.value }, ..entry };
+                    *present = MapEntry { value: YamlNode { data, ..entry.value }, ..entry };
                 }
             }
         }
@@ -252,8 +260,8 @@ impl Map {
 ///
 /// # Errors
 /// Fails if the first document is not valid YAML.
-pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> {
-    let mut reader = Reader::new(source, file);
+pub fn parse_documents(source: &SourceFile, file: usize) -> Result<Documents, ReadError> {
+    let mut reader = YamlReader::new(source, file);
     let broken = reader.read().err();
     match broken {
         Some(error) if reader.documents < 2 => Err(error),
@@ -261,7 +269,7 @@ pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> 
             roots: reader.roots,
             unread: reader.unread,
             anchors: reader.used,
-            broken,
+            later_error: broken,
         }),
     }
 }
@@ -270,14 +278,14 @@ pub fn documents(source: &Source, file: usize) -> Result<Documents, Unreadable> 
 ///
 /// # Errors
 /// Fails if the root is not a map, as Helm does.
-pub fn root_map(source: &Source, root: Option<Node>) -> Result<Map, Unreadable> {
+pub fn root_map(source: &SourceFile, root: Option<YamlNode>) -> Result<YamlMap, ReadError> {
     match root {
-        None | Some(Node { data: Data::Null, .. }) => Ok(Map::default()),
-        Some(Node { data: Data::Map(map), .. }) => Ok(map),
-        Some(Node { at, data }) => {
-            let what = format!("values are a map of keys, and this is {}", data.kind());
-            let mut error = source.unreadable(at.start, what);
-            if matches!(data, Data::Text(_)) {
+        None | Some(YamlNode { data: YamlData::Null, .. }) => Ok(YamlMap::default()),
+        Some(YamlNode { data: YamlData::Map(map), .. }) => Ok(map),
+        Some(YamlNode { span: at, data }) => {
+            let what = format!("values are a map of keys, and this is {}", data.type_name());
+            let mut error = source.error_at(at.start, what);
+            if matches!(data, YamlData::Text(_)) {
                 error.hint =
                     Some("`a.b=3` is for helm's --set; in a file it is `a: {b: 3}`".to_owned());
             }
@@ -291,22 +299,22 @@ impl Values {
     ///
     /// # Errors
     /// Fails if Helm would reject the files.
-    pub fn read(sources: Vec<Source>) -> Result<Self, Unreadable> {
-        Ok(releases(sources, &Release::default())?.into_iter().next().unwrap_or_default())
+    pub fn read(sources: Vec<SourceFile>) -> Result<Self, ReadError> {
+        Ok(read_releases(sources, &ReleaseInfo::default())?.into_iter().next().unwrap_or_default())
     }
 
     /// Reads a YAML map without interpreting it as chart values.
     ///
     /// # Errors
     /// Fails if the source is not a YAML map.
-    pub fn plain(source: Source) -> Result<Self, Unreadable> {
-        let read = documents(&source, 0)?;
+    pub fn parse_plain(source: SourceFile) -> Result<Self, ReadError> {
+        let read = parse_documents(&source, 0)?;
         let root = root_map(&source, read.roots.into_iter().next())?;
         Ok(Self { sources: [source].into(), root, ..Self::default() })
     }
 
     /// Returns the entry at a dotted path.
-    pub fn get(&self, path: &str) -> Option<&Entry> {
+    pub fn get(&self, path: &str) -> Option<&MapEntry> {
         let mut map = &self.root;
         let mut keys = path.split('.').peekable();
         while let Some(key) = keys.next() {
@@ -314,7 +322,7 @@ impl Values {
             if keys.peek().is_none() {
                 return Some(entry);
             }
-            map = entry.value.map()?;
+            map = entry.value.as_map()?;
         }
         None
     }
@@ -325,31 +333,31 @@ struct OpenCollection {
     start: usize,
     anchor: usize,
     map: bool,
-    children: Vec<Node>,
+    children: Vec<YamlNode>,
     depth: usize,
 }
 
 /// An anchored value, with its depth and size for the expansion limits.
 struct Anchored {
-    node: Node,
+    node: YamlNode,
     depth: usize,
     size: usize,
 }
 
-struct Reader<'a> {
-    source: &'a Source,
+struct YamlReader<'a> {
+    source: &'a SourceFile,
     file: usize,
     open: Vec<OpenCollection>,
     documents: usize,
-    roots: Vec<Node>,
+    roots: Vec<YamlNode>,
     anchors: HashMap<usize, Anchored>,
     size: usize,
     unread: Option<(String, Span)>,
     used: Vec<Span>,
 }
 
-impl<'a> Reader<'a> {
-    fn new(source: &'a Source, file: usize) -> Self {
+impl<'a> YamlReader<'a> {
+    fn new(source: &'a SourceFile, file: usize) -> Self {
         Self {
             source,
             file,
@@ -363,12 +371,12 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn spot(&self, start: usize, end: usize) -> Span {
+    fn span(&self, start: usize, end: usize) -> Span {
         let file = self.file;
         Span { file, start, end }
     }
 
-    fn read(&mut self) -> Result<(), Unreadable> {
+    fn read(&mut self) -> Result<(), ReadError> {
         let source = self.source;
         let mut options = Options::default();
         options.set_emit_comments(false);
@@ -378,23 +386,25 @@ impl<'a> Reader<'a> {
             match event {
                 Event::DocumentStart { .. } => self.documents += 1,
                 Event::Scalar { value, style, anchor_id, tag, .. } => {
-                    let at = self.spot(range.start, range.end);
+                    let at = self.span(range.start, range.end);
                     if self.documents > 1 && self.unread.is_none() && !range.is_empty() {
                         self.unread = Some((value.to_string(), at));
                     }
                     let plain = matches!(style, ScalarStyle::Plain { .. });
                     let data = scalar_data(&value, plain, tag.as_deref());
-                    self.add(Node { at, data }, anchor_id, 0, 1)?;
+                    self.add_node(YamlNode { span: at, data }, anchor_id, 0, 1)?;
                 }
                 Event::SequenceStart { anchor_id, .. } => {
-                    self.begin(range.start, anchor_id, false)?
+                    self.begin_collection(range.start, anchor_id, false)?
                 }
                 Event::MappingStart { anchor_id, .. } => {
-                    self.begin(range.start, anchor_id, true)?
+                    self.begin_collection(range.start, anchor_id, true)?
                 }
-                Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.finish(range.end)?,
+                Event::SequenceEnd { .. } | Event::MappingEnd { .. } => {
+                    self.end_collection(range.end)?
+                }
                 Event::Alias { anchor_id, .. } => {
-                    self.alias(anchor_id, self.spot(range.start, range.end))?
+                    self.expand_alias(anchor_id, self.span(range.start, range.end))?
                 }
                 _ => {}
             }
@@ -402,47 +412,55 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn begin(&mut self, start: usize, anchor: usize, map: bool) -> Result<(), Unreadable> {
-        if self.open.len() >= DEPTH {
-            return Err(self.source.unreadable(start, format!("nested more than {DEPTH} deep")));
+    fn begin_collection(
+        &mut self,
+        start: usize,
+        anchor: usize,
+        map: bool,
+    ) -> Result<(), ReadError> {
+        if self.open.len() >= MAX_DEPTH {
+            return Err(self.source.error_at(start, format!("nested more than {MAX_DEPTH} deep")));
         }
         self.open.push(OpenCollection { start, anchor, map, children: Vec::new(), depth: 0 });
         Ok(())
     }
 
-    fn finish(&mut self, end: usize) -> Result<(), Unreadable> {
+    fn end_collection(&mut self, end: usize) -> Result<(), ReadError> {
         let Some(open) = self.open.pop() else { return Ok(()) };
-        let at = self.spot(open.start, end);
-        let size = if open.anchor == 0 { 0 } else { open.children.iter().map(size).sum() };
-        let data =
-            if open.map { Data::Map(self.map(open.children)?) } else { Data::List(open.children) };
-        self.add(Node { at, data }, open.anchor, open.depth + 1, size + 1)
+        let at = self.span(open.start, end);
+        let size = if open.anchor == 0 { 0 } else { open.children.iter().map(count_nodes).sum() };
+        let data = if open.map {
+            YamlData::Map(self.build_map(open.children)?)
+        } else {
+            YamlData::List(open.children)
+        };
+        self.add_node(YamlNode { span: at, data }, open.anchor, open.depth + 1, size + 1)
     }
 
-    fn alias(&mut self, id: usize, at: Span) -> Result<(), Unreadable> {
+    fn expand_alias(&mut self, id: usize, at: Span) -> Result<(), ReadError> {
         let Some(anchored) = self.anchors.get(&id) else {
-            return Err(self.source.unreadable(at.start, "an alias within what it refers to"));
+            return Err(self.source.error_at(at.start, "an alias within what it refers to"));
         };
         let (depth, size) = (anchored.depth, anchored.size);
         self.size += size;
-        if self.size > SIZE || self.open.len() + depth > DEPTH {
+        if self.size > MAX_EXPANDED_VALUES || self.open.len() + depth > MAX_DEPTH {
             return Err(self
                 .source
-                .unreadable(at.start, "the aliases bring in more than any values file needs"));
+                .error_at(at.start, "the aliases bring in more than any values file needs"));
         }
         let node = anchored.node.relocated(at);
-        self.used.push(anchored.node.at);
-        self.add(node, 0, depth, size)
+        self.used.push(anchored.node.span);
+        self.add_node(node, 0, depth, size)
     }
 
     /// Adds a value to the innermost open list or map, or as a document root.
-    fn add(
+    fn add_node(
         &mut self,
-        node: Node,
+        node: YamlNode,
         anchor: usize,
         depth: usize,
         size: usize,
-    ) -> Result<(), Unreadable> {
+    ) -> Result<(), ReadError> {
         if anchor != 0 {
             let node = node.clone();
             self.anchors.insert(anchor, Anchored { node, depth, size });
@@ -458,24 +476,25 @@ impl<'a> Reader<'a> {
     }
 
     /// Builds a map from alternating keys and values.
-    fn map(&self, children: Vec<Node>) -> Result<Map, Unreadable> {
-        let mut map = Map::default();
+    fn build_map(&self, children: Vec<YamlNode>) -> Result<YamlMap, ReadError> {
+        let mut map = YamlMap::default();
         let mut known: HashMap<String, usize> = HashMap::new();
         let mut children = children.into_iter();
         while let (Some(key), Some(value)) = (children.next(), children.next()) {
             let name = match &key.data {
-                Data::Text(text) => text.clone(),
-                Data::List(_) | Data::Map(_) => {
-                    let mut error = self
-                        .source
-                        .unreadable(key.at.start, format!("{} cannot be a key", key.data.kind()));
+                YamlData::Text(text) => text.clone(),
+                YamlData::List(_) | YamlData::Map(_) => {
+                    let mut error = self.source.error_at(
+                        key.span.start,
+                        format!("{} cannot be a key", key.data.type_name()),
+                    );
                     error.hint = Some(
                         "a template such as {{ … }} has to be filled in first, or quoted"
                             .to_owned(),
                     );
                     return Err(error);
                 }
-                _ => self.source.slice(key.at).to_owned(),
+                _ => self.source.slice(key.span).to_owned(),
             };
             if name == "<<" {
                 for entry in self.merge_key_entries(value)? {
@@ -483,7 +502,7 @@ impl<'a> Reader<'a> {
                 }
                 continue;
             }
-            let entry = Entry { key: name, at: key.at, value };
+            let entry = MapEntry { key: name, span: key.span, value };
             insert_entry(&mut map, &mut known, entry, true);
         }
         Ok(map)
@@ -491,20 +510,20 @@ impl<'a> Reader<'a> {
 
     /// Returns the entries that a `<<` merge key adds. In a list of maps, earlier maps take
     /// precedence.
-    fn merge_key_entries(&self, value: Node) -> Result<Vec<Entry>, Unreadable> {
-        let at = value.at;
+    fn merge_key_entries(&self, value: YamlNode) -> Result<Vec<MapEntry>, ReadError> {
+        let at = value.span;
         let maps = match value.data {
-            Data::List(items) => items,
-            data => vec![Node { at, data }],
+            YamlData::List(items) => items,
+            data => vec![YamlNode { span: at, data }],
         };
         let mut entries = Vec::new();
         for node in maps.into_iter().rev() {
             match node.data {
-                Data::Map(map) => entries.extend(map.entries),
+                YamlData::Map(map) => entries.extend(map.entries),
                 _ => {
                     return Err(self
                         .source
-                        .unreadable(at.start, "`<<` takes a map, or a list of maps"));
+                        .error_at(at.start, "`<<` takes a map, or a list of maps"));
                 }
             }
         }
@@ -514,14 +533,19 @@ impl<'a> Reader<'a> {
 
 /// Inserts an entry, replacing any with the same key. If both were written explicitly (`stated`),
 /// records the old one as overridden.
-fn insert_entry(map: &mut Map, known: &mut HashMap<String, usize>, entry: Entry, stated: bool) {
+fn insert_entry(
+    map: &mut YamlMap,
+    known: &mut HashMap<String, usize>,
+    entry: MapEntry,
+    stated: bool,
+) {
     match known.get(&entry.key) {
         Some(&index) => {
-            let by = entry.at;
+            let by = entry.span;
             let before = std::mem::replace(&mut map.entries[index], entry);
             // A merged entry has one location for key and value. Overriding it is intentional.
-            if stated && before.at != before.value.at {
-                map.lost.push((before, by));
+            if stated && before.span != before.value.span {
+                map.overridden.push((before, by));
             }
         }
         None => {
@@ -531,41 +555,41 @@ fn insert_entry(map: &mut Map, known: &mut HashMap<String, usize>, entry: Entry,
     }
 }
 
-fn size(node: &Node) -> usize {
+fn count_nodes(node: &YamlNode) -> usize {
     1 + match &node.data {
-        Data::List(items) => items.iter().map(size).sum(),
-        Data::Map(map) => map.entries.iter().map(|entry| 1 + size(&entry.value)).sum(),
+        YamlData::List(items) => items.iter().map(count_nodes).sum(),
+        YamlData::Map(map) => map.entries.iter().map(|entry| 1 + count_nodes(&entry.value)).sum(),
         _ => 0,
     }
 }
 
-fn scalar_data(text: &str, plain: bool, tag: Option<&Tag>) -> Data {
+fn scalar_data(text: &str, plain: bool, tag: Option<&Tag>) -> YamlData {
     let tagged = |name| tag.is_some_and(|tag| tag.is_yaml_core_schema_tag(name));
     if tagged("str") || !plain && !["int", "float", "bool", "null"].into_iter().any(tagged) {
-        Data::Text(text.to_owned())
+        YamlData::Text(text.to_owned())
     } else {
         match scalar::resolve(text) {
-            Scalar::Null => Data::Null,
-            Scalar::Flag(flag) => Data::Flag(flag),
-            Scalar::Number(number) => Data::Number(number),
-            Scalar::Text(text) => Data::Text(text),
+            Scalar::Null => YamlData::Null,
+            Scalar::Bool(flag) => YamlData::Bool(flag),
+            Scalar::Number(number) => YamlData::Number(number),
+            Scalar::Text(text) => YamlData::Text(text),
         }
     }
 }
 
 /// Resolves `text` as a plain scalar.
-pub(super) fn plain(text: &str) -> Data {
+pub(super) fn resolve_plain(text: &str) -> YamlData {
     scalar_data(text, true, None)
 }
 
 /// Converts a parser error, and adds a hint for common copy-and-paste mistakes.
-fn syntax_error(source: &Source, error: &granit_parser::ScanError) -> Unreadable {
+fn syntax_error(source: &SourceFile, error: &granit_parser::ScanError) -> ReadError {
     let offset = error.marker().byte_offset().unwrap_or(source.text.len());
     let excerpt = source.excerpt(offset, offset);
     let indentation = &excerpt.text[..excerpt.text.len() - excerpt.text.trim_start().len()];
-    let mut refused = source.unreadable(offset, format!("not YAML: {}", error.info()));
+    let mut refused = source.error_at(offset, format!("not YAML: {}", error.info()));
     if indentation.contains('\t') {
-        refused.what = "a tab cannot indent in YAML".to_owned();
+        refused.message = "a tab cannot indent in YAML".to_owned();
         refused.hint = Some("indent with spaces".to_owned());
     } else if source.text.starts_with("```") {
         refused.hint = Some(
@@ -583,7 +607,7 @@ fn syntax_error(source: &Source, error: &granit_parser::ScanError) -> Unreadable
 
 /// Finds non-ASCII whitespace in `line` or the line before it, whose value would then continue into
 /// `line`.
-fn find_non_ascii_space(source: &Source, line: usize) -> Option<(usize, char)> {
+fn find_non_ascii_space(source: &SourceFile, line: usize) -> Option<(usize, char)> {
     let lines = source.text.lines().enumerate().map(|(index, text)| (index + 1, text));
     let near = lines.skip(line.saturating_sub(2)).take(2);
     near.into_iter().find_map(|(number, text)| {
@@ -598,19 +622,20 @@ fn find_non_ascii_space(source: &Source, line: usize) -> Option<(usize, char)> {
 mod tests {
     use super::*;
 
-    fn read(texts: &[&str]) -> Result<Values, Unreadable> {
-        let source = |(index, text): (usize, &&str)| Source::text(&format!("{index}.yaml"), *text);
+    fn read(texts: &[&str]) -> Result<Values, ReadError> {
+        let source =
+            |(index, text): (usize, &&str)| SourceFile::from_text(&format!("{index}.yaml"), *text);
         Values::read(texts.iter().enumerate().map(source).collect())
     }
 
     fn json(texts: &[&str]) -> Value {
-        let root = Data::Map(read(texts).unwrap().root);
-        Node { at: Span::default(), data: root }.json()
+        let root = YamlData::Map(read(texts).unwrap().root);
+        YamlNode { span: Span::default(), data: root }.to_json()
     }
 
     /// Returns the file index, line and column of a key.
-    fn place(values: &Values, path: &str) -> (usize, usize, usize) {
-        let at = values.get(path).unwrap().at;
+    fn key_position(values: &Values, path: &str) -> (usize, usize, usize) {
+        let at = values.get(path).unwrap().span;
         let excerpt = values.sources[at.file].excerpt(at.start, at.end);
         (at.file, excerpt.line, excerpt.column())
     }
@@ -618,21 +643,21 @@ mod tests {
     #[test]
     fn values_keep_their_locations() {
         let values = read(&["a:\n  b: 1\n  c: [x, {d: yes}]\n"]).unwrap();
-        assert_eq!(place(&values, "a"), (0, 1, 1));
-        assert_eq!(place(&values, "a.c"), (0, 3, 3));
+        assert_eq!(key_position(&values, "a"), (0, 1, 1));
+        assert_eq!(key_position(&values, "a.c"), (0, 3, 3));
         let item = &values.get("a.c").unwrap().value.items()[1];
-        assert_eq!(values.sources[0].slice(item.at), "{d: yes}");
-        assert_eq!(item.find(&["d"]).unwrap().data, Data::Flag(true));
+        assert_eq!(values.sources[0].slice(item.span), "{d: yes}");
+        assert_eq!(item.find(&["d"]).unwrap().data, YamlData::Bool(true));
         assert!(values.get("a.b.c").is_none() && values.get("b").is_none());
     }
 
     #[test]
     fn last_duplicate_key_replaces_earlier_ones() {
         let values = read(&["a: {b: 1}\nc: 1\na: {d: 2}\n"]).unwrap();
-        assert_eq!(place(&values, "a.d"), (0, 3, 5));
+        assert_eq!(key_position(&values, "a.d"), (0, 3, 5));
         assert!(values.get("a.b").is_none());
-        let (lost, by) = &values.root.lost[0];
-        assert_eq!((lost.at.start, by.start), (0, 15));
+        let (lost, by) = &values.root.overridden[0];
+        assert_eq!((lost.span.start, by.start), (0, 15));
     }
 
     #[test]
@@ -648,8 +673,8 @@ mod tests {
         let files = ["a: {b: 1, c: [1, 2]}\nd: {e: 1}\n", "a: {c: [3]}\nd: null\n"];
         assert_eq!(json(&files), serde_json::json!({"a": {"b": 1, "c": [3]}, "d": null}));
         let values = read(&files).unwrap();
-        assert_eq!(place(&values, "a.b").0, 0);
-        assert_eq!(place(&values, "a.c"), (1, 1, 5));
+        assert_eq!(key_position(&values, "a.b").0, 0);
+        assert_eq!(key_position(&values, "a.c"), (1, 1, 5));
     }
 
     #[test]
@@ -660,9 +685,9 @@ mod tests {
             serde_json::json!({"x-a": {"b": 1, "c": 2}, "d": {"b": 1, "c": 2}, "e": {"b": 1, "c": 3}})
         );
         let values = read(&[text]).unwrap();
-        assert_eq!(place(&values, "d.b"), (0, 2, 4));
-        assert_eq!(place(&values, "e.b"), (0, 4, 7));
-        assert!(values.get("e").unwrap().value.map().unwrap().lost.is_empty());
+        assert_eq!(key_position(&values, "d.b"), (0, 2, 4));
+        assert_eq!(key_position(&values, "e.b"), (0, 4, 7));
+        assert!(values.get("e").unwrap().value.as_map().unwrap().overridden.is_empty());
         assert_eq!(values.anchors.len(), 2);
     }
 
@@ -700,8 +725,8 @@ mod tests {
             let before = format!("*a{}", level - 1);
             text.push_str(&format!("a{level}: &a{level} [{}]\n", vec![before; 10].join(", ")));
         }
-        assert!(read(&[&text]).unwrap_err().what.contains("aliases"));
+        assert!(read(&[&text]).unwrap_err().message.contains("aliases"));
         let deep = format!("a: {}{}", "[".repeat(150), "]".repeat(150));
-        assert!(read(&[&deep]).unwrap_err().what.contains("deep"));
+        assert!(read(&[&deep]).unwrap_err().message.contains("deep"));
     }
 }

@@ -2,20 +2,20 @@
 
 use std::sync::Arc;
 
-use super::chart::{Of, Release, extract_operator_values};
+use super::chart::{ChartKind, ReleaseInfo, extract_operator_values};
 use super::gitops::{DeclaredRelease, declared_releases};
-use super::readable;
-use super::reader::{Documents, Map, Values, documents, root_map};
-use super::source::{Source, Span, Unreadable};
+use super::reader::{Documents, Values, YamlMap, parse_documents, root_map};
+use super::source::{ReadError, SourceFile, Span};
+use super::unrendered;
 
 /// The contents of one input file.
-enum Layer {
+enum FileContents {
     /// Plain values, with the first key of a second document, if any.
-    Values(Map, Option<(String, Span)>),
+    Values(YamlMap, Option<(String, Span)>),
     /// Manifests that declare GPUStack releases.
     Releases(Vec<DeclaredRelease>),
     /// Manifests that declare no GPUStack release.
-    Objects(Map),
+    Objects(YamlMap),
 }
 
 /// Reads and merges files as `helm -f A -f B` does. If some files declare GPUStack releases,
@@ -24,22 +24,25 @@ enum Layer {
 ///
 /// # Errors
 /// Fails if Helm would reject the files, or if a relevant value is templated or encrypted.
-pub fn releases(sources: Vec<Source>, known: &Release) -> Result<Vec<Values>, Unreadable> {
-    let sources: Arc<[Source]> = sources.into();
+pub fn read_releases(
+    sources: Vec<SourceFile>,
+    known: &ReleaseInfo,
+) -> Result<Vec<Values>, ReadError> {
+    let sources: Arc<[SourceFile]> = sources.into();
     let mut anchors = Vec::new();
     let mut layers = Vec::new();
     for (file, source) in sources.iter().enumerate() {
         let raw = |error| {
-            let raw = readable::detect_unrendered(source).filter(|raw| raw.breaks);
-            raw.map_or(error, |raw| raw.unreadable(source, None))
+            let raw = unrendered::detect_unrendered(source).filter(|raw| raw.may_break_yaml);
+            raw.map_or(error, |raw| raw.to_read_error(source, None))
         };
-        let read = documents(source, file).map_err(raw)?;
+        let read = parse_documents(source, file).map_err(raw)?;
         anchors.extend(read.anchors.iter().copied());
-        layers.push(layer(source, read).map_err(raw)?);
+        layers.push(classify_file(source, read).map_err(raw)?);
     }
     let mut names: Vec<&str> = Vec::new();
     for layer in &layers {
-        if let Layer::Releases(held) = layer {
+        if let FileContents::Releases(held) = layer {
             names.extend(held.iter().map(|held| held.name.as_str()));
         }
     }
@@ -54,58 +57,61 @@ pub fn releases(sources: Vec<Source>, known: &Release) -> Result<Vec<Values>, Un
             ..Values::default()
         };
         for layer in &layers {
-            values.add(layer, name);
+            values.merge_release(layer, name);
         }
         let root = std::mem::take(&mut values.root);
         values.root = extract_operator_values(root, &mut values.release);
-        readable::check_no_placeholders(&values)?;
+        unrendered::check_no_placeholders(&values)?;
         Ok(values)
     };
     names.into_iter().map(one).collect()
 }
 
-fn layer(source: &Source, read: Documents) -> Result<Layer, Unreadable> {
+fn classify_file(source: &SourceFile, read: Documents) -> Result<FileContents, ReadError> {
     let Some(found) = declared_releases(source, &read)? else {
         let root = root_map(source, read.roots.into_iter().next())?;
-        return Ok(Layer::Values(root, read.unread));
+        return Ok(FileContents::Values(root, read.unread));
     };
-    if let Some(error) = read.broken {
+    if let Some(error) = read.later_error {
         return Err(error);
     }
-    let ours: Vec<DeclaredRelease> = found.into_iter().filter(|held| held.of.is_some()).collect();
+    let ours: Vec<DeclaredRelease> =
+        found.into_iter().filter(|held| held.chart.is_some()).collect();
     if !ours.is_empty() {
-        return Ok(Layer::Releases(ours));
+        return Ok(FileContents::Releases(ours));
     }
-    Ok(Layer::Objects(root_map(source, read.roots.into_iter().next())?))
+    Ok(FileContents::Objects(root_map(source, read.roots.into_iter().next())?))
 }
 
 impl Values {
     /// Merges in the values that a file has for the release `name`.
-    fn add(&mut self, layer: &Layer, name: Option<&str>) {
+    fn merge_release(&mut self, layer: &FileContents, name: Option<&str>) {
         match layer {
-            Layer::Values(root, unread) => {
+            FileContents::Values(root, unread) => {
                 self.root.merge(root.clone());
                 self.unread.extend(unread.clone());
             }
-            Layer::Releases(held) => {
+            FileContents::Releases(held) => {
                 for held in held.iter().filter(|held| Some(held.name.as_str()) == name) {
                     held.values.iter().for_each(|values| self.root.merge(values.clone()));
                     self.anchors.extend(&held.anchors);
-                    self.release.more.extend(held.more.iter().cloned());
+                    self.release.other_sources.extend(held.other_sources.iter().cloned());
                     self.release.name = held.release_name.clone().or(self.release.name.take());
-                    let home = &mut self.release.home;
-                    home.version =
-                        held.version.filter(|_| held.of == Some(Of::Operator)).or(home.version);
-                    self.solid.extend(&held.solid);
-                    if let Some(of) = held.of.filter(|of| *of != Of::Unknown) {
-                        self.release.of = of;
+                    let home = &mut self.release.location;
+                    home.version = held
+                        .version
+                        .filter(|_| held.chart == Some(ChartKind::Operator))
+                        .or(home.version);
+                    self.uneditable.extend(&held.uneditable);
+                    if let Some(of) = held.chart.filter(|of| *of != ChartKind::Unknown) {
+                        self.release.chart = of;
                     }
                 }
             }
             // Next to a release these are its sources. On their own, they are kept so that the
             // linter reports them.
-            Layer::Objects(root) if name.is_none() => self.root.merge(root.clone()),
-            Layer::Objects(_) => {}
+            FileContents::Objects(root) if name.is_none() => self.root.merge(root.clone()),
+            FileContents::Objects(_) => {}
         }
     }
 }

@@ -20,66 +20,68 @@ pub struct Span {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Encoding {
     Utf8,
-    Utf8WithMark,
+    Utf8Bom,
     Utf16Little,
     Utf16Big,
 }
 
 /// A values file.
 #[derive(Clone, Debug)]
-pub struct Source {
+pub struct SourceFile {
     /// The display name: the file's path, or "standard input".
     pub name: String,
     /// The decoded text, without a byte order mark.
     pub text: String,
     encoding: Encoding,
     /// The byte offset at which each line starts.
-    lines: Vec<usize>,
+    line_starts: Vec<usize>,
 }
 
 /// An error in reading values, which Helm would reject too.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub struct Unreadable {
+pub struct ReadError {
     /// The display name of the file.
     pub name: String,
     /// The offending line and column.
     pub place: Option<Box<Excerpt>>,
     /// A description of the problem.
-    pub what: String,
+    pub message: String,
     /// Advice on how to fix it.
     pub hint: Option<String>,
 }
 
-impl fmt::Display for Unreadable {
+impl fmt::Display for ReadError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "cannot read {}", self.name)?;
         let Some(place) = &self.place else {
-            return write!(formatter, ": {}", self.what);
+            return write!(formatter, ": {}", self.message);
         };
-        write!(formatter, ", line {}, column {}: {}", place.line, place.column(), self.what)?;
-        place.lines(120, false).iter().try_for_each(|line| write!(formatter, "\n  {line}"))
+        write!(formatter, ", line {}, column {}: {}", place.line, place.column(), self.message)?;
+        place.render(120, false).iter().try_for_each(|line| write!(formatter, "\n  {line}"))
     }
 }
 
-impl Source {
+impl SourceFile {
     /// Decodes a file's bytes.
     ///
     /// # Errors
     /// Fails if they are not valid UTF-8, or valid UTF-16 with a byte order mark.
-    pub fn decode(name: &str, bytes: &[u8]) -> Result<Self, Unreadable> {
+    pub fn decode(name: &str, bytes: &[u8]) -> Result<Self, ReadError> {
         let (encoding, text) = match bytes {
-            [0xef, 0xbb, 0xbf, rest @ ..] => (Encoding::Utf8WithMark, utf8(name, rest)?),
+            [0xef, 0xbb, 0xbf, rest @ ..] => (Encoding::Utf8Bom, decode_utf8(name, rest)?),
             [0xff, 0xfe, rest @ ..] => {
-                (Encoding::Utf16Little, utf16(name, rest, u16::from_le_bytes)?)
+                (Encoding::Utf16Little, decode_utf16(name, rest, u16::from_le_bytes)?)
             }
-            [0xfe, 0xff, rest @ ..] => (Encoding::Utf16Big, utf16(name, rest, u16::from_be_bytes)?),
-            _ => (Encoding::Utf8, utf8(name, bytes)?),
+            [0xfe, 0xff, rest @ ..] => {
+                (Encoding::Utf16Big, decode_utf16(name, rest, u16::from_be_bytes)?)
+            }
+            _ => (Encoding::Utf8, decode_utf8(name, bytes)?),
         };
         Ok(Self::new(name, text.into_owned(), encoding))
     }
 
     /// Creates a source from an in-memory string.
-    pub fn text(name: &str, text: impl Into<String>) -> Self {
+    pub fn from_text(name: &str, text: impl Into<String>) -> Self {
         Self::new(name, text.into(), Encoding::Utf8)
     }
 
@@ -92,11 +94,11 @@ impl Source {
             _ => None,
         };
         let lines = std::iter::once(0).chain(bytes.iter().enumerate().filter_map(ends)).collect();
-        Self { name: name.to_owned(), text, encoding, lines }
+        Self { name: name.to_owned(), text, encoding, line_starts: lines }
     }
 
     /// Returns a source with the same name and encoding, but different text.
-    pub fn with(&self, text: String) -> Self {
+    pub fn with_text(&self, text: String) -> Self {
         Self::new(&self.name, text, self.encoding)
     }
 
@@ -105,7 +107,7 @@ impl Source {
         let marked = std::iter::once(0xfeff).chain(self.text.encode_utf16());
         match self.encoding {
             Encoding::Utf8 => self.text.as_bytes().to_vec(),
-            Encoding::Utf8WithMark => [b"\xef\xbb\xbf", self.text.as_bytes()].concat(),
+            Encoding::Utf8Bom => [b"\xef\xbb\xbf", self.text.as_bytes()].concat(),
             Encoding::Utf16Little => marked.flat_map(u16::to_le_bytes).collect(),
             Encoding::Utf16Big => marked.flat_map(u16::to_be_bytes).collect(),
         }
@@ -113,8 +115,8 @@ impl Source {
 
     /// Returns the line in which a range starts, with the range highlighted.
     pub fn excerpt(&self, start: usize, end: usize) -> Excerpt {
-        let line = self.lines.partition_point(|begin| *begin <= start).max(1);
-        let begin = self.lines[line - 1];
+        let line = self.line_starts.partition_point(|begin| *begin <= start).max(1);
+        let begin = self.line_starts[line - 1];
         let rest = self.text.get(begin..).unwrap_or_default();
         let text = rest.split(['\n', '\r']).next().unwrap_or_default();
         let within = |offset: usize| offset.saturating_sub(begin).min(text.len());
@@ -127,41 +129,41 @@ impl Source {
     }
 
     /// Builds an error at a byte offset.
-    pub fn unreadable(&self, offset: usize, what: impl Into<String>) -> Unreadable {
-        Unreadable {
+    pub fn error_at(&self, offset: usize, what: impl Into<String>) -> ReadError {
+        ReadError {
             name: self.name.clone(),
             place: Some(Box::new(self.excerpt(offset, offset))),
-            what: what.into(),
+            message: what.into(),
             hint: None,
         }
     }
 }
 
-fn utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, Unreadable> {
+fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadError> {
     std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(|error| {
         let readable = String::from_utf8_lossy(&bytes[..error.valid_up_to()]).into_owned();
         let offset = readable.len();
         let byte = bytes.get(offset).copied().unwrap_or_default();
         let what = format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
-        Unreadable {
+        ReadError {
             hint: Some("save the file as UTF-8".to_owned()),
-            ..Source::text(name, readable).unreadable(offset, what)
+            ..SourceFile::from_text(name, readable).error_at(offset, what)
         }
     })
 }
 
-fn utf16(
+fn decode_utf16(
     name: &str,
     bytes: &[u8],
     unit: fn([u8; 2]) -> u16,
-) -> Result<Cow<'static, str>, Unreadable> {
+) -> Result<Cow<'static, str>, ReadError> {
     let (pairs, rest) = bytes.as_chunks::<2>();
     let units: Vec<u16> = pairs.iter().map(|pair| unit(*pair)).collect();
     let text = String::from_utf16(&units).ok().filter(|_| rest.is_empty());
-    text.map(Cow::Owned).ok_or_else(|| Unreadable {
+    text.map(Cow::Owned).ok_or_else(|| ReadError {
         name: name.to_owned(),
         place: None,
-        what: "it begins as text in UTF-16, and is none".to_owned(),
+        message: "it begins as text in UTF-16, and is none".to_owned(),
         hint: Some("save the file as UTF-8".to_owned()),
     })
 }
@@ -179,7 +181,7 @@ mod tests {
             std::iter::once(0xfeff).chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect(),
             std::iter::once(0xfeff).chain(text.encode_utf16()).flat_map(u16::to_be_bytes).collect(),
         ] {
-            let source = Source::decode("a.yaml", &bytes).unwrap();
+            let source = SourceFile::decode("a.yaml", &bytes).unwrap();
             assert_eq!(source.text, text);
             assert_eq!(source.encode(), bytes);
         }
@@ -187,12 +189,12 @@ mod tests {
 
     #[test]
     fn invalid_bytes_are_reported_with_their_location() {
-        let error = Source::decode("a.yaml", b"a: 1\nb: gr\xfcn\n").unwrap_err();
+        let error = SourceFile::decode("a.yaml", b"a: 1\nb: gr\xfcn\n").unwrap_err();
         assert!(
             error.to_string().starts_with("cannot read a.yaml, line 2, column 6: the byte 0xfc"),
             "{error}"
         );
-        let error = Source::decode("a.yaml", b"\xff\xfea\0:").unwrap_err();
+        let error = SourceFile::decode("a.yaml", b"\xff\xfea\0:").unwrap_err();
         assert_eq!(
             error.to_string(),
             "cannot read a.yaml: it begins as text in UTF-16, and is none"
@@ -201,7 +203,7 @@ mod tests {
 
     #[test]
     fn columns_count_characters() {
-        let source = Source::text("a", "x: 1\r\nää: 2\rz: 3\n");
+        let source = SourceFile::from_text("a", "x: 1\r\nää: 2\rz: 3\n");
         let place = |offset| {
             let excerpt = source.excerpt(offset, offset + 1);
             (excerpt.line, excerpt.column(), excerpt.text)

@@ -11,14 +11,14 @@ use std::time::{Duration, Instant};
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
-use crate::api::{Api, condition, namespace, text};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
-use crate::scene::Scene;
+use crate::harness::Harness;
 use crate::state::Drain;
-use crate::{COMPONENTS, components, observed, quiet, random};
+use crate::{COMPONENTS_ENV_VAR, components, observed, random, settling};
 
 /// Names the state whose way out a process inside a namespace follows.
-pub const ADVICE: &str = "CONTROL_PLANE_ADVICE";
+pub const ADVICE_ENV_VAR: &str = "CONTROL_PLANE_ADVICE";
 
 /// Seeds of states whose drain hangs, fails, is refused or takes something down.
 const SEEDS: &str = "1,4,6,14";
@@ -33,39 +33,50 @@ const STATES: [&str; 5] = [
 ];
 
 /// How long a command may take.
-const PATIENCE: Duration = Duration::from_secs(180);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(180);
 
 /// The random states of `ADVICE=1..200`, or those of a folder; else some of both.
 pub fn trials() -> Vec<Trial> {
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane");
     match std::env::var("ADVICE") {
-        Ok(folder) if Path::new(&folder).is_dir() => of_folder(Path::new(&folder)).collect(),
-        Ok(seeds) => of_seeds(&seeds).collect(),
+        Ok(folder) if Path::new(&folder).is_dir() => {
+            trials_for_folder(Path::new(&folder)).collect()
+        }
+        Ok(seeds) => trials_for_seeds(&seeds).collect(),
         Err(_) => {
-            let states = STATES.map(|name| of_file(here.join(format!("states/{name}.yaml"))));
-            of_seeds(SEEDS).chain(of_folder(&here.join("advice"))).chain(states).collect()
+            let states =
+                STATES.map(|name| trial_for_file(here.join(format!("states/{name}.yaml"))));
+            trials_for_seeds(SEEDS)
+                .chain(trials_for_folder(&here.join("advice")))
+                .chain(states)
+                .collect()
         }
     }
 }
 
-fn of_seeds(seeds: &str) -> impl Iterator<Item = Trial> {
-    let trial = |seed| Trial::test(format!("advice-{seed}"), move || follow(&random::write(seed)));
-    random::listed(seeds).into_iter().map(trial)
+fn trials_for_seeds(seeds: &str) -> impl Iterator<Item = Trial> {
+    let trial = |seed| {
+        Trial::test(format!("advice-{seed}"), move || {
+            run_isolated_trial(&random::write_state(seed))
+        })
+    };
+    random::parse_seeds(seeds).into_iter().map(trial)
 }
 
-fn of_folder(folder: &Path) -> impl Iterator<Item = Trial> {
+fn trials_for_folder(folder: &Path) -> impl Iterator<Item = Trial> {
     let files = std::fs::read_dir(folder).expect("the folder");
-    files.map(|file| of_file(file.expect("a file").path()))
+    files.map(|file| trial_for_file(file.expect("a file").path()))
 }
 
-fn of_file(file: PathBuf) -> Trial {
+fn trial_for_file(file: PathBuf) -> Trial {
     let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    Trial::test(format!("advice-{name}"), move || follow(&file))
+    Trial::test(format!("advice-{name}"), move || run_isolated_trial(&file))
 }
 
-fn follow(file: &Path) -> Result<(), Failed> {
-    let components = components::built()?;
-    let (passed, output) = crate::play_apart(&[(ADVICE, file), (COMPONENTS, &components)])?;
+fn run_isolated_trial(file: &Path) -> Result<(), Failed> {
+    let components = components::ensure_built()?;
+    let (passed, output) =
+        crate::run_state_isolated(&[(ADVICE_ENV_VAR, file), (COMPONENTS_ENV_VAR, &components)])?;
     if let Some(line) = output.lines().find(|line| line.starts_with("ADVICE: ")) {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         println!("{name}: {}", line.trim_start_matches("ADVICE: "));
@@ -74,29 +85,29 @@ fn follow(file: &Path) -> Result<(), Failed> {
 }
 
 /// Asks, does what is advised, and returns what is wrong.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, api, .. } = scene;
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, api, .. } = scene;
         let drain = scene.run_steps();
         let mut problems = Vec::new();
-        let said = Followed { cluster, components, api, drain }.play(&mut problems);
+        let said = AdviceTrial { cluster, components, api, drain }.follow_advice(&mut problems);
         println!("ADVICE: {said}");
         problems
     })
 }
 
-struct Followed<'a> {
+struct AdviceTrial<'a> {
     cluster: &'a Cluster,
     components: &'a Path,
     api: &'a Api,
     drain: &'a Drain,
 }
 
-impl Followed<'_> {
-    fn play(&self, problems: &mut Vec<String>) -> String {
-        let document = self.ask();
-        let verdict = text(&document, "/verdict").to_owned();
-        let outcome = text(&document, "/drain/outcome").to_owned();
+impl AdviceTrial<'_> {
+    fn follow_advice(&self, problems: &mut Vec<String>) -> String {
+        let document = self.preflight();
+        let verdict = str_at(&document, "/verdict").to_owned();
+        let outcome = str_at(&document, "/drain/outcome").to_owned();
         let as_it_is = format!("{verdict}, {outcome}");
         let Some(way) = document["ways"].get(0) else {
             let reasons = document["noWayOut"].as_array().into_iter().flatten();
@@ -107,14 +118,15 @@ impl Followed<'_> {
             return format!("{as_it_is}; no way out: {reasons:?}");
         };
         println!("{}", serde_json::to_string_pretty(way).expect("JSON"));
-        let specs = self.specs();
+        let specs = self.mutable_specs();
         let over = AtomicBool::new(false);
         let limits = pod_limits(self.api);
         let (ran, back, (down, doubled)) = std::thread::scope(|scope| {
             let kubeconfig = self.cluster.kubeconfig.as_path();
             let watch = scope.spawn(|| watch_until(&Api::new(kubeconfig), &limits, &over));
-            let ran = self.run(strings(&way["before"]).chain([text(way, "/drainCommand")]));
-            let back = self.run(strings(&way["after"]));
+            let ran =
+                self.run_commands(strings(&way["before"]).chain([str_at(way, "/drainCommand")]));
+            let back = self.run_commands(strings(&way["after"]));
             // What is scaled down ends a moment later.
             std::thread::sleep(Duration::from_secs(5));
             over.store(true, Ordering::Relaxed);
@@ -142,18 +154,25 @@ impl Followed<'_> {
         if let Err(why) = back {
             problems.push(format!("putting back: {why}"));
         }
-        self.unchanged(&specs, "putting back", problems);
-        self.drained_by_us(way, &specs, problems);
+        self.check_specs_restored(&specs, "putting back", problems);
+        self.check_drain_restore(way, &specs, problems);
         format!("{as_it_is}; the way out {}", if ran.is_ok() { "finishes" } else { "fails" })
     }
 
-    fn unchanged(&self, specs: &BTreeMap<String, String>, what: &str, problems: &mut Vec<String>) {
+    fn check_specs_restored(
+        &self,
+        specs: &BTreeMap<String, String>,
+        what: &str,
+        problems: &mut Vec<String>,
+    ) {
         // The drained nodes take pods again, whoever cordoned them.
         let drained = |object: &str| {
             object.starts_with("/api/v1/nodes")
                 && self.drain.nodes.iter().any(|node| object.ends_with(&format!("/{node}")))
         };
-        for (object, spec) in self.specs().into_iter().filter(|(object, _)| !drained(object)) {
+        for (object, spec) in
+            self.mutable_specs().into_iter().filter(|(object, _)| !drained(object))
+        {
             if specs.get(&object).is_some_and(|before| *before != spec) {
                 problems.push(format!("{what}: {object} is not as before: {spec}"));
             }
@@ -161,7 +180,7 @@ impl Followed<'_> {
     }
 
     /// `drain --restore` goes the same way, and leaves nothing but the cordon.
-    fn drained_by_us(
+    fn check_drain_restore(
         &self,
         way: &Value,
         specs: &BTreeMap<String, String>,
@@ -169,32 +188,32 @@ impl Followed<'_> {
     ) {
         let by_hand =
             strings(&way["before"]).any(|line| line.starts_with('#') || line.contains(" drain "));
-        let as_now = self.ask();
+        let as_now = self.preflight();
         let certain = as_now["ways"][0]["certainty"] == "certain";
         // Without a question nothing is done that leaves something down.
         let harm = as_now["ways"][0]["verdict"] == "unsafe";
-        let command = text(&as_now, "/ways/0/drainCommand");
+        let command = str_at(&as_now, "/ways/0/drainCommand");
         let uncordons =
             strings(&as_now["ways"][0]["before"]).any(|line| line.contains(" uncordon "));
         let by_hand = by_hand || uncordons || command.contains("--skip-wait");
-        if by_hand || !certain || harm || text(way, "/drainCommand").contains("&&") {
+        if by_hand || !certain || harm || str_at(way, "/drainCommand").contains("&&") {
             return;
         }
-        let output = self.binary("drain", &["--yes", "--restore", "--stuck-after=60s"]);
+        let output = self.run_plugin("drain", &["--yes", "--restore", "--stuck-after=60s"]);
         let said = String::from_utf8_lossy(&output.stderr);
         println!("{said}\n{}", String::from_utf8_lossy(&output.stdout));
         if output.status.code() != Some(0) {
             problems.push(format!("drain --restore: {}: {said}", output.status));
         }
         if let Err(why) =
-            self.run(strings(&way["after"]).filter(|line| line.contains(" uncordon ")))
+            self.run_commands(strings(&way["after"]).filter(|line| line.contains(" uncordon ")))
         {
             problems.push(format!("uncordon: {why}"));
         }
-        self.unchanged(specs, "drain --restore", problems);
+        self.check_specs_restored(specs, "drain --restore", problems);
     }
 
-    fn binary(&self, command: &str, more: &[&str]) -> std::process::Output {
+    fn run_plugin(&self, command: &str, more: &[&str]) -> std::process::Output {
         let path = std::env::var("PATH").unwrap_or_default();
         let built = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
         Command::new(std::env::var_os("PREFLIGHT").unwrap_or(built.into()))
@@ -209,10 +228,10 @@ impl Followed<'_> {
             .expect("the binary")
     }
 
-    fn ask(&self) -> Value {
-        let output = self.binary("drain-preflight", &[]);
+    fn preflight(&self) -> Value {
+        let output = self.run_plugin("drain-preflight", &[]);
         serde_json::from_slice(&output.stdout).unwrap_or_else(|error| {
-            crate::outcome::wrong(format!(
+            crate::outcome::exit_with_wrong_result(format!(
                 "no document ({error}): {}",
                 String::from_utf8_lossy(&output.stderr)
             ))
@@ -220,11 +239,11 @@ impl Followed<'_> {
     }
 
     /// Runs commands as somebody who pastes them, until one fails.
-    fn run<'c>(&self, commands: impl Iterator<Item = &'c str>) -> Result<(), String> {
+    fn run_commands<'c>(&self, commands: impl Iterator<Item = &'c str>) -> Result<(), String> {
         let path = std::env::var("PATH").unwrap_or_default();
         let path = format!("{}:{path}", self.components.display());
         for command in commands {
-            let limit = PATIENCE.as_secs().to_string();
+            let limit = COMMAND_TIMEOUT.as_secs().to_string();
             let words = ["--signal=KILL", &limit, "sh", "-c", command];
             let mut shell = Command::new("timeout");
             let shell = shell.args(words).env("PATH", &path).stdin(Stdio::null());
@@ -241,13 +260,13 @@ impl Followed<'_> {
     }
 
     /// What people set of the objects that a way out may change.
-    fn specs(&self) -> BTreeMap<String, String> {
+    fn mutable_specs(&self) -> BTreeMap<String, String> {
         // Without metrics no autoscaler scales down again.
         let scalers = self.api.list("/apis/autoscaling/v2/horizontalpodautoscalers");
         let autoscaled = |object: &Value| {
             object["spec"]["replicas"].is_number()
                 && scalers.iter().any(|scaler| {
-                    text(scaler, "/spec/scaleTargetRef/name") == text(object, "/metadata/name")
+                    str_at(scaler, "/spec/scaleTargetRef/name") == str_at(object, "/metadata/name")
                 })
         };
         let mut specs = BTreeMap::new();
@@ -267,7 +286,7 @@ impl Followed<'_> {
                     None | Some(Value::Bool(false)) => "-".to_owned(),
                     Some(value) => value.to_string(),
                 });
-                let name = format!("{}/{}", namespace(&object), text(&object, "/metadata/name"));
+                let name = format!("{}/{}", namespace(&object), str_at(&object, "/metadata/name"));
                 specs.insert(format!("{path} {name}"), values.collect::<Vec<_>>().join(" "));
             }
         }
@@ -288,9 +307,10 @@ fn pod_limits(api: &Api) -> BTreeMap<String, usize> {
     let mut limits = BTreeMap::new();
     for (kind, path) in [("Deployment", "deployments"), ("StatefulSet", "statefulsets")] {
         for object in api.list(&format!("/apis/apps/v1/{path}")) {
-            let name = text(&object, "/metadata/name");
+            let name = str_at(&object, "/metadata/name");
             let replicas = object["spec"]["replicas"].as_u64().unwrap_or(1);
-            let autoscaled = scalers.iter().any(|it| text(it, "/spec/scaleTargetRef/name") == name);
+            let autoscaled =
+                scalers.iter().any(|it| str_at(it, "/spec/scaleTargetRef/name") == name);
             let ours = namespace(&object) == "gpustack-system";
             if kind == "Deployment" && (replicas > 1 || autoscaled || ours) {
                 continue;
@@ -307,10 +327,10 @@ fn pod_limits(api: &Api) -> BTreeMap<String, usize> {
 
 /// Counts the pods of each workload that are neither finished nor terminating.
 fn pod_counts(api: &Api) -> BTreeMap<String, usize> {
-    let sets = api.watched("/apis/apps/v1/replicasets");
+    let sets = api.list_cached("/apis/apps/v1/replicasets");
     let mut counts = BTreeMap::new();
-    for pod in api.watched("/api/v1/pods").iter().filter(|pod| quiet::active(pod)) {
-        *counts.entry(observed::owner(pod, &sets)).or_default() += 1;
+    for pod in api.list_cached("/api/v1/pods").iter().filter(|pod| settling::is_active(pod)) {
+        *counts.entry(observed::workload_key(pod, &sets)).or_default() += 1;
     }
     counts
 }
@@ -323,14 +343,14 @@ fn watch_until(
     over: &AtomicBool,
 ) -> (BTreeSet<String>, BTreeSet<String>) {
     let mut doubled = BTreeSet::new();
-    let before = ready(api);
+    let before = ready_workloads(api);
     let mut down = BTreeSet::new();
     let mut missing: BTreeMap<String, Instant> = BTreeMap::new();
     while !over.load(Ordering::Relaxed) {
         std::thread::sleep(Duration::from_millis(200));
         let exceeds = |(key, pods): &(String, usize)| limits.get(key).is_some_and(|it| pods > it);
         doubled.extend(pod_counts(api).into_iter().filter(exceeds).map(|(key, _)| key));
-        let now = ready(api);
+        let now = ready_workloads(api);
         for workload in before.difference(&now) {
             missing.entry(workload.clone()).or_insert_with(Instant::now);
         }
@@ -343,11 +363,11 @@ fn watch_until(
 }
 
 /// Returns the workloads with a Ready pod, apart from bare pods.
-fn ready(api: &Api) -> BTreeSet<String> {
-    let sets = api.watched("/apis/apps/v1/replicasets");
-    let pods = api.watched("/api/v1/pods");
-    let ready = pods.iter().filter(|pod| quiet::active(pod) && condition(pod, "Ready"));
-    let owners = ready.map(|pod| observed::owner(pod, &sets));
+fn ready_workloads(api: &Api) -> BTreeSet<String> {
+    let sets = api.list_cached("/apis/apps/v1/replicasets");
+    let pods = api.list_cached("/api/v1/pods");
+    let ready = pods.iter().filter(|pod| settling::is_active(pod) && has_condition(pod, "Ready"));
+    let owners = ready.map(|pod| observed::workload_key(pod, &sets));
     owners.filter(|owner| !owner.starts_with("Pod/")).collect()
 }
 

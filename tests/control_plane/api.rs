@@ -13,7 +13,7 @@ use kube::{Client, Config};
 use serde_json::Value;
 use tokio::runtime::Runtime;
 
-use crate::mirror::Mirror;
+use crate::watch_cache::WatchCache;
 
 /// An API client for use by a single thread.
 pub struct Api {
@@ -23,12 +23,12 @@ pub struct Api {
     kinds: RefCell<HashMap<String, (String, bool)>>,
     kubeconfig: PathBuf,
     /// Watch caches, by list path.
-    mirrors: RefCell<HashMap<String, Mirror>>,
+    mirrors: RefCell<HashMap<String, WatchCache>>,
 }
 
 /// An error from the API server. The code is 0 if there was no response.
 #[derive(Debug)]
-pub struct Refusal {
+pub struct ApiError {
     pub code: u16,
     pub message: String,
 }
@@ -62,7 +62,7 @@ impl Api {
         path: &str,
         content_type: &str,
         body: Option<&Value>,
-    ) -> Result<Value, Refusal> {
+    ) -> Result<Value, ApiError> {
         let body = body.map(|body| serde_json::to_vec(body).expect("JSON")).unwrap_or_default();
         let request = http::Request::builder()
             .method(method)
@@ -70,13 +70,13 @@ impl Api {
             .header("Content-Type", content_type)
             .body(body)
             .expect("a request");
-        self.runtime.block_on(self.client.request_text(request)).map_err(refusal).map(|text| {
+        self.runtime.block_on(self.client.request_text(request)).map_err(api_error).map(|text| {
             // Some paths, such as /readyz, respond with plain text.
             serde_json::from_str(&text).unwrap_or(Value::String(text))
         })
     }
 
-    pub fn get(&self, path: &str) -> Result<Value, Refusal> {
+    pub fn get(&self, path: &str) -> Result<Value, ApiError> {
         self.call("GET", path, "application/json", None)
     }
 
@@ -99,19 +99,21 @@ impl Api {
     }
 
     /// Lists objects from a local watch cache, which the first call starts. Use this for polling.
-    pub fn watched(&self, path: &str) -> Vec<Arc<Value>> {
-        self.mirrored(path, Mirror::objects)
+    pub fn list_cached(&self, path: &str) -> Vec<Arc<Value>> {
+        self.with_mirror(path, WatchCache::objects)
     }
 
     /// Returns when any of these lists last changed.
-    pub fn changed(&self, paths: &[&str]) -> Instant {
-        let times = paths.iter().map(|path| self.mirrored(path, Mirror::changed));
+    pub fn last_changed(&self, paths: &[&str]) -> Instant {
+        let times = paths.iter().map(|path| self.with_mirror(path, WatchCache::last_changed));
         times.max().expect("a list")
     }
 
-    fn mirrored<T>(&self, path: &str, of: impl Fn(&Mirror) -> T) -> T {
+    fn with_mirror<T>(&self, path: &str, of: impl Fn(&WatchCache) -> T) -> T {
         let mut mirrors = self.mirrors.borrow_mut();
-        of(mirrors.entry(path.to_owned()).or_insert_with(|| Mirror::start(&self.kubeconfig, path)))
+        of(mirrors
+            .entry(path.to_owned())
+            .or_insert_with(|| WatchCache::start(&self.kubeconfig, path)))
     }
 
     /// Calls `seen` for each added, modified or deleted object until the server ends the watch. Its
@@ -135,27 +137,27 @@ impl Api {
         });
     }
 
-    pub fn post(&self, path: &str, body: &Value) -> Result<Value, Refusal> {
+    pub fn post(&self, path: &str, body: &Value) -> Result<Value, ApiError> {
         self.call("POST", path, "application/json", Some(body))
     }
 
-    pub fn merge(&self, path: &str, body: &Value) -> Result<Value, Refusal> {
+    pub fn merge_patch(&self, path: &str, body: &Value) -> Result<Value, ApiError> {
         self.call("PATCH", path, "application/merge-patch+json", Some(body))
     }
 
     /// Sends a strategic merge patch, as kubelets do. Lists are merged by key, which keeps the
     /// conditions that others have set.
-    pub fn strategic_merge(&self, path: &str, body: &Value) -> Result<Value, Refusal> {
+    pub fn strategic_merge(&self, path: &str, body: &Value) -> Result<Value, ApiError> {
         self.call("PATCH", path, "application/strategic-merge-patch+json", Some(body))
     }
 
-    pub fn delete(&self, path: &str, options: &Value) -> Result<Value, Refusal> {
+    pub fn delete(&self, path: &str, options: &Value) -> Result<Value, ApiError> {
         self.call("DELETE", path, "application/json", Some(options))
     }
 
     /// Returns the collection path for `object`, using API discovery.
-    pub fn collection(&self, object: &Value) -> Result<String, Refusal> {
-        let (version, kind) = (text(object, "/apiVersion"), text(object, "/kind"));
+    pub fn collection_path(&self, object: &Value) -> Result<String, ApiError> {
+        let (version, kind) = (str_at(object, "/apiVersion"), str_at(object, "/kind"));
         let root = if version.contains('/') {
             format!("/apis/{version}")
         } else {
@@ -164,17 +166,17 @@ impl Api {
         let key = format!("{version}/{kind}");
         if !self.kinds.borrow().contains_key(&key) {
             for resource in self.get(&root)?["resources"].as_array().into_iter().flatten() {
-                let name = text(resource, "/name");
+                let name = str_at(resource, "/name");
                 if !name.contains('/') {
                     let known = (name.to_owned(), resource["namespaced"] == true);
                     self.kinds
                         .borrow_mut()
-                        .insert(format!("{version}/{}", text(resource, "/kind")), known);
+                        .insert(format!("{version}/{}", str_at(resource, "/kind")), known);
                 }
             }
         }
         let kinds = self.kinds.borrow();
-        let (plural, namespaced) = kinds.get(&key).ok_or_else(|| Refusal {
+        let (plural, namespaced) = kinds.get(&key).ok_or_else(|| ApiError {
             code: 404,
             message: format!("the server does not know {key}"),
         })?;
@@ -186,15 +188,15 @@ impl Api {
     }
 }
 
-fn refusal(error: kube::Error) -> Refusal {
+fn api_error(error: kube::Error) -> ApiError {
     match error {
-        kube::Error::Api(status) => Refusal { code: status.code, message: status.message.clone() },
-        other => Refusal { code: 0, message: other.to_string() },
+        kube::Error::Api(status) => ApiError { code: status.code, message: status.message.clone() },
+        other => ApiError { code: 0, message: other.to_string() },
     }
 }
 
 /// Returns the string at `pointer`, or an empty string.
-pub fn text<'a>(value: &'a Value, pointer: &str) -> &'a str {
+pub fn str_at<'a>(value: &'a Value, pointer: &str) -> &'a str {
     value.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
@@ -204,7 +206,7 @@ pub fn namespace(object: &Value) -> &str {
 }
 
 /// Returns whether the condition of type `kind` is `True`.
-pub fn condition(object: &Value, kind: &str) -> bool {
+pub fn has_condition(object: &Value, kind: &str) -> bool {
     object["status"]["conditions"]
         .as_array()
         .into_iter()

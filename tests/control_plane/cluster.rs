@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::api::Api;
-use crate::authority::Authority;
+use crate::authority::CertificateAuthority;
 use crate::components;
 
 /// Ended, by process id, when dropped.
@@ -20,7 +20,7 @@ pub struct Cluster {
     programs: PathBuf,
     children: Vec<Child>,
     pub kubeconfig: PathBuf,
-    pub authority: Arc<Authority>,
+    pub authority: Arc<CertificateAuthority>,
 }
 
 impl Cluster {
@@ -33,7 +33,7 @@ impl Cluster {
     /// The same, with more flags for the API server and for the controller manager.
     pub fn start_with_flags(programs: &Path, [server_flags, manager_flags]: [&[&str]; 2]) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
-        let authority = Arc::new(Authority::new());
+        let authority = Arc::new(CertificateAuthority::new());
         let path = |name: &str| folder.path().join(name);
         let write =
             |name: &str, content: &str| fs::write(path(name), content).expect("a written file");
@@ -93,16 +93,16 @@ impl Cluster {
             "--kube-api-qps=200".into(),
             "--kube-api-burst=400".into(),
             file("service-account-private-key-file", "accounts.key"),
-            format!("--controllers=*,-node-ipam-controller{}", cloud_controllers()),
+            format!("--controllers=*,-node-ipam-controller{}", disabled_cloud_controllers()),
         ];
         server.extend(server_flags.iter().map(ToString::to_string));
         controllers.extend(manager_flags.iter().map(ToString::to_string));
         cluster.spawn("server", &etcd);
         cluster.spawn("kube-apiserver", &server);
         let api = Api::new(&cluster.kubeconfig);
-        cluster.wait("the API server", || api.get("/readyz").is_ok());
+        cluster.wait_until("the API server", || api.get("/readyz").is_ok());
         cluster.spawn("kube-controller-manager", &controllers);
-        cluster.wait("the controllers", || {
+        cluster.wait_until("the controllers", || {
             api.get("/api/v1/namespaces/default/serviceaccounts/default").is_ok()
         });
         cluster
@@ -114,7 +114,7 @@ impl Cluster {
         let configuration = json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
             "clientConnection": {"kubeconfig": self.kubeconfig, "qps": 500, "burst": 1000},
             "leaderElection": {"leaderElect": false}, "podInitialBackoffSeconds": 1, "podMaxBackoffSeconds": 1});
-        let file = self.file("scheduler.yaml");
+        let file = self.file_path("scheduler.yaml");
         fs::write(&file, configuration.to_string()).expect("a written file");
         self.spawn("kube-scheduler", &[format!("--config={}", file.display())]);
     }
@@ -135,20 +135,20 @@ impl Cluster {
         self.children.push(child);
     }
 
-    fn wait(&self, what: &str, ready: impl Fn() -> bool) {
+    fn wait_until(&self, what: &str, ready: impl Fn() -> bool) {
         let start = Instant::now();
         while !ready() {
             assert!(
                 start.elapsed() < Duration::from_secs(60),
                 "{what} did not come up\n{}",
-                self.logs()
+                self.log_tails()
             );
             std::thread::sleep(Duration::from_millis(100));
         }
     }
 
     /// A file of this cluster's own folder.
-    pub fn file(&self, name: &str) -> PathBuf {
+    pub fn file_path(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
@@ -165,7 +165,7 @@ impl Cluster {
     }
 
     /// The last lines that each process logged.
-    pub fn logs(&self) -> String {
+    pub fn log_tails(&self) -> String {
         let mut text = String::new();
         for program in ["server", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
             let log = fs::read_to_string(self.folder.path().join(format!("{program}.log")))
@@ -189,7 +189,7 @@ impl Cluster {
 
 /// Those that want a cloud are switched off where they exist: from 1.37 on the name of one that is
 /// gone ends the program.
-fn cloud_controllers() -> &'static str {
+fn disabled_cloud_controllers() -> &'static str {
     let version = components::version().expect("a version");
     let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());
     match minor {

@@ -12,7 +12,7 @@ use crate::state::Expect;
 const OUTCOMES: [&str; 4] = ["finishes", "refused", "fails", "hangs"];
 
 /// Returns the differences between the state's `expect` and the real drain.
-pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
+pub fn check_reality(expect: &Expect, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
     let happens = &expect.happens;
     let outcome = happens.outcome.as_ref().unwrap_or(&expect.outcome);
@@ -22,10 +22,14 @@ pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
     let counts = [
         ("gone", happens.gone, reality.pods_with(Fate::Gone)),
         ("terminating", happens.terminating, reality.pods_with(Fate::Terminating)),
-        ("pending", happens.pending, reality.count(|new| new.pending)),
-        ("crash-looping", happens.crash_looping, reality.count(|new| new.crash_looping.len())),
-        ("not created", happens.not_created, reality.count(|new| new.not_created)),
-        ("landed", happens.landed, reality.count(|new| new.landed.len())),
+        ("pending", happens.pending, reality.sum_replacements(|new| new.pending)),
+        (
+            "crash-looping",
+            happens.crash_looping,
+            reality.sum_replacements(|new| new.crash_looping.len()),
+        ),
+        ("not created", happens.not_created, reality.sum_replacements(|new| new.not_created)),
+        ("landed", happens.landed, reality.sum_replacements(|new| new.landed.len())),
     ];
     for (what, stated, seen) in counts {
         if stated.is_some_and(|stated| stated != seen) {
@@ -37,10 +41,10 @@ pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
     }
     if let Some(refused) = &happens.refused {
         let stated: BTreeSet<&str> = refused.iter().map(String::as_str).collect();
-        if stated != reality.refused() {
+        if stated != reality.failed_probes() {
             problems.push(format!(
                 "the state says refused: {stated:?}; really {:?}",
-                reality.refused()
+                reality.failed_probes()
             ));
         }
     }
@@ -53,7 +57,7 @@ pub fn happened(expect: &Expect, reality: &Reality) -> Vec<String> {
 }
 
 /// Returns the differences between the state's `expect` and the document.
-pub fn expected(expect: &Expect, document: &Value) -> Vec<String> {
+pub fn check_expectations(expect: &Expect, document: &Value) -> Vec<String> {
     let mut problems = Vec::new();
     for (what, stated, found) in [
         ("verdict", &expect.verdict, &document["verdict"]),
@@ -63,13 +67,17 @@ pub fn expected(expect: &Expect, document: &Value) -> Vec<String> {
             problems.push(format!("the state expects {what} {stated}; the document has {found}"));
         }
     }
-    problems.extend(codes(&expect.findings, &expect.absent, document));
-    problems.extend(codes(&expect.reboot.findings, &expect.reboot.absent, &document["reboot"]));
+    problems.extend(check_codes(&expect.findings, &expect.absent, document));
+    problems.extend(check_codes(
+        &expect.reboot.findings,
+        &expect.reboot.absent,
+        &document["reboot"],
+    ));
     problems
 }
 
 /// Reports required finding codes that are missing, and forbidden ones that are present.
-pub fn codes(there: &[String], absent: &[String], document: &Value) -> Vec<String> {
+pub fn check_codes(there: &[String], absent: &[String], document: &Value) -> Vec<String> {
     let codes: BTreeSet<&str> =
         items(&document["findings"]).filter_map(|finding| finding["code"].as_str()).collect();
     let kind = &document["kind"];
@@ -86,31 +94,31 @@ pub fn codes(there: &[String], absent: &[String], document: &Value) -> Vec<Strin
 /// Returns every prediction in the document that the real drain contradicts.
 pub fn compare(document: &Value, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
-    outcomes(document, reality, &mut problems);
+    compare_outcomes(document, reality, &mut problems);
     let followed = document["drain"]["certainty"] == "certain"
         && (document["drain"]["outcome"] == reality.outcome
-            || gave_up(text(&document["drain"]["outcome"]), &reality.outcome, reality));
-    evictions(document, reality, followed, &mut problems);
-    held_up(document, reality, &mut problems);
-    left_behind(document, reality, &mut problems);
-    without_room(document, reality, followed, &mut problems);
-    unserved(document, reality, &mut problems);
-    leaders(document, reality, &mut problems);
-    afterwards(document, reality, followed, &mut problems);
-    after_the_uncordon(document, reality, followed, &mut problems);
-    false_safe(document, reality, &mut problems);
+            || hang_timed_out(text(&document["drain"]["outcome"]), &reality.outcome, reality));
+    compare_evictions(document, reality, followed, &mut problems);
+    compare_blockers(document, reality, &mut problems);
+    check_failures_predicted(document, reality, &mut problems);
+    compare_pending_count(document, reality, followed, &mut problems);
+    compare_outages(document, reality, &mut problems);
+    compare_leaders(document, reality, &mut problems);
+    compare_aftermath(document, reality, followed, &mut problems);
+    compare_after_uncordon(document, reality, followed, &mut problems);
+    check_false_safe(document, reality, &mut problems);
     problems
 }
 
 /// Returns whether a predicted hang showed up as a failure because of `--timeout`. The real drain
 /// cannot distinguish a hang from being too slow.
-fn gave_up(predicted: &str, really: &str, reality: &Reality) -> bool {
+fn hang_timed_out(predicted: &str, really: &str, reality: &Reality) -> bool {
     predicted == "hangs"
         && really == "fails"
         && reality.flags.iter().any(|flag| flag.starts_with("--timeout"))
 }
 
-fn outcomes(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+fn compare_outcomes(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     let mut check = |what: &str, predicted: &Value, really: &str| {
         let outcome = predicted["outcome"].as_str().unwrap_or_default();
         let rank = |outcome: &str| OUTCOMES.iter().position(|known| *known == outcome);
@@ -119,7 +127,7 @@ fn outcomes(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
             Some("possible") => rank(really) <= rank(outcome),
             _ => really == outcome,
         };
-        if !agrees && !gave_up(outcome, really, reality) {
+        if !agrees && !hang_timed_out(outcome, really, reality) {
             problems.push(format!(
                 "{what}: predicted {outcome} ({}, {}); really {really}",
                 predicted["certainty"], predicted["why"]
@@ -153,7 +161,12 @@ struct Counts {
     remaining: usize,
 }
 
-fn evictions(document: &Value, reality: &Reality, followed: bool, problems: &mut Vec<String>) {
+fn compare_evictions(
+    document: &Value,
+    reality: &Reality,
+    followed: bool,
+    problems: &mut Vec<String>,
+) {
     let mut real: BTreeMap<&str, Counts> = BTreeMap::new();
     let mut predicted: BTreeMap<&str, Counts> = BTreeMap::new();
     let mut replacements: BTreeMap<&str, Vec<&Value>> = BTreeMap::new();
@@ -162,7 +175,7 @@ fn evictions(document: &Value, reality: &Reality, followed: bool, problems: &mut
     // Workloads for which the number of evicted pods is uncertain.
     let mut open: BTreeSet<&str> = BTreeSet::new();
     for pod in &reality.pods {
-        let Some(entry) = entry(document, pod) else {
+        let Some(entry) = eviction_row(document, pod) else {
             if pod.fate != Fate::Kept {
                 problems.push(format!(
                     "pod {}/{}: not in evictions; really {:?}",
@@ -229,14 +242,16 @@ fn evictions(document: &Value, reality: &Reality, followed: bool, problems: &mut
         }
         let none = Replacements::default();
         // Only built-in controllers run here: nothing replaces the pods of a custom kind.
-        for (workload, predicted) in replacements.iter().filter(|(workload, _)| builtin(workload)) {
+        for (workload, predicted) in
+            replacements.iter().filter(|(workload, _)| is_built_in(workload))
+        {
             let real = reality.replacements.get(*workload).unwrap_or(&none);
-            replaced(workload, predicted, real, open.contains(workload), problems);
+            compare_replacements(workload, predicted, real, open.contains(workload), problems);
         }
     }
 }
 
-fn builtin(workload: &str) -> bool {
+fn is_built_in(workload: &str) -> bool {
     let kinds = [
         "Pod",
         "Deployment",
@@ -256,7 +271,7 @@ const REPLACEMENTS: [&str; 7] =
 
 /// Compares the predicted replacements of a workload with the real ones. `open` means that the
 /// number of evicted pods is uncertain.
-fn replaced(
+fn compare_replacements(
     workload: &str,
     predicted: &[&Value],
     real: &Replacements,
@@ -333,40 +348,41 @@ fn by_workload(reality: &Reality, of: impl Fn(&PodReality) -> bool) -> ByWorkloa
     counts
 }
 
-fn within(few: &ByWorkload<'_>, many: &ByWorkload<'_>) -> bool {
+fn is_subset(few: &ByWorkload<'_>, many: &ByWorkload<'_>) -> bool {
     few.iter().all(|(workload, count)| many.get(workload).is_some_and(|most| count <= most))
 }
 
 /// Returns whether exactly the predicted pods block a drain that hangs.
-pub fn stuck_exact(document: &Value, reality: &Reality) -> bool {
+pub fn blockers_match_exactly(document: &Value, reality: &Reality) -> bool {
     let stays = |actions: &'static [&'static str]| {
         by_workload(reality, |pod| {
-            entry(document, pod).is_some_and(|entry| actions.contains(&text(&entry["action"])))
+            eviction_row(document, pod)
+                .is_some_and(|entry| actions.contains(&text(&entry["action"])))
         })
     };
     let (stuck, left) = (stays(&["stuck"]), stays(&["stuck", "fail"]));
-    within(&by_workload(reality, |pod| reality.stuck(pod)), &stuck)
-        && by_workload(reality, |pod| reality.left(pod)) == left
+    is_subset(&by_workload(reality, |pod| reality.is_stuck(pod)), &stuck)
+        && by_workload(reality, |pod| reality.still_exists(pod)) == left
 }
 
 /// Checks the prediction of which pods block a drain that hangs.
-fn held_up(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
-    if reality.outcome != "hangs" || stuck_exact(document, reality) {
+fn compare_blockers(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+    if reality.outcome != "hangs" || blockers_match_exactly(document, reality) {
         return;
     }
     let certain = document["drain"]["certainty"] == "certain"
         && !items(&document["evictions"])
             .any(|entry| entry["action"] == "stuck" && entry["certainty"] == "possible");
     let predicted = by_workload(reality, |pod| {
-        entry(document, pod).is_some_and(|entry| entry["action"] == "stuck")
+        eviction_row(document, pod).is_some_and(|entry| entry["action"] == "stuck")
     });
-    let real = by_workload(reality, |pod| reality.stuck(pod));
-    if certain || !within(&real, &predicted) {
+    let real = by_workload(reality, |pod| reality.is_stuck(pod));
+    if certain || !is_subset(&real, &predicted) {
         problems.push(format!("stuck pods: predicted {predicted:?}; really {real:?}"));
     }
 }
 
-fn entry<'a>(document: &'a Value, pod: &PodReality) -> Option<&'a Value> {
+fn eviction_row<'a>(document: &'a Value, pod: &PodReality) -> Option<&'a Value> {
     items(&document["evictions"]).find(|entry| {
         entry["pod"] == pod.name && entry["namespace"] == pod.namespace && entry["node"] == pod.node
     })
@@ -374,7 +390,7 @@ fn entry<'a>(document: &'a Value, pod: &PodReality) -> Option<&'a Value> {
 
 /// Checks that every replacement that is Pending, crashing or not created was predicted, even if
 /// the prediction is otherwise uncertain.
-fn left_behind(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+fn check_failures_predicted(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     // Preemption victims have no eviction row. A finding names their workload instead.
     let named = |workload: &str| {
         items(&document["findings"]).any(|finding| {
@@ -392,7 +408,7 @@ fn left_behind(document: &Value, reality: &Reality, problems: &mut Vec<String>) 
         if !reality.pods.iter().any(|pod| pod.workload == *workload) && named(workload) {
             continue;
         }
-        let told = told(document, reality, workload);
+        let told = predicted_replacements(document, reality, workload);
         let really = [
             ("gated", new.gated),
             ("pending", new.pending),
@@ -413,30 +429,39 @@ fn left_behind(document: &Value, reality: &Reality, problems: &mut Vec<String>) 
 }
 
 /// Returns the predicted minimum and maximum number of Pending replacements.
-pub fn told_pending(document: &Value) -> (usize, usize) {
+pub fn predicted_pending_range(document: &Value) -> (usize, usize) {
     let number =
         |field: &str| usize::try_from(document["after"]["pendingPods"][field].as_u64()?).ok();
     (number("least").unwrap_or(0), number("most").unwrap_or(usize::MAX))
 }
 
 /// Checks that the total number of Pending replacements is within the predicted range.
-fn without_room(document: &Value, reality: &Reality, followed: bool, problems: &mut Vec<String>) {
+fn compare_pending_count(
+    document: &Value,
+    reality: &Reality,
+    followed: bool,
+    problems: &mut Vec<String>,
+) {
     let really: usize = reality.replacements.values().map(|new| new.pending).sum();
-    let (least, most) = told_pending(document);
+    let (least, most) = predicted_pending_range(document);
     if really > most || (followed && really < least) {
         problems.push(format!("pods without room: predicted {least} to {most}; really {really}"));
     }
 }
 
 /// Returns the predicted outcomes of a workload's replacements.
-fn told<'a>(document: &'a Value, reality: &Reality, workload: &str) -> Vec<&'a str> {
+fn predicted_replacements<'a>(
+    document: &'a Value,
+    reality: &Reality,
+    workload: &str,
+) -> Vec<&'a str> {
     let pods = reality.pods.iter().filter(|pod| pod.workload == workload);
-    pods.filter_map(|pod| entry(document, pod)?["replacement"]["outcome"].as_str()).collect()
+    pods.filter_map(|pod| eviction_row(document, pod)?["replacement"]["outcome"].as_str()).collect()
 }
 
 /// Checks the prediction of which Leases lose their holder. Timing decides which of several
 /// identical pods is evicted, so a holder that might have been evicted may be listed too.
-fn leaders(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+fn compare_leaders(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     let Some(real) = &reality.leaders else { return };
     let listed: BTreeMap<String, &str> = items(&document["leaders"])
         .map(|row| {
@@ -462,7 +487,12 @@ fn leaders(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
 }
 
 /// Checks the predicted state after the drain.
-fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mut Vec<String>) {
+fn compare_aftermath(
+    document: &Value,
+    reality: &Reality,
+    followed: bool,
+    problems: &mut Vec<String>,
+) {
     let after = &document["after"];
     let names = |field: &str| -> BTreeSet<String> {
         items(&after[field]).filter_map(Value::as_str).map(str::to_lowercase).collect()
@@ -474,7 +504,9 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
         .map(|(workload, _)| workload.to_lowercase())
         .collect();
     let told = names("pending");
-    if !pending.is_subset(&told) || (followed && !hedged(document) && pending != told) {
+    if !pending.is_subset(&told)
+        || (followed && !has_uncertain_prediction(document) && pending != told)
+    {
         problems.push(format!("after.pending: predicted {told:?}; really {pending:?}"));
     }
     if !followed {
@@ -516,7 +548,7 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
     }
     for workload in reality.without_ready.iter().filter(|workload| gone.contains(workload.as_str()))
     {
-        if !named(document, workload) {
+        if !has_finding_about(document, workload) {
             problems.push(format!(
                 "{workload}: no finding says that nothing of it is Ready afterwards"
             ));
@@ -525,7 +557,7 @@ fn afterwards(document: &Value, reality: &Reality, followed: bool, problems: &mu
 }
 
 /// Returns whether any finding is about `workload`.
-fn named(document: &Value, workload: &str) -> bool {
+fn has_finding_about(document: &Value, workload: &str) -> bool {
     let mut parts = workload.splitn(3, '/').skip(1);
     let (namespace, name) = (parts.next(), parts.next());
     items(&document["findings"]).any(|finding| {
@@ -535,7 +567,7 @@ fn named(document: &Value, workload: &str) -> bool {
 }
 
 /// Returns whether any prediction is only `possible`.
-pub fn hedged(document: &Value) -> bool {
+pub fn has_uncertain_prediction(document: &Value) -> bool {
     let possible = |value: &Value| value["certainty"] == "possible";
     possible(&document["drain"])
         || items(&document["evictions"])
@@ -547,7 +579,7 @@ pub fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+fn compare_outages(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     // The preflight does not check availability if the drain evicts nothing.
     let idle = items(&document["evictions"])
         .all(|entry| entry["action"] == "keep" || entry["action"] == "refuse")
@@ -563,7 +595,7 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
                 probe.what, probe.name
             ));
         }
-        if probe.refused()
+        if probe.had_outage()
             && !probe.before
             && !predicted.iter().any(|entry| !until(entry, "already"))
         {
@@ -573,7 +605,7 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
             ));
         }
         let later = |entry: &&&Value| !until(entry, "already");
-        if probe.refused()
+        if probe.had_outage()
             && probe.at_end
             && !probe.before
             && predicted.iter().filter(later).all(|entry| until(entry, "replacement-ready"))
@@ -596,7 +628,7 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
                 continue;
             }
             let brief = until(entry, "replacement-ready");
-            if !probe.refused() && !brief {
+            if !probe.had_outage() && !brief {
                 problems.push(format!(
                     "{} {}: predicted unserved until {}; really refused for {:.1} s",
                     probe.what, probe.name, entry["until"], probe.refused_seconds
@@ -614,7 +646,7 @@ fn unserved(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
 
 /// Checks the predicted number of Ready pods of each workload after the uncordon. More are allowed
 /// only if the prediction was uncertain.
-fn after_the_uncordon(
+fn compare_after_uncordon(
     document: &Value,
     reality: &Reality,
     followed: bool,
@@ -634,7 +666,7 @@ fn after_the_uncordon(
             continue;
         };
         let really = (*really).min(count(&loss["before"]).unwrap_or(0));
-        if really < least || (followed && !hedged(document) && really > most) {
+        if really < least || (followed && !has_uncertain_prediction(document) && really > most) {
             problems.push(format!(
                 "{workload}: predicted {least} to {most} Ready after the uncordon; really {really}"
             ));
@@ -644,7 +676,7 @@ fn after_the_uncordon(
 
 /// Checks for the one error that is never acceptable: the verdict was `safe`, but the real drain
 /// did harm.
-pub fn false_safe(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
+pub fn check_false_safe(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
     let mut wrong = Vec::new();
     if reality.outcome != "finishes" {
         wrong.push(format!("the drain {}", reality.outcome));
@@ -653,13 +685,14 @@ pub fn false_safe(document: &Value, reality: &Reality, problems: &mut Vec<String
         reality
             .probes
             .iter()
-            .filter(|probe| probe.refused() && !probe.before)
+            .filter(|probe| probe.had_outage() && !probe.before)
             .map(|probe| format!("{} was refused for {:.1} s", probe.name, probe.refused_seconds)),
     );
     for (workload, new) in &reality.replacements {
         // A workload that stays up may lack a replica, if that was predicted.
         let goes_on = reality.short.contains(workload) && !reality.without_ready.contains(workload);
-        let told = goes_on && told(document, reality, workload).contains(&"not-created");
+        let told =
+            goes_on && predicted_replacements(document, reality, workload).contains(&"not-created");
         if !new.crash_looping.is_empty() || (new.not_created > 0 && !told) {
             wrong.push(format!("{workload} is left with {new:?}"));
         }

@@ -10,14 +10,14 @@ const PROGRAMS: [&str; 5] =
 
 /// Returns the directory with etcd (`server`), the three control-plane components and kubectl,
 /// building them if needed.
-pub fn built() -> Result<PathBuf, String> {
+pub fn ensure_built() -> Result<PathBuf, String> {
     static BUILT: OnceLock<Result<PathBuf, String>> = OnceLock::new();
     BUILT.get_or_init(build).clone()
 }
 
 /// Returns the Go module that pins the versions: `components`, or `components-VERSION` if
 /// `KUBERNETES` is set.
-fn module() -> PathBuf {
+fn go_module() -> PathBuf {
     let folder = match std::env::var("KUBERNETES") {
         Ok(version) => format!("components-{version}"),
         Err(_) => "components".to_owned(),
@@ -27,7 +27,7 @@ fn module() -> PathBuf {
 
 /// Returns the Kubernetes version under test, as `v1.X.Y`.
 pub fn version() -> Result<String, String> {
-    let file = module().join("go.mod");
+    let file = go_module().join("go.mod");
     let text = fs::read_to_string(&file)
         .map_err(|error| format!("cannot read {}: {error}", file.display()))?;
     let mut words = text.split_whitespace().skip_while(|word| *word != "k8s.io/kubernetes");
@@ -38,7 +38,7 @@ pub fn version() -> Result<String, String> {
 
 /// Returns the linker flags that set the version. Without them, the binaries report
 /// `v0.0.0-master`.
-fn stamp() -> Result<String, String> {
+fn version_ldflags() -> Result<String, String> {
     let version = version()?;
     let minor = version.split('.').nth(1).unwrap_or_default();
     let set = |name: &str, value: &str| format!("-X k8s.io/component-base/version.{name}={value}");
@@ -52,9 +52,9 @@ fn stamp() -> Result<String, String> {
 }
 
 fn build() -> Result<PathBuf, String> {
-    let module = module();
+    let module = go_module();
     let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");
-    let finished = cache.join(key(&module)?);
+    let finished = cache.join(cache_key(&module)?);
     let there = || PROGRAMS.iter().all(|program| finished.join(program).is_file());
     if there() {
         return Ok(finished);
@@ -75,7 +75,7 @@ fn build() -> Result<PathBuf, String> {
     let partial = tempfile::tempdir_in(&cache)
         .map_err(|error| format!("cannot build in {}: {error}", cache.display()))?;
     let output = Command::new("go")
-        .args(["install", "-trimpath", "-ldflags", &stamp()?, "tool"])
+        .args(["install", "-trimpath", "-ldflags", &version_ldflags()?, "tool"])
         .current_dir(&module)
         .env("GOBIN", partial.path())
         .env("GOFLAGS", "-mod=readonly")
@@ -113,7 +113,7 @@ pub fn cache_root() -> Result<PathBuf, String> {
 }
 
 /// Returns the cache key: the first 16 hex digits of the SHA-256 of `go.mod` and `go.sum`.
-fn key(module: &Path) -> Result<String, String> {
+fn cache_key(module: &Path) -> Result<String, String> {
     let mut bytes = Vec::new();
     for file in ["go.mod", "go.sum"] {
         let path = module.join(file);

@@ -16,19 +16,21 @@ use rustls::pki_types::PrivateKeyDer;
 use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
-use crate::{components, scene};
+use crate::{components, harness};
 
 /// The environment variable that selects this trial in the namespaced child process.
-pub const CONNECTION: &str = "CONTROL_PLANE_CONNECTION";
+pub const CONNECTION_ENV_VAR: &str = "CONTROL_PLANE_CONNECTION";
 
 const SERVER: &str = "https://127.0.0.1:6443";
 
 pub fn trial() -> Trial {
-    Trial::test("connection", || scene::apart(&[(CONNECTION, Path::new("-"))]))
+    Trial::test("connection", || {
+        harness::run_isolated_trial(&[(CONNECTION_ENV_VAR, Path::new("-"))])
+    })
 }
 
 /// Tries each kubeconfig and returns the problems found.
-pub fn play(_: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(_: &Path, components: &Path) -> Vec<String> {
     let cluster = Cluster::start(components);
     let words = "create clusterrolebinding accounts --clusterrole=cluster-admin \
         --group=system:serviceaccounts";
@@ -37,12 +39,12 @@ pub fn play(_: &Path, components: &Path) -> Vec<String> {
     let home = Home {
         folder: tempfile::tempdir().expect("a folder"),
         components: components.to_owned(),
-        authority: cluster.file("ca.pem"),
+        authority: cluster.file_path("ca.pem"),
     };
-    let mut problems = home.ways(&cluster);
-    problems.extend(home.plugins());
-    problems.extend(home.own_authority());
-    problems.extend(home.login(&cluster));
+    let mut problems = home.test_auth_methods(&cluster);
+    problems.extend(home.test_exec_plugins());
+    problems.extend(home.test_self_signed_ca());
+    problems.extend(home.test_oidc(&cluster));
     problems
 }
 
@@ -54,28 +56,28 @@ struct Home {
 }
 
 /// The output of kubectl and of the plugin.
-struct Said {
+struct Outputs {
     kubectl: Output,
-    ours: Output,
+    plugin: Output,
 }
 
-impl Said {
+impl Outputs {
     /// Returns whether kubectl and the plugin each reached the server.
-    fn reached(&self) -> [bool; 2] {
-        [self.kubectl.status.success(), matches!(self.ours.status.code(), Some(0 | 1))]
+    fn reached_server(&self) -> [bool; 2] {
+        [self.kubectl.status.success(), matches!(self.plugin.status.code(), Some(0 | 1))]
     }
 
     fn errors(&self) -> [String; 2] {
-        [&self.kubectl, &self.ours]
+        [&self.kubectl, &self.plugin]
             .map(|output| String::from_utf8_lossy(&output.stderr).into_owned())
     }
 
     /// Returns a problem unless both reached the server, or both failed, as `reach` requires.
-    fn unless(&self, what: &str, reach: bool) -> Option<String> {
-        (self.reached() != [reach; 2]).then(|| {
+    fn check_reached(&self, what: &str, reach: bool) -> Option<String> {
+        (self.reached_server() != [reach; 2]).then(|| {
             format!(
                 "{what}: kubectl and ours reach it: {:?}, wanted {reach}; {:?}",
-                self.reached(),
+                self.reached_server(),
                 self.errors()
             )
         })
@@ -91,7 +93,7 @@ impl Home {
         json!({"server": SERVER, "certificate-authority": self.authority})
     }
 
-    fn write(&self, cluster: &Value, user: &Value) {
+    fn write_kubeconfig(&self, cluster: &Value, user: &Value) {
         // An unused context without a cluster must not break the others.
         let contexts = json!([{"name": "odd", "context": {"user": "u"}}, {"name": "c", "context": {"cluster": "c", "user": "u"}}]);
         let config = json!({"apiVersion": "v1", "kind": "Config", "current-context": "c", "contexts": contexts,
@@ -116,20 +118,20 @@ impl Home {
         self.run(&self.components.join("kubectl"), words)
     }
 
-    fn ours(&self, words: &[&str]) -> Output {
+    fn run_plugin(&self, words: &[&str]) -> Output {
         self.run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), words)
     }
 
     /// Runs kubectl and the plugin with requests that require authorization.
-    fn ask(&self, flags: &[&str]) -> Said {
-        Said {
-            ours: self.ours(&[&["pdb", "-A"], flags].concat()),
+    fn run_both(&self, flags: &[&str]) -> Outputs {
+        Outputs {
+            plugin: self.run_plugin(&[&["pdb", "-A"], flags].concat()),
             kubectl: self.kubectl(&[&["get", "nodes"], flags].concat()),
         }
     }
 
     /// Tests tokens, certificates, proxies and impersonation.
-    fn ways(&self, cluster: &Cluster) -> Vec<String> {
+    fn test_auth_methods(&self, cluster: &Cluster) -> Vec<String> {
         let http = listen(http_proxy);
         let socks = listen(socks_proxy);
         let by = |key: &str, value: String| {
@@ -139,7 +141,8 @@ impl Home {
         };
         let token = json!({"token": "admin"});
         let acting = json!({"token": "admin", "as": "jane", "as-groups": ["system:masters"]});
-        let pinned = by("certificate-authority", cluster.file("server.pem").display().to_string());
+        let pinned =
+            by("certificate-authority", cluster.file_path("server.pem").display().to_string());
         fs::write(self.file("token"), "admin\n").expect("a token");
         fs::write(self.file("nothing"), "").expect("a file");
         let renewed = json!({"token": "x", "tokenFile": self.file("token")});
@@ -205,14 +208,14 @@ impl Home {
                 true,
             ),
         ] {
-            self.write(&cluster, user);
-            problems.extend(self.ask(flags).unless(what, reach));
+            self.write_kubeconfig(&cluster, user);
+            problems.extend(self.run_both(flags).check_reached(what, reach));
         }
         problems
     }
 
     /// Tests exec credential plugins. The plugin must run once, and its messages must be shown.
-    fn plugins(&self) -> Vec<String> {
+    fn test_exec_plugins(&self) -> Vec<String> {
         let script = self.file("plugin");
         let text = format!(
             "#!/bin/sh\necho \"$KUBERNETES_EXEC_INFO\" >> {}\necho 'log in at https://login.example' >&2\n\
@@ -230,9 +233,9 @@ impl Home {
         for (mode, reach) in [("Never", true), ("IfAvailable", true), ("Always", false)] {
             let _ = fs::remove_file(self.file("runs"));
             let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": mode, "provideClusterInfo": true});
-            self.write(&self.cluster(), &json!({"exec": exec}));
-            let said = self.ask(&[]);
-            problems.extend(said.unless(mode, reach));
+            self.write_kubeconfig(&self.cluster(), &json!({"exec": exec}));
+            let said = self.run_both(&[]);
+            problems.extend(said.check_reached(mode, reach));
             if !reach {
                 continue;
             }
@@ -252,7 +255,7 @@ impl Home {
         // A watch reconnects repeatedly, but must log in only once.
         let _ = fs::remove_file(self.file("runs"));
         let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": "Never"});
-        self.write(&self.cluster(), &json!({"exec": exec}));
+        self.write_kubeconfig(&self.cluster(), &json!({"exec": exec}));
         let words = ["4", env!("CARGO_BIN_EXE_kubectl-gpustack_ha"), "leases", "-A", "-w"];
         let watched = self.run(Path::new("timeout"), &words);
         let runs = fs::read_to_string(self.file("runs")).unwrap_or_default();
@@ -265,25 +268,25 @@ impl Home {
         let preferences = "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: \
             Preference\ncredentialPluginPolicy: DenyAll\n";
         fs::write(self.file(".kube/kuberc"), preferences).expect("preferences");
-        problems.extend(self.ask(&[]).unless("a forbidden plugin", false));
+        problems.extend(self.run_both(&[]).check_reached("a forbidden plugin", false));
         let heedless = |program: &Path, words: &[&str]| {
             let program = program.display().to_string();
             self.run(Path::new("env"), &[&["KUBECTL_KUBERC=false", &program], words].concat())
         };
-        let said = Said {
-            ours: heedless(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["pdb", "-A"]),
+        let said = Outputs {
+            plugin: heedless(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["pdb", "-A"]),
             kubectl: heedless(&self.components.join("kubectl"), &["get", "nodes"]),
         };
         // kubectl 1.38 no longer has the KUBECTL_KUBERC switch.
         if !components::version().expect("a version").starts_with("v1.38") {
-            problems.extend(said.unless("a plugin that unheeded preferences forbid", true));
+            problems.extend(said.check_reached("a plugin that unheeded preferences forbid", true));
         }
         fs::remove_file(self.file(".kube/kuberc")).expect("preferences");
         problems
     }
 
     /// Tests a server whose certificate is a self-signed CA.
-    fn own_authority(&self) -> Vec<String> {
+    fn test_self_signed_ca(&self) -> Vec<String> {
         let mut params = CertificateParams::new(vec!["127.0.0.1".to_owned()]).expect("a name");
         params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let key = KeyPair::generate().expect("a key");
@@ -305,7 +308,7 @@ impl Home {
         let address = listen(move |stream| {
             let connection = rustls::ServerConnection::new(config.clone()).expect("TLS");
             let mut tls = rustls::StreamOwned::new(connection, stream);
-            if Request::read(&mut tls).is_some() {
+            if HttpRequest::read(&mut tls).is_some() {
                 let _ = tls.write_all(&response(
                     200,
                     r#"{"major": "1", "minor": "36", "gitVersion": "v1.36.3"}"#,
@@ -315,19 +318,19 @@ impl Home {
             }
         });
         let cluster = json!({"server": format!("https://{address}"), "certificate-authority": self.file("own.pem")});
-        self.write(&cluster, &json!({"token": "any"}));
-        let said = Said {
-            ours: self.ours(&["version"]),
+        self.write_kubeconfig(&cluster, &json!({"token": "any"}));
+        let said = Outputs {
+            plugin: self.run_plugin(&["version"]),
             kubectl: self.kubectl(&["get", "--raw", "/version"]),
         };
-        let unknown = !String::from_utf8_lossy(&said.ours.stdout).contains("1.36.3");
+        let unknown = !String::from_utf8_lossy(&said.plugin.stdout).contains("1.36.3");
         let problem = unknown.then(|| format!("its own authority: {:?}", said.errors()));
-        said.unless("its own authority", true).into_iter().chain(problem).collect()
+        said.check_reached("its own authority", true).into_iter().chain(problem).collect()
     }
 
     /// Tests an OIDC issuer with single-use refresh tokens. kubectl must still be logged in after
     /// the plugin has refreshed the token.
-    fn login(&self, cluster: &Cluster) -> Vec<String> {
+    fn test_oidc(&self, cluster: &Cluster) -> Vec<String> {
         let made = cluster.run_kubectl(&["create", "token", "default"].map(str::to_owned));
         let valid = String::from_utf8_lossy(&made.stdout).trim().to_owned();
         // {"alg":"none"}.{"exp":1}.
@@ -337,7 +340,7 @@ impl Home {
         let own = TcpListener::bind("127.0.0.1:0").expect("a port");
         let address = own.local_addr().expect("an address");
         serve(own, move |mut stream| {
-            let Some(request) = Request::read(&mut stream) else { return };
+            let Some(request) = HttpRequest::read(&mut stream) else { return };
             let endpoints = json!({"issuer": format!("http://{address}"), "token_endpoint": format!("http://{address}/token")});
             let answer = if request.path != "/token" {
                 response(200, &endpoints.to_string())
@@ -356,13 +359,14 @@ impl Home {
             let _ = stream.write_all(&answer);
         });
         let settings = json!({"idp-issuer-url": format!("http://{address}"), "client-id": "me", "id-token": expired, "refresh-token": "r0"});
-        self.write(
+        self.write_kubeconfig(
             &self.cluster(),
             &json!({"auth-provider": {"name": "oidc", "config": settings}}),
         );
         let mut problems = Vec::new();
         for turn in 1..=2 {
-            problems.extend(self.ask(&[]).unless(&format!("a login, turn {turn}"), true));
+            problems
+                .extend(self.run_both(&[]).check_reached(&format!("a login, turn {turn}"), true));
             // Expire the token for the next round.
             let text = fs::read_to_string(self.file("config")).expect("a kubeconfig");
             let mut config: Value = serde_saphyr::from_str(&text).expect("a kubeconfig");
@@ -400,13 +404,13 @@ fn serve(listener: TcpListener, answer: impl Fn(TcpStream) + Send + Sync + 'stat
     });
 }
 
-struct Request {
+struct HttpRequest {
     path: String,
     head: String,
     body: String,
 }
 
-impl Request {
+impl HttpRequest {
     fn read(stream: &mut impl Read) -> Option<Self> {
         let mut reader = BufReader::with_capacity(1, stream);
         let mut head = String::new();
@@ -439,7 +443,7 @@ fn response(status: u16, body: &str) -> Vec<u8> {
 }
 
 /// Relays data in both directions between `near` and `target`.
-pub fn join(near: TcpStream, target: &str) {
+pub fn relay(near: TcpStream, target: &str) {
     let Ok(far) = TcpStream::connect(target) else { return };
     let copy = |(mut from, mut to): (TcpStream, TcpStream)| {
         let _ = std::io::copy(&mut from, &mut to);
@@ -453,11 +457,11 @@ pub fn join(near: TcpStream, target: &str) {
 
 /// Handles a connection as an HTTP proxy that requires the user `me` and the password `p@ss`.
 fn http_proxy(mut stream: TcpStream) {
-    let Some(request) = Request::read(&mut stream) else { return };
+    let Some(request) = HttpRequest::read(&mut stream) else { return };
     // me:p@ss
     if request.head.contains("Basic bWU6cEBzcw==") {
         let _ = stream.write_all(b"HTTP/1.1 200 OK\r\n\r\n");
-        join(stream, &request.path);
+        relay(stream, &request.path);
     } else {
         let _ = stream.write_all(&response(407, ""));
     }
@@ -492,6 +496,6 @@ fn socks_proxy(mut stream: TcpStream) {
         Some((answer, format!("{host}:{}", u16::from_be_bytes([port[0], port[1]]))))
     };
     if let Some((stream, target)) = talk() {
-        join(stream, &target);
+        relay(stream, &target);
     }
 }

@@ -6,31 +6,33 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::time::Duration;
 
-use gpustack_ha::catalog::drainers::{self, Demand, Drainer, End, NewNode, OldNode};
+use gpustack_ha::catalog::drainers::{
+    self, Drainer, NewNodeTiming, OldNodeFate, PdbPrecondition, TimeoutAction,
+};
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
 
-use crate::api::{Api, text};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
-use crate::quiet;
-use crate::scene::{self, Scene};
+use crate::harness::{self, Harness};
+use crate::settling;
 
 /// Names the drainer for which a process inside a namespace stands.
-pub const DRAINER: &str = "CONTROL_PLANE_DRAINER";
+pub const DRAINER_ENV_VAR: &str = "CONTROL_PLANE_DRAINER";
 
 const STATE: &str = "tests/control_plane/fixtures/pool.yaml";
 
 const POOL: [&str; 3] = ["old-1", "old-2", "old-3"];
 
 /// Behind the name of a drainer: without the budget that never allows an eviction.
-const FREE: &str = "-free";
+const NO_PDB_SUFFIX: &str = "-free";
 
 /// Those that are always played.
-const CORE: [&str; 3] = ["eks", "gke", "cluster-api-free"];
+const CORE_DRAINERS: [&str; 3] = ["eks", "gke", "cluster-api-free"];
 
 /// The others, with `ALL=1`. cluster-autoscaler is not among them: it first simulates where pods
 /// would go, which no stand-in does.
-const MORE: [&str; 8] = [
+const EXTRA_DRAINERS: [&str; 8] = [
     "aks",
     "cluster-api",
     "eks-free",
@@ -43,23 +45,27 @@ const MORE: [&str; 8] = [
 
 pub fn trials() -> Vec<Trial> {
     let all = std::env::var_os("ALL").is_some_and(|value| value == "1");
-    let more = MORE.into_iter().filter(|_| all);
-    let trial = |name: &'static str| Trial::test(format!("drainer-{name}"), move || apart(name));
-    CORE.into_iter().chain(more).map(trial).collect()
+    let more = EXTRA_DRAINERS.into_iter().filter(|_| all);
+    let trial = |name: &'static str| {
+        Trial::test(format!("drainer-{name}"), move || run_isolated_trial(name))
+    };
+    CORE_DRAINERS.into_iter().chain(more).map(trial).collect()
 }
 
-fn apart(name: &str) -> Result<(), Failed> {
-    scene::apart(&[(DRAINER, Path::new(name))])
+fn run_isolated_trial(name: &str) -> Result<(), Failed> {
+    harness::run_isolated_trial(&[(DRAINER_ENV_VAR, Path::new(name))])
 }
 
 /// Asks, lets the drainer do its work, and returns what was predicted wrongly.
-pub fn play(name: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-    Scene::play(&file, components, |scene| play_in(scene, name.to_str().expect("a name")))
+    Harness::run(&file, components, |scene| {
+        compare_with_drainer(scene, name.to_str().expect("a name"))
+    })
 }
 
-fn play_in(Scene { cluster, api, .. }: &Scene, name: &str) -> Vec<String> {
-    let by = name.strip_suffix(FREE).unwrap_or(name);
+fn compare_with_drainer(Harness { cluster, api, .. }: &Harness, name: &str) -> Vec<String> {
+    let by = name.strip_suffix(NO_PDB_SUFFIX).unwrap_or(name);
     let mut new: Vec<Value> = Vec::new();
     for number in (1..=POOL.len()).rev() {
         let path = format!("/api/v1/nodes/new-{number}");
@@ -74,29 +80,29 @@ fn play_in(Scene { cluster, api, .. }: &Scene, name: &str) -> Vec<String> {
         api.delete("/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger", &json!({}))
             .expect("the budget");
     }
-    let drainer = drainers::named(by).expect("a drainer");
-    let mut stand_in = StandIn { drainer, cluster, api, new };
-    stand_in.rest();
+    let drainer = drainers::find_by_name(by).expect("a drainer");
+    let mut stand_in = SimulatedDrainer { drainer, cluster, api, new };
+    stand_in.wait_until_settled();
     let asked = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
-    let predicted = ask(cluster, &asked);
+    let predicted = run_plugin(cluster, &asked);
     // The same of one node, for which less is read.
-    let alone = ask(cluster, &["drain-preflight", POOL[1], "--by", by]);
+    let alone = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
     let happened = stand_in.run();
     println!("{happened:#?}");
     let mut problems = happened.compare(&predicted);
-    let outcomes = [&alone, &predicted].map(|document| text(document, "/drain/outcome"));
+    let outcomes = [&alone, &predicted].map(|document| str_at(document, "/drain/outcome"));
     if by != name && outcomes[0] != "finishes" || by == name && outcomes[0] != outcomes[1] {
         problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], alone["findings"]));
     }
     // The cordon came from kubectl, on behalf of the drainer.
-    problems.extend(stuck(cluster, &POOL, &happened, "kubectl"));
+    problems.extend(check_stuck(cluster, &POOL, &happened, "kubectl"));
     if !problems.is_empty() {
         println!("{}", serde_json::to_string_pretty(&predicted).expect("a document"));
     }
     problems
 }
 
-pub fn ask(cluster: &Cluster, words: &[&str]) -> Value {
+pub fn run_plugin(cluster: &Cluster, words: &[&str]) -> Value {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(words)
         .args(["-o", "json"])
@@ -104,12 +110,15 @@ pub fn ask(cluster: &Cluster, words: &[&str]) -> Value {
         .output()
         .expect("the plugin");
     serde_json::from_slice(&output.stdout).unwrap_or_else(|_| {
-        crate::outcome::wrong(format!("no document: {}", String::from_utf8_lossy(&output.stderr)))
+        crate::outcome::exit_with_wrong_result(format!(
+            "no document: {}",
+            String::from_utf8_lossy(&output.stderr)
+        ))
     })
 }
 
 /// What a run for Prometheus says of every node.
-pub fn metrics(kubeconfig: &Path) -> String {
+pub fn check_metrics(kubeconfig: &Path) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["drain-preflight", "--each", "-o", "prometheus"])
         .env("KUBECONFIG", kubeconfig)
@@ -120,7 +129,7 @@ pub fn metrics(kubeconfig: &Path) -> String {
 
 /// What the drainer did.
 #[derive(Debug, Default)]
-pub struct Happened {
+pub struct ObservedRun {
     pub refused: bool,
     /// The node at which it stopped for good.
     pub stopped: Option<usize>,
@@ -133,7 +142,7 @@ pub struct Happened {
     pub pending: usize,
 }
 
-impl Happened {
+impl ObservedRun {
     pub fn compare(&self, predicted: &Value) -> Vec<String> {
         let mut problems = Vec::new();
         let mut check = |what: &str, told: String, real: String| {
@@ -142,7 +151,7 @@ impl Happened {
             }
         };
         let ends = self.refused || self.stopped.is_some() || !self.skipped.is_empty();
-        let finishes = text(predicted, "/drain/outcome") == "finishes";
+        let finishes = str_at(predicted, "/drain/outcome") == "finishes";
         check("whether it goes through", finishes.to_string(), (!ends).to_string());
         let steps: Vec<&Value> = predicted["steps"].as_array().into_iter().flatten().collect();
         let held = |step: &&Value| step["outcome"] != "finishes" || step["forced"] != 0;
@@ -166,9 +175,14 @@ impl Happened {
 }
 
 /// Whether `stuck` tells of the node at which it stopped, and who holds it.
-pub fn stuck(cluster: &Cluster, nodes: &[&str], happened: &Happened, by: &str) -> Option<String> {
+pub fn check_stuck(
+    cluster: &Cluster,
+    nodes: &[&str],
+    happened: &ObservedRun,
+    by: &str,
+) -> Option<String> {
     let stopped = nodes[happened.stopped?];
-    let document = ask(cluster, &["stuck"]);
+    let document = run_plugin(cluster, &["stuck"]);
     let mut nodes = document["nodes"].as_array().into_iter().flatten();
     let node = nodes.find(|node| node["node"] == stopped);
     let told = node.is_some_and(|node| {
@@ -178,12 +192,12 @@ pub fn stuck(cluster: &Cluster, nodes: &[&str], happened: &Happened, by: &str) -
 }
 
 /// How many pods have no node.
-pub fn pending(api: &Api) -> usize {
+pub fn count_pending(api: &Api) -> usize {
     let pods = api.list("/api/v1/pods");
-    pods.iter().filter(|pod| text(pod, "/spec/nodeName").is_empty()).count()
+    pods.iter().filter(|pod| str_at(pod, "/spec/nodeName").is_empty()).count()
 }
 
-struct StandIn<'a> {
+struct SimulatedDrainer<'a> {
     drainer: &'static Drainer,
     cluster: &'a Cluster,
     api: &'a Api,
@@ -191,34 +205,35 @@ struct StandIn<'a> {
     new: Vec<Value>,
 }
 
-impl StandIn<'_> {
-    fn run(&mut self) -> Happened {
-        let mut happened = Happened { refused: self.refuses(), ..Happened::default() };
+impl SimulatedDrainer<'_> {
+    fn run(&mut self) -> ObservedRun {
+        let mut happened =
+            ObservedRun { refused: self.refuses_to_start(), ..ObservedRun::default() };
         if happened.refused {
             return happened;
         }
-        let (goes, all) = (self.drainer.old_node == OldNode::Gone, self.drainer.cordons_all);
+        let (goes, all) = (self.drainer.old_node == OldNodeFate::Gone, self.drainer.cordons_all);
         if all {
-            self.new_node();
+            self.add_node();
             POOL.iter().for_each(|node| drop(self.kubectl(&["cordon", node])));
         }
         for (index, node) in POOL.into_iter().enumerate() {
-            if self.drainer.new_node == NewNode::First && !all && (goes || index == 0) {
-                self.new_node();
+            if self.drainer.new_node == NewNodeTiming::First && !all && (goes || index == 0) {
+                self.add_node();
             }
-            self.rest();
+            self.wait_until_settled();
             if !self.drain(node, "--timeout=12s") {
-                match self.drainer.end {
-                    End::Never | End::Fails | End::Refuses => {
+                match self.drainer.on_timeout {
+                    TimeoutAction::Never | TimeoutAction::Fails | TimeoutAction::Refuses => {
                         happened.stopped = Some(index);
                         break;
                     }
-                    End::Skips => {
+                    TimeoutAction::Skips => {
                         happened.skipped.push(index);
                         self.kubectl(&["uncordon", node]);
                         continue;
                     }
-                    End::Breaks => {
+                    TimeoutAction::ForcesDeletion => {
                         happened.forced.push(index);
                         assert!(self.drain(node, "--disable-eviction"), "{node} is not free");
                     }
@@ -228,30 +243,30 @@ impl StandIn<'_> {
             if goes {
                 self.kubectl(&["delete", "node", node]);
                 if all && !self.new.is_empty() {
-                    self.new_node();
+                    self.add_node();
                 }
             } else {
                 self.kubectl(&["uncordon", node]);
             }
         }
-        self.rest();
-        happened.pending = pending(self.api);
+        self.wait_until_settled();
+        happened.pending = count_pending(self.api);
         happened
     }
 
-    fn refuses(&self) -> bool {
+    fn refuses_to_start(&self) -> bool {
         let budgets = self.api.list("/apis/policy/v1/poddisruptionbudgets");
         budgets.iter().any(|budget| {
             let status = |field: &str| budget["status"][field].as_i64().unwrap_or(0);
-            match self.drainer.demands {
-                Demand::Nothing => false,
-                Demand::Possible => status("desiredHealthy") >= status("expectedPods"),
-                Demand::Now => status("disruptionsAllowed") == 0,
+            match self.drainer.pdb_precondition {
+                PdbPrecondition::Nothing => false,
+                PdbPrecondition::CanEverAllow => status("desiredHealthy") >= status("expectedPods"),
+                PdbPrecondition::AllowsNow => status("disruptionsAllowed") == 0,
             }
         })
     }
 
-    fn new_node(&mut self) {
+    fn add_node(&mut self) {
         if let Some(node) = self.new.pop() {
             self.api.post("/api/v1/nodes", &node).expect("a new node");
         }
@@ -270,9 +285,9 @@ impl StandIn<'_> {
         output
     }
 
-    fn rest(&self) {
-        quiet::settle(self.api, Duration::from_secs(6), Duration::from_secs(40), || {
-            quiet::missing(self.api).is_empty()
+    fn wait_until_settled(&self) {
+        settling::settle(self.api, Duration::from_secs(6), Duration::from_secs(40), || {
+            settling::missing_pods(self.api).is_empty()
         });
     }
 }

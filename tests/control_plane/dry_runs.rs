@@ -9,32 +9,32 @@ use std::time::{Duration, Instant};
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, text};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
-use crate::scene::{self, Scene};
+use crate::harness::{self, Harness};
 
 /// The environment variable that passes the state file to the namespaced child process.
-pub const DRY_RUNS: &str = "CONTROL_PLANE_DRY_RUNS";
+pub const DRY_RUNS_ENV_VAR: &str = "CONTROL_PLANE_DRY_RUNS";
 
 const STATE: &str = "tests/control_plane/dry-runs/tried.yaml";
 
 pub fn trial() -> Trial {
-    scene::trial("dry_runs", DRY_RUNS, STATE)
+    harness::trial("dry_runs", DRY_RUNS_ENV_VAR, STATE)
 }
 
 /// Runs the preflight with and without the flag, and returns the problems found.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, api, .. } = scene;
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, api, .. } = scene;
         scene.run_steps();
         wait_for_policy(api);
         let before = pods(api);
-        let asked = Asked { cluster, problems: Vec::new() };
-        let mut problems = asked.all();
+        let asked = DryRunTrial { cluster, problems: Vec::new() };
+        let mut problems = asked.run_all_checks();
         if before != pods(api) {
             problems.push("pods were changed".to_owned());
         }
-        problems.extend(writes(cluster));
+        problems.extend(check_no_real_writes(cluster));
         problems
     })
 }
@@ -46,7 +46,7 @@ fn wait_for_policy(api: &Api) {
     let started = Instant::now();
     loop {
         match api.post("/api/v1/namespaces/app/pods?dryRun=All", &pod) {
-            Ok(made) if text(&made, "/spec/nodeSelector/pool") == "none" => return,
+            Ok(made) if str_at(&made, "/spec/nodeSelector/pool") == "none" => return,
             answer => assert!(
                 started.elapsed() < Duration::from_secs(30),
                 "the policy does not come into force: {answer:?}"
@@ -57,19 +57,22 @@ fn wait_for_policy(api: &Api) {
 }
 
 fn pods(api: &Api) -> Vec<String> {
-    let mut pods: Vec<String> =
-        api.list("/api/v1/pods").iter().map(|pod| text(pod, "/metadata/uid").to_owned()).collect();
+    let mut pods: Vec<String> = api
+        .list("/api/v1/pods")
+        .iter()
+        .map(|pod| str_at(pod, "/metadata/uid").to_owned())
+        .collect();
     pods.sort();
     pods
 }
 
-struct Asked<'a> {
+struct DryRunTrial<'a> {
     cluster: &'a Cluster,
     problems: Vec<String>,
 }
 
-impl Asked<'_> {
-    fn binary(&self, words: &[&str]) -> Output {
+impl DryRunTrial<'_> {
+    fn run_plugin(&self, words: &[&str]) -> Output {
         Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
             .args(words)
             .arg("--kubeconfig")
@@ -80,10 +83,10 @@ impl Asked<'_> {
     }
 
     fn document(&self, words: &[&str]) -> Value {
-        let output = self.binary(&[words, &["-o", "json"]].concat());
+        let output = self.run_plugin(&[words, &["-o", "json"]].concat());
         let document = serde_json::from_slice(&output.stdout);
         document.unwrap_or_else(|_| {
-            crate::outcome::wrong(format!(
+            crate::outcome::exit_with_wrong_result(format!(
                 "no document: {}",
                 String::from_utf8_lossy(&output.stderr)
             ))
@@ -103,16 +106,16 @@ impl Asked<'_> {
         }
     }
 
-    fn all(mut self) -> Vec<String> {
+    fn run_all_checks(mut self) -> Vec<String> {
         let of = |document: &Value, pod: &str| {
             let rows = document["evictions"].as_array().cloned().unwrap_or_default();
-            rows.into_iter().find(|row| text(row, "/pod").starts_with(pod)).unwrap_or_default()
+            rows.into_iter().find(|row| str_at(row, "/pod").starts_with(pod)).unwrap_or_default()
         };
         let server = "--dry-run=server";
 
         println!(
             "{}",
-            String::from_utf8_lossy(&self.binary(&["drain-preflight", "n1", server]).stdout)
+            String::from_utf8_lossy(&self.run_plugin(&["drain-preflight", "n1", server]).stdout)
         );
         // The webhook's denial fails the drain. The node selector that the policy adds leaves the
         // replacement Pending.
@@ -143,7 +146,7 @@ impl Asked<'_> {
         // The command that an `unknown` result suggests must give a definite verdict.
         let open = self.document(&["drain-preflight", "n2"]);
         self.expect("pod security", &open, &[("/verdict", json!("unknown"))]);
-        let command = text(&open, "/findings/0/remedy/command").split(' ').skip(2);
+        let command = str_at(&open, "/findings/0/remedy/command").split(' ').skip(2);
         let told = self.document(&Vec::from_iter(
             command.take_while(|word| !word.starts_with("--kubeconfig")),
         ));
@@ -157,7 +160,7 @@ impl Asked<'_> {
         for (user, flag) in [("trier", Some(server)), ("reader", None)] {
             let mut words = vec!["drain-preflight", "--explain-rbac"];
             words.extend(flag);
-            let roles = String::from_utf8(self.binary(&words).stdout).expect("text");
+            let roles = String::from_utf8(self.run_plugin(&words).stdout).expect("text");
             self.grant(user, &roles.replace("gpustack-ha-drain-preflight", user));
         }
         let verdict = |document: &Value| document["drain"].clone();
@@ -188,7 +191,7 @@ impl Asked<'_> {
     }
 
     fn grant(&self, user: &str, roles: &str) {
-        let file = self.cluster.file("roles.yaml");
+        let file = self.cluster.file_path("roles.yaml");
         fs::write(&file, roles).expect("the roles");
         let apply = format!("apply -f {}", file.display());
         let bind = format!("create clusterrolebinding {user} --clusterrole={user} --user={user}");
@@ -208,19 +211,19 @@ impl Asked<'_> {
 
 /// Reports any write by the plugin that is not a dry run. Also reports if the audit log has no dry
 /// runs at all.
-fn writes(cluster: &Cluster) -> Vec<String> {
-    let log = fs::read_to_string(cluster.file("audit.log")).expect("the audit log");
+fn check_no_real_writes(cluster: &Cluster) -> Vec<String> {
+    let log = fs::read_to_string(cluster.file_path("audit.log")).expect("the audit log");
     let events = log.lines().map(|line| serde_json::from_str::<Value>(line).expect("an event"));
     let ours: Vec<Value> = events
-        .filter(|event| text(event, "/userAgent").starts_with("kubectl-gpustack"))
-        .filter(|event| !["list", "get"].contains(&text(event, "/verb")))
+        .filter(|event| str_at(event, "/userAgent").starts_with("kubectl-gpustack"))
+        .filter(|event| !["list", "get"].contains(&str_at(event, "/verb")))
         .collect();
     let tried = |subresource: &str| {
-        ours.iter().any(|event| text(event, "/objectRef/subresource") == subresource)
+        ours.iter().any(|event| str_at(event, "/objectRef/subresource") == subresource)
     };
     let mut problems: Vec<String> = ours
         .iter()
-        .filter(|event| !text(event, "/requestURI").ends_with("?dryRun=All"))
+        .filter(|event| !str_at(event, "/requestURI").ends_with("?dryRun=All"))
         .map(|event| format!("{} {}", event["verb"], event["requestURI"]))
         .collect();
     if !tried("eviction") || !tried("") {

@@ -14,9 +14,9 @@ use std::time::{Duration, Instant};
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, condition, text};
-use crate::quiet;
-use crate::scene::{self, Scene};
+use crate::api::{Api, has_condition, str_at};
+use crate::harness::{self, Harness};
+use crate::settling;
 
 /// The environment variable that passes the state file to the namespaced child process.
 pub const DURATIONS: &str = "CONTROL_PLANE_DURATIONS";
@@ -29,7 +29,7 @@ const PODS: &str = "/api/v1/pods";
 const DEADLINE: Duration = Duration::from_secs(240);
 
 pub fn trial() -> Trial {
-    scene::trial("durations", DURATIONS, "tests/control_plane/durations/empty.yaml")
+    harness::trial("durations", DURATIONS, "tests/control_plane/durations/empty.yaml")
 }
 
 /// One outage, in seconds.
@@ -55,7 +55,7 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
     let is_whole = std::env::var_os("DURATIONS").is_some();
     let (delays, nodes): (&[u32], &[&str]) =
         if is_whole { (&DELAYS, &["n1", "n2", "n1"]) } else { (&[8], &["n1"]) };
-    Scene::play(file, components, |scene| {
+    Harness::run(file, components, |scene| {
         let run = Run { scene, components, workloads: create(scene, delays) };
         run.grant();
         let mut outages = Vec::new();
@@ -89,17 +89,17 @@ fn ignored_delays(outages: &[Outage]) -> Vec<String> {
     wrong.map(|it| format!("{} is predicted as {:?}", it.workload, it.predicted)).collect()
 }
 
-fn kubectl(scene: &Scene, line: &str) -> Output {
+fn kubectl(scene: &Harness, line: &str) -> Output {
     scene.cluster.run_kubectl(&Vec::from_iter(line.split(' ').map(str::to_owned)))
 }
 
-fn must(scene: &Scene, line: &str) {
+fn must(scene: &Harness, line: &str) {
     let output = kubectl(scene, line);
     assert!(output.status.success(), "{line}: {output:?}");
 }
 
 /// Starts single replicas on n1, and returns the start delay of each.
-fn create(scene: &Scene, delays: &[u32]) -> BTreeMap<String, u32> {
+fn create(scene: &Harness, delays: &[u32]) -> BTreeMap<String, u32> {
     must(scene, "cordon n2");
     let mut workloads = BTreeMap::new();
     for delay in delays {
@@ -127,14 +127,14 @@ fn create(scene: &Scene, delays: &[u32]) -> BTreeMap<String, u32> {
 
 /// Returns the node of the workload's Ready pod. A terminating pod is no endpoint any more.
 fn serving_node(api: &Api, workload: &str) -> Option<String> {
-    let pods = api.watched(PODS);
-    let mut own = pods.iter().filter(|pod| text(pod, "/metadata/labels/app") == workload);
-    let pod = own.find(|pod| condition(pod, "Ready") && quiet::active(pod))?;
-    Some(text(pod, "/spec/nodeName").to_owned())
+    let pods = api.list_cached(PODS);
+    let mut own = pods.iter().filter(|pod| str_at(pod, "/metadata/labels/app") == workload);
+    let pod = own.find(|pod| has_condition(pod, "Ready") && settling::is_active(pod))?;
+    Some(str_at(pod, "/spec/nodeName").to_owned())
 }
 
 struct Run<'a> {
-    scene: &'a Scene,
+    scene: &'a Harness,
     components: &'a Path,
     workloads: BTreeMap<String, u32>,
 }
@@ -154,7 +154,7 @@ impl Run<'_> {
 
     fn grant(&self) {
         let role = self.plugin(&["drain", "--explain-rbac"]).output().expect("the binary").stdout;
-        let file = self.scene.cluster.file("role.yaml");
+        let file = self.scene.cluster.file_path("role.yaml");
         fs::write(&file, role).expect("the role");
         must(self.scene, &format!("apply -f {}", file.display()));
         must(

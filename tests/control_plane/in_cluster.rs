@@ -14,35 +14,35 @@ use libtest_mimic::Trial;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::api::{Api, text};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
-use crate::scene::{self, Scene};
+use crate::harness::{self, Harness};
 
 /// Names the state that a process inside a namespace plays.
-pub const IN_CLUSTER: &str = "CONTROL_PLANE_IN_CLUSTER";
+pub const IN_CLUSTER_ENV_VAR: &str = "CONTROL_PLANE_IN_CLUSTER";
 
 const STATE: &str = "tests/control_plane/in-cluster/ledger.yaml";
 
 /// Where a program finds its account in a pod, on a file system of its own; and the names of others
 /// that the examples have.
-const POD: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
+const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
     ln -s \"$0\" /var/run/secrets/kubernetes.io/serviceaccount && mount --bind \"$0/hosts\" /etc/hosts && \
     exec env -i KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=6443 \"$@\"";
 
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 pub fn trial() -> Trial {
-    scene::trial("in_cluster", IN_CLUSTER, STATE)
+    harness::trial("in_cluster", IN_CLUSTER_ENV_VAR, STATE)
 }
 
 /// Runs the examples before and after the budget is changed, and returns what is wrong.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, api, .. } = scene;
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, api, .. } = scene;
         scene.run_steps();
         let (sender, pushed) = channel();
         let gateway = TcpListener::bind("127.0.0.1:9091").expect("a free port");
-        std::thread::spawn(move || pushgateway(&gateway, &sender));
+        std::thread::spawn(move || start_pushgateway(&gateway, &sender));
         let mut examples = Examples { cluster, api, pushed, problems: Vec::new() };
         let pod = examples.install();
         let drains =
@@ -50,22 +50,22 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
         let hangs = r#"gpustack_ha_drain_outcome{node="n1",outcome="hangs",certainty="certain"} 1"#;
         let cause = r#"gpustack_ha_drain_cause{node="n1",code="pdb-blocks-drain",namespace="app",object="poddisruptionbudget/ledger"} 1"#;
 
-        examples.metrics(&pod, &[drains, &drains.replace("n1", "n3")]);
-        examples.budget(2);
-        examples.metrics(&pod, &[hangs, cause]);
-        examples.assistant("UNSAFE: Draining n1 hangs");
-        examples.upgrade(1);
-        examples.machine(true);
-        examples.budget(1);
-        examples.upgrade(0);
-        examples.machine(false);
+        examples.check_metrics(&pod, &[drains, &drains.replace("n1", "n3")]);
+        examples.set_min_available(2);
+        examples.check_metrics(&pod, &[hangs, cause]);
+        examples.check_mcp("UNSAFE: Draining n1 hangs");
+        examples.check_upgrade_hook(1);
+        examples.check_machine_hook(true);
+        examples.set_min_available(1);
+        examples.check_upgrade_hook(0);
+        examples.check_machine_hook(false);
 
         examples.problems
     })
 }
 
 /// Passes on what is put to it.
-fn pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
+fn start_pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
     for stream in listener.incoming() {
         let mut stream = stream.expect("a connection");
         let mut reader = BufReader::new(stream.try_clone().expect("the connection"));
@@ -89,13 +89,18 @@ fn pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
 }
 
 /// The program as a pod with the account runs it.
-pub fn as_pod(cluster: &Cluster, namespace: &str, account: &str, program: &Path) -> Command {
-    let folder = cluster.file(account);
+pub fn command_as_pod(
+    cluster: &Cluster,
+    namespace: &str,
+    account: &str,
+    program: &Path,
+) -> Command {
+    let folder = cluster.file_path(account);
     fs::create_dir_all(&folder).expect("a folder");
     let words = ["create", "token", account, "-n", namespace].map(str::to_owned);
     let token = cluster.run_kubectl(&words);
     assert!(token.status.success(), "{}", String::from_utf8_lossy(&token.stderr));
-    let authority = fs::read_to_string(cluster.file("ca.pem")).expect("the authority");
+    let authority = fs::read_to_string(cluster.file_path("ca.pem")).expect("the authority");
     for (name, content) in [
         ("token", String::from_utf8_lossy(&token.stdout).trim_end()),
         ("ca.crt", &authority),
@@ -105,11 +110,15 @@ pub fn as_pod(cluster: &Cluster, namespace: &str, account: &str, program: &Path)
         fs::write(folder.join(name), content).expect("a written file");
     }
     let mut command = Command::new("unshare");
-    command.args(["--mount", "--", "sh", "-c", POD]).arg(&folder).arg(program).stdin(Stdio::null());
+    command
+        .args(["--mount", "--", "sh", "-c", POD_SETUP_SCRIPT])
+        .arg(&folder)
+        .arg(program)
+        .stdin(Stdio::null());
     command
 }
 
-pub fn example(name: &str) -> PathBuf {
+pub fn example_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/in-cluster").join(name)
 }
 
@@ -129,37 +138,41 @@ impl Examples<'_> {
         String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
     }
 
-    fn until<T>(&self, what: &str, found: impl Fn() -> Option<T>) -> T {
+    fn wait_for<T>(&self, what: &str, found: impl Fn() -> Option<T>) -> T {
         let started = Instant::now();
         loop {
             if let Some(found) = found() {
                 return found;
             }
-            assert!(started.elapsed() < Duration::from_secs(60), "{what}\n{}", self.cluster.logs());
+            assert!(
+                started.elapsed() < Duration::from_secs(60),
+                "{what}\n{}",
+                self.cluster.log_tails()
+            );
             std::thread::sleep(Duration::from_millis(100));
         }
     }
 
     /// Applies the manifest, and has its CronJob make a pod now.
     fn install(&self) -> Value {
-        self.kubectl(&["apply", "-f", &example("metrics.yaml").display().to_string()]);
+        self.kubectl(&["apply", "-f", &example_path("metrics.yaml").display().to_string()]);
         let job = ["create", "job", "now", "--from=cronjob/gpustack-ha", "-n", "gpustack-ha"];
         self.kubectl(&job);
-        self.until("no pod", || self.api.list("/api/v1/namespaces/gpustack-ha/pods").pop())
+        self.wait_for("no pod", || self.api.list("/api/v1/namespaces/gpustack-ha/pods").pop())
     }
 
     /// Runs the binary with these arguments as a pod with the account would.
     fn run(&self, namespace: &str, account: &str, words: &[&str]) -> Output {
-        let mut command = as_pod(self.cluster, namespace, account, Path::new(BINARY));
+        let mut command = command_as_pod(self.cluster, namespace, account, Path::new(BINARY));
         command.args(words).output().expect("unshare")
     }
 
     /// Runs the pod's container, and looks for lines in what it pushes.
-    fn metrics(&mut self, pod: &Value, wanted: &[&str]) {
+    fn check_metrics(&mut self, pod: &Value, wanted: &[&str]) {
         let container = &pod["spec"]["containers"][0];
         let words = container["args"].as_array().expect("arguments");
         let words: Vec<&str> = words.iter().filter_map(Value::as_str).collect();
-        let output = self.run("gpustack-ha", text(pod, "/spec/serviceAccountName"), &words);
+        let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &words);
         let said = format!(
             "{}{}",
             String::from_utf8_lossy(&output.stdout),
@@ -174,10 +187,10 @@ impl Examples<'_> {
     }
 
     /// Asks as an assistant of the pod's account whether n1 may be drained.
-    fn assistant(&mut self, wanted: &str) {
+    fn check_mcp(&mut self, wanted: &str) {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call",
             "params": {"name": "drain_preflight", "arguments": {"nodes": ["n1"]}}});
-        let calls = self.cluster.file("calls");
+        let calls = self.cluster.file_path("calls");
         fs::write(&calls, format!("{call}\n{call}\n")).expect("a written file");
         let output = Command::new(BINARY)
             .args(["mcp", "--as", "system:serviceaccount:gpustack-ha:gpustack-ha", "--kubeconfig"])
@@ -192,11 +205,11 @@ impl Examples<'_> {
     }
 
     /// Sets how many replicas have to stay, and waits until that is in force.
-    fn budget(&self, stay: u32) {
+    fn set_min_available(&self, stay: u32) {
         let change = json!({"spec": {"minAvailable": stay}});
         let path = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
-        self.api.merge(path, &change).expect("the budget");
-        self.until("the budget is not computed", || {
+        self.api.merge_patch(path, &change).expect("the budget");
+        self.wait_for("the budget is not computed", || {
             let budget = self.api.get(path).ok()?;
             let seen = budget["status"]["observedGeneration"] == budget["metadata"]["generation"];
             seen.then_some(())
@@ -204,13 +217,14 @@ impl Examples<'_> {
     }
 
     /// What the system-upgrade-controller runs before it cordons n1, and the exit code that is wanted.
-    fn upgrade(&mut self, wanted: i32) {
-        let file = fs::read_to_string(example("system-upgrade-controller.yaml")).expect("the plan");
+    fn check_upgrade_hook(&mut self, wanted: i32) {
+        let file =
+            fs::read_to_string(example_path("system-upgrade-controller.yaml")).expect("the plan");
         let objects: Vec<Value> = serde_yaml::Deserializer::from_str(&file)
             .map(|text| Value::deserialize(text).expect("an object"))
             .collect();
         let [plan, binding] = objects.as_slice() else { panic!("a plan and a binding") };
-        let (namespace, account) = ("system-upgrade", text(plan, "/spec/serviceAccountName"));
+        let (namespace, account) = ("system-upgrade", str_at(plan, "/spec/serviceAccountName"));
         // They are there from the first time on.
         let named = |kind: &str, name: &str| json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}});
         let _ = self.api.post("/api/v1/namespaces", &named("Namespace", namespace));
@@ -232,7 +246,7 @@ impl Examples<'_> {
     }
 
     /// Whether Cluster API still waits with the drain of a machine after the script ran.
-    fn machine(&mut self, waits: bool) {
+    fn check_machine_hook(&mut self, waits: bool) {
         let machines = "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/machines";
         if self.api.get(machines).is_err() {
             self.delete_a_machine(machines);
@@ -243,7 +257,7 @@ impl Examples<'_> {
         let others = std::env::var_os("PATH").unwrap_or_default();
         let path = [programs, ours].into_iter().chain(std::env::split_paths(&others));
         let output = Command::new("sh")
-            .arg(example("cluster-api.sh"))
+            .arg(example_path("cluster-api.sh"))
             .env("PATH", std::env::join_paths(path).expect("a path"))
             .env("KUBECONFIG", &self.cluster.kubeconfig)
             .envs([("MANAGEMENT", "test"), ("WORKLOAD", "test"), ("NAMESPACE", "default")])
@@ -272,7 +286,7 @@ impl Examples<'_> {
             "metadata": {"name": "m1", "finalizers": ["machine.cluster.x-k8s.io/drain"],
                 "annotations": {"pre-drain.delete.hook.machine.cluster.x-k8s.io/gpustack-ha": "drain-preflight"}},
             "status": {"nodeRef": {"name": "n1"}}});
-        self.until("no machines", || self.api.post(machines, &machine).ok());
+        self.wait_for("no machines", || self.api.post(machines, &machine).ok());
         self.api.delete(&format!("{machines}/m1"), &json!({})).expect("a deletion");
     }
 }

@@ -17,23 +17,23 @@ use std::time::{Duration, Instant};
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, text};
-use crate::maintenance::elect;
-use crate::scene::{self, Scene};
-use crate::terminal::{Ended, Run, Way};
+use crate::api::{Api, str_at};
+use crate::harness::{self, Harness};
+use crate::maintenance::simulate_election;
+use crate::terminal::{ExitResult, Interruption, RunningCommand};
 
 /// The environment variable that passes the state file to the namespaced child process.
-pub const INTERRUPTED: &str = "CONTROL_PLANE_INTERRUPTED";
+pub const INTERRUPTED_ENV_VAR: &str = "CONTROL_PLANE_INTERRUPTED";
 
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
 /// How long a phase may take to begin, and a command to exit.
-const PATIENCE: Duration = Duration::from_secs(90);
+const PHASE_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// A kubectl wrapper that logs each call. `drain` blocks until the file `go` exists, and `uncordon`
 /// takes an extra second if the file `slow` exists. The boot ID never changes, and a drill's probes
 /// always succeed.
-const KUBECTL: &str = r#"#!/bin/sh
+const KUBECTL_WRAPPER: &str = r#"#!/bin/sh
 echo "$* ;" >> "$FOLDER/calls"
 case " $* " in
   *" drain "*)
@@ -47,38 +47,38 @@ exec "$REAL" "$@"
 "#;
 
 pub fn trial() -> Trial {
-    scene::trial("interrupted", INTERRUPTED, STATE)
+    harness::trial("interrupted", INTERRUPTED_ENV_VAR, STATE)
 }
 
 /// Interrupts each command and returns the problems found.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, .. } = scene;
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, .. } = scene;
         let (over, gap) = (AtomicBool::new(false), AtomicU64::new(0));
-        let play = |name: &str, node: &'static str| Play {
+        let play = |name: &str, node: &'static str| InterruptTrial {
             api: Api::new(&cluster.kubeconfig),
             kubeconfig: &cluster.kubeconfig,
             components,
-            folder: cluster.file(name),
+            folder: cluster.file_path(name),
             node,
         };
         std::thread::scope(|scope| {
-            scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
+            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &over, &gap));
             // The drain and the plan run in parallel on separate nodes. The drill runs afterwards,
             // because it requires that no node is cordoned.
-            let drains = scope.spawn(|| play("drains", "n4").drains());
-            let scripts = scope.spawn(|| play("scripts", "n5").scripts());
+            let drains = scope.spawn(|| play("drains", "n4").test_drain());
+            let scripts = scope.spawn(|| play("scripts", "n5").test_plan_script());
             let mut problems = drains.join().expect("the drains");
             problems.extend(scripts.join().expect("the scripts"));
-            problems.extend(play("drills", "").drills());
-            problems.extend(play("refusals", "").refusals());
+            problems.extend(play("drills", "").test_drill());
+            problems.extend(play("refusals", "").test_rejected_cordons());
             over.store(true, Ordering::Relaxed);
             problems
         })
     })
 }
 
-struct Play<'a> {
+struct InterruptTrial<'a> {
     api: Api,
     kubeconfig: &'a Path,
     components: &'a Path,
@@ -92,18 +92,20 @@ struct Play<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
     Reading,
-    Asking,
+    Prompting,
     Draining,
     /// The node is drained, and the command waits for something else.
     Waiting,
     Restoring,
 }
 
-impl Play<'_> {
+impl InterruptTrial<'_> {
     fn command(&self, program: &Path, words: &[&str]) -> Command {
         let _ = fs::remove_dir_all(&self.folder);
         fs::create_dir_all(self.folder.join("bin")).expect("a folder");
-        for (name, text) in [("kubectl", KUBECTL), ("sleep", "#!/bin/sh\nexec /bin/sleep 0.05\n")] {
+        for (name, text) in
+            [("kubectl", KUBECTL_WRAPPER), ("sleep", "#!/bin/sh\nexec /bin/sleep 0.05\n")]
+        {
             let file = self.folder.join("bin").join(name);
             fs::write(&file, text).expect("a program");
             fs::set_permissions(&file, fs::Permissions::from_mode(0o755)).expect("a program");
@@ -127,29 +129,29 @@ impl Play<'_> {
         command
     }
 
-    fn note(&self, name: &str) {
+    fn create_marker(&self, name: &str) {
         fs::write(self.folder.join(name), "").expect("a note");
     }
 
     /// Returns whether the program has started, and gives it a moment to run if so.
-    fn begun(&self) -> bool {
+    fn has_started(&self) -> bool {
         let begun = self.folder.join("begun").exists();
         std::thread::sleep(Duration::from_millis(if begun { 150 } else { 0 }));
         begun
     }
 
-    fn called(&self, words: &str) -> bool {
+    fn kubectl_was_called(&self, words: &str) -> bool {
         let calls = fs::read_to_string(self.folder.join("calls")).unwrap_or_default();
         calls.lines().any(|line| format!(" {line}").contains(words))
     }
 
     /// Describes each node that is cordoned or has one of the plugin's taints.
-    fn changed(&self) -> BTreeSet<String> {
-        let ours = |taint: &Value| text(taint, "/key").starts_with("gpustack-ha/");
+    fn modified_nodes(&self) -> BTreeSet<String> {
+        let ours = |taint: &Value| str_at(taint, "/key").starts_with("gpustack-ha/");
         let mut changed = BTreeSet::new();
         let nodes = self.api.get("/api/v1/nodes").expect("the nodes");
         for node in nodes["items"].as_array().expect("nodes") {
-            let name = text(node, "/metadata/name");
+            let name = str_at(node, "/metadata/name");
             // Skip the nodes that a parallel test may be using.
             if !self.node.is_empty() && name != self.node {
                 continue;
@@ -166,19 +168,23 @@ impl Play<'_> {
 
     /// Removes the cordons and the taints.
     fn reset(&self) {
-        for node in self.changed() {
+        for node in self.modified_nodes() {
             let name = node.split(' ').next().expect("a name");
             let open = json!({"spec": {"unschedulable": null, "taints": null}});
-            self.api.merge(&format!("/api/v1/nodes/{name}"), &open).expect("a node");
+            self.api.merge_patch(&format!("/api/v1/nodes/{name}"), &open).expect("a node");
         }
     }
 
     /// Waits until `holds` is true. Returns false on a timeout, or if the command exits first.
-    fn reached(&self, run: &mut Run, holds: &dyn Fn(&Run) -> bool) -> bool {
+    fn wait_until(
+        &self,
+        run: &mut RunningCommand,
+        holds: &dyn Fn(&RunningCommand) -> bool,
+    ) -> bool {
         let started = Instant::now();
         while !holds(run) {
             let ended = run.child.try_wait().expect("a child").is_some();
-            if ended || started.elapsed() > PATIENCE {
+            if ended || started.elapsed() > PHASE_TIMEOUT {
                 return false;
             }
             std::thread::sleep(Duration::from_millis(20));
@@ -192,42 +198,42 @@ impl Play<'_> {
         &self,
         what: &str,
         mut command: Command,
-        way: Way,
-        reached: &dyn Fn(&Run) -> bool,
+        way: Interruption,
+        reached: &dyn Fn(&RunningCommand) -> bool,
         cordoned: bool,
     ) -> Vec<String> {
         let started = Instant::now();
         let mut run = match way {
-            Way::Pipe => Run::behind_pipe(&mut command),
-            _ => Run::at_terminal(&command),
+            Interruption::Pipe => RunningCommand::spawn_with_pipe(&mut command),
+            _ => RunningCommand::spawn_on_terminal(&command),
         };
         let mut problems = Vec::new();
-        if !self.reached(&mut run, reached) {
+        if !self.wait_until(&mut run, reached) {
             problems.push("the phase does not come".to_owned());
         }
-        run.meet(way);
-        if way == Way::Pipe {
+        run.interrupt(way);
+        if way == Interruption::Pipe {
             // A closed pipe does not stop the command, so let the drain finish.
-            self.note("go");
+            self.create_marker("go");
         }
-        let Ended { exit, said } = run.end(PATIENCE);
+        let ExitResult { exit, output: said } = run.wait_or_kill(PHASE_TIMEOUT);
         // When the terminal closes at a prompt, the command may see either a "no" or the signal.
-        let declined = !what.contains("Draining") && way == Way::Hangup;
-        let fine = match way.exit() {
+        let declined = !what.contains("Draining") && way == Interruption::Hangup;
+        let fine = match way.exit_code() {
             Some(wanted) => exit == Some(wanted) || declined && exit.is_some_and(|exit| exit > 0),
             None => matches!(exit, Some(0 | 1)),
         };
         if !fine {
             problems.push(format!("exit {exit:?}"));
         }
-        let changed = self.changed();
+        let changed = self.modified_nodes();
         let wanted = cordoned.then(|| format!("{} is cordoned", self.node));
         if changed != BTreeSet::from_iter(wanted) {
             problems.push(format!("{changed:?}"));
         }
         // After a hangup or a closed pipe, no output can be read.
         let told = said.contains(&format!("uncordon {}", self.node));
-        if cordoned && matches!(way, Way::CtrlC | Way::Terminate) && !told {
+        if cordoned && matches!(way, Interruption::CtrlC | Interruption::Terminate) && !told {
             problems.push("it does not say how to uncordon".to_owned());
         }
         println!(
@@ -238,27 +244,27 @@ impl Play<'_> {
         problems.into_iter().map(|problem| format!("{what}, {way:?}: {problem}")).collect()
     }
 
-    fn drains(&self) -> Vec<String> {
+    fn test_drain(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
-        for way in Way::ALL {
-            for phase in [Phase::Reading, Phase::Asking, Phase::Draining] {
-                if phase == Phase::Asking && way == Way::Pipe {
+        for way in Interruption::ALL {
+            for phase in [Phase::Reading, Phase::Prompting, Phase::Draining] {
+                if phase == Phase::Prompting && way == Interruption::Pipe {
                     continue;
                 }
                 // Omit `--yes`, so that a command that reads the cluster quickly waits at the
                 // prompt.
-                let asks = phase != Phase::Draining && way != Way::Pipe;
+                let asks = phase != Phase::Draining && way != Interruption::Pipe;
                 let words = ["drain", self.node, "--yes"];
                 let words = if asks { &words[..2] } else { &words[..] };
                 let command = self.command(binary, words);
-                let reached: &dyn Fn(&Run) -> bool = match phase {
-                    Phase::Reading => &|_| self.begun(),
-                    Phase::Asking => &|run| run.said().contains("(y/N)"),
-                    _ => &|_| self.called(" drain n4 "),
+                let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
+                    Phase::Reading => &|_| self.has_started(),
+                    Phase::Prompting => &|run| run.output().contains("(y/N)"),
+                    _ => &|_| self.kubectl_was_called(" drain n4 "),
                 };
                 // With a closed pipe, the drain still runs.
-                let cordoned = phase == Phase::Draining || way == Way::Pipe;
+                let cordoned = phase == Phase::Draining || way == Interruption::Pipe;
                 let what = format!("drain, {phase:?}");
                 problems.extend(self.interrupt(&what, command, way, reached, cordoned));
             }
@@ -266,49 +272,53 @@ impl Play<'_> {
         problems
     }
 
-    fn drills(&self) -> Vec<String> {
+    fn test_drill(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
-        for way in Way::ALL {
-            for phase in
-                [Phase::Reading, Phase::Asking, Phase::Draining, Phase::Waiting, Phase::Restoring]
-            {
-                let asks = phase == Phase::Asking;
-                if asks && way == Way::Pipe {
+        for way in Interruption::ALL {
+            for phase in [
+                Phase::Reading,
+                Phase::Prompting,
+                Phase::Draining,
+                Phase::Waiting,
+                Phase::Restoring,
+            ] {
+                let asks = phase == Phase::Prompting;
+                if asks && way == Interruption::Pipe {
                     continue;
                 }
                 let words = ["failover-drill", "--max-gap=1s", "--yes"];
                 let words = if asks { &words[..2] } else { &words[..] };
                 let command = self.command(binary, words);
                 if matches!(phase, Phase::Waiting | Phase::Restoring) {
-                    self.note("go");
-                    self.note("slow");
+                    self.create_marker("go");
+                    self.create_marker("slow");
                 }
-                let reached: &dyn Fn(&Run) -> bool = match phase {
-                    Phase::Reading => &|_| self.begun(),
-                    Phase::Asking => &|run| run.said().contains("(y/N)"),
-                    Phase::Draining => &|_| self.called(" drain "),
-                    Phase::Waiting => &|run| run.said().contains("waiting until another"),
-                    Phase::Restoring => &|_| self.called(" uncordon "),
+                let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
+                    Phase::Reading => &|_| self.has_started(),
+                    Phase::Prompting => &|run| run.output().contains("(y/N)"),
+                    Phase::Draining => &|_| self.kubectl_was_called(" drain "),
+                    Phase::Waiting => &|run| run.output().contains("waiting until another"),
+                    Phase::Restoring => &|_| self.kubectl_was_called(" uncordon "),
                 };
                 let what = format!("drill, {phase:?}");
                 problems.extend(self.interrupt(&what, command, way, reached, false));
             }
         }
-        problems.extend(self.twice(binary));
+        problems.extend(self.test_second_interrupt(binary));
         problems
     }
 
     /// Checks that a second Ctrl-C ends a drill immediately and prints the uncordon command.
-    fn twice(&self, binary: &Path) -> Option<String> {
+    fn test_second_interrupt(&self, binary: &Path) -> Option<String> {
         let command = self.command(binary, &["failover-drill", "--yes"]);
-        self.note("slow");
-        let mut run = Run::at_terminal(&command);
-        let drains = self.reached(&mut run, &|_| self.called(" drain "));
-        run.meet(Way::CtrlC);
-        let stops = self.reached(&mut run, &|_| self.called(" uncordon "));
-        run.meet(Way::CtrlC);
-        let Ended { exit, said } = run.end(PATIENCE);
+        self.create_marker("slow");
+        let mut run = RunningCommand::spawn_on_terminal(&command);
+        let drains = self.wait_until(&mut run, &|_| self.kubectl_was_called(" drain "));
+        run.interrupt(Interruption::CtrlC);
+        let stops = self.wait_until(&mut run, &|_| self.kubectl_was_called(" uncordon "));
+        run.interrupt(Interruption::CtrlC);
+        let ExitResult { exit, output: said } = run.wait_or_kill(PHASE_TIMEOUT);
         println!("twice: exit {exit:?}\n{said}");
         // Its last kubectl call is still running.
         std::thread::sleep(Duration::from_secs(2));
@@ -318,32 +328,34 @@ impl Play<'_> {
         (!fine).then(|| format!("Ctrl-C twice: exit {exit:?}, {said}"))
     }
 
-    fn scripts(&self) -> Vec<String> {
+    fn test_plan_script(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let planned = self.command(binary, &["drain-plan", self.node, "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
         let mut problems = Vec::new();
-        for way in Way::ALL {
+        for way in Interruption::ALL {
             for phase in [Phase::Reading, Phase::Draining, Phase::Waiting, Phase::Restoring] {
                 let mut command = self.command(Path::new("sh"), &["plan.sh"]);
                 fs::write(self.folder.join("plan.sh"), &script).expect("a script");
-                if way == Way::Pipe || phase == Phase::Restoring {
+                if way == Interruption::Pipe || phase == Phase::Restoring {
                     command.env("WORK", "true");
                 }
                 if matches!(phase, Phase::Waiting | Phase::Restoring) {
-                    self.note("go");
-                    self.note("slow");
+                    self.create_marker("go");
+                    self.create_marker("slow");
                 }
-                let reached: &dyn Fn(&Run) -> bool = match (phase, way) {
-                    (Phase::Reading, _) => &|_| self.called("drain-preflight"),
-                    (Phase::Draining, _) => &|_| self.called(" drain n5 "),
-                    (Phase::Waiting, Way::Pipe) => &|run| run.said().contains("waiting for a"),
-                    (Phase::Waiting, _) => &|run| run.said().contains("press Enter"),
-                    _ => &|_| self.called(" uncordon "),
+                let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, way) {
+                    (Phase::Reading, _) => &|_| self.kubectl_was_called("drain-preflight"),
+                    (Phase::Draining, _) => &|_| self.kubectl_was_called(" drain n5 "),
+                    (Phase::Waiting, Interruption::Pipe) => {
+                        &|run| run.output().contains("waiting for a")
+                    }
+                    (Phase::Waiting, _) => &|run| run.output().contains("press Enter"),
+                    _ => &|_| self.kubectl_was_called(" uncordon "),
                 };
                 // An uncordon that is interrupted may or may not complete.
                 let cordoned =
-                    way != Way::Pipe && matches!(phase, Phase::Draining | Phase::Waiting);
+                    way != Interruption::Pipe && matches!(phase, Phase::Draining | Phase::Waiting);
                 let what = format!("script, {phase:?}");
                 problems.extend(self.interrupt(&what, command, way, reached, cordoned));
             }
@@ -353,13 +365,13 @@ impl Play<'_> {
 
     /// kubectl exits with 0 even if a cordon or an uncordon is rejected. Checks that the commands
     /// report the real state of the nodes, with the API server's message.
-    fn refusals(&self) -> Vec<String> {
+    fn test_rejected_cordons(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
         let mut check = |what: &str, fine: bool, found: &dyn std::fmt::Debug| {
             println!("{what}: {found:?}");
             if !fine {
-                problems.push(format!("{what}: {found:?}, changed: {:?}", self.changed()));
+                problems.push(format!("{what}: {found:?}, changed: {:?}", self.modified_nodes()));
             }
         };
         let ask = |words: &[&str]| {
@@ -367,7 +379,7 @@ impl Play<'_> {
             let document: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
             (output.status.code(), document, String::from_utf8_lossy(&output.stderr).into_owned())
         };
-        self.make(&[
+        self.create_objects(&[
             json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "reads"}, "rules": [
                 {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch"]},
                 {"apiGroups": [""], "resources": ["pods/eviction"], "verbs": ["create"]}]}),
@@ -376,26 +388,26 @@ impl Play<'_> {
                 "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "eve"}]}),
         ]);
         let found = ask(&["drain", "n4", "--yes", "--as", "eve", "-o", "json"]);
-        let told = text(&found.1, "/because").contains("cannot patch resource");
+        let told = str_at(&found.1, "/because").contains("cannot patch resource");
         check("a cordon without the right", found.0 == Some(1) && told, &found);
-        check("its node", self.changed().is_empty(), &());
+        check("its node", self.modified_nodes().is_empty(), &());
 
         self.forbid_uncordons();
         let mut command =
             self.command(binary, &["failover-drill", "--yes", "--max-gap=1s", "-o", "json"]);
-        self.note("go");
+        self.create_marker("go");
         let output = command.output().expect("the binary");
         let document: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-        let told = text(&document, "/because").contains("no uncordon today");
+        let told = str_at(&document, "/because").contains("no uncordon today");
         let fine = output.status.code() == Some(1) && told && document["uncordoned"] == false;
         check("a drill whose uncordon is denied", fine, &(output.status, &document));
-        check("its node", self.changed().len() == 1, &());
+        check("its node", self.modified_nodes().len() == 1, &());
 
         let planned = self.command(binary, &["drain-plan", "n5", "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
         let mut command = self.command(Path::new("sh"), &["plan.sh"]);
         fs::write(self.folder.join("plan.sh"), script).expect("a script");
-        self.note("go");
+        self.create_marker("go");
         let output = command.env("WORK", "true").env("DONE", "notes").output().expect("sh");
         let said = String::from_utf8_lossy(&output.stdout).into_owned();
         let told = said.contains("n5 cannot be uncordoned") && said.contains("uncordon n5");
@@ -405,9 +417,9 @@ impl Play<'_> {
         problems
     }
 
-    fn make(&self, objects: &[Value]) {
+    fn create_objects(&self, objects: &[Value]) {
         for object in objects {
-            let path = self.api.collection(object).expect("a kind");
+            let path = self.api.collection_path(object).expect("a kind");
             self.api.post(&path, object).expect("an object");
         }
     }
@@ -417,7 +429,7 @@ impl Play<'_> {
     fn forbid_uncordons(&self) {
         let denied = "has(oldObject.spec.unschedulable) && !has(object.spec.unschedulable) && \
             !('free' in object.metadata.labels)";
-        self.make(&[
+        self.create_objects(&[
             json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingAdmissionPolicy", "metadata": {"name": "cordons"},
                 "spec": {"matchConstraints": {"resourceRules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["UPDATE"], "resources": ["nodes"]}]},
                     "validations": [{"expression": format!("!({denied})"), "message": "no uncordon today"}]}}),
@@ -425,7 +437,7 @@ impl Play<'_> {
                 "spec": {"policyName": "cordons", "validationActions": ["Deny"]}}),
         ]);
         let cordon = |cordoned: Value| {
-            self.api.merge("/api/v1/nodes/n4", &json!({"spec": {"unschedulable": cordoned}}))
+            self.api.merge_patch("/api/v1/nodes/n4", &json!({"spec": {"unschedulable": cordoned}}))
         };
         let started = Instant::now();
         loop {
@@ -433,10 +445,10 @@ impl Play<'_> {
             if cordon(Value::Null).is_err() {
                 break;
             }
-            assert!(started.elapsed() < PATIENCE, "the policy does not hold");
+            assert!(started.elapsed() < PHASE_TIMEOUT, "the policy does not hold");
             std::thread::sleep(Duration::from_millis(200));
         }
         let free = json!({"metadata": {"labels": {"free": ""}}, "spec": {"unschedulable": null}});
-        self.api.merge("/api/v1/nodes/n4", &free).expect("a node");
+        self.api.merge_patch("/api/v1/nodes/n4", &free).expect("a node");
     }
 }

@@ -10,11 +10,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::api::{Api, condition, namespace, text};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::gpustack;
 use crate::kueue;
-use crate::quiet;
+use crate::settling;
 use crate::sockets::Sockets;
 use crate::state::State;
 use crate::volumes::Volumes;
@@ -24,15 +24,16 @@ use crate::volumes::Volumes;
 pub const IDLE: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
 
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
-const KUEUE: [(&str, &str); 2] =
+const KUEUE_LABELS: [(&str, &str); 2] =
     [("app.kubernetes.io/name", "kueue"), ("control-plane", "controller-manager")];
-const WORKER: [(&str, &str); 2] = [
+const WORKER_LABELS: [(&str, &str); 2] = [
     ("app.kubernetes.io/part-of", "gpustack-operator"),
     ("app.kubernetes.io/component", "operator"),
 ];
 
 /// Who sets the readiness gates of others.
-const GATEKEEPER: [(&str, &str); 1] = [("app.kubernetes.io/name", "aws-load-balancer-controller")];
+const GATE_CONTROLLER_LABELS: [(&str, &str); 1] =
+    [("app.kubernetes.io/name", "aws-load-balancer-controller")];
 
 /// Play until `stop`.
 pub struct Kubelets {
@@ -46,7 +47,7 @@ impl Kubelets {
     pub fn start(cluster: &Cluster, state: &State) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let silent = Arc::<Mutex<BTreeSet<String>>>::default();
-        let mut player = Player {
+        let mut player = KubeletLoop {
             api: Api::new(&cluster.kubeconfig),
             sockets: Sockets::new(cluster.authority.server_config()),
             addresses: state
@@ -63,7 +64,7 @@ impl Kubelets {
                 })
                 .collect(),
             silent: Arc::clone(&silent),
-            kueue: kueue::wanted(state)
+            kueue: kueue::directory_if_requested(state)
                 .map(|folder| kueue::Processes::new(&folder, &cluster.kubeconfig)),
             gpustack: gpustack::Workers::default(),
             pods: BTreeMap::new(),
@@ -75,17 +76,17 @@ impl Kubelets {
                 let (mut heartbeat, mut provision) = (Instant::now(), Instant::now());
                 while !stop.load(Ordering::Relaxed) {
                     if heartbeat <= Instant::now() {
-                        player.adopt();
-                        player.beat();
+                        player.adopt_new_nodes();
+                        player.renew_node_leases();
                         // With many nodes, renewing all leases would leave no time for the pods.
                         let seconds = if player.addresses.len() > 30 { 20 } else { 5 };
                         heartbeat = Instant::now() + Duration::from_secs(seconds);
                     }
                     if provision <= Instant::now() {
                         provision = Instant::now() + Duration::from_millis(500);
-                        player.provision();
+                        player.provision_volumes();
                     }
-                    player.turn();
+                    player.sync_pods();
                     std::thread::sleep(Duration::from_millis(100));
                 }
             }
@@ -100,7 +101,7 @@ impl Kubelets {
 
     /// The kubelet of `node` answers no more: no heartbeat, no confirmed deletion; its Ready
     /// condition becomes Unknown.
-    pub fn silence(&self, api: &Api, node: &str) {
+    pub fn make_unresponsive(&self, api: &Api, node: &str) {
         self.power_off(node);
         let unknown = json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown", "reason": "NodeStatusUnknown",
             "message": "Kubelet stopped posting node status.", "lastTransitionTime": now()}]}});
@@ -109,11 +110,12 @@ impl Kubelets {
         // The node controller does so where it finds out by itself.
         let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "NodeNotReady", "lastTransitionTime": now()}]}});
         let pods = api.list("/api/v1/pods");
-        for pod in
-            pods.iter().filter(|pod| text(pod, "/spec/nodeName") == node && condition(pod, "Ready"))
+        for pod in pods
+            .iter()
+            .filter(|pod| str_at(pod, "/spec/nodeName") == node && has_condition(pod, "Ready"))
         {
             // A webhook may refuse it, as it does the node controller.
-            let _ = api.strategic_merge(&format!("{}/status", path(pod)), &unready);
+            let _ = api.strategic_merge(&format!("{}/status", pod_path(pod)), &unready);
         }
     }
 
@@ -133,7 +135,7 @@ pub fn now() -> String {
     jiff::Timestamp::now().strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
 
-struct Player {
+struct KubeletLoop {
     api: Api,
     sockets: Sockets,
     addresses: BTreeMap<String, IpAddr>,
@@ -143,21 +145,21 @@ struct Player {
     /// What runs in Kueue's pods, where it is not played.
     kueue: Option<kueue::Processes>,
     gpustack: gpustack::Workers,
-    pods: BTreeMap<String, Pod>,
+    pods: BTreeMap<String, PodRecord>,
     addresses_given: u16,
 }
 
 /// What the kubelet knows of a pod, by uid.
-struct Pod {
+struct PodRecord {
     address: IpAddr,
     started: Instant,
     ending: Option<Instant>,
-    stage: Stage,
+    stage: PodStage,
     next_try: Instant,
 }
 
 #[derive(PartialEq, Clone, Copy)]
-enum Stage {
+enum PodStage {
     New,
     Starting,
     Crashing,
@@ -166,11 +168,11 @@ enum Stage {
     Done,
 }
 
-impl Player {
+impl KubeletLoop {
     /// Starts the kubelets of nodes that a drainer has made for them.
-    fn adopt(&mut self) {
+    fn adopt_new_nodes(&mut self) {
         for node in self.api.list("/api/v1/nodes") {
-            let name = text(&node, "/metadata/name");
+            let name = str_at(&node, "/metadata/name");
             if node["metadata"]["annotations"]["kwok.x-k8s.io/node"].is_null()
                 || self.addresses.contains_key(name)
             {
@@ -186,7 +188,7 @@ impl Player {
     }
 
     /// Renews the lease of every node that is heard of.
-    fn beat(&self) {
+    fn renew_node_leases(&self) {
         for name in self.addresses.keys() {
             if self.silent.lock().expect("nodes").contains(name) {
                 continue;
@@ -195,7 +197,7 @@ impl Player {
             let leases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
             let spec =
                 json!({"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": time});
-            if self.api.merge(&format!("{leases}/{name}"), &json!({"spec": spec})).is_err() {
+            if self.api.merge_patch(&format!("{leases}/{name}"), &json!({"spec": spec})).is_err() {
                 let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": name}, "spec": spec});
                 let _ = self.api.post(leases, &lease);
             }
@@ -204,14 +206,14 @@ impl Player {
 
     /// Makes the volumes of claims for which the scheduler has chosen a node, as a provisioner
     /// does.
-    fn provision(&self) {
-        for claim in self.api.watched("/api/v1/persistentvolumeclaims") {
+    fn provision_volumes(&self) {
+        for claim in self.api.list_cached("/api/v1/persistentvolumeclaims") {
             let chosen =
                 claim["metadata"]["annotations"]["volume.kubernetes.io/selected-node"].is_string();
-            if !chosen || text(&claim, "/status/phase") != "Pending" {
+            if !chosen || str_at(&claim, "/status/phase") != "Pending" {
                 continue;
             }
-            let (spec, uid) = (&claim["spec"], text(&claim, "/metadata/uid"));
+            let (spec, uid) = (&claim["spec"], str_at(&claim, "/metadata/uid"));
             let volume = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": format!("made-{uid}")},
                 "spec": {"capacity": spec["resources"]["requests"], "accessModes": spec["accessModes"], "storageClassName": spec["storageClassName"],
                     "persistentVolumeReclaimPolicy": "Retain", "csi": {"driver": "made.example.com", "volumeHandle": uid},
@@ -220,11 +222,11 @@ impl Player {
         }
     }
 
-    fn turn(&mut self) {
-        let watched = self.api.watched("/api/v1/pods");
+    fn sync_pods(&mut self) {
+        let watched = self.api.list_cached("/api/v1/pods");
         let pods: Vec<&Value> = watched.iter().map(AsRef::as_ref).collect();
         let silent = self.silent.lock().expect("nodes").clone();
-        let present: BTreeSet<&str> = pods.iter().map(|pod| text(pod, "/metadata/uid")).collect();
+        let present: BTreeSet<&str> = pods.iter().map(|pod| str_at(pod, "/metadata/uid")).collect();
         self.pods.retain(|uid, _| {
             let stays = present.contains(uid.as_str());
             if !stays {
@@ -233,42 +235,48 @@ impl Player {
             }
             stays
         });
-        let gates_are_set = at_work(&pods, &GATEKEEPER);
+        let gates_are_set = has_ready_pod(&pods, &GATE_CONTROLLER_LABELS);
         let volumes = Volumes::read(&self.api);
         volumes.reconcile(&self.api, &pods, &silent);
         for pod in &pods {
-            let node = text(pod, "/spec/nodeName");
+            let node = str_at(pod, "/spec/nodeName");
             if silent.contains(node) {
-                self.sockets.close(text(pod, "/metadata/uid"));
-                self.kueue.iter_mut().for_each(|kueue| kueue.kill(text(pod, "/metadata/uid")));
+                self.sockets.close(str_at(pod, "/metadata/uid"));
+                self.kueue.iter_mut().for_each(|kueue| kueue.kill(str_at(pod, "/metadata/uid")));
             } else if let Some(&address) = self.addresses.get(node) {
-                self.step(pod, address, gates_are_set, &volumes);
+                self.sync_pod(pod, address, gates_are_set, &volumes);
             }
         }
-        self.gpustack.turn(&self.api, &pods);
+        self.gpustack.reconcile(&self.api, &pods);
         match &mut self.kueue {
             Some(kueue) => {
-                kueue.certify(&self.api);
-                self.sweep(&pods);
+                kueue.sync_certificates(&self.api);
+                self.clean_up_workloads(&pods);
             }
-            None => self.release(&pods),
+            None => self.remove_kueue_finalizers(&pods),
         }
     }
 
     /// One step of a pod's life.
-    fn step(&mut self, pod: &Value, node_address: IpAddr, gates_are_set: bool, volumes: &Volumes) {
-        let uid = text(pod, "/metadata/uid");
+    fn sync_pod(
+        &mut self,
+        pod: &Value,
+        node_address: IpAddr,
+        gates_are_set: bool,
+        volumes: &Volumes,
+    ) {
+        let uid = str_at(pod, "/metadata/uid");
         let host = pod["spec"]["hostNetwork"] == true;
         if !self.pods.contains_key(uid) {
             self.addresses_given += 1;
             let [high, low] = self.addresses_given.to_be_bytes();
             let address =
                 if host { node_address } else { IpAddr::V4(Ipv4Addr::new(10, 20, high, low)) };
-            let fresh = Pod {
+            let fresh = PodRecord {
                 address,
                 started: Instant::now(),
                 ending: None,
-                stage: Stage::New,
+                stage: PodStage::New,
                 next_try: Instant::now(),
             };
             self.pods.insert(uid.to_owned(), fresh);
@@ -276,87 +284,97 @@ impl Player {
         let Some(known) = self.pods.get_mut(uid) else {
             return;
         };
-        if known.stage == Stage::Done {
+        if known.stage == PodStage::Done {
             return;
         }
-        let mut real = self.kueue.as_mut().filter(|_| kueue::is_its(pod));
-        let status = |stage, taken: &[u16]| status(pod, stage, known.address, node_address, taken);
+        let mut real = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
+        let status =
+            |stage, taken: &[u16]| pod_status(pod, stage, known.address, node_address, taken);
         if pod["metadata"]["deletionTimestamp"].is_string() {
             let ending = *known.ending.get_or_insert_with(|| {
-                Instant::now() + seconds(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
+                Instant::now()
+                    + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
             // The process goes on answering until it has ended.
-            let ended = real.as_mut().is_none_or(|kueue| kueue.ended(uid));
+            let ended = real.as_mut().is_none_or(|kueue| kueue.terminate(uid));
             if Instant::now() < ending || !ended {
                 return;
             }
             self.sockets.close(uid);
-            let path = path(pod);
-            let terminated = known.stage == Stage::Done
+            let path = pod_path(pod);
+            let terminated = known.stage == PodStage::Done
                 || self
                     .api
-                    .strategic_merge(&format!("{path}/status"), &status(Stage::Done, &[]))
+                    .strategic_merge(&format!("{path}/status"), &status(PodStage::Done, &[]))
                     .is_ok();
             let options = json!({"apiVersion": "v1", "kind": "DeleteOptions", "gracePeriodSeconds": 0, "preconditions": {"uid": uid}});
             if terminated && self.api.delete(&path, &options).is_ok() {
-                known.stage = Stage::Done;
+                known.stage = PodStage::Done;
             }
             return;
         }
-        if text(pod, "/status/phase") == "Succeeded" || text(pod, "/status/phase") == "Failed" {
+        if str_at(pod, "/status/phase") == "Succeeded" || str_at(pod, "/status/phase") == "Failed" {
             return;
         }
         // `pkg/kubelet/lifecycle/predicate.go`, rejectPodAdmissionBasedOnOSField.
-        let system = self.systems.get(text(pod, "/spec/nodeName")).map_or("linux", String::as_str);
+        let system =
+            self.systems.get(str_at(pod, "/spec/nodeName")).map_or("linux", String::as_str);
         if pod["spec"]["os"]["name"].as_str().is_some_and(|own| own != system) {
             let rejected = json!({"metadata": {"uid": uid}, "status": {"phase": "Failed", "reason": IDLE[0],
                 "message": "Pod was rejected: Failed to admit pod as the OS field doesn't match \
                     node OS", "startTime": now()}});
-            let _ = self.api.strategic_merge(&format!("{}/status", path(pod)), &rejected);
+            let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &rejected);
             return;
         }
-        if known.stage == Stage::New && !(volumes.are_attached(pod) && mounts(&self.api, pod)) {
+        if known.stage == PodStage::New
+            && !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod))
+        {
             let containers = [
-                json!({"name": text(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
+                json!({"name": str_at(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
                 "state": {"waiting": {"reason": IDLE[1]}}}),
             ];
             let waits = json!({"metadata": {"uid": uid}, "status": {"phase": "Pending", "containerStatuses": containers, "startTime": now()}});
             if pod["status"]["containerStatuses"].is_null() {
-                let _ = self.api.strategic_merge(&format!("{}/status", path(pod)), &waits);
+                let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &waits);
             }
             return;
         }
         let age = known.started.elapsed();
         let (mut stage, mut taken) = (known.stage, Vec::new());
         if let Some(kueue) = real {
-            let others = ports(pod).into_keys().filter(|port| !kueue::listens(*port));
+            let others = listening_ports(pod).into_keys().filter(|port| !kueue::owns_port(*port));
             taken = self.sockets.open(uid, known.address, others);
-            stage = if kueue.ready(pod, known.address) { Stage::Ready } else { Stage::Starting };
-        } else if stage != Stage::Ready && known.next_try <= Instant::now() {
-            taken = self.sockets.open(uid, known.address, ports(pod).keys().copied());
-            stage = if !taken.is_empty() || flag(pod, "crash") {
+            stage = if kueue.is_ready(pod, known.address) {
+                PodStage::Ready
+            } else {
+                PodStage::Starting
+            };
+        } else if stage != PodStage::Ready && known.next_try <= Instant::now() {
+            taken = self.sockets.open(uid, known.address, listening_ports(pod).keys().copied());
+            stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
                 known.next_try = Instant::now() + Duration::from_secs(1);
-                Stage::Crashing
-            } else if age < seconds(pod, "start-delay").unwrap_or(Duration::from_millis(300))
-                || flag(pod, "never-ready")
+                PodStage::Crashing
+            } else if age
+                < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
+                || annotation_flag(pod, "never-ready")
                 || pod["spec"]["readinessGates"].is_array() && !gates_are_set
             {
-                Stage::Starting
+                PodStage::Starting
             } else {
-                Stage::Ready
+                PodStage::Ready
             };
         }
-        if let Some(life) = seconds(pod, "completes")
+        if let Some(life) = annotation_duration(pod, "completes")
             && age >= life
         {
             self.sockets.close(uid);
-            stage = Stage::Done;
+            stage = PodStage::Done;
         }
         // Patched only when something changed: a quiet cluster must look quiet.
         if stage != known.stage
             && self
                 .api
-                .strategic_merge(&format!("{}/status", path(pod)), &status(stage, &taken))
+                .strategic_merge(&format!("{}/status", pod_path(pod)), &status(stage, &taken))
                 .is_ok()
         {
             known.stage = stage;
@@ -365,14 +383,14 @@ impl Player {
 
     /// The worker's part where Kueue is real: once none of a ModelDeployment's group stands any
     /// more, it deletes the group's Workload, which makes Kueue let the pods go.
-    fn sweep(&self, pods: &[&Value]) {
-        if !at_work(pods, &WORKER) {
+    fn clean_up_workloads(&self, pods: &[&Value]) {
+        if !has_ready_pod(pods, &WORKER_LABELS) {
             return;
         }
         let group = |pod: &Value| {
             (
                 namespace(pod).to_owned(),
-                text(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
+                str_at(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
             )
         };
         let ordinal = |pod: &&Value| {
@@ -381,7 +399,7 @@ impl Player {
         let (standing, ending): (Vec<&Value>, Vec<&Value>) = pods
             .iter()
             .copied()
-            .filter(|pod| of_model_deployment(pod))
+            .filter(|pod| is_model_deployment_pod(pod))
             .filter(ordinal)
             .partition(|pod| !pod["metadata"]["deletionTimestamp"].is_string());
         let standing: BTreeSet<_> = standing.into_iter().map(group).collect();
@@ -397,13 +415,13 @@ impl Player {
     /// Kueue at work: while a replica is ready, and not itself on its way out, it takes its
     /// finalizer off deleted pods that have ended. A ModelDeployment's pod needs the worker as
     /// well, and a worker that knows it: an older one gives it no ordinal.
-    fn release(&self, pods: &[&Value]) {
-        if !at_work(pods, &KUEUE) {
+    fn remove_kueue_finalizers(&self, pods: &[&Value]) {
+        if !has_ready_pod(pods, &KUEUE_LABELS) {
             return;
         }
-        let worker = at_work(pods, &WORKER);
+        let worker = has_ready_pod(pods, &WORKER_LABELS);
         let swept = |pod: &Value| {
-            !of_model_deployment(pod)
+            !is_model_deployment_pod(pod)
                 || (worker
                     && pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"]
                         .is_string())
@@ -413,11 +431,11 @@ impl Player {
             // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That shows only where nothing
             // else is waited for.
             let at_once =
-                !of_model_deployment(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
+                !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
             at_once
                 || self
                     .pods
-                    .get(text(pod, "/metadata/uid"))
+                    .get(str_at(pod, "/metadata/uid"))
                     .and_then(|known| known.ending)
                     .is_some_and(|end| end <= Instant::now())
         };
@@ -428,8 +446,8 @@ impl Player {
                 let left: Vec<_> =
                     held.into_iter().filter(|finalizer| **finalizer != KUEUE_FINALIZER).collect();
                 // Refused while nobody answers Kueue's webhook; tried again next time.
-                let _ = self.api.merge(
-                    &path(pod),
+                let _ = self.api.merge_patch(
+                    &pod_path(pod),
                     &json!({"metadata": {"finalizers": left, "uid": pod["metadata"]["uid"]}}),
                 );
             }
@@ -440,7 +458,7 @@ impl Player {
 /// Whether the drivers of a pod's claims are registered on its node
 /// (`pkg/volume/csi/csi_client.go`, newCsiDriverClient). A node of which the state does not say
 /// what is registered has them all.
-fn mounts(api: &Api, pod: &Value) -> bool {
+fn can_mount_volumes(api: &Api, pod: &Value) -> bool {
     let volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
     let mut claims = volumes
         .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
@@ -449,7 +467,7 @@ fn mounts(api: &Api, pod: &Value) -> bool {
         return true;
     }
     let node =
-        api.get(&format!("/apis/storage.k8s.io/v1/csinodes/{}", text(pod, "/spec/nodeName")));
+        api.get(&format!("/apis/storage.k8s.io/v1/csinodes/{}", str_at(pod, "/spec/nodeName")));
     let Ok(node) = node else { return true };
     let registered = |driver: &Value| {
         let mut drivers = node["spec"]["drivers"].as_array().into_iter().flatten();
@@ -459,46 +477,46 @@ fn mounts(api: &Api, pod: &Value) -> bool {
         let claim = api
             .get(&format!("/api/v1/namespaces/{}/persistentvolumeclaims/{claim}", namespace(pod)));
         let volume = claim.and_then(|claim| {
-            api.get(&format!("/api/v1/persistentvolumes/{}", text(&claim, "/spec/volumeName")))
+            api.get(&format!("/api/v1/persistentvolumes/{}", str_at(&claim, "/spec/volumeName")))
         });
         volume.is_ok_and(|volume| registered(&volume["spec"]["csi"]["driver"]))
     })
 }
 
 /// Whether a ready pod with these labels is there, and not on its way out.
-fn at_work(pods: &[&Value], labels: &[(&str, &str)]) -> bool {
+fn has_ready_pod(pods: &[&Value], labels: &[(&str, &str)]) -> bool {
     pods.iter().any(|pod| {
         let own = &pod["metadata"]["labels"];
         labels.iter().all(|(key, value)| own[*key] == *value)
-            && condition(pod, "Ready")
-            && quiet::active(pod)
+            && has_condition(pod, "Ready")
+            && settling::is_active(pod)
     })
 }
 
-fn of_model_deployment(pod: &Value) -> bool {
+fn is_model_deployment_pod(pod: &Value) -> bool {
     let owners = pod["metadata"]["ownerReferences"].as_array();
     owners.into_iter().flatten().any(|owner| owner["kind"] == "ModelDeployment")
 }
 
-fn path(pod: &Value) -> String {
-    format!("/api/v1/namespaces/{}/pods/{}", namespace(pod), text(pod, "/metadata/name"))
+fn pod_path(pod: &Value) -> String {
+    format!("/api/v1/namespaces/{}/pods/{}", namespace(pod), str_at(pod, "/metadata/name"))
 }
 
-fn annotation<'a>(pod: &'a Value, name: &str) -> Option<&'a str> {
+fn test_annotation<'a>(pod: &'a Value, name: &str) -> Option<&'a str> {
     pod["metadata"]["annotations"].get(format!("test.gpustack-ha/{name}"))?.as_str()
 }
 
-fn flag(pod: &Value, name: &str) -> bool {
-    annotation(pod, name) == Some("true")
+fn annotation_flag(pod: &Value, name: &str) -> bool {
+    test_annotation(pod, name) == Some("true")
 }
 
-fn seconds(pod: &Value, name: &str) -> Option<Duration> {
-    annotation(pod, name)
+fn annotation_duration(pod: &Value, name: &str) -> Option<Duration> {
+    test_annotation(pod, name)
         .map(|value| Duration::from_secs_f64(value.parse().expect("seconds in an annotation")))
 }
 
 /// The containers that run side by side: the ordinary ones and the init containers that restart.
-fn running(pod: &Value) -> impl Iterator<Item = &Value> {
+fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
     let sidecars = pod["spec"]["initContainers"]
         .as_array()
         .into_iter()
@@ -509,7 +527,7 @@ fn running(pod: &Value) -> impl Iterator<Item = &Value> {
 
 /// The TCP ports that a pod's processes listen on, each with the container that does: those named
 /// by arguments, declared, or probed.
-fn ports(pod: &Value) -> BTreeMap<u16, &str> {
+fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
     let mut ports = BTreeMap::new();
     let strings = |value: &'_ Value| -> Vec<String> {
         value
@@ -520,16 +538,16 @@ fn ports(pod: &Value) -> BTreeMap<u16, &str> {
             .map(str::to_owned)
             .collect()
     };
-    for container in running(pod) {
+    for container in long_running_containers(pod) {
         for argument in
             strings(&container["args"]).into_iter().chain(strings(&container["command"]))
         {
-            if let Some(port) = listening(&argument) {
-                ports.entry(port).or_insert(text(container, "/name"));
+            if let Some(port) = port_in_argument(&argument) {
+                ports.entry(port).or_insert(str_at(container, "/name"));
             }
         }
     }
-    for container in running(pod) {
+    for container in long_running_containers(pod) {
         let declared = container["ports"]
             .as_array()
             .into_iter()
@@ -545,7 +563,7 @@ fn ports(pod: &Value) -> BTreeMap<u16, &str> {
                 ]
             });
         for port in declared.chain(probed).filter_map(Value::as_u64) {
-            ports.entry(u16::try_from(port).expect("a port")).or_insert(text(container, "/name"));
+            ports.entry(u16::try_from(port).expect("a port")).or_insert(str_at(container, "/name"));
         }
     }
     ports
@@ -553,27 +571,28 @@ fn ports(pod: &Value) -> BTreeMap<u16, &str> {
 
 /// The port in an argument like `--http-endpoint=localhost:29652` or
 /// `--metrics-bind-address=:8080`.
-fn listening(argument: &str) -> Option<u16> {
+fn port_in_argument(argument: &str) -> Option<u16> {
     let (host, port) = argument.split_once('=')?.1.rsplit_once(':')?;
     matches!(host, "" | "localhost" | "127.0.0.1" | "0.0.0.0" | "[::]")
         .then(|| port.parse().ok())?
 }
 
-fn status(pod: &Value, stage: Stage, address: IpAddr, host: IpAddr, taken: &[u16]) -> Value {
+fn pod_status(pod: &Value, stage: PodStage, address: IpAddr, host: IpAddr, taken: &[u16]) -> Value {
     let owned_by_job = pod["metadata"]["ownerReferences"]
         .as_array()
         .into_iter()
         .flatten()
         .any(|owner| owner["kind"] == "Job");
     let deleted = pod["metadata"]["deletionTimestamp"].is_string();
-    let failed = stage == Stage::Done && ((deleted && owned_by_job) || flag(pod, "fails"));
-    let colliding: BTreeSet<&str> = ports(pod)
+    let failed =
+        stage == PodStage::Done && ((deleted && owned_by_job) || annotation_flag(pod, "fails"));
+    let colliding: BTreeSet<&str> = listening_ports(pod)
         .into_iter()
         .filter(|(port, _)| taken.contains(port))
         .map(|(_, container)| container)
         .collect();
     let time = now();
-    let containers: Vec<Value> = running(pod)
+    let containers: Vec<Value> = long_running_containers(pod)
         .filter(|container| {
             pod["spec"]["containers"]
                 .as_array()
@@ -582,11 +601,11 @@ fn status(pod: &Value, stage: Stage, address: IpAddr, host: IpAddr, taken: &[u16
                 .any(|other| other["name"] == container["name"])
         })
         .map(|container| {
-            let crashing = stage == Stage::Crashing && (flag(pod, "crash") || colliding.contains(text(container, "/name")));
+            let crashing = stage == PodStage::Crashing && (annotation_flag(pod, "crash") || colliding.contains(str_at(container, "/name")));
             let exit = i32::from(failed) * 143;
             let state = match stage {
                 _ if crashing => json!({"waiting": {"reason": "CrashLoopBackOff", "message": "back-off restarting failed container"}}),
-                Stage::Done => {
+                PodStage::Done => {
                     json!({"terminated": {"exitCode": exit, "reason": if failed { "Error" } else { "Completed" }, "finishedAt": time}})
                 }
                 _ => json!({"running": {"startedAt": time}}),
@@ -596,12 +615,12 @@ fn status(pod: &Value, stage: Stage, address: IpAddr, host: IpAddr, taken: &[u16
             } else {
                 json!({})
             };
-            json!({"name": container["name"], "image": container["image"], "imageID": "", "ready": stage == Stage::Ready,
-                "started": !crashing && stage != Stage::Done, "restartCount": i32::from(crashing) * 3, "state": state, "lastState": last})
+            json!({"name": container["name"], "image": container["image"], "imageID": "", "ready": stage == PodStage::Ready,
+                "started": !crashing && stage != PodStage::Done, "restartCount": i32::from(crashing) * 3, "state": state, "lastState": last})
         })
         .collect();
-    let ready = if stage == Stage::Ready { "True" } else { "False" };
-    let reason = (stage != Stage::Ready).then_some("ContainersNotReady");
+    let ready = if stage == PodStage::Ready { "True" } else { "False" };
+    let reason = (stage != PodStage::Ready).then_some("ContainersNotReady");
     let conditions: Vec<Value> = [
         ("Initialized", "True", None),
         ("Ready", ready, reason),
@@ -611,8 +630,8 @@ fn status(pod: &Value, stage: Stage, address: IpAddr, host: IpAddr, taken: &[u16
     .map(|(kind, status, reason)| json!({"type": kind, "status": status, "reason": reason, "lastTransitionTime": time}))
     .collect();
     let phase = match stage {
-        Stage::Done if failed => "Failed",
-        Stage::Done => "Succeeded",
+        PodStage::Done if failed => "Failed",
+        PodStage::Done => "Succeeded",
         _ => "Running",
     };
     json!({"metadata": {"uid": pod["metadata"]["uid"]}, "status": {"phase": phase, "conditions": conditions, "containerStatuses": containers,

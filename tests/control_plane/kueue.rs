@@ -12,14 +12,14 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::api::{Api, text};
-use crate::foreign::Foreign;
+use crate::api::{Api, str_at};
 use crate::observed;
 use crate::state::{self, State};
+use crate::third_party::ThirdPartyProgram;
 
 /// The environment variable that passes the directory with the binary and the chart's templates to
 /// the namespaced child process.
-pub const FOLDER: &str = "CONTROL_PLANE_KUEUE";
+pub const KUEUE_DIR_ENV_VAR: &str = "CONTROL_PLANE_KUEUE";
 const NAMESPACE: &str = "gpustack-system";
 const SECRET: &str = "kueue-webhook-server-cert";
 const LEASE: &str = "c1f6bfd2.kueue.x-k8s.io";
@@ -27,19 +27,19 @@ const LEASE: &str = "c1f6bfd2.kueue.x-k8s.io";
 const PORTS: [u16; 3] = [HEALTH, 8443, 9443];
 const HEALTH: u16 = 8081;
 /// The chart's `terminationGracePeriodSeconds`.
-const GRACE: Duration = Duration::from_secs(10);
+const GRACE_PERIOD: Duration = Duration::from_secs(10);
 /// How long to wait without any change while Kueue may be starting.
-pub const PATIENCE: Duration = Duration::from_secs(45);
+pub const STARTUP_TIMEOUT: Duration = Duration::from_secs(45);
 
 /// Returns Kueue's directory if the state requests a real Kueue.
-pub fn wanted(state: &State) -> Option<PathBuf> {
+pub fn directory_if_requested(state: &State) -> Option<PathBuf> {
     (state.kueue == state::Kueue::Real)
-        .then(|| std::env::var_os(FOLDER).expect("the folder of Kueue").into())
+        .then(|| std::env::var_os(KUEUE_DIR_ENV_VAR).expect("the folder of Kueue").into())
 }
 
 /// Returns the directory with `kueue` and the templates, building it if needed.
-pub fn built() -> Result<PathBuf, String> {
-    let kueue = Foreign {
+pub fn ensure_built() -> Result<PathBuf, String> {
+    let kueue = ThirdPartyProgram {
         name: "kueue",
         module: "sigs.k8s.io/kueue",
         version: "v0.17.0",
@@ -49,11 +49,11 @@ pub fn built() -> Result<PathBuf, String> {
             ("charts/kueue/templates/webhook", "webhook"),
         ],
     };
-    kueue.built()
+    kueue.ensure_built()
 }
 
 /// Returns the objects from the chart that Kueue needs in order to become ready.
-pub fn objects(folder: &Path) -> Vec<Value> {
+pub fn chart_objects(folder: &Path) -> Vec<Value> {
     let mut files: Vec<PathBuf> = fs::read_dir(folder.join("crd"))
         .expect("the definitions")
         .map(|entry| entry.expect("a file").path())
@@ -62,7 +62,7 @@ pub fn objects(folder: &Path) -> Vec<Value> {
     files.push(folder.join("webhook/manifests.yaml"));
     let documents = files.iter().flat_map(|file| {
         let template = fs::read_to_string(file).expect("a template");
-        serde_saphyr::from_multiple::<Value>(&rendered(&template))
+        serde_saphyr::from_multiple::<Value>(&render_template(&template))
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()))
     });
     // The templates set a namespace on the webhook configurations, which are cluster-scoped.
@@ -75,30 +75,30 @@ pub fn objects(folder: &Path) -> Vec<Value> {
 }
 
 /// Returns whether the real Kueue or its installation replaces this object of the state.
-pub fn replaces(installed: &[Value], object: &Value) -> bool {
-    let key = observed::key(object);
+pub fn replaces_object(installed: &[Value], object: &Value) -> bool {
+    let key = observed::object_key(object);
     key == format!("Lease/{NAMESPACE}/{LEASE}")
-        || installed.iter().any(|other| observed::key(other) == key)
+        || installed.iter().any(|other| observed::object_key(other) == key)
 }
 
 /// Returns whether this is one of Kueue's pods.
-pub fn is_its(pod: &Value) -> bool {
+pub fn is_kueue_pod(pod: &Value) -> bool {
     let labels = &pod["metadata"]["labels"];
     labels["app.kubernetes.io/name"] == "kueue" && labels["control-plane"] == "controller-manager"
 }
 
 /// Returns whether the real process, rather than the harness, listens on `port`.
-pub fn listens(port: u16) -> bool {
+pub fn owns_port(port: u16) -> bool {
     PORTS.contains(&port)
 }
 
 /// Returns the selector for the namespaces that Kueue manages, as in GPUStack's values.
-fn namespaces() -> Value {
+fn managed_namespace_selector() -> Value {
     json!([{"key": "kubernetes.io/metadata.name", "operator": "NotIn", "values": ["kube-system", NAMESPACE]}])
 }
 
 /// Renders a chart template. Supports only the few Helm features that these files use.
-fn rendered(template: &str) -> String {
+fn render_template(template: &str) -> String {
     let (mut text, mut comment, mut conditions) = (String::new(), false, Vec::new());
     for line in template.lines() {
         let action = line.trim();
@@ -113,7 +113,7 @@ fn rendered(template: &str) -> String {
             conditions.pop().expect("a condition");
         } else if conditions.iter().all(|condition| *condition) {
             let line = if action.contains("managedJobsNamespaceSelector") {
-                format!("      matchExpressions: {}", namespaces())
+                format!("      matchExpressions: {}", managed_namespace_selector())
             } else if action.contains("\"kueue.labels\"") {
                 "    app.kubernetes.io/name: kueue".to_owned()
             } else {
@@ -162,8 +162,8 @@ impl Processes {
     }
 
     /// Returns whether the pod's process is ready. Starts it if it is not running.
-    pub fn ready(&mut self, pod: &Value, address: IpAddr) -> bool {
-        let (uid, name) = (text(pod, "/metadata/uid"), text(pod, "/metadata/name"));
+    pub fn is_ready(&mut self, pod: &Value, address: IpAddr) -> bool {
+        let (uid, name) = (str_at(pod, "/metadata/uid"), str_at(pod, "/metadata/name"));
         let alive =
             |process: &mut Process| process.child.try_wait().is_ok_and(|status| status.is_none());
         if !self.running.get_mut(uid).is_some_and(alive) {
@@ -187,7 +187,7 @@ impl Processes {
         let folder = self.folder.path().join(uid);
         let certificates = folder.join("certificates");
         fs::create_dir_all(&certificates).expect("a folder");
-        self.hand_over(&certificates);
+        self.write_certificates(&certificates);
         // Disable `VisibilityOnDemand`: it binds a port on all addresses, and all replicas share
         // this machine.
         let config = json!({"apiVersion": "config.kueue.x-k8s.io/v1beta2", "kind": "Configuration", "namespace": NAMESPACE,
@@ -196,7 +196,7 @@ impl Processes {
             "leaderElection": {"leaderElect": true, "resourceName": LEASE, "resourceNamespace": NAMESPACE},
             "clientConnection": {"qps": 50, "burst": 100},
             "internalCertManagement": {"enable": true, "webhookServiceName": "kueue-webhook-service", "webhookSecretName": SECRET},
-            "managedJobsNamespaceSelector": {"matchExpressions": namespaces()},
+            "managedJobsNamespaceSelector": {"matchExpressions": managed_namespace_selector()},
             "featureGates": {"VisibilityOnDemand": false},
             "integrations": {"frameworks": ["batch/job", "pod", "deployment", "statefulset"]}});
         let file = folder.join("config.yaml");
@@ -221,13 +221,13 @@ impl Processes {
     }
 
     /// Sends SIGTERM to the pod's process on the first call, and returns whether it has exited.
-    pub fn ended(&mut self, uid: &str) -> bool {
+    pub fn terminate(&mut self, uid: &str) -> bool {
         let Some(process) = self.running.get_mut(uid) else {
             return true;
         };
         let ending = *process.ending.get_or_insert_with(|| {
             let _ = Command::new("kill").args(["-TERM", &process.child.id().to_string()]).status();
-            Instant::now() + GRACE
+            Instant::now() + GRACE_PERIOD
         });
         if process.child.try_wait().is_ok_and(|status| status.is_none()) {
             if Instant::now() < ending {
@@ -247,7 +247,7 @@ impl Processes {
     }
 
     /// Copies the Secret's certificate to every process, as the kubelet does for a Secret volume.
-    pub fn certify(&mut self, api: &Api) {
+    pub fn sync_certificates(&mut self, api: &Api) {
         if self.looked.elapsed() < Duration::from_millis(500) {
             return;
         }
@@ -266,13 +266,13 @@ impl Processes {
         if certificate.is_some() && certificate != self.certificate {
             self.certificate = certificate;
             for uid in self.running.keys() {
-                self.hand_over(&self.folder.path().join(uid).join("certificates"));
+                self.write_certificates(&self.folder.path().join(uid).join("certificates"));
             }
         }
     }
 
     /// Writes the certificate files. The key goes first, because Kueue waits for the certificate.
-    fn hand_over(&self, folder: &Path) {
+    fn write_certificates(&self, folder: &Path) {
         let files = self.certificate.iter().flatten();
         for (name, content) in ["ca.crt", "tls.key", "tls.crt"].into_iter().zip(files) {
             fs::write(folder.join(name), content).expect("a certificate");

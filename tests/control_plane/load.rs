@@ -5,18 +5,18 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Map, Value, json};
 
-use crate::api::{Api, condition, namespace, text};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::kubelet::{self, Kubelets};
 use crate::kueue;
 use crate::observed;
-use crate::quiet;
+use crate::settling;
 use crate::state::{Drain, Kueue, Node, State, Step};
 use crate::volumes;
 
 /// Kinds that only make sense once the pods behind them are ready, or that must count them all;
 /// Kueue's own are as late.
-const LATE: [&str; 5] = [
+const LATE_KINDS: [&str; 5] = [
     "ResourceQuota",
     "MutatingWebhookConfiguration",
     "ValidatingWebhookConfiguration",
@@ -24,14 +24,14 @@ const LATE: [&str; 5] = [
     "Lease",
 ];
 /// Annotation of a Lease: the workload, `Kind/namespace/name`, one of whose pods holds it.
-pub const HOLDER: &str = "test.gpustack-ha/holder";
+pub const HOLDER_ANNOTATION: &str = "test.gpustack-ha/holder";
 const DEADLINE: Duration = Duration::from_secs(60);
 
 /// Creates everything, binds what the state places, lets the scheduler do the rest, and waits until
 /// nothing moves.
 pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     for (node, index) in state.nodes.iter().zip(0..) {
-        create(api, &node_object(node, index));
+        create_with_retries(api, &node_object(node, index));
     }
     let placed = state.place.keys().filter_map(|key| key.split('/').nth(1));
     let namespaces: BTreeSet<&str> = state
@@ -45,32 +45,36 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
         .objects
         .iter()
         .filter(|object| object["kind"] == "Namespace")
-        .map(|object| text(object, "/metadata/name"))
+        .map(|object| str_at(object, "/metadata/name"))
         .collect();
     for name in namespaces
         .difference(&stated)
         .filter(|name| !["default", "kube-system", "kube-public"].contains(name))
     {
-        create(api, &json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}));
+        create_with_retries(
+            api,
+            &json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}),
+        );
     }
-    for account in accounts(&state.objects[..state.included]) {
-        create(api, &account);
+    for account in missing_service_accounts(&state.objects[..state.included]) {
+        create_with_retries(api, &account);
     }
-    let installed = kueue::wanted(state).map(|folder| kueue::objects(&folder));
+    let installed =
+        kueue::directory_if_requested(state).map(|folder| kueue::chart_objects(&folder));
     for object in installed.iter().flatten() {
-        create(api, object);
+        create_with_retries(api, object);
     }
     let (late, mut early): (Vec<&Value>, Vec<&Value>) = state
         .objects
         .iter()
         .filter(|object| {
-            !installed.as_ref().is_some_and(|installed| kueue::replaces(installed, object))
+            !installed.as_ref().is_some_and(|installed| kueue::replaces_object(installed, object))
         })
         .partition(|object| {
-            LATE.iter().any(|kind| object["kind"] == *kind)
-                || text(object, "/apiVersion").starts_with("kueue.x-k8s.io/")
+            LATE_KINDS.iter().any(|kind| object["kind"] == *kind)
+                || str_at(object, "/apiVersion").starts_with("kueue.x-k8s.io/")
         });
-    early.sort_by_key(|object| match text(object, "/kind") {
+    early.sort_by_key(|object| match str_at(object, "/kind") {
         "Namespace" => 0,
         // A claim that comes before its volume waits for the controller's next look, up to 15 s.
         "CustomResourceDefinition"
@@ -81,35 +85,37 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
         _ => 2,
     });
     for object in early {
-        let mut object = trusting(cluster, owned(api, object.clone()));
+        let mut object = inject_ca_bundle(cluster, resolve_owner_uids(api, object.clone()));
         if object["kind"] != "CustomResourceDefinition" {
-            bare(&mut object);
+            strip_unread_fields(&mut object);
         }
-        create(api, &object);
+        create_with_retries(api, &object);
     }
-    place(state, api);
-    quiet::settle(api, Duration::from_secs(2), DEADLINE, || true);
+    bind_placed_pods(state, api);
+    settling::settle(api, Duration::from_secs(2), DEADLINE, || true);
     cluster.start_scheduler();
     // Until the taint that a node begins with is gone, and what the scheduler placed is ready.
-    quiet::settle(api, patience(state), DEADLINE, || stands(api));
+    settling::settle(api, settle_timeout(state), DEADLINE, || all_pods_ready(api));
     for object in late {
         // Where no pod of the workload has a node, nobody has made its lease.
-        if let Some(object) = held(state, api, trusting(cluster, object.clone())) {
-            create(api, &object);
+        if let Some(object) =
+            set_lease_holder(state, api, inject_ca_bundle(cluster, object.clone()))
+        {
+            create_with_retries(api, &object);
         }
     }
     let counted = || {
         api.list("/api/v1/resourcequotas").iter().all(|quota| quota["status"]["used"].is_object())
     };
-    quiet::settle(api, Duration::from_secs(8), DEADLINE, counted);
+    settling::settle(api, Duration::from_secs(8), DEADLINE, counted);
     let silent: Vec<&Node> = state.nodes.iter().filter(|node| node.not_ready).collect();
     if !silent.is_empty() || state.objects.iter().any(|object| object["kind"] == "APIService") {
         let available = || {
             api.list("/apis/apiregistration.k8s.io/v1/apiservices")
                 .iter()
-                .all(|service| condition(service, "Available"))
+                .all(|service| has_condition(service, "Available"))
         };
-        quiet::settle(api, Duration::from_secs(8), DEADLINE, available);
+        settling::settle(api, Duration::from_secs(8), DEADLINE, available);
     }
 }
 
@@ -121,13 +127,13 @@ pub fn run_steps<'a>(
     kubelets: &Kubelets,
 ) -> &'a Drain {
     for node in state.nodes.iter().filter(|node| node.not_ready) {
-        kubelets.silence(api, &node.name);
+        kubelets.make_unresponsive(api, &node.name);
     }
     let Some((Step::Drain(drain), before)) = state.steps.split_last() else {
         panic!("the last step must be `drain`")
     };
     for step in before {
-        for arguments in commands(step) {
+        for arguments in step_commands(step) {
             let output = cluster.run_kubectl(&arguments);
             let words = format!(
                 "{}{}",
@@ -137,48 +143,51 @@ pub fn run_steps<'a>(
             println!("kubectl {}:\n{words}", arguments.join(" "));
         }
         match step {
-            Step::Apply(objects) => {
-                objects.iter().for_each(|object| apply(api, &owned(api, object.clone())))
-            }
+            Step::Apply(objects) => objects
+                .iter()
+                .for_each(|object| apply(api, &resolve_owner_uids(api, object.clone()))),
             Step::Scale(counts) => counts.iter().for_each(|(key, count)| scale(api, key, *count)),
-            Step::Trim => trim(api),
+            Step::Trim => scale_down_to_scheduled(api),
             Step::Settle(seconds) => {
-                quiet::settle(api, Duration::from_secs(*seconds), DEADLINE, || false);
+                settling::settle(api, Duration::from_secs(*seconds), DEADLINE, || false);
             }
             _ => {}
         }
         if state.kueue == Kueue::Real {
-            quiet::settle(api, patience(state), DEADLINE, || stands(api));
+            settling::settle(api, settle_timeout(state), DEADLINE, || all_pods_ready(api));
         }
     }
     let silent = |pod: &Value| {
-        state.nodes.iter().any(|node| node.not_ready && node.name == text(pod, "/spec/nodeName"))
+        state.nodes.iter().any(|node| node.not_ready && node.name == str_at(pod, "/spec/nodeName"))
     };
     if !before.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
         // The node controller looks every 5 s for nodes whose pods are not Ready any more.
-        quiet::settle(api, Duration::from_secs(8), DEADLINE, || {
-            !api.watched("/api/v1/pods").iter().any(|pod| silent(pod) && condition(pod, "Ready"))
-                && stands(api)
+        settling::settle(api, Duration::from_secs(8), DEADLINE, || {
+            !api.list_cached("/api/v1/pods")
+                .iter()
+                .any(|pod| silent(pod) && has_condition(pod, "Ready"))
+                && all_pods_ready(api)
         });
     }
     drain
 }
 
 /// How long nothing may change before the steps, until nothing will.
-fn patience(state: &State) -> Duration {
+fn settle_timeout(state: &State) -> Duration {
     match state.kueue {
-        Kueue::Real => kueue::PATIENCE,
+        Kueue::Real => kueue::STARTUP_TIMEOUT,
         Kueue::Played => Duration::from_secs(8),
     }
 }
 
 /// Whether every pod that is wanted is there and ready.
-fn stands(api: &Api) -> bool {
-    let waiting = |pod: &Value| quiet::active(pod) && !condition(pod, "Ready");
-    !api.watched("/api/v1/pods").iter().any(|pod| waiting(pod)) && quiet::missing(api).is_empty()
+fn all_pods_ready(api: &Api) -> bool {
+    let waiting = |pod: &Value| settling::is_active(pod) && !has_condition(pod, "Ready");
+    !api.list_cached("/api/v1/pods").iter().any(|pod| waiting(pod))
+        && settling::missing_pods(api).is_empty()
 }
 
-fn commands(step: &Step) -> Vec<Vec<String>> {
+fn step_commands(step: &Step) -> Vec<Vec<String>> {
     let on = |verb: &[&str], key: &str, rest: &[String]| {
         let mut parts = key.splitn(3, '/');
         let (kind, namespace, name) = (
@@ -221,19 +230,19 @@ fn scale(api: &Api, key: &str, replicas: u32) {
     let (kind, namespace, name) = (parts.next(), parts.next(), parts.next().unwrap_or_default());
     let workload =
         json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"namespace": namespace}});
-    let path = api.collection(&workload).expect("a kind with a scale");
-    api.merge(&format!("{path}/{name}/scale"), &json!({"spec": {"replicas": replicas}}))
+    let path = api.collection_path(&workload).expect("a kind with a scale");
+    api.merge_patch(&format!("{path}/{name}/scale"), &json!({"spec": {"replicas": replicas}}))
         .unwrap_or_else(|refusal| panic!("{key} cannot be scaled: {refusal:?}"));
 }
 
 /// Scales workloads with a pod that waits for a node down to those of their pods that have one.
-fn trim(api: &Api) {
-    quiet::settle(api, Duration::from_secs(4), DEADLINE, || stands(api));
+fn scale_down_to_scheduled(api: &Api) {
+    settling::settle(api, Duration::from_secs(4), DEADLINE, || all_pods_ready(api));
     let (pods, sets) = (api.list("/api/v1/pods"), api.list("/apis/apps/v1/replicasets"));
     let mut counts: BTreeMap<String, [u32; 2]> = BTreeMap::new();
-    for pod in pods.iter().filter(|pod| quiet::active(pod)) {
-        let waits = text(pod, "/spec/nodeName").is_empty();
-        counts.entry(observed::owner(pod, &sets)).or_default()[usize::from(waits)] += 1;
+    for pod in pods.iter().filter(|pod| settling::is_active(pod)) {
+        let waits = str_at(pod, "/spec/nodeName").is_empty();
+        counts.entry(observed::workload_key(pod, &sets)).or_default()[usize::from(waits)] += 1;
     }
     for (key, [placed, _]) in counts.iter().filter(|(_, [_, waiting])| *waiting > 0) {
         scale(api, key, *placed);
@@ -255,8 +264,9 @@ fn node_object(node: &Node, index: u8) -> Value {
     ]);
     room.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
     let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "reason": "Kubelet", "message": "", "lastTransitionTime": kubelet::now(), "lastHeartbeatTime": kubelet::now()});
-    let attaches = labels.contains_key(volumes::ATTACHES);
-    let annotations = BTreeMap::from_iter(attaches.then_some((volumes::MANAGED, "true")));
+    let attaches = labels.contains_key(volumes::ATTACH_LABEL);
+    let annotations =
+        BTreeMap::from_iter(attaches.then_some((volumes::MANAGED_ATTACH_ANNOTATION, "true")));
     json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node.name, "labels": labels, "annotations": annotations}, "spec": {"taints": node.taints},
         "status": {"capacity": room, "allocatable": room,
             "addresses": [{"type": "InternalIP", "address": kubelet::node_address(index)}, {"type": "Hostname", "address": node.name}],
@@ -266,7 +276,7 @@ fn node_object(node: &Node, index: u8) -> Value {
 }
 
 /// Fills in the uids of owners: the real one if the owner is there, else one of nobody.
-fn owned(api: &Api, mut object: Value) -> Value {
+fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
     let space = namespace(&object).to_owned();
     for owner in object["metadata"]["ownerReferences"].as_array_mut().into_iter().flatten() {
         if owner["uid"].is_string() {
@@ -275,8 +285,8 @@ fn owned(api: &Api, mut object: Value) -> Value {
         let mut stub = owner.clone();
         stub["metadata"] = json!({"namespace": space});
         let found = api
-            .collection(&stub)
-            .and_then(|path| api.get(&format!("{path}/{}", text(owner, "/name"))));
+            .collection_path(&stub)
+            .and_then(|path| api.get(&format!("{path}/{}", str_at(owner, "/name"))));
         owner["uid"] = found.map_or(json!("00000000-0000-4000-8000-000000000000"), |found| {
             found["metadata"]["uid"].clone()
         });
@@ -285,7 +295,7 @@ fn owned(api: &Api, mut object: Value) -> Value {
 }
 
 /// Puts the test's authority wherever the object names a CA for a Service.
-fn trusting(cluster: &Cluster, mut object: Value) -> Value {
+fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     let bundle = cluster.ca_bundle();
     for webhook in object["webhooks"].as_array_mut().into_iter().flatten() {
         webhook["clientConfig"]["caBundle"] = bundle.clone();
@@ -303,96 +313,97 @@ fn trusting(cluster: &Cluster, mut object: Value) -> Value {
 }
 
 /// How far ahead a lease is renewed.
-const AHEAD: jiff::SignedDuration = jiff::SignedDuration::from_secs(30);
+const LEASE_RENEWAL_LEAD: jiff::SignedDuration = jiff::SignedDuration::from_secs(30);
 
 /// Writes who holds a Lease that names its workload: the pod on the node that the state gives the
 /// lease, else on the first node that has one. `{pod}` and `{node}` in the holder are that pod's;
 /// `None` if there is none.
-fn held(state: &State, api: &Api, mut object: Value) -> Option<Value> {
+fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value> {
     let workload = object["metadata"]["annotations"]
         .as_object_mut()
-        .and_then(|annotations| annotations.remove(HOLDER));
+        .and_then(|annotations| annotations.remove(HOLDER_ANNOTATION));
     let Some(workload) = workload else {
         return Some(object);
     };
-    let stated = state.leases.get(text(&object, "/metadata/name"));
+    let stated = state.leases.get(str_at(&object, "/metadata/name"));
     let (pods, sets) = (api.list("/api/v1/pods"), api.list("/apis/apps/v1/replicasets"));
     let nodes = state.nodes.iter().map(|node| &node.name);
     let holder =
         nodes.filter(|node| stated.is_none_or(|stated| stated == *node)).find_map(|node| {
             pods.iter().find(|pod| {
-                text(pod, "/spec/nodeName") == node
-                    && quiet::active(pod)
-                    && workload == observed::owner(pod, &sets)
+                str_at(pod, "/spec/nodeName") == node
+                    && settling::is_active(pod)
+                    && workload == observed::workload_key(pod, &sets)
             })
         })?;
     let spec = &mut object["spec"];
-    let identity = text(spec, "/holderIdentity")
-        .replace("{pod}", text(holder, "/metadata/name"))
-        .replace("{node}", text(holder, "/spec/nodeName"));
+    let identity = str_at(spec, "/holderIdentity")
+        .replace("{pod}", str_at(holder, "/metadata/name"))
+        .replace("{node}", str_at(holder, "/spec/nodeName"));
     spec["holderIdentity"] = json!(identity);
-    spec["acquireTime"] = written(jiff::Timestamp::now());
-    spec["renewTime"] = ahead();
+    spec["acquireTime"] = format_micro_time(jiff::Timestamp::now());
+    spec["renewTime"] = future_renew_time();
     Some(object)
 }
 
 /// When a lease was renewed: nobody does it again until the preflight has read it, which takes a
 /// while on a busy machine.
-pub fn ahead() -> Value {
-    written(jiff::Timestamp::now() + AHEAD)
+pub fn future_renew_time() -> Value {
+    format_micro_time(jiff::Timestamp::now() + LEASE_RENEWAL_LEAD)
 }
 
-fn written(time: jiff::Timestamp) -> Value {
+fn format_micro_time(time: jiff::Timestamp) -> Value {
     json!(time.strftime("%Y-%m-%dT%H:%M:%S.%6fZ").to_string())
 }
 
 /// The ServiceAccounts that the pod templates of included files name and that the files do not
 /// hold.
-fn accounts(objects: &[Value]) -> Vec<Value> {
+fn missing_service_accounts(objects: &[Value]) -> Vec<Value> {
     let named: BTreeSet<(&str, &str)> = objects
         .iter()
-        .map(|object| (namespace(object), text(object, "/spec/template/spec/serviceAccountName")))
+        .map(|object| (namespace(object), str_at(object, "/spec/template/spec/serviceAccountName")))
         .filter(|(_, name)| !name.is_empty())
         .collect();
     let account = |(namespace, name)| json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": name, "namespace": namespace}});
-    let held: BTreeSet<String> = objects.iter().map(observed::key).collect();
+    let held: BTreeSet<String> = objects.iter().map(observed::object_key).collect();
     named
         .into_iter()
         .map(account)
-        .filter(|account| !held.contains(&observed::key(account)))
+        .filter(|account| !held.contains(&observed::object_key(account)))
         .collect()
 }
 
 /// Takes out what no rule reads and a rendered chart may state in a way that the API refuses:
 /// `value: 19e5` without quotes is a number.
-pub fn bare(value: &mut Value) {
+pub fn strip_unread_fields(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|field, value| {
                 !(field == "mountPropagation" || (field == "env" && value.is_array()))
             });
-            fields.values_mut().for_each(bare);
+            fields.values_mut().for_each(strip_unread_fields);
         }
-        Value::Array(items) => items.iter_mut().for_each(bare),
+        Value::Array(items) => items.iter_mut().for_each(strip_unread_fields),
         _ => {}
     }
 }
 
 /// Creates an object, or changes the one of its name.
 pub fn apply(api: &Api, object: &Value) {
-    let path =
-        api.collection(object).map(|path| format!("{path}/{}", text(object, "/metadata/name")));
+    let path = api
+        .collection_path(object)
+        .map(|path| format!("{path}/{}", str_at(object, "/metadata/name")));
     match path.ok().filter(|path| api.get(path).is_ok()) {
-        Some(path) => _ = api.merge(&path, object).expect("a change that is allowed"),
-        None => create(api, object),
+        Some(path) => _ = api.merge_patch(&path, object).expect("a change that is allowed"),
+        None => create_with_retries(api, object),
     }
 }
 
 /// Creates an object, again and again while what it needs is still being made.
-fn create(api: &Api, object: &Value) {
+fn create_with_retries(api: &Api, object: &Value) {
     let start = Instant::now();
     loop {
-        let refusal = match api.collection(object).and_then(|path| api.post(&path, object)) {
+        let refusal = match api.collection_path(object).and_then(|path| api.post(&path, object)) {
             Ok(_) => return,
             Err(refusal) => refusal,
         };
@@ -403,7 +414,7 @@ fn create(api: &Api, object: &Value) {
         assert!(
             passing && start.elapsed() < Duration::from_secs(20),
             "{} is refused: {} {}",
-            observed::key(object),
+            observed::object_key(object),
             refusal.code,
             refusal.message
         );
@@ -412,7 +423,7 @@ fn create(api: &Api, object: &Value) {
 }
 
 /// Binds pods to the nodes that the state gives their workload, as they appear.
-fn place(state: &State, api: &Api) {
+fn bind_placed_pods(state: &State, api: &Api) {
     let mut left: BTreeMap<&str, Vec<&str>> = state
         .place
         .iter()
@@ -423,13 +434,13 @@ fn place(state: &State, api: &Api) {
         assert!(start.elapsed() < DEADLINE, "no pods appear for {left:?}");
         let sets = api.list("/apis/apps/v1/replicasets");
         let mut pods = api.list("/api/v1/pods");
-        pods.sort_by_key(|pod| text(pod, "/metadata/name").to_owned());
-        for pod in pods.iter().filter(|pod| text(pod, "/spec/nodeName").is_empty()) {
-            let Some(nodes) = left.get_mut(observed::owner(pod, &sets).as_str()) else {
+        pods.sort_by_key(|pod| str_at(pod, "/metadata/name").to_owned());
+        for pod in pods.iter().filter(|pod| str_at(pod, "/spec/nodeName").is_empty()) {
+            let Some(nodes) = left.get_mut(observed::workload_key(pod, &sets).as_str()) else {
                 continue;
             };
             let Some(node) = nodes.pop() else { continue };
-            let name = text(pod, "/metadata/name");
+            let name = str_at(pod, "/metadata/name");
             let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"apiVersion": "v1", "kind": "Node", "name": node}});
             // Read from a cache, the pod may be bound already: then the node is still to be used.
             if api

@@ -2,10 +2,10 @@
 //! `README.md` in this directory.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod accuracy;
 mod advice;
 mod api;
 mod authority;
-mod changes;
 mod cluster;
 mod compare;
 mod components;
@@ -13,37 +13,37 @@ mod connection;
 mod drainers;
 mod dry_runs;
 mod durations;
-mod foreign;
 mod gpustack;
+mod harness;
 mod in_cluster;
 mod interrupted;
 mod kubelet;
 mod kueue;
 mod load;
 mod maintenance;
-mod mirror;
 mod network;
 mod node_failure;
 mod observed;
 mod outcome;
 mod plan;
 mod preflight;
-mod quiet;
 mod random;
+mod rbac;
 mod real_drainers;
 mod reality;
 mod record;
-mod rights;
 mod rollouts;
-mod scene;
 mod selftest;
+mod settling;
 mod sockets;
 mod state;
-mod table;
 mod terminal;
+mod third_party;
 mod viewer;
 mod views;
 mod volumes;
+mod watch_cache;
+mod what_if;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -55,43 +55,45 @@ use crate::outcome::{Outcome, Problems};
 
 /// The environment variable that passes the state file to the namespaced child process. It is unset
 /// in the process that the user starts.
-const PLAY: &str = "CONTROL_PLANE_STATE";
+const STATE_ENV_VAR: &str = "CONTROL_PLANE_STATE";
 /// The environment variable that passes the directory of the control-plane binaries.
-const COMPONENTS: &str = "CONTROL_PLANE_COMPONENTS";
+const COMPONENTS_ENV_VAR: &str = "CONTROL_PLANE_COMPONENTS";
 /// The environment variable that names the file for the child's detailed result. It is unset if
 /// only the exit code matters.
-const RESULT: &str = "CONTROL_PLANE_RESULT";
+const RESULT_ENV_VAR: &str = "CONTROL_PLANE_RESULT";
 
 fn main() {
-    if let (Some(file), Some(components)) = (std::env::var_os(PLAY), std::env::var_os(COMPONENTS)) {
-        network::prepare();
-        play(Path::new(&file), Path::new(&components)).exit();
+    if let (Some(file), Some(components)) =
+        (std::env::var_os(STATE_ENV_VAR), std::env::var_os(COMPONENTS_ENV_VAR))
+    {
+        network::route_to_loopback();
+        run_state(Path::new(&file), Path::new(&components)).exit();
     }
     for (variable, play) in [
-        (rights::RIGHTS, rights::play as fn(&Path, &Path) -> Vec<String>),
-        (maintenance::MAINTENANCE, maintenance::play),
-        (interrupted::INTERRUPTED, interrupted::play),
-        (connection::CONNECTION, connection::play),
-        (changes::CHANGES, changes::play),
+        (rbac::RBAC_ENV_VAR, rbac::run_trial as fn(&Path, &Path) -> Vec<String>),
+        (maintenance::MAINTENANCE_ENV_VAR, maintenance::run_trial),
+        (interrupted::INTERRUPTED_ENV_VAR, interrupted::run_trial),
+        (connection::CONNECTION_ENV_VAR, connection::run_trial),
+        (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS, rollouts::play),
-        (dry_runs::DRY_RUNS, dry_runs::play),
+        (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS, durations::play),
-        (in_cluster::IN_CLUSTER, in_cluster::play),
-        (node_failure::NODE_FAILURE, node_failure::play),
-        (plan::PLAN, plan::play),
-        (advice::ADVICE, advice::play),
-        (drainers::DRAINER, drainers::play),
-        (real_drainers::REAL, real_drainers::play),
+        (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
+        (node_failure::NODE_FAILURE_ENV_VAR, node_failure::run_trial),
+        (plan::PLAN_ENV_VAR, plan::run_trial),
+        (advice::ADVICE_ENV_VAR, advice::run_trial),
+        (drainers::DRAINER_ENV_VAR, drainers::run_trial),
+        (real_drainers::CASE_ENV_VAR, real_drainers::run_trial),
     ] {
         if let (Some(file), Some(components)) =
-            (std::env::var_os(variable), std::env::var_os(COMPONENTS))
+            (std::env::var_os(variable), std::env::var_os(COMPONENTS_ENV_VAR))
         {
-            network::prepare();
-            Problems::of_plugin(play(Path::new(&file), Path::new(&components))).exit();
+            network::route_to_loopback();
+            Problems::from_plugin(play(Path::new(&file), Path::new(&components))).exit();
         }
     }
     if let Ok(files) = std::env::var("TABLE") {
-        table::Rows::read(&files).print();
+        accuracy::Results::read(&files).print();
         return;
     }
     let mut arguments = Arguments::from_args();
@@ -100,9 +102,9 @@ fn main() {
     arguments.test_threads.get_or_insert((3 * cores).min(8));
     let states = state_files().into_iter().map(|file| {
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Trial::test(name, move || trial(&file))
+        Trial::test(name, move || state_trial(&file))
     });
-    let rows = table::Rows::default();
+    let rows = accuracy::Results::default();
     let random = random::seeds().into_iter().map(|seed| {
         let rows = rows.clone();
         Trial::test(format!("random-{seed}"), move || random_trial(seed, &rows))
@@ -112,9 +114,9 @@ fn main() {
         .chain([random::selftest(), outcome::selftest()])
         .chain(node_failure::trials())
         .chain([durations::trial()])
-        .chain(rights::trials())
+        .chain(rbac::trials())
         .chain([maintenance::trial(), interrupted::trial(), connection::trial()])
-        .chain([changes::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
+        .chain([what_if::trial(), dry_runs::trial(), in_cluster::trial(), plan::trial()])
         .chain(advice::trials())
         .chain(rollouts::trials())
         .chain(drainers::trials())
@@ -125,7 +127,7 @@ fn main() {
         rows.print();
     }
     node_failure::print_totals();
-    if !viewer::holds() {
+    if !viewer::meets_target() {
         std::process::exit(1);
     }
     conclusion.exit();
@@ -138,7 +140,7 @@ fn state_files() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let everything = given.is_some() || std::env::var_os("ALL").is_some_and(|value| value == "1");
     let folder = given.unwrap_or_else(|| root.join("tests/control_plane/states"));
-    let core = core(root);
+    let core = core_states(root);
     let recorded = |path: &Path| {
         let name = path.file_name().unwrap_or_default();
         root.join("tests/clusters/recorded").join(name).is_file()
@@ -159,7 +161,7 @@ fn state_files() -> Vec<PathBuf> {
 
 /// Returns the core set: for each source file in `docs/rules.md`, the first state that shows one of
 /// its rules.
-fn core(root: &Path) -> BTreeSet<String> {
+fn core_states(root: &Path) -> BTreeSet<String> {
     let table = fs::read_to_string(root.join("docs/rules.md")).expect("the table of rules");
     let mut shown: BTreeMap<String, String> = BTreeMap::new();
     for line in table.lines() {
@@ -176,7 +178,7 @@ fn core(root: &Path) -> BTreeSet<String> {
 
 /// Runs a state in its own process and namespaces, and returns whether it passed and its output. A
 /// harness failure is retried once, except with `SEEDS`, whose results are counted.
-fn play_apart(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
+fn run_state_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
     let attempt = || network::run_isolated(environment);
     let report = |output: &str| {
         let name = environment[0].1.file_stem().unwrap_or_default().to_string_lossy();
@@ -195,17 +197,17 @@ fn play_apart(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
 }
 
 /// Runs one state, and reports its output if it fails.
-fn trial(file: &Path) -> Result<(), Failed> {
-    let components = components::built()?;
+fn state_trial(file: &Path) -> Result<(), Failed> {
+    let components = components::ensure_built()?;
     let kueue = match state::State::read(file).kueue {
-        state::Kueue::Real => Some(kueue::built()?),
+        state::Kueue::Real => Some(kueue::ensure_built()?),
         state::Kueue::Played => None,
     };
-    let environment = [(PLAY, file), (COMPONENTS, &components)];
-    let kueue = kueue.iter().map(|folder| (kueue::FOLDER, folder.as_path()));
+    let environment = [(STATE_ENV_VAR, file), (COMPONENTS_ENV_VAR, &components)];
+    let kueue = kueue.iter().map(|folder| (kueue::KUEUE_DIR_ENV_VAR, folder.as_path()));
     let environment: Vec<(&str, &Path)> = environment.into_iter().chain(kueue).collect();
-    let (passed, output) = play_apart(&environment)?;
-    viewer::count(&output);
+    let (passed, output) = run_state_isolated(&environment)?;
+    viewer::update_counters(&output);
     if observe_only() || std::env::var_os("VERBOSE").is_some() {
         println!("{output}");
     }
@@ -214,14 +216,17 @@ fn trial(file: &Path) -> Result<(), Failed> {
 
 /// Runs the state generated from `seed`. Its file and its result are kept in `target/random/`
 /// unless the prediction was right.
-fn random_trial(seed: u64, rows: &table::Rows) -> Result<(), Failed> {
-    let components = components::built()?;
-    let file = random::write(seed);
+fn random_trial(seed: u64, rows: &accuracy::Results) -> Result<(), Failed> {
+    let components = components::ensure_built()?;
+    let file = random::write_state(seed);
     let result = file.with_extension("json");
     let _ = fs::remove_file(&result);
-    let (passed, output) =
-        play_apart(&[(PLAY, &file), (COMPONENTS, &components), (RESULT, &result)])?;
-    viewer::count(&output);
+    let (passed, output) = run_state_isolated(&[
+        (STATE_ENV_VAR, &file),
+        (COMPONENTS_ENV_VAR, &components),
+        (RESULT_ENV_VAR, &result),
+    ])?;
+    viewer::update_counters(&output);
     let notable = rows.add(seed, &result);
     if passed && (observe_only() || !notable) {
         let _ = fs::remove_file(file);
@@ -238,7 +243,7 @@ fn observe_only() -> bool {
 }
 
 /// Starts a cluster, loads the state, predicts, drains, and returns every disagreement.
-fn play(file: &Path, components: &Path) -> Problems {
+fn run_state(file: &Path, components: &Path) -> Problems {
     let clock = std::time::Instant::now();
     let say = |what: &str| println!("{:6.1}s {what}", clock.elapsed().as_secs_f64());
     let state = state::State::read(file);
@@ -253,12 +258,14 @@ fn play(file: &Path, components: &Path) -> Problems {
     let drain = load::run_steps(&state, &api, &cluster, &kubelets);
     say("steps before the drain done");
 
-    let dry_run = std::env::var_os(RESULT).map(|_| reality::dry_run(&cluster, drain));
+    let dry_run =
+        std::env::var_os(RESULT_ENV_VAR).map(|_| reality::dry_run_succeeds(&cluster, drain));
     let captured = record::capture(&cluster);
     let predicted = (!observe_only()).then(|| preflight::run(&cluster, drain, &captured));
     // Random states also run with `--dry-run=server`, and that result is compared too.
-    let asked = std::env::var_os(RESULT).map(|_| preflight::ask_server(&cluster, drain));
-    let viewer = (!observe_only()).then(|| viewer::ask(&cluster, drain));
+    let asked = std::env::var_os(RESULT_ENV_VAR)
+        .map(|_| preflight::run_with_server_dry_run(&cluster, drain));
+    let viewer = (!observe_only()).then(|| viewer::run_preflight(&cluster, drain));
     let viewed = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));
     let watch = (!observe_only()).then(|| views::Watch::begin(&cluster));
     let reality = reality::observe(&cluster, &api, &state, drain);
@@ -267,18 +274,18 @@ fn play(file: &Path, components: &Path) -> Problems {
 
     let stated = Some(&state.expect).filter(|expect| !expect.verdict.is_empty());
     // This compares the drain with the state's file, and does not involve the plugin.
-    let harness = stated.map_or_else(Vec::new, |expect| compare::happened(expect, &reality));
+    let harness = stated.map_or_else(Vec::new, |expect| compare::check_reality(expect, &reality));
     let mut problems = viewed.unwrap_or_default();
     problems.extend(watch.and_then(|watch| watch.end(&cluster).err()));
     if let Some(predicted) = &predicted {
         match predicted {
             Ok(document) => {
                 if let Some(expect) = stated {
-                    problems.extend(compare::expected(expect, document));
+                    problems.extend(compare::check_expectations(expect, document));
                 }
                 problems.extend(compare::compare(document, &reality));
                 match &viewer {
-                    Some(Ok(answer)) => viewer::judge(answer, document, &reality),
+                    Some(Ok(answer)) => viewer::check_result(answer, document, &reality),
                     Some(Err(problem)) => problems.push(problem.clone()),
                     None => {}
                 }
@@ -298,21 +305,22 @@ fn play(file: &Path, components: &Path) -> Problems {
         && problems.is_empty()
         && let Some(Ok(document)) = &predicted
     {
-        problems.extend(gpustack::try_way_out(components, &api, document));
+        problems.extend(gpustack::follow_advice_and_reboot(components, &api, document));
         say("the printed way out tried");
     }
     if std::env::var_os("RECORD").is_some() {
-        record::write(file, &captured, &reality);
+        record::write_recording(file, &captured, &reality);
     }
-    if let Some(result) = std::env::var_os(RESULT) {
-        record::keep(file, &captured);
+    if let Some(result) = std::env::var_os(RESULT_ENV_VAR) {
+        record::keep_capture(file, &captured);
         let document = predicted.as_ref().and_then(|predicted| predicted.as_ref().ok());
         let all = [harness.as_slice(), &problems].concat();
-        let found = table::Found::new(document, reality, &all, dry_run.unwrap_or_default());
+        let found =
+            accuracy::TrialResult::new(document, reality, &all, dry_run.unwrap_or_default());
         fs::write(result, serde_json::to_string_pretty(&found).expect("JSON")).expect("the result");
     }
     if !problems.is_empty() || !harness.is_empty() {
-        println!("{}", cluster.logs());
+        println!("{}", cluster.log_tails());
     }
     kubelets.stop();
     Problems { plugin: problems, harness }

@@ -12,59 +12,59 @@ use std::time::{Duration, Instant};
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, condition, text};
+use crate::api::{Api, has_condition, str_at};
 use crate::cluster::Cluster;
-use crate::connection::{join, listen};
-use crate::scene::{self, Scene};
-use crate::{load, quiet};
+use crate::connection::{listen, relay};
+use crate::harness::{self, Harness};
+use crate::{load, settling};
 
 /// The environment variable that passes the state file to the namespaced child process.
-pub const MAINTENANCE: &str = "CONTROL_PLANE_MAINTENANCE";
+pub const MAINTENANCE_ENV_VAR: &str = "CONTROL_PLANE_MAINTENANCE";
 
 const STATE: &str = "tests/control_plane/states/ha-four-nodes.yaml";
 const LEASE: &str =
     "/apis/coordination.k8s.io/v1/namespaces/gpustack-system/leases/worker.gpustack.ai";
 
 /// How long a drain may take to begin.
-const PATIENCE: Duration = Duration::from_secs(30);
+const START_TIMEOUT: Duration = Duration::from_secs(30);
 
 pub fn trial() -> Trial {
-    scene::trial("maintenance", MAINTENANCE, STATE)
+    harness::trial("maintenance", MAINTENANCE_ENV_VAR, STATE)
 }
 
 /// Runs the commands in sequence and returns the problems found.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, api, .. } = scene;
-        let play = Play { cluster, components, api };
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, api, .. } = scene;
+        let play = MaintenanceTrial { cluster, components, api };
         let mut problems = Vec::new();
         let (over, gap) = (AtomicBool::new(false), AtomicU64::new(2));
         std::thread::scope(|scope| {
-            scope.spawn(|| elect(&Api::new(&play.cluster.kubeconfig), &over, &gap));
-            play.drill(&gap, &mut problems);
-            play.drain(&mut problems);
-            play.writes(&mut problems);
+            scope.spawn(|| simulate_election(&Api::new(&play.cluster.kubeconfig), &over, &gap));
+            play.test_drill(&gap, &mut problems);
+            play.test_drain(&mut problems);
+            play.check_audit_log(&mut problems);
             over.store(true, Ordering::Relaxed);
         });
-        play.stops(&mut problems);
+        play.test_stopped_drain(&mut problems);
         problems
     })
 }
 
-struct Play<'a> {
+struct MaintenanceTrial<'a> {
     cluster: &'a Cluster,
     components: &'a Path,
     api: &'a Api,
 }
 
-struct Answer {
+struct CommandResult {
     exit: Option<i32>,
     document: Value,
     errors: String,
 }
 
-impl Answer {
-    fn of(words: &[&str], output: &Output) -> Self {
+impl CommandResult {
+    fn from_output(words: &[&str], output: &Output) -> Self {
         let answer = Self {
             exit: output.status.code(),
             document: serde_json::from_slice(&output.stdout).unwrap_or_default(),
@@ -75,7 +75,7 @@ impl Answer {
     }
 }
 
-impl Play<'_> {
+impl MaintenanceTrial<'_> {
     fn command(&self, words: &[&str]) -> Command {
         let path = std::env::var("PATH").unwrap_or_default();
         // Reset the signal handlers: a shell's background jobs ignore Ctrl-C, and so do their
@@ -91,27 +91,29 @@ impl Play<'_> {
         command
     }
 
-    fn run(&self, words: &[&str]) -> Answer {
-        Answer::of(words, &self.command(words).output().expect("the binary"))
+    fn run(&self, words: &[&str]) -> CommandResult {
+        CommandResult::from_output(words, &self.command(words).output().expect("the binary"))
     }
 
-    fn settled(&self) {
+    fn wait_until_settled(&self) {
         let led = || {
-            self.api.get(LEASE).is_ok_and(|lease| !text(&lease, "/spec/holderIdentity").is_empty())
+            self.api
+                .get(LEASE)
+                .is_ok_and(|lease| !str_at(&lease, "/spec/holderIdentity").is_empty())
         };
-        quiet::settle(self.api, Duration::from_secs(8), Duration::from_secs(60), || {
-            led() && quiet::missing(self.api).is_empty()
+        settling::settle(self.api, Duration::from_secs(8), Duration::from_secs(60), || {
+            led() && settling::missing_pods(self.api).is_empty()
         });
     }
 
-    fn cordoned(&self, node: &str) -> bool {
+    fn is_cordoned(&self, node: &str) -> bool {
         let node = self.api.get(&format!("/api/v1/nodes/{node}")).expect("a node");
         node["spec"]["unschedulable"] == true
     }
 
     /// Checks that a drill drains the leader's node, measures the gap until another replica takes
     /// over, and uncordons the node.
-    fn drill(&self, gap: &AtomicU64, problems: &mut Vec<String>) {
+    fn test_drill(&self, gap: &AtomicU64, problems: &mut Vec<String>) {
         let asked = self.run(&["failover-drill"]);
         if asked.exit != Some(2) || !asked.errors.contains("--yes") {
             problems.push(format!("a drill without a terminal: exit {:?}", asked.exit));
@@ -119,20 +121,20 @@ impl Play<'_> {
         for seconds in [0, 1, 5, 20] {
             gap.store(seconds, Ordering::Relaxed);
             let before = self.api.get(LEASE).expect("the lease");
-            let leader = text(&before, "/spec/holderIdentity").to_owned();
+            let leader = str_at(&before, "/spec/holderIdentity").to_owned();
             let pod = leader.split('_').next().unwrap_or_default();
             let pod = self
                 .api
                 .get(&format!("/api/v1/namespaces/gpustack-system/pods/{pod}"))
                 .expect("the leader");
-            let node = text(&pod, "/spec/nodeName");
+            let node = str_at(&pod, "/spec/nodeName");
             let answer = self.run(&["failover-drill", "--yes"]);
             let after = self.api.get(LEASE).expect("the lease");
             let report = &answer.document;
             let wanted = json!({"node": node, "outcome": "passed", "because": null, "released": true, "uncordoned": true,
                 "from": leader, "to": after["spec"]["holderIdentity"]});
             let what = format!("a drill with a gap of {seconds} s");
-            differences(&what, report, &wanted, problems);
+            check_fields(&what, report, &wanted, problems);
             let found = report["withoutLeaderSeconds"].as_f64().unwrap_or(-1.0);
             let meant = f64::from(u32::try_from(seconds).expect("a small number"));
             if answer.exit != Some(0) || (found - meant).abs() > 2.0 {
@@ -140,32 +142,33 @@ impl Play<'_> {
                     .push(format!("{what}: exit {:?}, {found} s without a leader", answer.exit));
             }
             let asked = report["probes"].as_array().map_or(0, Vec::len);
-            if asked < 3 || self.cordoned(node) {
-                problems.push(format!("{what}: {asked} probes, cordoned {}", self.cordoned(node)));
+            if asked < 3 || self.is_cordoned(node) {
+                problems
+                    .push(format!("{what}: {asked} probes, cordoned {}", self.is_cordoned(node)));
             }
-            self.settled();
+            self.wait_until_settled();
         }
         gap.store(2, Ordering::Relaxed);
     }
 
     /// Checks that `drain` empties the node and leaves it cordoned.
-    fn drain(&self, problems: &mut Vec<String>) {
+    fn test_drain(&self, problems: &mut Vec<String>) {
         let pods = self.api.list("/api/v1/namespaces/gpustack-system/pods");
         let node = pods
             .iter()
-            .map(|pod| text(pod, "/spec/nodeName"))
+            .map(|pod| str_at(pod, "/spec/nodeName"))
             .find(|node| !node.is_empty())
             .expect("a pod");
         let answer = self.run(&["drain", node, "--yes"]);
-        differences(
+        check_fields(
             "drain",
             &answer.document,
-            &json!({"outcome": "drained", "because": null, "left": [], "unforeseen": [], "undoCommand": self.undo(node),
+            &json!({"outcome": "drained", "because": null, "left": [], "unforeseen": [], "undoCommand": self.uncordon_command(node),
                 "cordoned": [{"node": node, "before": false, "after": true}]}),
             problems,
         );
         let gone = answer.document["evicted"].as_array().map_or(0, Vec::len);
-        if answer.exit != Some(0) || gone == 0 || !self.cordoned(node) {
+        if answer.exit != Some(0) || gone == 0 || !self.is_cordoned(node) {
             problems.push(format!("drain: exit {:?}, {gone} pods went", answer.exit));
         }
         let daemon = |pod: &&Value| pod["metadata"]["ownerReferences"][0]["kind"] == "DaemonSet";
@@ -173,43 +176,44 @@ impl Play<'_> {
             .api
             .list("/api/v1/pods")
             .iter()
-            .filter(|pod| text(pod, "/spec/nodeName") == node)
+            .filter(|pod| str_at(pod, "/spec/nodeName") == node)
             .filter(|pod| !daemon(pod))
-            .map(|pod| text(pod, "/metadata/name").to_owned())
+            .map(|pod| str_at(pod, "/metadata/name").to_owned())
             .collect();
         if !left.is_empty() {
             problems.push(format!("drain: {left:?} are left"));
         }
-        self.settled();
+        self.wait_until_settled();
         let refused = self.run(&["failover-drill", "--yes"]);
-        differences(
+        check_fields(
             "drill beside a drain",
             &refused.document,
             &json!({"outcome": "refused"}),
             problems,
         );
         self.kubectl(&format!("uncordon {node}"));
-        self.settled();
+        self.wait_until_settled();
     }
 
     /// Checks in the audit log that the commands write only through kubectl, and only what the
     /// drain, the uncordon and the webhook probe need.
-    fn writes(&self, problems: &mut Vec<String>) {
-        let log = std::fs::read_to_string(self.cluster.file("audit.log")).expect("the audit log");
+    fn check_audit_log(&self, problems: &mut Vec<String>) {
+        let log =
+            std::fs::read_to_string(self.cluster.file_path("audit.log")).expect("the audit log");
         let mut written = BTreeSet::new();
         for line in log.lines() {
             let event: Value = serde_json::from_str(line).expect("an event");
-            let (agent, verb) = (text(&event, "/userAgent"), text(&event, "/verb"));
+            let (agent, verb) = (str_at(&event, "/userAgent"), str_at(&event, "/verb"));
             if matches!(verb, "get" | "list" | "watch") || !agent.starts_with("kubectl") {
                 continue;
             }
-            let dry = if text(&event, "/requestURI").contains("dryRun=All") {
+            let dry = if str_at(&event, "/requestURI").contains("dryRun=All") {
                 " for nothing"
             } else {
                 ""
             };
             let [resource, part] = ["resource", "subresource"]
-                .map(|field| text(&event, &format!("/objectRef/{field}")));
+                .map(|field| str_at(&event, &format!("/objectRef/{field}")));
             let program = agent.split('/').next().unwrap_or_default();
             written.insert(format!("{program}: {verb} {resource} {part}{dry}"));
         }
@@ -226,7 +230,7 @@ impl Play<'_> {
         }
     }
 
-    fn undo(&self, node: &str) -> String {
+    fn uncordon_command(&self, node: &str) -> String {
         format!("kubectl --kubeconfig {} uncordon {node}", self.cluster.kubeconfig.display())
     }
 
@@ -238,16 +242,16 @@ impl Play<'_> {
 
     /// Applies `objects` while the nodes in `closed` are cordoned.
     fn apply(&self, objects: &Value, closed: &str) {
-        let file = self.cluster.file("objects.json");
+        let file = self.cluster.file_path("objects.json");
         std::fs::write(&file, objects.to_string()).expect("a file");
         self.kubectl(&format!("cordon {closed}"));
         self.kubectl(&format!("apply -f {}", file.display()));
-        self.settled();
+        self.wait_until_settled();
         self.kubectl(&format!("uncordon {closed}"));
     }
 
     /// Drains n4, and calls `act` with the process ID once a pod is terminating.
-    fn meanwhile(&self, flags: &[&str], act: impl FnOnce(u32)) -> Answer {
+    fn during_drain(&self, flags: &[&str], act: impl FnOnce(u32)) -> CommandResult {
         let words = [&["drain", "n4", "--yes", "--accept=replacement-pending"], flags].concat();
         let ending = |pod: &Value| pod["metadata"]["deletionTimestamp"].is_string();
         let any_ends = || self.api.list("/api/v1/namespaces/default/pods").iter().any(ending);
@@ -259,13 +263,16 @@ impl Play<'_> {
         let ended = std::thread::spawn(move || child.wait_with_output());
         wait_until(any_ends);
         act(id);
-        Answer::of(&words, &ended.join().expect("a thread").expect("what it printed"))
+        CommandResult::from_output(
+            &words,
+            &ended.join().expect("a thread").expect("what it printed"),
+        )
     }
 
     /// Checks that a drain that is stopped reports the cause and the remaining pods.
-    fn stops(&self, problems: &mut Vec<String>) {
+    fn test_stopped_drain(&self, problems: &mut Vec<String>) {
         let check = |what: &str,
-                     answer: &Answer,
+                     answer: &CommandResult,
                      exit: i32,
                      outcome: &str,
                      because: &str,
@@ -273,7 +280,7 @@ impl Play<'_> {
             let document = &answer.document;
             if answer.exit != Some(exit)
                 || document["outcome"] != outcome
-                || !text(document, "/because").contains(because)
+                || !str_at(document, "/because").contains(because)
             {
                 problems.push(format!(
                     "{what}: exit {:?}, {} because {}",
@@ -293,18 +300,19 @@ impl Play<'_> {
             "n4",
         );
 
-        let answer = self.meanwhile(&[], |id| self.signal("-INT", id));
+        let answer = self.during_drain(&[], |id| self.send_signal("-INT", id));
         check("Ctrl-C", &answer, 130, "interrupted", "Ctrl-C", problems);
-        if answer.document["left"].as_array().is_none_or(Vec::is_empty) || !self.cordoned("n4") {
+        if answer.document["left"].as_array().is_none_or(Vec::is_empty) || !self.is_cordoned("n4") {
             problems.push(format!("Ctrl-C: {}", answer.document));
         }
-        self.back_on_n4("slow");
+        self.move_back_to_n4("slow");
 
-        let answer = self.meanwhile(&[], |_| self.kubectl("uncordon n4"));
+        let answer = self.during_drain(&[], |_| self.kubectl("uncordon n4"));
         check("an uncordon", &answer, 1, "stopped", "n4 was uncordoned", problems);
-        self.back_on_n4("slow");
+        self.move_back_to_n4("slow");
 
-        let answer = self.meanwhile(&[], |_| self.kubectl("scale deployment/front --replicas=0"));
+        let answer =
+            self.during_drain(&[], |_| self.kubectl("scale deployment/front --replicas=0"));
         check(
             "a Service without pods",
             &answer,
@@ -319,13 +327,13 @@ impl Play<'_> {
                 answer.document["unforeseen"]
             ));
         }
-        self.back_on_n4("slow");
+        self.move_back_to_n4("slow");
 
         // If the server becomes unreachable, the report shows the last known state.
-        let way = Arc::new(Way::default());
+        let way = Arc::new(ClosableProxy::default());
         let there = way.clone();
-        let address = listen(move |stream| there.join(stream));
-        let answer = self.meanwhile(&[&format!("--server=https://{address}")], |_| way.close());
+        let address = listen(move |stream| there.relay(stream));
+        let answer = self.during_drain(&[&format!("--server=https://{address}")], |_| way.close());
         check("a lost server", &answer, 3, "failed", "as it was seen last", problems);
         if answer.document["left"].as_array().is_none_or(Vec::is_empty) {
             problems.push(format!("a lost server: {}", answer.document));
@@ -345,22 +353,22 @@ impl Play<'_> {
             "n1 n2 n3",
         );
         self.kubectl("wait --for=condition=Available deployment/guarded --timeout=60s");
-        let answer = self.meanwhile(&["--stuck-after=12s"], |_| {
+        let answer = self.during_drain(&["--stuck-after=12s"], |_| {
             self.kubectl(r#"patch pdb guarded --type=merge -p {"spec":{"maxUnavailable":0}}"#);
         });
         check("a budget", &answer, 1, "stuck", "it waits for default/guarded-", problems);
     }
 
     /// Moves the pods of a Deployment back to n4.
-    fn back_on_n4(&self, name: &str) {
+    fn move_back_to_n4(&self, name: &str) {
         self.kubectl("uncordon n4");
         self.kubectl("cordon n1 n2 n3");
         self.kubectl(&format!("delete pods -l app={name} --force --grace-period=0"));
-        self.settled();
+        self.wait_until_settled();
         self.kubectl("uncordon n1 n2 n3");
     }
 
-    fn signal(&self, signal: &str, process: u32) {
+    fn send_signal(&self, signal: &str, process: u32) {
         let sent = Command::new("kill").args([signal, &process.to_string()]).status();
         assert!(sent.expect("kill").success());
     }
@@ -368,23 +376,23 @@ impl Play<'_> {
 
 fn wait_until(holds: impl Fn() -> bool) {
     let started = Instant::now();
-    while started.elapsed() < PATIENCE && !holds() {
+    while started.elapsed() < START_TIMEOUT && !holds() {
         std::thread::sleep(Duration::from_millis(200));
     }
 }
 
 /// A TCP proxy to the API server that can be shut down.
 #[derive(Default)]
-struct Way {
+struct ClosableProxy {
     closed: AtomicBool,
     open: Mutex<Vec<TcpStream>>,
 }
 
-impl Way {
-    fn join(&self, stream: TcpStream) {
+impl ClosableProxy {
+    fn relay(&self, stream: TcpStream) {
         if !self.closed.load(Ordering::Relaxed) {
             self.open.lock().expect("the streams").push(stream.try_clone().expect("a socket"));
-            join(stream, "127.0.0.1:6443");
+            relay(stream, "127.0.0.1:6443");
         }
     }
 
@@ -407,7 +415,7 @@ fn deployment(name: &str, replicas: u32, stop: u32) -> Value {
 }
 
 /// Records a problem for each field of `found` that differs from `wanted`.
-fn differences(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<String>) {
+fn check_fields(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<String>) {
     for (field, wanted) in wanted.as_object().into_iter().flatten() {
         if found[field] != *wanted {
             problems.push(format!("{what}: {field} is {} instead of {wanted}", found[field]));
@@ -416,11 +424,11 @@ fn differences(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<Str
 }
 
 /// How often a leader renews its lease.
-const RENEWAL: Duration = Duration::from_secs(2);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Simulates leader election. The leader renews the Lease and releases it on exit. Another replica
 /// acquires it `gap` seconds later.
-pub fn elect(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
+pub fn simulate_election(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
     let mut released = None;
     let mut renewed = Instant::now();
     while !over.load(Ordering::Relaxed) {
@@ -428,13 +436,15 @@ pub fn elect(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
         let lease = api.get(LEASE).expect("the lease");
         let pods = api.list("/api/v1/namespaces/gpustack-system/pods");
         let workers = || {
-            pods.iter()
-                .filter(|pod| text(pod, "/metadata/name").starts_with("gpustack-operator-worker-"))
+            pods.iter().filter(|pod| {
+                str_at(pod, "/metadata/name").starts_with("gpustack-operator-worker-")
+            })
         };
-        let holder = text(&lease, "/spec/holderIdentity");
-        let name = |pod: &Value| text(pod, "/metadata/name").to_owned();
-        let leads =
-            |pod: &Value| quiet::active(pod) && holder.starts_with(&format!("{}_", name(pod)));
+        let holder = str_at(&lease, "/spec/holderIdentity");
+        let name = |pod: &Value| str_at(pod, "/metadata/name").to_owned();
+        let leads = |pod: &Value| {
+            settling::is_active(pod) && holder.starts_with(&format!("{}_", name(pod)))
+        };
         let next = match holder {
             "" if released.is_none_or(|at: Instant| {
                 at.elapsed() < Duration::from_secs(gap.load(Ordering::Relaxed))
@@ -442,12 +452,15 @@ pub fn elect(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
             {
                 continue;
             }
-            "" => workers().find(|pod| quiet::active(pod) && condition(pod, "Ready")).map(name),
+            "" => workers()
+                .find(|pod| settling::is_active(pod) && has_condition(pod, "Ready"))
+                .map(name),
             _ if workers().any(leads) => {
-                if renewed.elapsed() > RENEWAL {
+                if renewed.elapsed() > RENEWAL_INTERVAL {
                     renewed = Instant::now();
-                    let spec = json!({"renewTime": load::ahead()});
-                    api.merge(LEASE, &json!({"spec": spec})).expect("a lease that is renewed");
+                    let spec = json!({"renewTime": load::future_renew_time()});
+                    api.merge_patch(LEASE, &json!({"spec": spec}))
+                        .expect("a lease that is renewed");
                 }
                 continue;
             }
@@ -457,7 +470,7 @@ pub fn elect(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
             }
         };
         let identity = next.map_or_else(String::new, |name| format!("{name}_0f0e"));
-        let spec = json!({"holderIdentity": identity, "renewTime": load::ahead()});
-        api.merge(LEASE, &json!({"spec": spec})).expect("a lease that is written");
+        let spec = json!({"holderIdentity": identity, "renewTime": load::future_renew_time()});
+        api.merge_patch(LEASE, &json!({"spec": spec})).expect("a lease that is written");
     }
 }

@@ -73,11 +73,11 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     if status.is_none() {
         output.push_str("\nkilled: it did not end in time\n");
     }
-    Ok((Outcome::of_exit(status.and_then(|status| status.code())), output))
+    Ok((Outcome::from_exit_code(status.and_then(|status| status.code())), output))
 }
 
 /// Routes all node, pod and Service addresses to loopback. Must run inside the namespaces.
-pub fn prepare() {
+pub fn route_to_loopback() {
     let ip = |arguments: &[&str]| {
         let status = Command::new("ip").args(arguments).status();
         assert!(

@@ -17,14 +17,14 @@ use libtest_mimic::{Failed, Trial};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::api::{Api, condition, text};
+use crate::api::{Api, has_condition, str_at};
 use crate::cluster::Cluster;
 use crate::kubelet::Kubelets;
 use crate::state::State;
-use crate::{COMPONENTS, components, load, play_apart, preflight, quiet};
+use crate::{COMPONENTS_ENV_VAR, components, load, preflight, run_state_isolated, settling};
 
 /// Holds the seed for the process of a trial.
-pub const NODE_FAILURE: &str = "CONTROL_PLANE_NODE_FAILURE";
+pub const NODE_FAILURE_ENV_VAR: &str = "CONTROL_PLANE_NODE_FAILURE";
 
 /// The seeds without `FAILURES`: two nodes, and a zone.
 const CI_SEEDS: [u64; 2] = [1, 2];
@@ -43,7 +43,7 @@ const SHORT_TIMERS: [&[&str]; 2] = [
 const TOLERANCE: f64 = 20.0;
 
 /// Begins a line of a trial's output that holds an [`Observation`].
-const RESULT: &str = "observed: ";
+const RESULT_PREFIX: &str = "observed: ";
 
 static OBSERVATIONS: Mutex<Vec<Observation>> = Mutex::new(Vec::new());
 
@@ -118,15 +118,17 @@ pub fn trials() -> Vec<Trial> {
     });
     seeds
         .into_iter()
-        .map(|seed| Trial::test(format!("node-failure-{seed}"), move || run(seed)))
+        .map(|seed| Trial::test(format!("node-failure-{seed}"), move || run_isolated_trial(seed)))
         .collect()
 }
 
-fn run(seed: u64) -> Result<(), Failed> {
-    let (components, seed) = (components::built()?, seed.to_string());
-    let (passed, output) =
-        play_apart(&[(NODE_FAILURE, Path::new(&seed)), (COMPONENTS, &components)])?;
-    let results = output.lines().filter_map(|line| line.strip_prefix(RESULT));
+fn run_isolated_trial(seed: u64) -> Result<(), Failed> {
+    let (components, seed) = (components::ensure_built()?, seed.to_string());
+    let (passed, output) = run_state_isolated(&[
+        (NODE_FAILURE_ENV_VAR, Path::new(&seed)),
+        (COMPONENTS_ENV_VAR, &components),
+    ])?;
+    let results = output.lines().filter_map(|line| line.strip_prefix(RESULT_PREFIX));
     let results = results.map(|line| serde_json::from_str::<Observation>(line).expect("a result"));
     OBSERVATIONS.lock().expect("the results").extend(results);
     if env::var_os("VERBOSE").is_some() {
@@ -160,26 +162,27 @@ pub fn print_totals() {
 }
 
 /// Runs one trial in its own namespaces, and returns the wrong predictions.
-pub fn play(seed: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let seed = seed.to_string_lossy().parse().expect("a seed");
     let long_timers = env::var("TIMERS").is_ok_and(|timers| timers == "default");
     let flags = if long_timers { [&[][..]; 2] } else { SHORT_TIMERS };
     let workloads = if env::var_os("FAILURES").is_some() { 50 } else { 20 };
     let mut cluster = Cluster::start_with_flags(components, flags);
-    let file = cluster.file("state.yaml");
+    let file = cluster.file_path("state.yaml");
     let settings = generate::Settings { workloads, long_timers, flags };
-    fs::write(&file, generate::state(seed, &settings)).expect("a written file");
+    fs::write(&file, generate::state_file_text(seed, &settings)).expect("a written file");
     let (state, api) = (State::read(&file), Api::new(&cluster.kubeconfig));
     let kubelets = Kubelets::start(&cluster, &state);
     load::load(&state, &api, &mut cluster);
-    let all_ready = || api.watched("/api/v1/pods").iter().all(|pod| condition(pod, "Ready"));
-    quiet::settle(&api, Duration::from_secs(20), Duration::from_secs(120), all_ready);
+    let all_ready =
+        || api.list_cached("/api/v1/pods").iter().all(|pod| has_condition(pod, "Ready"));
+    settling::settle(&api, Duration::from_secs(20), Duration::from_secs(120), all_ready);
     assert!(all_ready(), "not all pods became Ready");
 
     let failed = generate::failed_nodes(seed);
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.arg("node-failure").args(failed).args(["-o", "json", "--kubeconfig"]);
-    let document = match preflight::document(command.arg(&cluster.kubeconfig)) {
+    let document = match preflight::run_to_document(command.arg(&cluster.kubeconfig)) {
         Ok(document) => document,
         Err(problem) => return vec![problem],
     };
@@ -196,11 +199,11 @@ pub fn play(seed: &Path, components: &Path) -> Vec<String> {
     // Long enough for the slowest toleration and for the last node of a zone.
     let shortest = if long_timers { 480 } else { 85 };
     let longest = predictions.iter().filter_map(|row| row.recovery_seconds).map(|it| it.most).max();
-    let times = watch.until(Recovery::Automatic, shortest, longest.unwrap_or(0) + 90);
+    let times = watch.wait_for_recovery(Recovery::Automatic, shortest, longest.unwrap_or(0) + 90);
     let after = ready_pods(&api, failed);
     problems.extend(run_emergency_steps(&document, components).err());
     // The garbage collector looks every 20 s.
-    watch.until(Recovery::Manual, 25, 420);
+    watch.wait_for_recovery(Recovery::Manual, 25, 420);
     let released = ready_pods(&api, failed);
 
     for predicted in predictions {
@@ -214,7 +217,7 @@ pub fn play(seed: &Path, components: &Path) -> Vec<String> {
         let (before, lowest, after) = (count(&before), count(&lowest), count(&after));
         let seconds = times.get(&predicted.name).copied();
         let observation = Observation { predicted, before, lowest, after, recovery, seconds };
-        println!("{RESULT}{}", serde_json::to_string(&observation).expect("JSON"));
+        println!("{RESULT_PREFIX}{}", serde_json::to_string(&observation).expect("JSON"));
         if !observation.is_allowed() {
             let name = &observation.predicted.name;
             let object = state.objects.iter().find(|it| it["metadata"]["labels"]["app"] == **name);
@@ -232,10 +235,10 @@ pub fn play(seed: &Path, components: &Path) -> Vec<String> {
 /// Returns the number of Ready pods by workload, without those on the `failed` nodes.
 fn ready_pods(api: &Api, failed: &[&str]) -> BTreeMap<String, u32> {
     let mut counts = BTreeMap::new();
-    for pod in api.watched("/api/v1/pods") {
-        let name = text(&pod, "/metadata/labels/app");
-        let runs = condition(&pod, "Ready") && quiet::active(&pod);
-        if runs && !name.is_empty() && !failed.contains(&text(&pod, "/spec/nodeName")) {
+    for pod in api.list_cached("/api/v1/pods") {
+        let name = str_at(&pod, "/metadata/labels/app");
+        let runs = has_condition(&pod, "Ready") && settling::is_active(&pod);
+        if runs && !name.is_empty() && !failed.contains(&str_at(&pod, "/spec/nodeName")) {
             *counts.entry(name.to_owned()).or_default() += 1;
         }
     }
@@ -251,7 +254,12 @@ struct Watch<'a> {
 impl Watch<'_> {
     /// Waits `shortest` seconds, and up to `longest` for the workloads that should recover in this
     /// way. Returns after how many seconds each workload had all its Ready pods.
-    fn until(&self, recovery: Recovery, shortest: u32, longest: u32) -> BTreeMap<String, f64> {
+    fn wait_for_recovery(
+        &self,
+        recovery: Recovery,
+        shortest: u32,
+        longest: u32,
+    ) -> BTreeMap<String, f64> {
         let start = Instant::now();
         let mut times = BTreeMap::new();
         loop {
@@ -273,9 +281,12 @@ impl Watch<'_> {
 
     /// Ends the trial as a harness failure if the machine was too busy for a heartbeat.
     fn check_other_nodes(&self) {
-        for node in self.api.watched("/api/v1/nodes") {
-            let name = text(&node, "/metadata/name");
-            assert!(self.failed.contains(&name) || condition(&node, "Ready"), "{name} failed too");
+        for node in self.api.list_cached("/api/v1/nodes") {
+            let name = str_at(&node, "/metadata/name");
+            assert!(
+                self.failed.contains(&name) || has_condition(&node, "Ready"),
+                "{name} failed too"
+            );
         }
     }
 }

@@ -113,28 +113,28 @@ pub struct ProbeReality {
 
 impl ProbeReality {
     /// Returns whether the probe failed continuously for at least a second.
-    pub fn refused(&self) -> bool {
+    pub fn had_outage(&self) -> bool {
         self.refused_seconds >= 1.0
     }
 }
 
 impl Reality {
     /// Sums `of` over the replacements of all workloads.
-    pub fn count(&self, of: impl Fn(&Replacements) -> usize) -> usize {
+    pub fn sum_replacements(&self, of: impl Fn(&Replacements) -> usize) -> usize {
         self.replacements.values().map(of).sum()
     }
 
     /// Returns whether kubectl waits forever for `pod`, because it stays Terminating or its
     /// eviction is rejected repeatedly.
-    pub fn stuck(&self, pod: &PodReality) -> bool {
+    pub fn is_stuck(&self, pod: &PodReality) -> bool {
         let name = format!("{}/{}", pod.namespace, pod.name);
         let retried = self.retried.as_ref().is_some_and(|retried| retried.contains(&name));
-        self.left(pod) && (pod.fate == Fate::Terminating || retried)
+        self.still_exists(pod) && (pod.fate == Fate::Terminating || retried)
     }
 
     /// Returns whether kubectl tried to remove `pod` and it still exists. This includes permanent
     /// failures, because kubectl reports those only when it exits.
-    pub fn left(&self, pod: &PodReality) -> bool {
+    pub fn still_exists(&self, pod: &PodReality) -> bool {
         let line = format!("evicting pod {}/{}", pod.namespace, pod.name);
         self.outcome == "hangs"
             && (pod.fate == Fate::Terminating
@@ -146,23 +146,23 @@ impl Reality {
     }
 
     /// Returns the names of the probes that failed for a second or longer.
-    pub fn refused(&self) -> BTreeSet<&str> {
+    pub fn failed_probes(&self) -> BTreeSet<&str> {
         self.probes
             .iter()
-            .filter(|probe| probe.refused())
+            .filter(|probe| probe.had_outage())
             .map(|probe| probe.name.as_str())
             .collect()
     }
 }
 
 /// Returns `Kind/namespace/name` for an object that has a `kind` field.
-pub fn key(object: &Value) -> String {
+pub fn object_key(object: &Value) -> String {
     let field = |pointer: &str| object.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     format!("{}/{}/{}", field("/kind"), field("/metadata/namespace"), field("/metadata/name"))
 }
 
 /// Returns the key of a pod's workload: its Deployment, its other controller, or the pod itself.
-pub fn owner(pod: &Value, replica_sets: &[impl Borrow<Value>]) -> String {
+pub fn workload_key(pod: &Value, replica_sets: &[impl Borrow<Value>]) -> String {
     let namespace = pod["metadata"]["namespace"].as_str().unwrap_or_default();
     let Some((kind, name)) = controller(pod) else {
         return format!("Pod/{namespace}/{}", pod["metadata"]["name"].as_str().unwrap_or_default());

@@ -4,10 +4,10 @@ use libtest_mimic::{Failed, Trial};
 
 /// The exit code for a wrong result. It differs from that of a panic (101) and from those that
 /// `setpriv` and `unshare` use for their own errors.
-const WRONG: i32 = 20;
+const WRONG_RESULT_EXIT_CODE: i32 = 20;
 
 /// The exit code for a harness failure that did not panic.
-const HARNESS_FAILED: i32 = 21;
+const HARNESS_FAILURE_EXIT_CODE: i32 = 21;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Outcome {
@@ -21,10 +21,10 @@ pub enum Outcome {
 
 impl Outcome {
     /// Returns the outcome for an exit code. `None` means that the process was killed.
-    pub fn of_exit(code: Option<i32>) -> Self {
+    pub fn from_exit_code(code: Option<i32>) -> Self {
         match code {
             Some(0) => Self::Passed,
-            Some(WRONG) => Self::Wrong,
+            Some(WRONG_RESULT_EXIT_CODE) => Self::Wrong,
             _ => Self::HarnessFailed,
         }
     }
@@ -38,7 +38,7 @@ pub struct Problems {
 }
 
 impl Problems {
-    pub fn of_plugin(plugin: Vec<String>) -> Self {
+    pub fn from_plugin(plugin: Vec<String>) -> Self {
         Self { plugin, ..Self::default() }
     }
 
@@ -51,16 +51,16 @@ impl Problems {
 
     fn exit_code(&self) -> i32 {
         match (self.plugin.is_empty(), self.harness.is_empty()) {
-            (false, _) => WRONG,
-            (true, false) => HARNESS_FAILED,
+            (false, _) => WRONG_RESULT_EXIT_CODE,
+            (true, false) => HARNESS_FAILURE_EXIT_CODE,
             (true, true) => 0,
         }
     }
 }
 
 /// Ends the trial because of the plugin. A panic would count as a harness failure.
-pub fn wrong(problem: String) -> ! {
-    Problems::of_plugin(vec![problem]).exit()
+pub fn exit_with_wrong_result(problem: String) -> ! {
+    Problems::from_plugin(vec![problem]).exit()
 }
 
 /// Runs `attempt`, and runs it once more if the harness failed. `report` gets the output of the
@@ -95,7 +95,7 @@ pub fn selftest() -> Trial {
             let mut left = exits.iter();
             let attempt = || {
                 let code = left.next().ok_or(format!("{exits:?}: one attempt too many"))?;
-                Ok((Outcome::of_exit(*code), String::new()))
+                Ok((Outcome::from_exit_code(*code), String::new()))
             };
             assert_eq!(with_retry(attempt, |_| {})?.0, expected, "{exits:?}");
             assert_eq!(left.len(), 0, "{exits:?}: one attempt too few");

@@ -11,42 +11,42 @@ use std::time::Duration;
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
-use crate::api::{Api, text};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
-use crate::maintenance::elect;
-use crate::quiet;
-use crate::scene::{self, Scene};
+use crate::harness::{self, Harness};
+use crate::maintenance::simulate_election;
+use crate::settling;
 
 /// The environment variable that passes the state file to the namespaced child process.
-pub const PLAN: &str = "CONTROL_PLANE_PLAN";
+pub const PLAN_ENV_VAR: &str = "CONTROL_PLANE_PLAN";
 
 const STATE: &str = "tests/control_plane/fixtures/five-nodes.yaml";
 
 /// The maintenance command. It simulates a reboot by changing the boot ID. On its first run for n1,
 /// it sends Ctrl-C to the script instead.
-const WORK: &str = r#"echo "$NODE" >> worked
+const MAINTENANCE_COMMAND: &str = r#"echo "$NODE" >> worked
 if [ "$NODE" = n1 ] && [ ! -f stopped ]; then touch stopped; kill -INT "$PPID"; exit 0; fi
 kubectl patch node "$NODE" --subresource=status --type=merge -p '{"status": {"nodeInfo": {"bootID": "second"}}}'"#;
 
 pub fn trial() -> Trial {
-    scene::trial("plan", PLAN, STATE)
+    harness::trial("plan", PLAN_ENV_VAR, STATE)
 }
 
 /// Creates and runs a plan, and returns the problems found.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
-    Scene::play(file, components, |scene| {
-        let Scene { cluster, api, .. } = scene;
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
+    Harness::run(file, components, |scene| {
+        let Harness { cluster, api, .. } = scene;
         for node in api.list("/api/v1/nodes") {
-            let path = format!("/api/v1/nodes/{}/status", text(&node, "/metadata/name"));
+            let path = format!("/api/v1/nodes/{}/status", str_at(&node, "/metadata/name"));
             let booted = json!({"status": {"nodeInfo": {"bootID": "first"}}});
-            api.merge(&path, &booted).expect("a node's status");
+            api.merge_patch(&path, &booted).expect("a node's status");
         }
         let (over, gap) = (AtomicBool::new(false), AtomicU64::new(1));
         let mut problems = Vec::new();
         std::thread::scope(|scope| {
-            scope.spawn(|| elect(&Api::new(&cluster.kubeconfig), &over, &gap));
-            let watch = scope.spawn(|| unserved(&Api::new(&cluster.kubeconfig), &over));
-            carry_out(cluster, components, api, &mut problems);
+            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &over, &gap));
+            let watch = scope.spawn(|| watch_for_outages(&Api::new(&cluster.kubeconfig), &over));
+            run_plan_script(cluster, components, api, &mut problems);
             over.store(true, Ordering::Relaxed);
             let unserved = watch.join().expect("the watch");
             if !unserved.is_empty() {
@@ -57,8 +57,8 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
     })
 }
 
-fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec<String>) {
-    let folder = cluster.file("plan");
+fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec<String>) {
+    let folder = cluster.file_path("plan");
     fs::create_dir(&folder).expect("a folder");
     let run = |program: &Path, words: &[&str]| -> Output {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
@@ -70,7 +70,7 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
             .current_dir(&folder)
             .env("PATH", path)
             .env("KUBECONFIG", &cluster.kubeconfig)
-            .env("WORK", WORK)
+            .env("WORK", MAINTENANCE_COMMAND)
             .stdin(Stdio::null())
             .output()
             .expect("a command");
@@ -79,8 +79,8 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
         println!("{words:?}: {}\n{}\n{}", output.status, said[0], said[1]);
         output
     };
-    quiet::settle(api, Duration::from_secs(8), Duration::from_secs(60), || {
-        quiet::missing(api).is_empty()
+    settling::settle(api, Duration::from_secs(8), Duration::from_secs(60), || {
+        settling::missing_pods(api).is_empty()
     });
     let planned =
         run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["drain-plan", "-o", "sh"]);
@@ -95,7 +95,7 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
         let marked = |node: &&Value| {
             node["spec"]["taints"].as_array().is_some_and(|taints| taints.iter().any(ours))
         };
-        nodes.iter().filter(marked).map(|node| text(node, "/metadata/name").to_owned()).collect()
+        nodes.iter().filter(marked).map(|node| str_at(node, "/metadata/name").to_owned()).collect()
     };
     if stopped.status.code() != Some(130) || !marked().is_empty() {
         problems.push(format!(
@@ -132,7 +132,7 @@ fn carry_out(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec
 
 /// Polls until `over` is set. Returns the Services that lost all their endpoints, and the PDBs that
 /// had fewer healthy pods than they require.
-fn unserved(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
+fn watch_for_outages(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
     let answered = || -> BTreeSet<String> {
         let slices = api.list("/apis/discovery.k8s.io/v1/endpointslices");
         let ready = |slice: &&Value| {
@@ -144,7 +144,7 @@ fn unserved(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
         let name = |slice: &Value| {
             format!(
                 "{}/{}",
-                text(slice, "/metadata/namespace"),
+                str_at(slice, "/metadata/namespace"),
                 slice["metadata"]["labels"]["kubernetes.io/service-name"]
             )
         };
@@ -158,7 +158,7 @@ fn unserved(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
         for budget in api.list("/apis/policy/v1/poddisruptionbudgets") {
             let number = |field: &str| budget["status"][field].as_i64().unwrap_or(0);
             if number("currentHealthy") < number("desiredHealthy") {
-                missed.insert(format!("budget {}", text(&budget, "/metadata/name")));
+                missed.insert(format!("budget {}", str_at(&budget, "/metadata/name")));
             }
         }
     }

@@ -14,23 +14,29 @@ use crate::state::Drain;
 const SOURCE_FIELDS: [&str; 4] = ["source", "cluster", "observedAt", "drainCommand"];
 
 /// Number of attempts, in case the cluster changes between two reads.
-const TRIES: usize = 3;
+const MAX_ATTEMPTS: usize = 3;
 
 /// Returns the live document after checking that captured files and a snapshot give the same one.
 pub fn run(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, String> {
     let mut tries = 1;
     loop {
-        match as_captured(cluster, drain, captured) {
-            Err(_) if tries < TRIES => record::capture(cluster),
+        match compare_with_capture(cluster, drain, captured) {
+            Err(_) if tries < MAX_ATTEMPTS => record::capture(cluster),
             result => return result,
         };
         tries += 1;
     }
 }
 
-fn as_captured(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, String> {
-    let live = from_snapshot(cluster, drain)?;
-    let files = document(preflight(cluster, drain).arg("-f").arg(captured).arg("--complete"))?;
+fn compare_with_capture(
+    cluster: &Cluster,
+    drain: &Drain,
+    captured: &Path,
+) -> Result<Value, String> {
+    let live = compare_with_snapshot(cluster, drain)?;
+    let files = run_to_document(
+        preflight_command(cluster, drain).arg("-f").arg(captured).arg("--complete"),
+    )?;
     // Plain files do not show how long a pod has been Terminating, so the result may be unknown.
     let skips = drain.flags.iter().any(|flag| flag.starts_with("--skip-wait-for-delete-timeout"));
     if skips && (files["verdict"] == "unknown" || files["verdict"] == live["verdict"]) {
@@ -53,18 +59,18 @@ fn as_captured(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Valu
 
 /// Returns the live document after checking that a snapshot gives the same one, apart from its
 /// source and time. Retries, because the cluster may change between the two reads.
-fn from_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
-    let file = cluster.file("snapshot.json");
+fn compare_with_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
+    let file = cluster.file_path("snapshot.json");
     let mut tries = 0;
     loop {
-        let mut live = document(&mut preflight(cluster, drain))?;
+        let mut live = run_to_document(&mut preflight_command(cluster, drain))?;
         let mut words = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         words.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig).arg("-O").arg(&file);
         let output = words.stdin(Stdio::null()).output().map_err(|error| error.to_string())?;
         if !output.status.success() || !output.stderr.is_empty() {
             return Err(format!("snapshot: {}", String::from_utf8_lossy(&output.stderr)));
         }
-        let mut read = document(preflight(cluster, drain).arg("-f").arg(&file))?;
+        let mut read = run_to_document(preflight_command(cluster, drain).arg("-f").arg(&file))?;
         let answer = live.clone();
         for document in [&mut live, &mut read] {
             document["source"] = Value::Null;
@@ -74,7 +80,7 @@ fn from_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
         if live == read {
             return Ok(answer);
         }
-        if tries == TRIES {
+        if tries == MAX_ATTEMPTS {
             return Err(format!(
                 "a snapshot answers otherwise:\n  live:     {live}\n  snapshot: {read}"
             ));
@@ -84,20 +90,20 @@ fn from_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
 
 /// Builds the preflight command. The connection flags are passed even for files, because suggested
 /// commands repeat them.
-pub fn preflight(cluster: &Cluster, drain: &Drain) -> Command {
-    let mut command = question(&drain.nodes, &drain.flags);
+pub fn preflight_command(cluster: &Cluster, drain: &Drain) -> Command {
+    let mut command = command_for_drain(&drain.nodes, &drain.flags);
     command.arg("--kubeconfig").arg(&cluster.kubeconfig);
     command
 }
 
 /// Runs the preflight with `--dry-run=server`.
-pub fn ask_server(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
-    document(preflight(cluster, drain).arg("--dry-run=server"))
+pub fn run_with_server_dry_run(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
+    run_to_document(preflight_command(cluster, drain).arg("--dry-run=server"))
 }
 
 /// Builds a preflight of the same drain as kubectl's. The preflight turns on two flags by default
 /// that kubectl does not, so these are set to false unless the drain uses them.
-fn question(nodes: &[String], flags: &[String]) -> Command {
+fn command_for_drain(nodes: &[String], flags: &[String]) -> Command {
     let built = || env!("CARGO_BIN_EXE_kubectl-gpustack_ha").into();
     let mut command = Command::new(std::env::var_os("PREFLIGHT").unwrap_or_else(built));
     command.arg("drain-preflight").args(nodes).args(flags).args(["-o", "json"]);
@@ -110,12 +116,14 @@ fn question(nodes: &[String], flags: &[String]) -> Command {
 }
 
 /// Runs the preflight on a capture, with the nodes and flags of the observed drain.
-pub fn of_capture(captured: &Path, reality: &Reality) -> Result<Value, String> {
-    document(question(&reality.nodes, &reality.flags).arg("-f").arg(captured).arg("--complete"))
+pub fn run_on_capture(captured: &Path, reality: &Reality) -> Result<Value, String> {
+    run_to_document(
+        command_for_drain(&reality.nodes, &reality.flags).arg("-f").arg(captured).arg("--complete"),
+    )
 }
 
 /// Runs a preflight, checks that its exit code matches its verdict, and returns its document.
-pub fn document(command: &mut Command) -> Result<Value, String> {
+pub fn run_to_document(command: &mut Command) -> Result<Value, String> {
     let Output { status, stdout, stderr } =
         command.stdin(Stdio::null()).output().map_err(|error| format!("{command:?}: {error}"))?;
     let errors = String::from_utf8_lossy(&stderr);

@@ -12,7 +12,7 @@ mod busy;
 mod chart;
 mod crowded;
 mod next_pod;
-mod scenes;
+mod scenarios;
 mod workloads;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,22 +23,22 @@ use std::path::{Path, PathBuf};
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Map, Value, json};
 
-use scenes::Scene;
+use scenarios::Scenario;
 
 /// The generator version. Increment it whenever a seed would produce a different state.
-pub const GENERATOR: u32 = 6;
+pub const GENERATOR_VERSION: u32 = 6;
 
 /// The seeds that run if `SEEDS` is not set.
-const FIXED: RangeInclusive<u64> = 1..=30;
+const DEFAULT_SEEDS: RangeInclusive<u64> = 1..=30;
 
 /// The first seed of the clusters with plain workloads and little free capacity.
-const CROWDED: u64 = 10_000;
+const FIRST_CROWDED_SEED: u64 = 10_000;
 
 /// The first seed of the busy clusters.
-const BUSY: u64 = 20_000;
+const FIRST_BUSY_SEED: u64 = 20_000;
 
 /// The first seed of the clusters whose replacements differ from the evicted pods.
-const NEXT_POD: u64 = 30_000;
+const FIRST_NEXT_POD_SEED: u64 = 30_000;
 
 /// Returns the seeds to run. `SEEDS` is a comma-separated list of numbers and inclusive ranges,
 /// such as `7` or `1..50`. Without it, the fixed seeds run, unless `STATES` is set.
@@ -47,13 +47,13 @@ pub fn seeds() -> Vec<u64> {
         if std::env::var_os("STATES").is_some() {
             return Vec::new();
         }
-        return FIXED.collect();
+        return DEFAULT_SEEDS.collect();
     };
-    listed(&stated)
+    parse_seeds(&stated)
 }
 
 /// Parses a list of seeds in the format of `SEEDS`.
-pub fn listed(stated: &str) -> Vec<u64> {
+pub fn parse_seeds(stated: &str) -> Vec<u64> {
     let number = |text: &str| {
         text.trim().parse::<u64>().unwrap_or_else(|error| panic!("SEEDS: {text:?}: {error}"))
     };
@@ -68,45 +68,45 @@ pub fn listed(stated: &str) -> Vec<u64> {
 }
 
 /// Writes the state of a seed to `target/random/` and returns the file.
-pub fn write(seed: u64) -> PathBuf {
+pub fn write_state(seed: u64) -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("target/random");
     fs::create_dir_all(&folder).expect("the folder of random states");
     let file = folder.join(format!("random-{seed}.yaml"));
-    fs::write(&file, Made::new(seed).text()).expect("a state file");
+    fs::write(&file, GeneratedState::new(seed).to_yaml()).expect("a state file");
     file
 }
 
 /// A generated state.
-struct Made {
+struct GeneratedState {
     head: Value,
     objects: Vec<Value>,
-    hard: BTreeSet<&'static str>,
+    scenarios: BTreeSet<&'static str>,
 }
 
-impl Made {
+impl GeneratedState {
     fn new(seed: u64) -> Self {
-        let mut maker = Maker::new(seed);
-        let steps = if seed < CROWDED {
-            let scene = maker.cluster();
-            maker.priorities();
-            maker.scene(scene);
-            maker.workloads();
-            maker.steps()
-        } else if seed < BUSY {
-            maker.crowded()
-        } else if seed < NEXT_POD {
-            maker.busy()
+        let mut maker = Generator::new(seed);
+        let steps = if seed < FIRST_CROWDED_SEED {
+            let scene = maker.generate_nodes();
+            maker.maybe_add_priority_classes();
+            maker.add_scenario(scene);
+            maker.add_workloads();
+            maker.generate_steps()
+        } else if seed < FIRST_BUSY_SEED {
+            maker.generate_crowded_cluster()
+        } else if seed < FIRST_NEXT_POD_SEED {
+            maker.generate_busy_cluster()
         } else {
-            maker.next_pods()
+            maker.generate_changed_templates()
         };
-        let hard: Vec<&str> = maker.hard.iter().copied().collect();
-        let title = format!("seed {seed} of generator {GENERATOR}: {}", hard.join(", "));
+        let hard: Vec<&str> = maker.scenarios.iter().copied().collect();
+        let title = format!("seed {seed} of generator {GENERATOR_VERSION}: {}", hard.join(", "));
         let head = json!({"kind": "State", "title": title, "rule": "random", "nodes": maker.nodes, "place": maker.place,
             "probe": maker.probes, "steps": steps});
-        Self { head, objects: maker.objects, hard: maker.hard }
+        Self { head, objects: maker.objects, scenarios: maker.scenarios }
     }
 
-    fn text(&self) -> String {
+    fn to_yaml(&self) -> String {
         let documents: Vec<String> = [&self.head]
             .into_iter()
             .chain(&self.objects)
@@ -118,15 +118,15 @@ impl Made {
 
 /// The minimum percentage of states that must contain each hard scenario. A bad outcome is known in
 /// advance only if the state is built for it; the result table shows how many really had one.
-const SHARES: [(&str, usize); 7] = [
-    (scenes::UNFINISHED, 33),
-    (scenes::PORT, 10),
-    (scenes::SPREAD, 10),
-    (scenes::FINALIZER, 10),
-    (scenes::REFILL, 10),
+const MIN_SCENARIO_PERCENTS: [(&str, usize); 7] = [
+    (scenarios::UNFINISHED, 33),
+    (scenarios::PORT, 10),
+    (scenarios::SPREAD, 10),
+    (scenarios::FINALIZER, 10),
+    (scenarios::REFILL, 10),
     (chart::CHART, 30),
     // Problems that `kubectl drain --dry-run=server` does not check, or checks only once.
-    (scenes::BLIND, 25),
+    (scenarios::MISSED_BY_DRY_RUN, 25),
 ];
 
 /// Checks, without a cluster, that the seeds contain enough hard scenarios and are deterministic.
@@ -134,9 +134,9 @@ pub fn selftest() -> Trial {
     Trial::test("random::holds its shares of hard states", || {
         let mut problems = Vec::new();
         for seeds in [1..=1000] {
-            let made: Vec<Made> = seeds.clone().map(Made::new).collect();
-            for (hard, share) in SHARES {
-                let count = made.iter().filter(|made| made.hard.contains(hard)).count();
+            let made: Vec<GeneratedState> = seeds.clone().map(GeneratedState::new).collect();
+            for (hard, share) in MIN_SCENARIO_PERCENTS {
+                let count = made.iter().filter(|made| made.scenarios.contains(hard)).count();
                 if count * 100 < made.len() * share {
                     problems.push(format!(
                         "seeds {seeds:?}: {hard} in {count} of {}, wanted {share} %",
@@ -145,12 +145,16 @@ pub fn selftest() -> Trial {
                 }
             }
         }
-        for (hard, _) in SHARES {
-            if FIXED.filter(|seed| Made::new(*seed).hard.contains(hard)).count() < 2 {
+        for (hard, _) in MIN_SCENARIO_PERCENTS {
+            if DEFAULT_SEEDS
+                .filter(|seed| GeneratedState::new(*seed).scenarios.contains(hard))
+                .count()
+                < 2
+            {
                 problems.push(format!("the fixed seeds hold {hard} less than twice"));
             }
         }
-        if Made::new(7).text() != Made::new(7).text() {
+        if GeneratedState::new(7).to_yaml() != GeneratedState::new(7).to_yaml() {
             problems.push("seed 7 is two states".to_owned());
         }
         if problems.is_empty() { Ok(()) } else { Err(Failed::from(problems.join("\n"))) }
@@ -158,9 +162,9 @@ pub fn selftest() -> Trial {
 }
 
 /// A SplitMix64 random generator, which gives the same numbers on every machine.
-struct Dice(u64);
+struct SplitMix64(u64);
 
-impl Dice {
+impl SplitMix64 {
     fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -185,13 +189,13 @@ impl Dice {
 /// runs.
 const NAMESPACES: [&str; 2] = ["app", "tenant"];
 
-struct Maker {
-    dice: Dice,
+struct Generator {
+    rng: SplitMix64,
     nodes: Vec<Value>,
     names: Vec<String>,
     drained: Vec<String>,
     /// The hard scenarios that the state contains.
-    hard: BTreeSet<&'static str>,
+    scenarios: BTreeSet<&'static str>,
     place: BTreeMap<String, Vec<String>>,
     probes: Vec<Value>,
     objects: Vec<Value>,
@@ -209,7 +213,7 @@ struct Maker {
 }
 
 /// Drain flags that would defeat a scenario.
-const SPOILERS: [&str; 7] = [
+const CONFLICTING_FLAGS: [&str; 7] = [
     "--disable-eviction",
     "--timeout=20s",
     "--timeout=45s",
@@ -219,14 +223,14 @@ const SPOILERS: [&str; 7] = [
     "--skip-wait-for-delete-timeout=1",
 ];
 
-impl Maker {
+impl Generator {
     fn new(seed: u64) -> Self {
         Self {
-            dice: Dice((seed + (u64::from(GENERATOR) << 32)).wrapping_mul(0x2545_f491_4f6c_dd1d)),
+            rng: SplitMix64((seed + (u64::from(GENERATOR_VERSION) << 32)).wrapping_mul(0x2545_f491_4f6c_dd1d)),
             nodes: Vec::new(),
             names: Vec::new(),
             drained: Vec::new(),
-            hard: BTreeSet::new(),
+            scenarios: BTreeSet::new(),
             place: BTreeMap::new(),
             probes: Vec::new(),
             objects: NAMESPACES
@@ -245,26 +249,25 @@ impl Maker {
     }
 
     /// Generates the nodes, picks those to drain, and returns the scenario.
-    fn cluster(&mut self) -> Scene {
-        let scene = self.dice.pick(&scenes::WEIGHED);
-        self.chart = self.dice.chance(38);
+    fn generate_nodes(&mut self) -> Scenario {
+        let scene = self.rng.pick(&scenarios::WEIGHTED_SCENARIOS);
+        self.chart = self.rng.chance(38);
         let count = if scene.needs_another_node() {
-            self.dice.pick(&[2, 2, 2, 3, 3, 3, 3, 4, 4, 5])
+            self.rng.pick(&[2, 2, 2, 3, 3, 3, 3, 4, 4, 5])
         } else {
-            self.dice.pick(&[1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 6])
+            self.rng.pick(&[1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 6])
         };
-        let zones = self.dice.pick(&[0, 2, 2, 3]);
-        let control_plane = self.chart && self.dice.chance(40);
+        let zones = self.rng.pick(&[0, 2, 2, 3]);
+        let control_plane = self.chart && self.rng.chance(40);
         for index in 1..=count {
             let name = format!("n{index}");
             let mut labels = Map::new();
-            if zones > 0 && !self.dice.chance(8) {
-                let zone =
-                    if self.dice.chance(70) { index % zones } else { self.dice.below(zones) };
+            if zones > 0 && !self.rng.chance(8) {
+                let zone = if self.rng.chance(70) { index % zones } else { self.rng.below(zones) };
                 labels.insert("topology.kubernetes.io/zone".to_owned(), json!(format!("z{zone}")));
             }
-            if self.dice.chance(40) {
-                labels.insert("pool".to_owned(), json!(self.dice.pick(&["a", "b"])));
+            if self.rng.chance(40) {
+                labels.insert("pool".to_owned(), json!(self.rng.pick(&["a", "b"])));
             }
             let mut taints = Vec::new();
             if control_plane && index <= 3 {
@@ -273,31 +276,31 @@ impl Maker {
                     json!({"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}),
                 );
             }
-            if index > 1 && self.dice.chance(15) {
+            if index > 1 && self.rng.chance(15) {
                 let effect =
-                    self.dice.pick(&["NoSchedule", "NoSchedule", "PreferNoSchedule", "NoExecute"]);
+                    self.rng.pick(&["NoSchedule", "NoSchedule", "PreferNoSchedule", "NoExecute"]);
                 taints.push(json!({"key": "dedicated", "value": "gpu", "effect": effect}));
             }
             let mut node = json!({"name": name, "labels": labels, "taints": taints});
             // The chart's components have priorities, and would preempt other pods on small nodes.
-            if !self.chart && self.dice.chance(22) {
-                node["allocatable"] = self.dice.pick(&[
+            if !self.chart && self.rng.chance(22) {
+                node["allocatable"] = self.rng.pick(&[
                     json!({"cpu": "2"}),
                     json!({"cpu": "1"}),
                     json!({"pods": "3"}),
                     json!({"memory": "1Gi"}),
                 ]);
             }
-            if count > 1 && self.dice.chance(3) {
+            if count > 1 && self.rng.chance(3) {
                 node["notReady"] = json!(true);
             }
             self.nodes.push(node);
             self.names.push(name);
         }
-        let first = if self.dice.chance(75) { 0 } else { self.dice.below(count) };
+        let first = if self.rng.chance(75) { 0 } else { self.rng.below(count) };
         self.drained = vec![self.names[first].clone()];
-        while self.drained.len() < count && self.dice.chance(18) {
-            let other = self.dice.pick(&self.names);
+        while self.drained.len() < count && self.rng.chance(18) {
+            let other = self.rng.pick(&self.names);
             if !self.drained.contains(&other) {
                 self.drained.push(other);
             }
@@ -306,45 +309,45 @@ impl Maker {
     }
 
     /// Generates the steps before the drain, and the drain itself.
-    fn steps(&mut self) -> Vec<Value> {
+    fn generate_steps(&mut self) -> Vec<Value> {
         let others: Vec<String> =
             self.names.iter().filter(|name| !self.drained.contains(name)).cloned().collect();
         let mut steps = std::mem::take(&mut self.first_steps);
-        let designed = self.hard.contains(scenes::UNFINISHED);
-        if !others.is_empty() && self.dice.chance(22) {
-            let other = self.dice.pick(&others);
-            if self.dice.chance(35) {
+        let designed = self.scenarios.contains(scenarios::UNFINISHED);
+        if !others.is_empty() && self.rng.chance(22) {
+            let other = self.rng.pick(&others);
+            if self.rng.chance(35) {
                 steps.push(json!({"cordon": [other]}));
             } else {
                 // Drain another node first. It is either uncordoned afterwards or forgotten.
                 steps.push(
                     json!({"drainBefore": {"nodes": [other], "flags": ["--ignore-daemonsets", "--delete-emptydir-data", "--force"]}}),
                 );
-                if self.dice.chance(60) {
+                if self.rng.chance(60) {
                     steps.push(json!({"uncordon": [other]}));
                 }
             }
         }
-        if self.dice.chance(4) {
+        if self.rng.chance(4) {
             steps.push(json!({"cordon": [self.drained[0]]}));
         }
-        if !self.deployments.is_empty() && self.dice.chance(10) {
-            let (namespace, name) = self.dice.pick(&self.deployments);
+        if !self.deployments.is_empty() && self.rng.chance(10) {
+            let (namespace, name) = self.rng.pick(&self.deployments);
             let key = format!("Deployment/{namespace}/{name}");
-            steps.push(if self.dice.chance(50) {
+            steps.push(if self.rng.chance(50) {
                 json!({"restart": [key]})
             } else {
-                json!({"scale": {key: self.dice.below(5)}})
+                json!({"scale": {key: self.rng.below(5)}})
             });
         }
         let force = if self.bare_pods { 85 } else { 20 };
         let mut chances =
             vec![("--ignore-daemonsets", 97), ("--delete-emptydir-data", 97), ("--force", force)];
-        chances.extend(SPOILERS.into_iter().zip([5, 2, 2, 3, 3, 3, 2]));
+        chances.extend(CONFLICTING_FLAGS.into_iter().zip([5, 2, 2, 3, 3, 3, 2]));
         let mut flags = Vec::new();
         for (flag, percent) in chances {
-            let thrown = self.dice.chance(percent);
-            let spoils = designed && SPOILERS.contains(&flag);
+            let thrown = self.rng.chance(percent);
+            let spoils = designed && CONFLICTING_FLAGS.contains(&flag);
             let twice = flags.iter().any(|other: &&str| {
                 flag.split_once('=').is_some_and(|(name, _)| other.starts_with(name))
             });

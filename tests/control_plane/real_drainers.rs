@@ -13,16 +13,16 @@ use std::time::{Duration, Instant};
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
-use crate::api::{Api, text};
+use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
-use crate::drainers::{self, Happened};
-use crate::scene::{self, Scene};
-use crate::{load, quiet};
+use crate::drainers::{self, ObservedRun};
+use crate::harness::{self, Harness};
+use crate::{load, settling};
 
 /// Names the case that a process inside a namespace plays.
-pub const REAL: &str = "CONTROL_PLANE_REAL_DRAINER";
+pub const CASE_ENV_VAR: &str = "CONTROL_PLANE_REAL_DRAINER";
 /// Names the drainer's program, or the folder with it and what comes with it.
-const PROGRAM: &str = "CONTROL_PLANE_REAL_DRAINER_PROGRAM";
+const PROGRAM_ENV_VAR: &str = "CONTROL_PLANE_REAL_DRAINER_PROGRAM";
 
 const STATE: &str = "tests/control_plane/fixtures/three-nodes.yaml";
 
@@ -43,7 +43,7 @@ struct Case {
     /// Objects beside those of the fixture, as YAML.
     with: &'static str,
     /// Asks, has the drainer do its work, and tells what was predicted wrongly.
-    play: fn(&mut Stage<'_>),
+    run: fn(&mut DrainerCluster<'_>),
 }
 
 fn cases() -> impl Iterator<Item = Case> {
@@ -58,32 +58,43 @@ pub fn trials() -> Vec<Trial> {
     let there = |case: &Case| case.program == "karpenter" || folder.join(case.program).is_file();
     let trial = |case: Case| {
         let program = folder.join(case.program);
-        Trial::test(format!("real-{}", case.name), move || apart(&case, program.clone()))
+        Trial::test(format!("real-{}", case.name), move || {
+            run_isolated_trial(&case, program.clone())
+        })
     };
     cases().filter(there).map(trial).collect()
 }
 
-fn apart(case: &Case, program: PathBuf) -> Result<(), Failed> {
+fn run_isolated_trial(case: &Case, program: PathBuf) -> Result<(), Failed> {
     let program = match case.program {
-        "karpenter" => karpenter::built()?,
+        "karpenter" => karpenter::ensure_built()?,
         _ => fs::canonicalize(program).map_err(|error| error.to_string())?,
     };
-    scene::apart(&[(REAL, Path::new(case.name)), (PROGRAM, &program)])
+    harness::run_isolated_trial(&[
+        (CASE_ENV_VAR, Path::new(case.name)),
+        (PROGRAM_ENV_VAR, &program),
+    ])
 }
 
 /// Plays a case, and returns what was predicted wrongly.
-pub fn play(name: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let case = cases().find(|case| Path::new(case.name) == name).expect("a case");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-    Scene::play(&file, components, |scene| play_in(scene, &case))
+    Harness::run(&file, components, |scene| run_case(scene, &case))
 }
 
-fn play_in(Scene { cluster, api, .. }: &Scene, case: &Case) -> Vec<String> {
-    let program = std::env::var_os(PROGRAM).expect("a program").into();
-    let mut stage =
-        Stage { cluster, api, program, by: case.by, problems: Vec::new(), children: Vec::new() };
+fn run_case(Harness { cluster, api, .. }: &Harness, case: &Case) -> Vec<String> {
+    let program = std::env::var_os(PROGRAM_ENV_VAR).expect("a program").into();
+    let mut stage = DrainerCluster {
+        cluster,
+        api,
+        program,
+        by: case.by,
+        problems: Vec::new(),
+        children: Vec::new(),
+    };
     stage.apply(case.with);
-    (case.play)(&mut stage);
+    (case.run)(&mut stage);
     let problems = std::mem::take(&mut stage.problems);
     if !problems.is_empty() {
         println!("{}", stage.logs());
@@ -92,7 +103,7 @@ fn play_in(Scene { cluster, api, .. }: &Scene, case: &Case) -> Vec<String> {
 }
 
 /// A cluster with a drainer.
-struct Stage<'a> {
+struct DrainerCluster<'a> {
     cluster: &'a Cluster,
     api: &'a Api,
     program: PathBuf,
@@ -102,35 +113,35 @@ struct Stage<'a> {
     children: Vec<(String, Child)>,
 }
 
-impl Stage<'_> {
+impl DrainerCluster<'_> {
     /// Creates or changes the objects, and waits until nothing moves.
     fn apply(&self, text: &str) {
         let objects: Vec<Value> = serde_saphyr::from_multiple(text).expect("objects");
         objects.iter().filter(|object| !object.is_null()).for_each(|object| {
             load::apply(self.api, object);
         });
-        self.rest();
+        self.wait_until_settled();
     }
 
-    fn rest(&self) {
-        quiet::settle(self.api, Duration::from_secs(6), Duration::from_secs(40), || {
-            quiet::missing(self.api).is_empty()
+    fn wait_until_settled(&self) {
+        settling::settle(self.api, Duration::from_secs(6), Duration::from_secs(40), || {
+            settling::missing_pods(self.api).is_empty()
         });
     }
 
     /// What is predicted for these nodes.
-    fn ask(&self, nodes: &[&str]) -> Value {
+    fn predict(&self, nodes: &[&str]) -> Value {
         let words = [&["drain-plan"], nodes, &["--by", self.by]].concat();
-        drainers::ask(self.cluster, &words)
+        drainers::run_plugin(self.cluster, &words)
     }
 
     /// Holds a prediction against what happened, and asks `stuck`.
-    fn compare(&mut self, nodes: &[&str], predicted: &Value, mut happened: Happened) {
-        self.rest();
-        happened.pending = drainers::pending(self.api);
+    fn compare(&mut self, nodes: &[&str], predicted: &Value, mut happened: ObservedRun) {
+        self.wait_until_settled();
+        happened.pending = drainers::count_pending(self.api);
         println!("{happened:#?}");
         let mut problems = happened.compare(predicted);
-        problems.extend(drainers::stuck(self.cluster, nodes, &happened, self.by));
+        problems.extend(drainers::check_stuck(self.cluster, nodes, &happened, self.by));
         if !problems.is_empty() {
             println!("{}", serde_json::to_string_pretty(predicted).expect("a document"));
         }
@@ -138,23 +149,23 @@ impl Stage<'_> {
     }
 
     /// Starts a process of the drainer, and keeps what it says.
-    fn start(&mut self, name: &str, mut command: Command) {
-        let log = File::create(self.log(name)).expect("a log");
+    fn start_process(&mut self, name: &str, mut command: Command) {
+        let log = File::create(self.log_path(name)).expect("a log");
         command.stdin(Stdio::null()).stdout(log.try_clone().expect("a log")).stderr(log);
         self.children.push((name.to_owned(), command.spawn().expect("the drainer")));
     }
 
-    fn log(&self, name: &str) -> PathBuf {
-        self.cluster.file(&format!("{name}.log"))
+    fn log_path(&self, name: &str) -> PathBuf {
+        self.cluster.file_path(&format!("{name}.log"))
     }
 
     /// Whether the process has said this.
-    fn said(&self, name: &str, words: &str) -> bool {
-        fs::read_to_string(self.log(name)).unwrap_or_default().contains(words)
+    fn log_contains(&self, name: &str, words: &str) -> bool {
+        fs::read_to_string(self.log_path(name)).unwrap_or_default().contains(words)
     }
 
     /// Waits until this holds, for so many seconds at most.
-    fn until(&self, seconds: u64, what: &str, holds: impl Fn() -> bool) {
+    fn wait_until(&self, seconds: u64, what: &str, holds: impl Fn() -> bool) {
         let started = Instant::now();
         while !holds() {
             let late = started.elapsed() > Duration::from_secs(seconds);
@@ -168,30 +179,30 @@ impl Stage<'_> {
         self.api.get(&format!("/api/v1/nodes/{name}")).ok()
     }
 
-    fn cordoned(&self, name: &str) -> bool {
+    fn is_cordoned(&self, name: &str) -> bool {
         self.node(name).is_some_and(|node| node["spec"]["unschedulable"] == true)
     }
 
     /// Whether a pod of the workload is on the node, and not on its way out.
-    fn runs(&self, workload: &str, node: &str) -> bool {
+    fn has_running_pod(&self, workload: &str, node: &str) -> bool {
         self.api.list("/api/v1/pods").iter().any(|pod| {
-            text(pod, "/metadata/labels/app") == workload
-                && text(pod, "/spec/nodeName") == node
-                && quiet::active(pod)
+            str_at(pod, "/metadata/labels/app") == workload
+                && str_at(pod, "/spec/nodeName") == node
+                && settling::is_active(pod)
         })
     }
 
     /// Whether an event about the node or its NodeClaim has this reason.
-    fn told(&self, reason: &str, about: &str) -> bool {
+    fn has_event(&self, reason: &str, about: &str) -> bool {
         let events = self.api.list("/api/v1/events");
-        events
-            .iter()
-            .any(|event| event["reason"] == reason && text(event, "/involvedObject/name") == about)
+        events.iter().any(|event| {
+            event["reason"] == reason && str_at(event, "/involvedObject/name") == about
+        })
     }
 
     fn logs(&self) -> String {
         let logs = self.children.iter().map(|(name, _)| {
-            let text = fs::read_to_string(self.log(name)).unwrap_or_default();
+            let text = fs::read_to_string(self.log_path(name)).unwrap_or_default();
             let lines: Vec<&str> = text.lines().collect();
             format!("--- {name}\n{}\n", lines[lines.len().saturating_sub(60)..].join("\n"))
         });
@@ -199,7 +210,7 @@ impl Stage<'_> {
     }
 }
 
-impl Drop for Stage<'_> {
+impl Drop for DrainerCluster<'_> {
     fn drop(&mut self) {
         for (_, child) in &mut self.children {
             let _ = child.kill();

@@ -10,99 +10,105 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::api::{Api, condition, namespace, text};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::gpustack;
 use crate::kubelet;
 use crate::kueue;
 use crate::load;
 use crate::observed::{self, Fate, NodeReality, PodReality, ProbeReality, Reality, Replacements};
-use crate::quiet;
+use crate::settling;
 use crate::state::{Drain, Kueue, Probe, State};
 
 /// kubectl retries a rejected eviction every 5 s. This covers two retries plus a margin.
-const QUIET: Duration = Duration::from_secs(12);
+const QUIET_PERIOD: Duration = Duration::from_secs(12);
 const DEADLINE: Duration = Duration::from_secs(120);
 /// A Job replaces failed pods after 10 s, then 20, then 40.
-const BACKOFF: Duration = Duration::from_secs(45);
+const JOB_BACKOFF: Duration = Duration::from_secs(45);
 
 /// Returns how long the cluster must be unchanged to count as settled. That is longer if a Job may
 /// still create pods, or a real Kueue is starting.
-fn patience(api: &Api, state: &State, missing_before: &BTreeMap<String, usize>) -> Duration {
+fn settle_period(api: &Api, state: &State, missing_before: &BTreeMap<String, usize>) -> Duration {
     if state.kueue == Kueue::Real {
-        return kueue::PATIENCE;
+        return kueue::STARTUP_TIMEOUT;
     }
     let late = |(key, count): &(String, usize)| {
         key.starts_with("Job/") && missing_before.get(key).copied().unwrap_or(0) < *count
     };
-    if quiet::missing(api).iter().any(late) { BACKOFF } else { QUIET }
+    if settling::missing_pods(api).iter().any(late) { JOB_BACKOFF } else { QUIET_PERIOD }
 }
 
 /// Runs the drain, waits for the cluster to settle, and returns what was observed.
 pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Reality {
     let before = api.list("/api/v1/pods");
     let sets = api.list("/apis/apps/v1/replicasets");
-    let missing_before: BTreeMap<String, usize> = quiet::missing(api).into_iter().collect();
-    let leaders = leaders(api, state, drain, &before, &sets);
+    let missing_before: BTreeMap<String, usize> = settling::missing_pods(api).into_iter().collect();
+    let leaders = drained_leaders(api, state, drain, &before, &sets);
     let stop = Arc::new(AtomicBool::new(false));
     let probes: Vec<JoinHandle<ProbeReality>> =
         state.probe.iter().map(|probe| start_probe(&cluster.kubeconfig, probe, &stop)).collect();
 
-    let (ended, words, late) = run(cluster, api, state, drain, &missing_before);
+    let (ended, words, late) = run_drain(cluster, api, state, drain, &missing_before);
     // An APIService becomes Available only a few seconds after its backend is back.
     let available = || {
         api.list("/apis/apiregistration.k8s.io/v1/apiservices")
             .iter()
-            .all(|api| condition(api, "Available"))
+            .all(|api| has_condition(api, "Available"))
     };
     // Wait for slow pods. Pods that never become Ready are marked by an annotation.
     let starting = |pod: &Value| {
         let annotated = pod["metadata"]["annotations"]["test.gpustack-ha/never-ready"].is_string();
-        quiet::active(pod)
-            && !text(pod, "/spec/nodeName").is_empty()
-            && !condition(pod, "Ready")
+        settling::is_active(pod)
+            && !str_at(pod, "/spec/nodeName").is_empty()
+            && !has_condition(pod, "Ready")
             && !annotated
-            && !crashes(pod)
+            && !is_crashing(pod)
     };
     let complete = || {
         available()
-            && gpustack::complete()
-            && !api.watched("/api/v1/pods").iter().any(|pod| starting(pod))
-            && quiet::missing(api)
+            && gpustack::all_recreated()
+            && !api.list_cached("/api/v1/pods").iter().any(|pod| starting(pod))
+            && settling::missing_pods(api)
                 .iter()
                 .all(|(key, count)| missing_before.get(key).copied().unwrap_or(0) >= *count)
     };
-    quiet::settle(api, patience(api, state, &missing_before), Duration::from_secs(60), complete);
+    settling::settle(
+        api,
+        settle_period(api, state, &missing_before),
+        Duration::from_secs(60),
+        complete,
+    );
     stop.store(true, Ordering::Relaxed);
 
     let after = api.list("/api/v1/pods");
     let sets_after = api.list("/apis/apps/v1/replicasets");
     let pods = before
         .iter()
-        .filter(|pod| drain.nodes.iter().any(|node| text(pod, "/spec/nodeName") == node))
+        .filter(|pod| drain.nodes.iter().any(|node| str_at(pod, "/spec/nodeName") == node))
         .map(|pod| PodReality {
             namespace: namespace(pod).to_owned(),
-            name: text(pod, "/metadata/name").to_owned(),
-            node: text(pod, "/spec/nodeName").to_owned(),
-            workload: observed::owner(pod, &sets),
-            fate: fate(pod, &after),
+            name: str_at(pod, "/metadata/name").to_owned(),
+            node: str_at(pod, "/spec/nodeName").to_owned(),
+            workload: observed::workload_key(pod, &sets),
+            fate: pod_fate(pod, &after),
             ending: pod["metadata"]["deletionTimestamp"].is_string(),
         })
         .collect();
-    let per_node = per_node(drain, ended, &words);
-    let (ready_before, ready_after) = (ready(&before, &sets), ready(&after, &sets_after));
+    let per_node = parse_node_outcomes(drain, ended, &words);
+    let (ready_before, ready_after) =
+        (count_ready(&before, &sets), count_ready(&after, &sets_after));
     let fewer = |least: usize| -> BTreeSet<String> {
         let fell = |(workload, count): &(&String, &usize)| {
             ready_after.get(*workload).copied().unwrap_or(0) < *(*count).min(&least)
         };
         ready_before.iter().filter(fell).map(|(workload, _)| workload.clone()).collect()
     };
-    let (outcome, short) = (overall(&per_node).to_owned(), fewer(usize::MAX));
-    let budgets = exhausted(&api.list("/apis/policy/v1/poddisruptionbudgets"));
-    let replacements = replacements(api, &before, &after, &sets_after, &missing_before);
+    let (outcome, short) = (overall_outcome(&per_node).to_owned(), fewer(usize::MAX));
+    let budgets = exhausted_budgets(&api.list("/apis/policy/v1/poddisruptionbudgets"));
+    let replacements = observe_replacements(api, &before, &after, &sets_after, &missing_before);
     let after_uncordon = (!short.is_empty()).then(|| {
         uncordon(cluster, api, drain);
-        let ready = ready(&api.list("/api/v1/pods"), &api.list("/apis/apps/v1/replicasets"));
+        let ready = count_ready(&api.list("/api/v1/pods"), &api.list("/apis/apps/v1/replicasets"));
         let count = |workload: &String| ready.get(workload).copied().unwrap_or(0);
         short.iter().map(|workload| (workload.clone(), count(workload))).collect()
     });
@@ -119,8 +125,8 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
         after_uncordon,
         exhausted_budgets: budgets,
         probes: probes.into_iter().map(|probe| probe.join().expect("a probe")).collect(),
-        retried: (!ended).then(|| retried(&late)),
-        kubectl: once_each(&words),
+        retried: (!ended).then(|| retried_pods(&late)),
+        kubectl: unique_lines(&words),
     }
 }
 
@@ -129,16 +135,17 @@ fn uncordon(cluster: &Cluster, api: &Api, drain: &Drain) {
     let arguments: Vec<String> =
         std::iter::once("uncordon".to_owned()).chain(drain.nodes.iter().cloned()).collect();
     cluster.run_kubectl(&arguments);
-    let ready = |pod: &Value| !quiet::active(pod) || condition(pod, "Ready");
+    let ready = |pod: &Value| !settling::is_active(pod) || has_condition(pod, "Ready");
     let complete = || {
-        api.watched("/api/v1/pods").iter().all(|pod| ready(pod)) && quiet::missing(api).is_empty()
+        api.list_cached("/api/v1/pods").iter().all(|pod| ready(pod))
+            && settling::missing_pods(api).is_empty()
     };
-    quiet::settle(api, QUIET, Duration::from_secs(60), complete);
+    settling::settle(api, QUIET_PERIOD, Duration::from_secs(60), complete);
 }
 
 /// Returns whether `kubectl drain --dry-run=server` succeeds within 8 s. Like a real drain, it
 /// retries rejected evictions.
-pub fn dry_run(cluster: &Cluster, drain: &Drain) -> bool {
+pub fn dry_run_succeeds(cluster: &Cluster, drain: &Drain) -> bool {
     let arguments =
         ["drain"].into_iter().chain(drain.nodes.iter().chain(&drain.flags).map(String::as_str));
     let arguments: Vec<String> =
@@ -148,14 +155,14 @@ pub fn dry_run(cluster: &Cluster, drain: &Drain) -> bool {
 
 /// Runs the drain. Returns whether kubectl exited by itself, its output, and the part of the output
 /// that followed the last change in the cluster.
-fn run(
+fn run_drain(
     cluster: &Cluster,
     api: &Api,
     state: &State,
     drain: &Drain,
     missing_before: &BTreeMap<String, usize>,
 ) -> (bool, String, String) {
-    let log = cluster.file("drain.log");
+    let log = cluster.file_path("drain.log");
     let output = File::create(&log).expect("a log");
     let arguments: Vec<String> = ["drain".to_owned()]
         .into_iter()
@@ -174,13 +181,13 @@ fn run(
         if child.try_wait().expect("kubectl").is_some() {
             break true;
         }
-        let changed = quiet::changed(api);
+        let changed = settling::last_changed(api);
         if changed > since {
             since = changed;
             until_then = said().len();
         }
-        let quiet = QUIET + timeout(drain);
-        if (since.elapsed() > quiet && since.elapsed() > patience(api, state, missing_before))
+        let quiet = QUIET_PERIOD + timeout(drain);
+        if (since.elapsed() > quiet && since.elapsed() > settle_period(api, state, missing_before))
             || start.elapsed() > deadline
         {
             child.kill().expect("kubectl");
@@ -195,17 +202,17 @@ fn run(
 }
 
 /// Counts the Ready pods of each workload.
-fn ready(pods: &[Value], sets: &[Value]) -> BTreeMap<String, usize> {
+fn count_ready(pods: &[Value], sets: &[Value]) -> BTreeMap<String, usize> {
     let mut counts = BTreeMap::new();
-    for pod in pods.iter().filter(|pod| quiet::active(pod) && condition(pod, "Ready")) {
-        *counts.entry(observed::owner(pod, sets)).or_default() += 1;
+    for pod in pods.iter().filter(|pod| settling::is_active(pod) && has_condition(pod, "Ready")) {
+        *counts.entry(observed::workload_key(pod, sets)).or_default() += 1;
     }
     counts
 }
 
 /// Returns the state's Leases whose holder is on a drained node, each with that pod. A holder
 /// identity names either the pod or its node.
-fn leaders(
+fn drained_leaders(
     api: &Api,
     state: &State,
     drain: &Drain,
@@ -214,14 +221,14 @@ fn leaders(
 ) -> BTreeMap<String, String> {
     let leases = api.list("/apis/coordination.k8s.io/v1/leases");
     let holder = |stated: &Value| {
-        let workload = stated["metadata"]["annotations"].get(load::HOLDER)?;
+        let workload = stated["metadata"]["annotations"].get(load::HOLDER_ANNOTATION)?;
         let same = |lease: &&Value| {
             namespace(lease) == namespace(stated)
                 && lease["metadata"]["name"] == stated["metadata"]["name"]
         };
-        let identity = text(leases.iter().find(same)?, "/spec/holderIdentity");
+        let identity = str_at(leases.iter().find(same)?, "/spec/holderIdentity");
         let holds = |pod: &&Value| {
-            let (name, node) = (text(pod, "/metadata/name"), text(pod, "/spec/nodeName"));
+            let (name, node) = (str_at(pod, "/metadata/name"), str_at(pod, "/spec/nodeName"));
             let named = |who: &str| {
                 identity
                     .strip_prefix(who)
@@ -229,26 +236,27 @@ fn leaders(
             };
             let named = named(name) || named(node);
             named
-                && *workload == observed::owner(pod, sets)
+                && *workload == observed::workload_key(pod, sets)
                 && drain.nodes.iter().any(|drained| drained == node)
         };
-        let lease = format!("{}/{}", namespace(stated), text(stated, "/metadata/name"));
-        Some((lease, text(pods.iter().find(holds)?, "/metadata/name").to_owned()))
+        let lease = format!("{}/{}", namespace(stated), str_at(stated, "/metadata/name"));
+        Some((lease, str_at(pods.iter().find(holds)?, "/metadata/name").to_owned()))
     };
     state.objects.iter().filter(|object| object["kind"] == "Lease").filter_map(holder).collect()
 }
 
-fn exhausted(budgets: &[Value]) -> BTreeSet<String> {
+fn exhausted_budgets(budgets: &[Value]) -> BTreeSet<String> {
     let none_left = |budget: &&Value| {
         budget["status"]["expectedPods"] != 0 && budget["status"]["disruptionsAllowed"] == 0
     };
-    let name = |budget: &Value| format!("{}/{}", namespace(budget), text(budget, "/metadata/name"));
+    let name =
+        |budget: &Value| format!("{}/{}", namespace(budget), str_at(budget, "/metadata/name"));
     budgets.iter().filter(none_left).map(name).collect()
 }
 
 /// Extracts the pods from lines like `error when evicting pods/"web-1" -n "app" (will retry after
 /// 5s): …`.
-fn retried(words: &str) -> BTreeSet<String> {
+fn retried_pods(words: &str) -> BTreeSet<String> {
     let pod = |line: &str| {
         let mut quoted =
             line.strip_prefix("error when evicting pods/")?.split('"').skip(1).step_by(2);
@@ -269,7 +277,7 @@ fn timeout(drain: &Drain) -> Duration {
     Duration::from_secs(stated + skip)
 }
 
-fn fate(pod: &Value, after: &[Value]) -> Fate {
+fn pod_fate(pod: &Value, after: &[Value]) -> Fate {
     match after.iter().find(|other| other["metadata"]["uid"] == pod["metadata"]["uid"]) {
         None => Fate::Gone,
         Some(other) if other["metadata"]["deletionTimestamp"].is_string() => Fate::Terminating,
@@ -278,7 +286,7 @@ fn fate(pod: &Value, after: &[Value]) -> Fate {
 }
 
 /// Parses kubectl's output into the outcome of each node.
-fn per_node(drain: &Drain, ended: bool, words: &str) -> Vec<NodeReality> {
+fn parse_node_outcomes(drain: &Drain, ended: bool, words: &str) -> Vec<NodeReality> {
     let mut hanging = !ended;
     drain
         .nodes
@@ -303,14 +311,14 @@ fn per_node(drain: &Drain, ended: bool, words: &str) -> Vec<NodeReality> {
         .collect()
 }
 
-fn overall(nodes: &[NodeReality]) -> &'static str {
+fn overall_outcome(nodes: &[NodeReality]) -> &'static str {
     ["hangs", "fails", "refused"]
         .into_iter()
         .find(|outcome| nodes.iter().any(|node| node.outcome == *outcome))
         .unwrap_or("finishes")
 }
 
-fn crashes(pod: &Value) -> bool {
+fn is_crashing(pod: &Value) -> bool {
     pod["status"]["containerStatuses"]
         .as_array()
         .into_iter()
@@ -318,35 +326,36 @@ fn crashes(pod: &Value) -> bool {
         .any(|container| container["state"]["waiting"]["reason"] == "CrashLoopBackOff")
 }
 
-fn replacements(
+fn observe_replacements(
     api: &Api,
     before: &[Value],
     after: &[Value],
     sets: &[Value],
     missing_before: &BTreeMap<String, usize>,
 ) -> BTreeMap<String, Replacements> {
-    let old: BTreeSet<&str> = before.iter().map(|pod| text(pod, "/metadata/uid")).collect();
+    let old: BTreeSet<&str> = before.iter().map(|pod| str_at(pod, "/metadata/uid")).collect();
     let mut found: BTreeMap<String, Replacements> = BTreeMap::new();
-    for pod in
-        after.iter().filter(|pod| !old.contains(text(pod, "/metadata/uid")) && quiet::active(pod))
+    for pod in after
+        .iter()
+        .filter(|pod| !old.contains(str_at(pod, "/metadata/uid")) && settling::is_active(pod))
     {
-        let entry = found.entry(observed::owner(pod, sets)).or_default();
-        let node = text(pod, "/spec/nodeName").to_owned();
+        let entry = found.entry(observed::workload_key(pod, sets)).or_default();
+        let node = str_at(pod, "/spec/nodeName").to_owned();
         if node.is_empty()
             && pod["spec"]["schedulingGates"].as_array().is_some_and(|gates| !gates.is_empty())
         {
             entry.gated += 1;
         } else if node.is_empty() {
             entry.pending += 1;
-        } else if crashes(pod) {
+        } else if is_crashing(pod) {
             entry.crash_looping.push(node);
-        } else if condition(pod, "Ready") {
+        } else if has_condition(pod, "Ready") {
             entry.landed.push(node);
         } else {
             entry.never_ready.push(node);
         }
     }
-    let missing: BTreeMap<String, usize> = quiet::missing(api).into_iter().collect();
+    let missing: BTreeMap<String, usize> = settling::missing_pods(api).into_iter().collect();
     for (key, count) in &missing {
         let new = count.saturating_sub(missing_before.get(key).copied().unwrap_or(0));
         if new > 0 {
@@ -364,20 +373,23 @@ fn replacements(
         }
     }
     let idle = |pod: &&Value| {
-        [text(pod, "/status/reason"), text(pod, "/status/containerStatuses/0/state/waiting/reason")]
-            .iter()
-            .any(|reason| kubelet::IDLE.contains(reason))
+        [
+            str_at(pod, "/status/reason"),
+            str_at(pod, "/status/containerStatuses/0/state/waiting/reason"),
+        ]
+        .iter()
+        .any(|reason| kubelet::IDLE.contains(reason))
     };
     for pod in after.iter().filter(idle) {
-        let entry = found.entry(observed::owner(pod, sets)).or_default();
-        entry.not_running.insert(text(pod, "/spec/nodeName").to_owned());
+        let entry = found.entry(observed::workload_key(pod, sets)).or_default();
+        entry.not_running.insert(str_at(pod, "/spec/nodeName").to_owned());
         (entry.never_ready, entry.not_created) = (Vec::new(), 0);
     }
     found
 }
 
 /// Returns the non-empty lines in order, without duplicates.
-fn once_each(words: &str) -> Vec<String> {
+fn unique_lines(words: &str) -> Vec<String> {
     let mut seen = BTreeSet::new();
     words
         .lines()

@@ -50,13 +50,13 @@ pub fn capture(cluster: &Cluster) -> PathBuf {
     let arguments = ["get", &KINDS.join(","), "-A", "-o", "yaml"].map(str::to_owned);
     let output = cluster.run_kubectl(&arguments);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let file = cluster.file("captured.yaml");
+    let file = cluster.file_path("captured.yaml");
     fs::write(&file, output.stdout).expect("the capture");
     file
 }
 
 /// Copies the capture to the directory in `KEEP`, if that is set.
-pub fn keep(state: &Path, captured: &Path) {
+pub fn keep_capture(state: &Path, captured: &Path) {
     if let Some(folder) = std::env::var_os("KEEP") {
         fs::create_dir_all(&folder).expect("the folder to keep captures in");
         let name = state.file_name().unwrap_or_default();
@@ -65,16 +65,16 @@ pub fn keep(state: &Path, captured: &Path) {
 }
 
 /// Writes `tests/clusters/recorded/<state>.yaml` and `<state>.reality.json`.
-pub fn write(state: &Path, captured: &Path, reality: &Reality) {
+pub fn write_recording(state: &Path, captured: &Path, reality: &Reality) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clusters/recorded");
     fs::create_dir_all(&folder).expect("the folder of recordings");
     let name = state.file_stem().unwrap_or_default().to_string_lossy();
     let text = fs::read_to_string(captured).expect("the capture");
     let mut list: Value = serde_saphyr::from_str(&text).expect("YAML");
     let items = list["items"].as_array_mut().expect("a list");
-    items.retain(|item| !noise(item));
-    items.iter_mut().for_each(strip);
-    items.sort_by_key(|item| format!("{}{}", item["kind"], crate::observed::key(item)));
+    items.retain(|item| !is_default_object(item));
+    items.iter_mut().for_each(strip_unread_fields);
+    items.sort_by_key(|item| format!("{}{}", item["kind"], crate::observed::object_key(item)));
     // Write one object per line. Block-style YAML needs ten times as many lines.
     let lines = list["items"].as_array().into_iter().flatten().map(|item| format!("- {item}\n"));
     let yaml =
@@ -85,7 +85,7 @@ pub fn write(state: &Path, captured: &Path, reality: &Reality) {
 }
 
 /// Returns whether `item` is a default object of every cluster that no rule reads.
-fn noise(item: &Value) -> bool {
+fn is_default_object(item: &Value) -> bool {
     let name = item["metadata"]["name"].as_str().unwrap_or_default();
     match item["kind"].as_str() {
         Some("APIService") => item["spec"]["service"].is_null(),
@@ -101,10 +101,10 @@ fn noise(item: &Value) -> bool {
     }
 }
 
-fn strip(value: &mut Value) {
+fn strip_unread_fields(value: &mut Value) {
     match value {
         Value::Object(fields) => {
-            fields.retain(|field, value| !unread(field, value));
+            fields.retain(|field, value| !is_unread_field(field, value));
             // The keys of these maps are user-defined, even if they look like field names.
             let kept = ["labels", "matchLabels", "selector", "nodeSelector", "annotations"];
             fields
@@ -113,15 +113,15 @@ fn strip(value: &mut Value) {
                     !(kept.contains(&field.as_str()) && value.is_object())
                         || value.get("matchLabels").is_some()
                 })
-                .for_each(|(_, value)| strip(value));
+                .for_each(|(_, value)| strip_unread_fields(value));
         }
-        Value::Array(items) => items.iter_mut().for_each(strip),
+        Value::Array(items) => items.iter_mut().for_each(strip_unread_fields),
         _ => {}
     }
 }
 
 /// Returns whether no rule reads this field.
-fn unread(field: &str, value: &Value) -> bool {
+fn is_unread_field(field: &str, value: &Value) -> bool {
     match field {
         // Annotations matter for mirror pods, claims, classes and Job indexes. All others belong to
         // the harness or are noise.

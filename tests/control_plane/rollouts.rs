@@ -15,10 +15,10 @@ use std::time::Duration;
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
 
-use crate::api::{Api, condition, namespace, text};
-use crate::scene::{self, Scene};
+use crate::api::{Api, has_condition, namespace, str_at};
+use crate::harness::{self, Harness};
 use crate::state::State;
-use crate::{load, quiet};
+use crate::{load, settling};
 
 /// The variable that names the state file in the trial's own process.
 pub const ROLLOUTS: &str = "CONTROL_PLANE_ROLLOUTS";
@@ -66,9 +66,9 @@ fn upgrade(from: &str, to: &str) -> Result<(), Failed> {
     let next = scratch.path().join("next.yaml");
     write_state(&next, json!({"nodes": nodes, "include": include(to)}), &[]);
     let mut manifests = State::read(&next).objects;
-    manifests.retain(|it| matches!(text(it, "/kind"), "Deployment" | "DaemonSet"));
+    manifests.retain(|it| matches!(str_at(it, "/kind"), "Deployment" | "DaemonSet"));
     for manifest in &mut manifests {
-        load::bare(manifest);
+        load::strip_unread_fields(manifest);
         manifest["spec"]["template"]["spec"]["containers"][0]["image"] = "example:next".into();
     }
     run_apart(json!({"nodes": nodes, "include": include(from)}), &[], &manifests)
@@ -86,7 +86,7 @@ fn run_apart(state: Value, objects: &[Value], manifests: &[Value]) -> Result<(),
     let file = scratch.path().join("rollouts.yaml");
     write_state(&file, state, objects);
     fs::write(file.with_extension("json"), json!(manifests).to_string())?;
-    scene::apart(&[(ROLLOUTS, &file)])
+    harness::run_isolated_trial(&[(ROLLOUTS, &file)])
 }
 
 /// A real rollout beside its prediction.
@@ -105,9 +105,9 @@ struct Observed<'a> {
 pub fn play(file: &Path, components: &Path) -> Vec<String> {
     let manifests = fs::read_to_string(file.with_extension("json")).expect("the manifests");
     let manifests: Vec<Value> = serde_json::from_str(&manifests).expect("JSON");
-    Scene::play(file, components, |scene| {
+    Harness::run(file, components, |scene| {
         // Pods that the scheduler could not place may stay Pending.
-        quiet::settle(&scene.api, PATIENCE / 2, DEADLINE, || false);
+        settling::settle(&scene.api, PATIENCE / 2, DEADLINE, || false);
         scene.run_steps();
         let documents = predict(scene, &manifests);
         let counts = ReadyCounts::start(scene);
@@ -118,7 +118,7 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
         // Like Helm, `replace` removes the fields that a manifest omits.
         let all = write_list(scene, "all.json", manifests.iter());
         scene.cluster.run_kubectl(&["replace", "--validate=false", "-f", &all].map(str::to_owned));
-        quiet::settle(&scene.api, PATIENCE, DEADLINE, || {
+        settling::settle(&scene.api, PATIENCE, DEADLINE, || {
             manifests.iter().all(|it| has_finished(&live(scene, it)))
         });
         let mut rollouts = Vec::new();
@@ -146,17 +146,18 @@ pub fn play(file: &Path, components: &Path) -> Vec<String> {
     })
 }
 
-fn write_list<'a>(scene: &Scene, name: &str, objects: impl Iterator<Item = &'a Value>) -> String {
-    let file = scene.cluster.file(name);
+fn write_list<'a>(scene: &Harness, name: &str, objects: impl Iterator<Item = &'a Value>) -> String {
+    let file = scene.cluster.file_path(name);
     let list = json!({"apiVersion": "v1", "kind": "List", "items": Vec::from_iter(objects)});
     fs::write(&file, list.to_string()).expect("a list");
     file.to_string_lossy().into_owned()
 }
 
 /// Predicts the change of each namespace: the first one live, and the others from a snapshot.
-fn predict<'a>(scene: &Scene, manifests: &'a [Value]) -> BTreeMap<&'a str, Value> {
+fn predict<'a>(scene: &Harness, manifests: &'a [Value]) -> BTreeMap<&'a str, Value> {
     let plugin = || Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
-    let (kubeconfig, snapshot) = (&scene.cluster.kubeconfig, scene.cluster.file("snapshot.json"));
+    let (kubeconfig, snapshot) =
+        (&scene.cluster.kubeconfig, scene.cluster.file_path("snapshot.json"));
     let output =
         plugin().arg("snapshot").arg("--kubeconfig").arg(kubeconfig).output().expect("the plugin");
     fs::write(&snapshot, output.stdout).expect("a snapshot");
@@ -177,9 +178,10 @@ fn predict<'a>(scene: &Scene, manifests: &'a [Value]) -> BTreeMap<&'a str, Value
     documents
 }
 
-fn live(scene: &Scene, manifest: &Value) -> Value {
-    let objects =
-        scene.api.watched(&format!("/apis/apps/v1/{}s", text(manifest, "/kind").to_lowercase()));
+fn live(scene: &Harness, manifest: &Value) -> Value {
+    let objects = scene
+        .api
+        .list_cached(&format!("/apis/apps/v1/{}s", str_at(manifest, "/kind").to_lowercase()));
     let is_same = |it: &Arc<Value>| {
         namespace(it) == namespace(manifest)
             && it["metadata"]["name"] == manifest["metadata"]["name"]
@@ -195,7 +197,7 @@ fn has_finished(object: &Value) -> bool {
     let status = |field: &str| number(&format!("/status/{field}"));
     let replicas = number("/spec/replicas");
     status("observedGeneration") >= number("/metadata/generation")
-        && match text(object, "/kind") {
+        && match str_at(object, "/kind") {
             "Deployment" => ["replicas", "updatedReplicas", "availableReplicas"]
                 .iter()
                 .all(|it| status(it) == replicas),
@@ -222,12 +224,12 @@ struct ReadyPods {
 }
 
 impl ReadyCounts {
-    fn start(scene: &Scene) -> Self {
+    fn start(scene: &Harness) -> Self {
         let counts = Self::default();
         let list = scene.api.get("/api/v1/pods").expect("the pods");
         list["items"].as_array().into_iter().flatten().for_each(|pod| counts.record(pod, false));
         counts.0.lock().expect("counts").values_mut().for_each(|it| it.lowest = it.nodes.len());
-        let mut version = text(&list, "/metadata/resourceVersion").to_owned();
+        let mut version = str_at(&list, "/metadata/resourceVersion").to_owned();
         let (kubeconfig, shared) = (scene.cluster.kubeconfig.clone(), counts.clone());
         std::thread::spawn(move || {
             let api = Api::new(&kubeconfig);
@@ -235,7 +237,7 @@ impl ReadyCounts {
                 api.watch(
                     &format!("/api/v1/pods?watch=true&resourceVersion={version}"),
                     |pod, deleted| {
-                        text(&pod, "/metadata/resourceVersion").clone_into(&mut version);
+                        str_at(&pod, "/metadata/resourceVersion").clone_into(&mut version);
                         shared.record(&pod, deleted);
                     },
                 );
@@ -246,14 +248,14 @@ impl ReadyCounts {
     }
 
     fn record(&self, pod: &Value, deleted: bool) {
-        let owner = text(pod, "/metadata/ownerReferences/0/name");
-        let hash = format!("-{}", text(pod, "/metadata/labels/pod-template-hash"));
+        let owner = str_at(pod, "/metadata/ownerReferences/0/name");
+        let hash = format!("-{}", str_at(pod, "/metadata/labels/pod-template-hash"));
         let key =
             (namespace(pod).to_owned(), owner.strip_suffix(&hash).unwrap_or(owner).to_owned());
         let mut counts = self.0.lock().expect("counts");
-        let (pods, uid) = (counts.entry(key).or_default(), text(pod, "/metadata/uid"));
-        match !deleted && quiet::active(pod) && condition(pod, "Ready") {
-            true => pods.nodes.insert(uid.to_owned(), text(pod, "/spec/nodeName").to_owned()),
+        let (pods, uid) = (counts.entry(key).or_default(), str_at(pod, "/metadata/uid"));
+        match !deleted && settling::is_active(pod) && has_condition(pod, "Ready") {
+            true => pods.nodes.insert(uid.to_owned(), str_at(pod, "/spec/nodeName").to_owned()),
             false => pods.nodes.remove(uid),
         };
         pods.lowest = pods.lowest.min(pods.nodes.len());
@@ -261,7 +263,7 @@ impl ReadyCounts {
 
     /// Returns the nodes of a workload's Ready pods, and their lowest number so far.
     fn of(&self, manifest: &Value) -> (Vec<String>, usize) {
-        let key = (namespace(manifest).to_owned(), text(manifest, "/metadata/name").to_owned());
+        let key = (namespace(manifest).to_owned(), str_at(manifest, "/metadata/name").to_owned());
         let counts = self.0.lock().expect("counts");
         counts
             .get(&key)
@@ -319,7 +321,7 @@ impl Observed<'_> {
 }
 
 /// Runs the printed fixes of the stalled rollouts, and returns those that still do not finish.
-fn run_fixes<'a>(scene: &Scene, rollouts: &'a [Observed<'a>]) -> Vec<&'a Observed<'a>> {
+fn run_fixes<'a>(scene: &Harness, rollouts: &'a [Observed<'a>]) -> Vec<&'a Observed<'a>> {
     for command in rollouts.iter().filter_map(Observed::fix) {
         let output = scene.cluster.run_kubectl(&shlex::split(command).expect("a command")[1..]);
         eprint!("{}", String::from_utf8_lossy(&output.stderr));
@@ -327,7 +329,7 @@ fn run_fixes<'a>(scene: &Scene, rollouts: &'a [Observed<'a>]) -> Vec<&'a Observe
     let unfixed = || {
         rollouts.iter().filter(|it| it.fix().is_some() && !has_finished(&live(scene, it.manifest)))
     };
-    quiet::settle(&scene.api, FIX_PATIENCE, DEADLINE, || unfixed().count() == 0);
+    settling::settle(&scene.api, FIX_PATIENCE, DEADLINE, || unfixed().count() == 0);
     unfixed().collect()
 }
 

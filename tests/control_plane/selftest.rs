@@ -9,7 +9,7 @@ use crate::observed::Reality;
 
 /// Builds an observed drain of one node: an evicted pod has a Pending replacement, a DaemonSet pod
 /// stays, and a webhook is down for two seconds.
-fn reality() -> Reality {
+fn sample_reality() -> Reality {
     let pod = |name: &str, workload: &str, fate: &str| json!({"namespace": "app", "name": name, "node": "n1", "workload": workload, "fate": fate});
     let value = json!({"nodes": ["n1"], "flags": [], "outcome": "finishes", "perNode": [{"node": "n1", "outcome": "finishes"}],
         "pods": [pod("web-1", "Deployment/app/web", "gone"), pod("db-1", "Deployment/app/db", "gone"), pod("agent-1", "DaemonSet/app/agent", "kept")],
@@ -21,7 +21,7 @@ fn reality() -> Reality {
     serde_json::from_value(value).expect("a reality")
 }
 
-fn document() -> Value {
+fn sample_document() -> Value {
     let eviction = |pod: &str, action: &str, outcome: &str, nodes: &[&str]| json!({"pod": pod, "namespace": "app", "node": "n1", "action": action, "certainty": "certain", "budgets": ["web"], "replacement": {"outcome": outcome, "certainty": "certain", "nodes": nodes}});
     json!({"verdict": "unsafe", "drain": {"outcome": "finishes", "certainty": "certain", "perNode": [{"node": "n1", "outcome": "finishes", "certainty": "certain"}]},
         "findings": [{"code": "single-replica", "object": {"kind": "Deployment", "namespace": "app", "name": "web"}}],
@@ -32,7 +32,7 @@ fn document() -> Value {
 }
 
 /// Changes to the document that must each be detected, as a name, a JSON pointer and a new value.
-const WRONG: [(&str, &str, &str); 21] = [
+const WRONG_PREDICTIONS: [(&str, &str, &str); 21] = [
     ("no leader", "/leaders", "[]"),
     ("another leader", "/leaders/0/holder", r#""web-1""#),
     ("a leader that stays", "/leaders/0/lease", r#""other""#),
@@ -61,8 +61,8 @@ const WRONG: [(&str, &str, &str); 21] = [
 ];
 
 /// Builds the same drain, except that the eviction of `db-1` is rejected forever.
-fn hanging() -> (Value, Reality) {
-    let (mut document, mut reality) = (document(), reality());
+fn hanging_drain() -> (Value, Reality) {
+    let (mut document, mut reality) = (sample_document(), sample_reality());
     reality.outcome = "hangs".to_owned();
     reality.per_node[0].outcome = "hangs".to_owned();
     reality.pods[1].fate = crate::observed::Fate::Kept;
@@ -77,21 +77,21 @@ fn hanging() -> (Value, Reality) {
     (document, reality)
 }
 
-fn silent(problems: Vec<String>) -> Result<(), Failed> {
+fn expect_no_problems(problems: Vec<String>) -> Result<(), Failed> {
     if problems.is_empty() { Ok(()) } else { Err(Failed::from(problems.join("\n"))) }
 }
 
-fn noticed(problems: Vec<String>) -> Result<(), Failed> {
+fn expect_problems(problems: Vec<String>) -> Result<(), Failed> {
     if problems.is_empty() { Err(Failed::from("nothing was noticed")) } else { Ok(()) }
 }
 
 /// Returns trials that change the document and the observed drain. Each must detect a mismatch.
-fn both_wrong() -> Vec<Trial> {
+fn mismatch_trials() -> Vec<Trial> {
     let hang = |name: &str, change: fn(&mut Value, &mut Reality)| {
         Trial::test(format!("comparison::notices {name}"), move || {
-            let (mut document, mut reality) = hanging();
+            let (mut document, mut reality) = hanging_drain();
             change(&mut document, &mut reality);
-            noticed(compare(&document, &reality))
+            expect_problems(compare(&document, &reality))
         })
     };
     vec![
@@ -117,28 +117,30 @@ fn both_wrong() -> Vec<Trial> {
 }
 
 pub fn trials() -> Vec<Trial> {
-    let agree = Trial::test("comparison::agrees", || silent(compare(&document(), &reality())));
+    let agree = Trial::test("comparison::agrees", || {
+        expect_no_problems(compare(&sample_document(), &sample_reality()))
+    });
     let hangs = Trial::test("comparison::agrees on a hang", || {
-        let (document, reality) = hanging();
-        silent(compare(&document, &reality))
+        let (document, reality) = hanging_drain();
+        expect_no_problems(compare(&document, &reality))
     });
     let possible = Trial::test("comparison::a possible outcome covers a better one", || {
-        let mut document = document();
+        let mut document = sample_document();
         document["drain"]["outcome"] = json!("hangs");
         document["drain"]["certainty"] = json!("possible");
         document["drain"]["perNode"][0] =
             json!({"node": "n1", "outcome": "hangs", "certainty": "possible"});
         let may_be_stuck = &mut document["evictions"][1];
         (may_be_stuck["action"], may_be_stuck["certainty"]) = (json!("stuck"), json!("possible"));
-        silent(compare(&document, &reality()))
+        expect_no_problems(compare(&document, &sample_reality()))
     });
-    let wrong = WRONG.iter().map(|&(name, pointer, value)| {
+    let wrong = WRONG_PREDICTIONS.iter().map(|&(name, pointer, value)| {
         Trial::test(format!("comparison::notices {name}"), move || {
-            let mut document = document();
+            let mut document = sample_document();
             *document.pointer_mut(pointer).expect("a field") =
                 serde_json::from_str(value).expect("JSON");
-            noticed(compare(&document, &reality()))
+            expect_problems(compare(&document, &sample_reality()))
         })
     });
-    [agree, hangs, possible].into_iter().chain(wrong).chain(both_wrong()).collect()
+    [agree, hangs, possible].into_iter().chain(wrong).chain(mismatch_trials()).collect()
 }

@@ -113,13 +113,13 @@ fn serve(stream: TcpStream, config: Arc<ServerConfig>) -> Option<()> {
     stream.peek(&mut first).ok()?;
     // 22 is the first byte of a TLS handshake.
     if first[0] == 22 {
-        answer(StreamOwned::new(ServerConnection::new(config).ok()?, stream))
+        handle_requests(StreamOwned::new(ServerConnection::new(config).ok()?, stream))
     } else {
-        answer(stream)
+        handle_requests(stream)
     }
 }
 
-fn answer(stream: impl Read + Write) -> Option<()> {
+fn handle_requests(stream: impl Read + Write) -> Option<()> {
     let mut stream = BufReader::new(stream);
     loop {
         let mut line = String::new();
@@ -155,7 +155,7 @@ fn answer(stream: impl Read + Write) -> Option<()> {
 /// Returns a webhook's response, based on the request path. It allows everything, except that
 /// `/deny/CODE` rejects with that status and `/requests/MEBIBYTES` sets the memory request of a
 /// pod's first container.
-fn review(path: &str, object: &Value) -> Value {
+fn admission_response(path: &str, object: &Value) -> Value {
     match path.trim_matches('/').split('/').collect::<Vec<_>>()[..] {
         ["deny", code] => {
             let code: u16 = code.parse().unwrap_or(403);
@@ -177,7 +177,7 @@ fn reply(path: &str, request: &Value) -> Value {
     let uid = &request["request"]["uid"];
     match request["kind"].as_str() {
         Some("AdmissionReview") => {
-            let mut response = review(path, &request["request"]["object"]);
+            let mut response = admission_response(path, &request["request"]["object"]);
             response["uid"] = uid.clone();
             json!({"apiVersion": version, "kind": "AdmissionReview", "response": response})
         }

@@ -143,23 +143,23 @@ pub struct Expect {
     pub absent: Vec<String>,
     /// Expectations for the real drain.
     #[serde(default)]
-    pub happens: Happens,
+    pub happens: RealityExpectation,
     /// Whether to run the fix that the worst finding suggests afterwards, followed by a reboot if
     /// there are GPUStack models.
     #[serde(default)]
     pub way_out: bool,
     /// The expected findings for a reboot after the drain.
     #[serde(default)]
-    pub reboot: Viewed,
+    pub reboot: ViewExpectation,
     /// The expected findings of each view, for the whole cluster before the drain.
     #[serde(default)]
-    pub views: BTreeMap<String, Viewed>,
+    pub views: BTreeMap<String, ViewExpectation>,
 }
 
 /// The expected findings of a view.
 #[derive(Deserialize, Default)]
 #[serde(deny_unknown_fields)]
-pub struct Viewed {
+pub struct ViewExpectation {
     /// Required finding codes.
     #[serde(default)]
     pub findings: Vec<String>,
@@ -171,7 +171,7 @@ pub struct Viewed {
 /// Expectations for the real drain. Omitted fields are not checked.
 #[derive(Deserialize, Default)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Happens {
+pub struct RealityExpectation {
     /// Needed only if the real outcome may differ from the predicted one, which is the worst case.
     pub outcome: Option<String>,
     /// Number of pods on the drained nodes that were removed.
@@ -199,7 +199,7 @@ impl State {
         let mut included: Vec<Value> =
             state.include.iter().flat_map(|path| documents_of(&folder.join(path))).collect();
         for object in &mut included {
-            if let Some(&count) = state.replicas.get(&observed::key(object)) {
+            if let Some(&count) = state.replicas.get(&observed::object_key(object)) {
                 object["spec"]["replicas"] = count.into();
             }
         }

@@ -16,7 +16,7 @@ use rustix::pty::{OpenptFlags, grantpt, openpt, ptsname, unlockpt};
 
 /// A way to interrupt a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Interruption {
     CtrlC,
     /// The terminal is closed.
     Hangup,
@@ -25,11 +25,11 @@ pub enum Way {
     Pipe,
 }
 
-impl Way {
+impl Interruption {
     pub const ALL: [Self; 4] = [Self::CtrlC, Self::Hangup, Self::Terminate, Self::Pipe];
 
     /// Returns the expected exit code, or `None` if the command should continue.
-    pub fn exit(self) -> Option<i32> {
+    pub fn exit_code(self) -> Option<i32> {
         match self {
             Self::CtrlC => Some(130),
             Self::Hangup => Some(129),
@@ -40,25 +40,25 @@ impl Way {
 }
 
 /// A running command.
-pub struct Run {
+pub struct RunningCommand {
     pub child: Child,
     /// The master side of the terminal; `None` if the output is piped.
     keys: Option<File>,
-    said: Arc<Mutex<Vec<u8>>>,
+    output: Arc<Mutex<Vec<u8>>>,
     closed: Arc<AtomicBool>,
     reader: Option<JoinHandle<()>>,
 }
 
 /// The exit code and the output of a command.
 #[derive(Debug)]
-pub struct Ended {
+pub struct ExitResult {
     pub exit: Option<i32>,
-    pub said: String,
+    pub output: String,
 }
 
-impl Run {
+impl RunningCommand {
     /// Starts `command` with a new controlling terminal.
-    pub fn at_terminal(command: &Command) -> Self {
+    pub fn spawn_on_terminal(command: &Command) -> Self {
         let keys = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY | OpenptFlags::CLOEXEC)
             .expect("a terminal");
         grantpt(&keys).and_then(|()| unlockpt(&keys)).expect("a terminal");
@@ -80,20 +80,20 @@ impl Run {
         let [input, output, errors] = ends;
         let child = session.stdin(input).stdout(output).stderr(errors).spawn().expect("setsid");
         let keys = File::from(keys);
-        Self::reading(child, keys.try_clone().expect("a terminal"), Some(keys))
+        Self::with_reader(child, keys.try_clone().expect("a terminal"), Some(keys))
     }
 
     /// Starts `command` with standard output and standard error on one pipe.
-    pub fn behind_pipe(command: &mut Command) -> Self {
+    pub fn spawn_with_pipe(command: &mut Command) -> Self {
         let (reader, writer) = std::io::pipe().expect("a pipe");
         let errors = writer.try_clone().expect("a pipe");
         let child = command.stdin(Stdio::null()).stdout(writer).stderr(errors).spawn();
         // Close this process's copies of the pipe's write end.
         command.stdout(Stdio::null()).stderr(Stdio::null());
-        Self::reading(child.expect("the command"), nonblocking(reader), None)
+        Self::with_reader(child.expect("the command"), nonblocking(reader), None)
     }
 
-    fn reading(child: Child, mut from: File, keys: Option<File>) -> Self {
+    fn with_reader(child: Child, mut from: File, keys: Option<File>) -> Self {
         let (said, closed) = (Arc::<Mutex<Vec<u8>>>::default(), Arc::<AtomicBool>::default());
         let (kept, over) = (said.clone(), closed.clone());
         let reader = std::thread::spawn(move || {
@@ -110,11 +110,11 @@ impl Run {
                 }
             }
         });
-        Self { child, keys, said, closed, reader: Some(reader) }
+        Self { child, keys, output: said, closed, reader: Some(reader) }
     }
 
-    pub fn said(&self) -> String {
-        String::from_utf8_lossy(&self.said.lock().expect("the text")).into_owned()
+    pub fn output(&self) -> String {
+        String::from_utf8_lossy(&self.output.lock().expect("the text")).into_owned()
     }
 
     pub fn press(&self, keys: &str) {
@@ -122,14 +122,14 @@ impl Run {
     }
 
     /// Interrupts the command in the given way.
-    pub fn meet(&mut self, way: Way) {
+    pub fn interrupt(&mut self, way: Interruption) {
         match way {
-            Way::CtrlC => self.press("\u{3}"),
-            Way::Terminate => {
+            Interruption::CtrlC => self.press("\u{3}"),
+            Interruption::Terminate => {
                 let id = self.child.id().to_string();
                 assert!(Command::new("kill").arg(id).status().expect("kill").success());
             }
-            Way::Hangup | Way::Pipe => {
+            Interruption::Hangup | Interruption::Pipe => {
                 self.closed.store(true, Ordering::Relaxed);
                 self.reader.take().expect("a reader").join().expect("the reader");
                 self.keys = None;
@@ -138,7 +138,7 @@ impl Run {
     }
 
     /// Waits for the command to exit, and kills it after `patience`.
-    pub fn end(mut self, patience: Duration) -> Ended {
+    pub fn wait_or_kill(mut self, patience: Duration) -> ExitResult {
         let started = Instant::now();
         let exit = loop {
             if let Some(status) = self.child.try_wait().expect("a child") {
@@ -155,7 +155,7 @@ impl Run {
         // Give the reader time to receive the last output.
         std::thread::sleep(Duration::from_millis(50));
         self.closed.store(true, Ordering::Relaxed);
-        Ended { exit, said: self.said() }
+        ExitResult { exit, output: self.output() }
     }
 }
 

@@ -14,19 +14,19 @@ use crate::state::Drain;
 const USER: &str = "viewer";
 
 /// The prefix of the line that reports this user's verdict to the parent process.
-const SAID: &str = "with the view role and nodes: ";
+const VERDICT_PREFIX: &str = "with the view role and nodes: ";
 
 /// The minimum percentage of drains that must get a definite verdict. It is checked only if there
-/// are at least `ENOUGH` drains.
-const WANTED: usize = 80;
-const ENOUGH: usize = 30;
+/// are at least `MIN_SAMPLE_SIZE` drains.
+const MIN_DEFINITE_PERCENT: usize = 80;
+const MIN_SAMPLE_SIZE: usize = 30;
 
 /// The prefix of the lines that report a wrong result for this user.
-const WRONG: &str = "with the view role and nodes, wrong: ";
+const WRONG_PREFIX: &str = "with the view role and nodes, wrong: ";
 
 /// Finding codes that depend on webhooks and admission policies. This user cannot read those, so
 /// the preflight assumes that there are none and says so.
-const CALLS: [&str; 8] = [
+const ADMISSION_CODES: [&str; 8] = [
     "apiservice-unserved",
     "conversion-webhook-unserved",
     "finalizer-holds-pod",
@@ -38,9 +38,9 @@ const CALLS: [&str; 8] = [
 ];
 
 /// Counters of all drains, of those with a definite verdict, and of those with a wrong result.
-static ASKED: AtomicUsize = AtomicUsize::new(0);
-static ANSWERED: AtomicUsize = AtomicUsize::new(0);
-static MISLED: AtomicUsize = AtomicUsize::new(0);
+static TOTAL_DRAINS: AtomicUsize = AtomicUsize::new(0);
+static DEFINITE_DRAINS: AtomicUsize = AtomicUsize::new(0);
+static WRONG_DRAINS: AtomicUsize = AtomicUsize::new(0);
 
 /// Creates the user's roles and bindings.
 pub fn grant(api: &Api) {
@@ -56,15 +56,17 @@ pub fn grant(api: &Api) {
         binding
     });
     for object in [nodes].into_iter().chain(bound) {
-        let path = api.collection(&object).expect("the path of roles");
+        let path = api.collection_path(&object).expect("the path of roles");
         api.post(&path, &object).expect("a role");
     }
 }
 
 /// Runs the preflight as this user.
-pub fn ask(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
-    let document = preflight::document(preflight::preflight(cluster, drain).args(["--as", USER]))?;
-    println!("{SAID}{}", compare::text(&document["verdict"]));
+pub fn run_preflight(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
+    let document = preflight::run_to_document(
+        preflight::preflight_command(cluster, drain).args(["--as", USER]),
+    )?;
+    println!("{VERDICT_PREFIX}{}", compare::text(&document["verdict"]));
     if document["verdict"] == "unknown" {
         println!("{}", document["notAssessed"]);
     }
@@ -73,13 +75,13 @@ pub fn ask(cluster: &Cluster, drain: &Drain) -> Result<Value, String> {
 
 /// Prints a problem if this user gets a false `safe` or wrong advice. `full` is the administrator's
 /// document.
-pub fn judge(document: &Value, full: &Value, reality: &Reality) {
+pub fn check_result(document: &Value, full: &Value, reality: &Reality) {
     let findings = |document: &Value| document["findings"].as_array().cloned().unwrap_or_default();
     let mut problems = Vec::new();
     let serious = findings(full).into_iter().filter(|finding| finding["severity"] != "info");
     let mut codes = serious.map(|finding| compare::text(&finding["code"]).to_owned());
-    if !codes.all(|code| CALLS.contains(&code.as_str())) {
-        compare::false_safe(document, reality, &mut problems);
+    if !codes.all(|code| ADMISSION_CODES.contains(&code.as_str())) {
+        compare::check_false_safe(document, reality, &mut problems);
     }
     let rash = |document: &Value| {
         let commands = findings(document)
@@ -94,29 +96,30 @@ pub fn judge(document: &Value, full: &Value, reality: &Reality) {
     problems.extend(
         more.map(|command| format!("advice that an administrator does not get: {command}")),
     );
-    problems.iter().for_each(|problem| println!("{WRONG}{problem}"));
+    problems.iter().for_each(|problem| println!("{WRONG_PREFIX}{problem}"));
 }
 
 /// Updates the counters from the output of a trial's process.
-pub fn count(output: &str) {
-    if let Some(verdict) = output.lines().find_map(|line| line.strip_prefix(SAID)) {
-        ASKED.fetch_add(1, Ordering::Relaxed);
-        ANSWERED.fetch_add(usize::from(verdict != "unknown"), Ordering::Relaxed);
-        let wrong = output.lines().find(|line| line.starts_with(WRONG));
-        MISLED.fetch_add(usize::from(wrong.is_some()), Ordering::Relaxed);
+pub fn update_counters(output: &str) {
+    if let Some(verdict) = output.lines().find_map(|line| line.strip_prefix(VERDICT_PREFIX)) {
+        TOTAL_DRAINS.fetch_add(1, Ordering::Relaxed);
+        DEFINITE_DRAINS.fetch_add(usize::from(verdict != "unknown"), Ordering::Relaxed);
+        let wrong = output.lines().find(|line| line.starts_with(WRONG_PREFIX));
+        WRONG_DRAINS.fetch_add(usize::from(wrong.is_some()), Ordering::Relaxed);
         wrong.iter().for_each(|line| println!("{line}"));
     }
 }
 
 /// Prints how many drains got a definite verdict, and returns whether that meets the target.
-pub fn holds() -> bool {
-    let (asked, answered) = (ASKED.load(Ordering::Relaxed), ANSWERED.load(Ordering::Relaxed));
-    if asked < ENOUGH {
+pub fn meets_target() -> bool {
+    let (asked, answered) =
+        (TOTAL_DRAINS.load(Ordering::Relaxed), DEFINITE_DRAINS.load(Ordering::Relaxed));
+    if asked < MIN_SAMPLE_SIZE {
         return true;
     }
-    let misled = MISLED.load(Ordering::Relaxed);
+    let misled = WRONG_DRAINS.load(Ordering::Relaxed);
     println!(
-        "{SAID}{answered} of {asked} drains answered, at least {WANTED} % wanted; {misled} wrongly"
+        "{VERDICT_PREFIX}{answered} of {asked} drains answered, at least {MIN_DEFINITE_PERCENT} % wanted; {misled} wrongly"
     );
-    answered * 100 >= asked * WANTED
+    answered * 100 >= asked * MIN_DEFINITE_PERCENT
 }

@@ -23,22 +23,23 @@ const SOURCE_FIELDS: [&str; 7] =
 /// Returns every mismatch between the live result, the result on files, the state's expectations
 /// and the controllers' status.
 pub fn run(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
-    let mut problems = compared(cluster, captured, expect);
+    let mut problems = compare_views(cluster, captured, expect);
     // A controller may have changed something in between, such as a taint, so retry.
     for _ in 0..2 {
         if problems.is_empty() {
             break;
         }
         sleep(Duration::from_secs(2));
-        problems = compared(cluster, &record::capture(cluster), expect);
+        problems = compare_views(cluster, &record::capture(cluster), expect);
     }
     problems
 }
 
-fn compared(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
+fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> {
     // This also compares the decoders: the server sends protobuf, and kubectl writes JSON or YAML.
-    let mut problems = match (pods(cluster, None), pods(cluster, Some(captured))) {
-        (Ok(live), Ok(files)) => differing(&live, &files),
+    let mut problems = match (snapshot_pods(cluster, None), snapshot_pods(cluster, Some(captured)))
+    {
+        (Ok(live), Ok(files)) => diff_pods(&live, &files),
         (live, files) => [live.err(), files.err()].into_iter().flatten().collect(),
     };
     let asked = expect.views.keys().map(String::as_str).filter(|view| !VIEWS.contains(view));
@@ -47,7 +48,8 @@ fn compared(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> 
         let files = document(command(cluster, view).arg("-f").arg(captured).arg("--complete"));
         match (live, files) {
             (Ok(live), Ok(files)) => {
-                let (left, right) = (timeless(&live), timeless(&files));
+                let (left, right) =
+                    (without_volatile_fields(&live), without_volatile_fields(&files));
                 if left != right {
                     problems.push(format!(
                         "{view}: the live and the file form differ:\n  live:  {left}\n  files: \
@@ -55,11 +57,11 @@ fn compared(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<String> 
                     ));
                 }
                 if let Some(viewed) = expect.views.get(view) {
-                    problems.extend(compare::codes(&viewed.findings, &viewed.absent, &live));
+                    problems.extend(compare::check_codes(&viewed.findings, &viewed.absent, &live));
                 }
                 if view == "placement" {
-                    problems.extend(miscounted(&live, captured));
-                    problems.extend(unforeseen(&live, captured));
+                    problems.extend(check_replica_counts(&live, captured));
+                    problems.extend(check_stalled_rollouts(&live, captured));
                 }
             }
             (live, files) => problems.extend([live.err(), files.err()].into_iter().flatten()),
@@ -76,7 +78,7 @@ fn objects(captured: &Path) -> Vec<Value> {
 }
 
 /// Reports rollouts that are stalled on an unschedulable pod but have no finding.
-fn unforeseen(placement: &Value, captured: &Path) -> Vec<String> {
+fn check_stalled_rollouts(placement: &Value, captured: &Path) -> Vec<String> {
     let objects = objects(captured);
     let of_kind = |kind: &'static str| objects.iter().filter(move |item| item["kind"] == kind);
     let owned = |item: &Value, owner: &Value| {
@@ -118,7 +120,7 @@ fn unforeseen(placement: &Value, captured: &Path) -> Vec<String> {
 }
 
 /// Reports Deployments whose replica counts in the view differ from their status.
-fn miscounted(placement: &Value, captured: &Path) -> Vec<String> {
+fn check_replica_counts(placement: &Value, captured: &Path) -> Vec<String> {
     let objects = objects(captured);
     let deployments = objects.iter().filter(|item| item["kind"] == "Deployment");
     let rows = placement["components"].as_array();
@@ -142,7 +144,7 @@ fn miscounted(placement: &Value, captured: &Path) -> Vec<String> {
 }
 
 /// Takes a snapshot of the cluster or of `files`, and returns each pod as one line of JSON.
-fn pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> {
+fn snapshot_pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig);
     if let Some(files) = files {
@@ -158,7 +160,7 @@ fn pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> 
 }
 
 /// Reports the pods that differ, showing each from shortly before the first difference.
-fn differing(live: &[String], files: &[String]) -> Vec<String> {
+fn diff_pods(live: &[String], files: &[String]) -> Vec<String> {
     if live.len() != files.len() {
         return vec![format!("the server has {} pods, the files {}", live.len(), files.len())];
     }
@@ -206,7 +208,7 @@ fn document(command: &mut Command) -> Result<Value, String> {
 }
 
 /// Returns the document without the fields that depend on the source or the time.
-fn timeless(document: &Value) -> Value {
+fn without_volatile_fields(document: &Value) -> Value {
     let mut document = document.clone();
     if let Some(fields) = document.as_object_mut() {
         SOURCE_FIELDS.iter().for_each(|field| drop(fields.remove(*field)));
@@ -245,7 +247,7 @@ pub struct Watch {
 
 impl Watch {
     pub fn begin(cluster: &Cluster) -> Self {
-        let output = cluster.file("watched.json");
+        let output = cluster.file_path("watched.json");
         let file = File::create(&output).expect("a file");
         let child = command(cluster, "placement")
             .arg("--watch")
@@ -266,22 +268,22 @@ impl Watch {
         if interrupted.is_err() {
             let _ = self.child.kill();
         }
-        let Some(status) = ended(&mut self.child) else {
+        let Some(status) = wait_for_exit(&mut self.child) else {
             return Err("the watch goes on after an interrupt".to_owned());
         };
         let text = fs::read_to_string(&self.output).map_err(|error| error.to_string())?;
         let shown: Vec<Value> =
             serde_json::Deserializer::from_str(&text).into_iter().flatten().collect();
-        let last = shown.last().map(timeless).unwrap_or_default();
+        let last = shown.last().map(without_volatile_fields).unwrap_or_default();
         if status.code() != Some(0) {
             return Err(format!("the watch ended with {status}"));
         }
         match now {
-            Ok(now) if timeless(&now) == last => Ok(()),
+            Ok(now) if without_volatile_fields(&now) == last => Ok(()),
             Ok(now) => Err(format!(
                 "the last of {} watched documents is not how it is:\n  now:  {}\n  last: {last}",
                 shown.len(),
-                timeless(&now)
+                without_volatile_fields(&now)
             )),
             Err(problem) => Err(problem),
         }
@@ -289,7 +291,7 @@ impl Watch {
 }
 
 /// Waits up to ten seconds for the process to exit. Kills it and returns `None` otherwise.
-fn ended(child: &mut Child) -> Option<std::process::ExitStatus> {
+fn wait_for_exit(child: &mut Child) -> Option<std::process::ExitStatus> {
     for _ in 0..100 {
         if let Ok(Some(status)) = child.try_wait() {
             return Some(status);

@@ -1,22 +1,23 @@
 //! Attached volumes: a stand-in for a CSI attacher, and the kubelets' part in attaching.
 //!
 //! The real attach/detach controller decides what is attached where. It manages only the nodes that
-//! have the annotation [`MANAGED`], so states without it are not affected.
+//! have the annotation [`MANAGED_ATTACH_ANNOTATION`], so states without it are not affected.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use crate::api::{Api, namespace, text};
+use crate::api::{Api, namespace, str_at};
 
 /// The annotation by which a kubelet hands attaching over to the controller.
-pub const MANAGED: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
+pub const MANAGED_ATTACH_ANNOTATION: &str =
+    "volumes.kubernetes.io/controller-managed-attach-detach";
 
-/// The label of a state's node that makes the harness set [`MANAGED`].
-pub const ATTACHES: &str = "test.gpustack-ha/attaches";
+/// The label of a state's node that makes the harness set [`MANAGED_ATTACH_ANNOTATION`].
+pub const ATTACH_LABEL: &str = "test.gpustack-ha/attaches";
 
-const ATTACHMENTS: &str = "/apis/storage.k8s.io/v1/volumeattachments";
+const ATTACHMENTS_PATH: &str = "/apis/storage.k8s.io/v1/volumeattachments";
 
 /// The managed nodes and the attachable claims at one moment.
 #[derive(Default)]
@@ -28,23 +29,24 @@ pub struct Volumes {
 
 impl Volumes {
     pub fn read(api: &Api) -> Self {
-        let nodes = api.watched("/api/v1/nodes").into_iter();
-        let nodes = nodes.filter(|node| node["metadata"]["annotations"][MANAGED] == "true");
+        let nodes = api.list_cached("/api/v1/nodes").into_iter();
+        let nodes = nodes
+            .filter(|node| node["metadata"]["annotations"][MANAGED_ATTACH_ANNOTATION] == "true");
         let nodes: BTreeMap<_, _> =
-            nodes.map(|node| (text(&node, "/metadata/name").to_owned(), node)).collect();
+            nodes.map(|node| (str_at(&node, "/metadata/name").to_owned(), node)).collect();
         if nodes.is_empty() {
             return Self::default();
         }
-        let drivers = api.watched("/apis/storage.k8s.io/v1/csidrivers");
+        let drivers = api.list_cached("/apis/storage.k8s.io/v1/csidrivers");
         let mut names = BTreeMap::new();
-        for volume in api.watched("/api/v1/persistentvolumes") {
-            let driver = text(&volume, "/spec/csi/driver");
+        for volume in api.list_cached("/api/v1/persistentvolumes") {
+            let driver = str_at(&volume, "/spec/csi/driver");
             let skips_attach = drivers.iter().any(|it| {
                 it["metadata"]["name"] == driver && it["spec"]["attachRequired"] == false
             });
             if !driver.is_empty() && !skips_attach {
-                let claim = |field| text(&volume["spec"]["claimRef"], field).to_owned();
-                let handle = text(&volume, "/spec/csi/volumeHandle");
+                let claim = |field| str_at(&volume["spec"]["claimRef"], field).to_owned();
+                let handle = str_at(&volume, "/spec/csi/volumeHandle");
                 let name = format!("kubernetes.io/csi/{driver}^{handle}");
                 names.insert((claim("/namespace"), claim("/name")), name);
             }
@@ -54,10 +56,10 @@ impl Volumes {
 
     /// Returns whether all of a pod's volumes are attached to its node, and reported as in use.
     pub fn are_attached(&self, pod: &Value) -> bool {
-        self.nodes.get(text(pod, "/spec/nodeName")).is_none_or(|node| {
+        self.nodes.get(str_at(pod, "/spec/nodeName")).is_none_or(|node| {
             let attached = &node["status"]["volumesAttached"];
             self.used_by(pod).all(|name| {
-                in_use(node).contains(name)
+                volumes_in_use(node).contains(name)
                     && attached.as_array().into_iter().flatten().any(|it| it["name"] == name)
             })
         })
@@ -69,26 +71,27 @@ impl Volumes {
         if self.nodes.is_empty() {
             return;
         }
-        for attachment in api.watched(ATTACHMENTS) {
+        for attachment in api.list_cached(ATTACHMENTS_PATH) {
             if attachment["status"]["attached"] != true {
-                let path = format!("{ATTACHMENTS}/{}/status", text(&attachment, "/metadata/name"));
-                let _ = api.merge(&path, &json!({"status": {"attached": true}}));
+                let path =
+                    format!("{ATTACHMENTS_PATH}/{}/status", str_at(&attachment, "/metadata/name"));
+                let _ = api.merge_patch(&path, &json!({"status": {"attached": true}}));
             }
         }
         let mut by_node: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for pod in pods.iter().filter(|pod| pod["spec"]["volumes"].is_array()) {
             let mut volumes = self.used_by(pod).peekable();
             if volumes.peek().is_some()
-                && !matches!(text(pod, "/status/phase"), "Succeeded" | "Failed")
+                && !matches!(str_at(pod, "/status/phase"), "Succeeded" | "Failed")
             {
-                by_node.entry(text(pod, "/spec/nodeName")).or_default().extend(volumes);
+                by_node.entry(str_at(pod, "/spec/nodeName")).or_default().extend(volumes);
             }
         }
         for (name, node) in self.nodes.iter().filter(|(name, _)| !silent.contains(*name)) {
             let used = by_node.remove(name.as_str()).unwrap_or_default();
-            if used != in_use(node) {
+            if used != volumes_in_use(node) {
                 let status = json!({"status": {"volumesInUse": used}});
-                let _ = api.merge(&format!("/api/v1/nodes/{name}/status"), &status);
+                let _ = api.merge_patch(&format!("/api/v1/nodes/{name}/status"), &status);
             }
         }
     }
@@ -101,7 +104,7 @@ impl Volumes {
     }
 }
 
-fn in_use(node: &Value) -> BTreeSet<&str> {
+fn volumes_in_use(node: &Value) -> BTreeSet<&str> {
     let names = node["status"]["volumesInUse"].as_array().into_iter().flatten();
     names.filter_map(Value::as_str).collect()
 }

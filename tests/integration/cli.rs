@@ -17,11 +17,11 @@ use gpustack_ha::cli::Cli;
 use serde_json::Value;
 use tempfile::TempDir;
 
-const KUEUE: &str = "examples/two-kueue-replicas.yaml";
-const SAFE: &str = "examples/high-availability.yaml";
+const TWO_REPLICA_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
+const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
 /// The binary, away from the caller's clusters and terminal.
-fn binary() -> Command {
+fn isolated_binary() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::null());
     for (name, _) in std::env::vars_os() {
@@ -35,7 +35,7 @@ fn binary() -> Command {
 }
 
 fn run(words: &[&str]) -> Output {
-    binary().args(words).output().unwrap()
+    isolated_binary().args(words).output().unwrap()
 }
 
 /// `drain-preflight` with the words.
@@ -43,20 +43,20 @@ fn preflight(words: &[&str]) -> Output {
     run(&[&["drain-preflight"], words].concat())
 }
 
-fn out(output: &Output) -> String {
+fn stdout_of(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).unwrap()
 }
 
-fn err(output: &Output) -> String {
+fn stderr_of(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
 /// One error on standard error, with these parts; nothing on standard output.
 #[track_caller]
-fn refuses(output: &Output, code: i32, parts: &[&str]) {
-    let text = err(output);
+fn assert_error(output: &Output, code: i32, parts: &[&str]) {
+    let text = stderr_of(output);
     assert_eq!(output.status.code(), Some(code), "{text}");
-    assert_eq!(out(output), "", "{text}");
+    assert_eq!(stdout_of(output), "", "{text}");
     assert!(text.starts_with("error: "), "{text}");
     assert_eq!(text.matches("error: ").count(), 1, "{text}");
     assert!(!text.contains("panicked") && !text.contains("backtrace"), "{text}");
@@ -69,20 +69,20 @@ fn refuses(output: &Output, code: i32, parts: &[&str]) {
 
 /// An answer with this exit code, and nothing on standard error.
 #[track_caller]
-fn answers(output: &Output, code: i32) -> String {
-    assert_eq!((output.status.code(), err(output).as_str()), (Some(code), ""));
-    let text = out(output);
+fn assert_output(output: &Output, code: i32) -> String {
+    assert_eq!((output.status.code(), stderr_of(output).as_str()), (Some(code), ""));
+    let text = stdout_of(output);
     assert!(!text.is_empty());
     text
 }
 
-fn json(words: &[&str]) -> Value {
+fn preflight_json(words: &[&str]) -> Value {
     serde_json::from_slice(&preflight(&[words, &["-o", "json"]].concat()).stdout).unwrap()
 }
 
-struct Files(TempDir);
+struct TempFiles(TempDir);
 
-impl Files {
+impl TempFiles {
     fn new() -> Self {
         Self(TempDir::new().unwrap())
     }
@@ -109,7 +109,7 @@ fn node(name: &str) -> String {
 /// Owners need not be captured, whatever the files claim: running pods tell of them. Pods must be.
 #[test]
 fn files_that_claim_too_much_are_answered_from_what_their_pods_show() {
-    let files = Files::new();
+    let files = TempFiles::new();
     let pod = |name: &str, on: &str| {
         format!(
             "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: web, labels: {{app: shop}}, ownerReferences: \
@@ -125,20 +125,20 @@ fn files_that_claim_too_much_are_answered_from_what_their_pods_show() {
     let file = files.write("cluster.yaml", format!("{pods}{budget}"));
     let output = preflight(&["n1", "-f", &file, "--complete"]);
     assert!(
-        out(&output).contains("pdb-blocks-drain") && output.status.code() == Some(1),
+        stdout_of(&output).contains("pdb-blocks-drain") && output.status.code() == Some(1),
         "{}",
-        out(&output)
+        stdout_of(&output)
     );
     let file = files.write("cluster.yaml", pods);
     let output = preflight(&["n1", "-f", &file, "--complete"]);
-    let answer = out(&output);
+    let answer = stdout_of(&output);
     let answer = answer.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(answer.contains("so assumed: each pod's controller still exists"), "{answer}");
-    assert_eq!(output.status.code(), Some(0), "{}", out(&output));
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_of(&output));
     let deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: shop, namespace: web}\n\
                       status: {readyReplicas: 2}\n";
     let file = files.write("cluster.yaml", format!("{}{deployment}", node("n1")));
-    refuses(
+    assert_error(
         &preflight(&["n1", "-f", &file, "--complete"]),
         3,
         &["not the whole cluster", "there are no pods"],
@@ -158,7 +158,7 @@ fn bare_pod(name: &str, on: &str) -> String {
 
 #[test]
 fn a_file_that_cannot_be_understood() {
-    let files = Files::new();
+    let files = TempFiles::new();
     let nodes = node("a");
     let cases: Vec<(&str, Vec<u8>, &[&str])> = vec![
         (
@@ -221,7 +221,7 @@ fn a_file_that_cannot_be_understood() {
         let path = files.write(name, content);
         for complete in [&[][..], &["--complete"]] {
             let output = preflight(&[&["a", "-f", &path], complete].concat());
-            refuses(&output, 3, &[&[name], parts].concat());
+            assert_error(&output, 3, &[&[name], parts].concat());
         }
     }
 }
@@ -233,72 +233,100 @@ fn aliases_that_grow() {
         let below = format!("*a{}", level - 1);
         text.push_str(&format!("a{level}: &a{level} [{}]\n", [below.as_str(); 9].join(", ")));
     }
-    let files = Files::new();
+    let files = TempFiles::new();
     let path = files.write("aliases.yaml", text);
-    refuses(&preflight(&["a", "-f", &path]), 3, &["line ", "column ", "aliases (*)", "hint: "]);
+    assert_error(
+        &preflight(&["a", "-f", &path]),
+        3,
+        &["line ", "column ", "aliases (*)", "hint: "],
+    );
 }
 
 #[test]
 fn a_path_that_cannot_be_read() {
-    let files = Files::new();
+    let files = TempFiles::new();
     files.write("notes/readme.txt", "hello");
-    refuses(
+    assert_error(
         &preflight(&["a", "-f", &files.path("notes")]),
         3,
         &["notes", "holds Kubernetes objects", "hint: ", "snapshot"],
     );
-    refuses(
+    assert_error(
         &preflight(&["a", "-f", &files.path("missing.yaml")]),
         3,
         &["missing.yaml", "no such file"],
     );
     let inside = format!("{}/a.yaml", files.write("file.yaml", "a"));
-    refuses(&preflight(&["a", "-f", &inside]), 3, &["file.yaml/a.yaml"]);
+    assert_error(&preflight(&["a", "-f", &inside]), 3, &["file.yaml/a.yaml"]);
     #[cfg(unix)]
     {
         std::os::unix::fs::symlink("loop.yaml", files.path("loop.yaml")).unwrap();
-        refuses(&preflight(&["a", "-f", &files.path("loop.yaml")]), 3, &["loop.yaml"]);
+        assert_error(&preflight(&["a", "-f", &files.path("loop.yaml")]), 3, &["loop.yaml"]);
         // The superuser may read everything.
         use std::os::unix::fs::PermissionsExt;
         let path = files.write("secret.yaml", node("a"));
         fs::set_permissions(&path, fs::Permissions::from_mode(0o0)).unwrap();
         if fs::read(&path).is_err() {
-            refuses(&preflight(&["a", "-f", &path]), 3, &["secret.yaml", "permission"]);
+            assert_error(&preflight(&["a", "-f", &path]), 3, &["secret.yaml", "permission"]);
         }
     }
 }
 
 #[test]
 fn nodes_that_are_not_there() {
-    refuses(&preflight(&["cp1", "-f", KUEUE]), 2, &["there is no node cp1", "did you mean cp-1?"]);
-    refuses(
-        &preflight(&["gpu-77", "-f", KUEUE]),
+    assert_error(
+        &preflight(&["cp1", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["there is no node cp1", "did you mean cp-1?"],
+    );
+    assert_error(
+        &preflight(&["gpu-77", "-f", TWO_REPLICA_EXAMPLE]),
         2,
         &["there is no node gpu-77", "cp-1, cp-2, cp-3"],
     );
-    refuses(
-        &preflight(&["-f", KUEUE]),
+    assert_error(
+        &preflight(&["-f", TWO_REPLICA_EXAMPLE]),
         2,
         &["no node given", "hint: ", "--each", "there are: cp-1, cp-2, cp-3"],
     );
-    refuses(&preflight(&[]), 2, &["no node given", "hint: "]);
-    refuses(&preflight(&["--each", "--one-by-one", "-f", KUEUE]), 2, &["--each", "--one-by-one"]);
-    refuses(&preflight(&["cp-1", "-l", "a=b", "-f", KUEUE]), 2, &["-l", "hint: "]);
-    refuses(&preflight(&["-l", "a=b", "-f", KUEUE]), 2, &["matches no node", "hint: "]);
-    refuses(&preflight(&["-l", "a in (", "-f", KUEUE]), 2, &["a in (", "not closed"]);
-    let files = Files::new();
+    assert_error(&preflight(&[]), 2, &["no node given", "hint: "]);
+    assert_error(
+        &preflight(&["--each", "--one-by-one", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["--each", "--one-by-one"],
+    );
+    assert_error(
+        &preflight(&["cp-1", "-l", "a=b", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["-l", "hint: "],
+    );
+    assert_error(
+        &preflight(&["-l", "a=b", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["matches no node", "hint: "],
+    );
+    assert_error(
+        &preflight(&["-l", "a in (", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["a in (", "not closed"],
+    );
+    let files = TempFiles::new();
     let path = files.write("pods.yaml", bare_pod("p", "a"));
     // The pods name it.
     assert_eq!(preflight(&["a", "-f", &path]).status.code(), Some(1));
     for name in ["node/cp-1", "nodes/cp-1", "no/cp-1"] {
-        assert_eq!(json(&[name, "-f", KUEUE, "--complete"])["nodes"], serde_json::json!(["cp-1"]));
+        assert_eq!(
+            preflight_json(&[name, "-f", TWO_REPLICA_EXAMPLE, "--complete"])["nodes"],
+            serde_json::json!(["cp-1"])
+        );
     }
 }
 
 #[test]
 fn each_node_has_a_row_in_every_form() {
     let ask = |words: &[&str]| {
-        let output = preflight(&[&["--each", "--complete", "-f", KUEUE], words].concat());
+        let output =
+            preflight(&[&["--each", "--complete", "-f", TWO_REPLICA_EXAMPLE], words].concat());
         (output.status.code(), String::from_utf8(output.stdout).unwrap())
     };
     let (exit, table) = ask(&["--no-headers"]);
@@ -343,16 +371,20 @@ fn flags_that_are_wrong() {
         (&["--colour", "always"], &["--color"]),
     ];
     for (words, parts) in wrong {
-        refuses(&preflight(&[&["cp-1", "-f", KUEUE], *words].concat()), 2, parts);
+        assert_error(
+            &preflight(&[&["cp-1", "-f", TWO_REPLICA_EXAMPLE], *words].concat()),
+            2,
+            parts,
+        );
     }
-    refuses(&preflight(&["cp-1", "--complete"]), 2, &["--filename"]);
-    refuses(&run(&["drain-preflght", "cp-1"]), 2, &["drain-preflight"]);
+    assert_error(&preflight(&["cp-1", "--complete"]), 2, &["--filename"]);
+    assert_error(&run(&["drain-preflght", "cp-1"]), 2, &["drain-preflight"]);
 }
 
 // Servers
 
 /// Reads the head of a request, and answers it.
-fn answer(stream: &mut (impl Read + Write), text: &str) {
+fn respond(stream: &mut (impl Read + Write), text: &str) {
     let mut head = Vec::new();
     let mut buffer = [0; 1024];
     while !head.windows(4).any(|end| end == b"\r\n\r\n") {
@@ -366,7 +398,7 @@ fn answer(stream: &mut (impl Read + Write), text: &str) {
 }
 
 /// A server on loopback that does the same with every connection; the result is its port.
-fn server(each: impl Fn(TcpStream) + Send + 'static) -> u16 {
+fn start_server(each: impl Fn(TcpStream) + Send + 'static) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     std::thread::spawn(move || listener.incoming().flatten().for_each(each));
@@ -374,7 +406,7 @@ fn server(each: impl Fn(TcpStream) + Send + 'static) -> u16 {
 }
 
 /// A server whose certificate is for `name`, and that certificate.
-fn tls_server(name: &str) -> (u16, String) {
+fn start_tls_server(name: &str) -> (u16, String) {
     let key = rcgen::KeyPair::generate().unwrap();
     let certificate =
         rcgen::CertificateParams::new(vec![name.to_owned()]).unwrap().self_signed(&key).unwrap();
@@ -388,9 +420,9 @@ fn tls_server(name: &str) -> (u16, String) {
     .with_single_cert(vec![certificate.der().clone()], key.serialize_der().try_into().unwrap())
     .unwrap();
     let config = Arc::new(config);
-    let port = server(move |stream| {
+    let port = start_server(move |stream| {
         let connection = rustls::ServerConnection::new(config.clone()).unwrap();
-        answer(
+        respond(
             &mut rustls::StreamOwned::new(connection, stream),
             "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}",
         );
@@ -411,14 +443,14 @@ fn kubeconfig(server: &str, user: &str) -> String {
 #[test]
 fn servers_that_do_not_answer() {
     let closed = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    refuses(
+    assert_error(
         &preflight(&["a", "-s", &format!("https://{closed}")]),
         3,
         &[&closed.to_string(), "refused", "hint: "],
     );
     let held = std::sync::Mutex::new(Vec::new());
-    let silent = server(move |stream| held.lock().unwrap().push(stream));
-    refuses(
+    let silent = start_server(move |stream| held.lock().unwrap().push(stream));
+    assert_error(
         &preflight(&[
             "a",
             "-s",
@@ -439,29 +471,29 @@ fn a_credential_that_has_expired() {
             close\r\nContent-Length: {}\r\n\r\n{body}",
         body.len()
     );
-    let port = server(move |mut stream| answer(&mut stream, &text));
-    let files = Files::new();
+    let port = start_server(move |mut stream| respond(&mut stream, &text));
+    let files = TempFiles::new();
     let path =
         files.write("config", kubeconfig(&format!("http://127.0.0.1:{port}"), "{token: s3cret}"));
     let output = preflight(&["a", "--kubeconfig", &path]);
-    refuses(&output, 3, &["127.0.0.1", "hint: "]);
-    assert!(!err(&output).contains("s3cret"));
+    assert_error(&output, 3, &["127.0.0.1", "hint: "]);
+    assert!(!stderr_of(&output).contains("s3cret"));
 }
 
 #[test]
 fn a_certificate_of_someone_else() {
-    let (port, certificate) = tls_server("other.example");
+    let (port, certificate) = start_tls_server("other.example");
     let address = format!("https://127.0.0.1:{port}");
-    let (_, stranger) = tls_server("other.example");
-    let files = Files::new();
+    let (_, stranger) = start_tls_server("other.example");
+    let files = TempFiles::new();
     let own = files.write("own.crt", certificate);
     let stranger = files.write("stranger.crt", stranger);
-    refuses(
+    assert_error(
         &preflight(&["a", "-s", &address, "--certificate-authority", &own]),
         3,
         &[&address, "hint: ", "--tls-server-name"],
     );
-    refuses(
+    assert_error(
         &preflight(&["a", "-s", &address, "--certificate-authority", &stranger]),
         3,
         &[&address, "hint: ", "--certificate-authority"],
@@ -470,14 +502,18 @@ fn a_certificate_of_someone_else() {
 
 #[test]
 fn a_kubeconfig_that_does_not_lead_to_a_cluster() {
-    refuses(&preflight(&["a"]), 3, &["no kubeconfig", "/nonexistent/.kube/config", "hint: ", "-f"]);
-    let files = Files::new();
+    assert_error(
+        &preflight(&["a"]),
+        3,
+        &["no kubeconfig", "/nonexistent/.kube/config", "hint: ", "-f"],
+    );
+    let files = TempFiles::new();
     let missing = files.path("missing");
     let output = preflight(&["a", "--kubeconfig", &missing]);
-    refuses(&output, 3, &[&missing, "hint: "]);
-    assert_eq!(err(&output).to_lowercase().matches("no such file").count(), 1);
+    assert_error(&output, 3, &[&missing, "hint: "]);
+    assert_eq!(stderr_of(&output).to_lowercase().matches("no such file").count(), 1);
     let broken = files.write("broken", "clusters: [\n");
-    refuses(
+    assert_error(
         &preflight(&["a", "--kubeconfig", &broken]),
         3,
         &[&broken, "hint: ", &format!("kubectl --kubeconfig {broken} config view")],
@@ -485,8 +521,12 @@ fn a_kubeconfig_that_does_not_lead_to_a_cluster() {
     let plugin = "{exec: {apiVersion: client.authentication.k8s.io/v1, command: no-such-plugin, \
         interactiveMode: Never}}";
     let plugin = files.write("plugin", kubeconfig("https://127.0.0.1:1", plugin));
-    refuses(&preflight(&["a", "--kubeconfig", &plugin]), 3, &["no-such-plugin", "hint: install"]);
-    refuses(
+    assert_error(
+        &preflight(&["a", "--kubeconfig", &plugin]),
+        3,
+        &["no-such-plugin", "hint: install"],
+    );
+    assert_error(
         &preflight(&["a", "--kubeconfig", &plugin, "--context", "prd"]),
         3,
         &["prd", "did you mean \"prod\"?"],
@@ -497,9 +537,13 @@ fn a_kubeconfig_that_does_not_lead_to_a_cluster() {
 
 #[test]
 fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
-    let expected = answers(&preflight(&["cp-1", "-f", KUEUE, "--complete", "-o", "json"]), 1);
-    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(KUEUE)).unwrap();
-    let files = Files::new();
+    let expected = assert_output(
+        &preflight(&["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete", "-o", "json"]),
+        1,
+    );
+    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(TWO_REPLICA_EXAMPLE))
+        .unwrap();
+    let files = TempFiles::new();
     let (first, second) = text.split_at(text.rfind("\n---\n").unwrap() + 1);
     let first = files.write("dir/1.yaml", first);
     let second = files.write("dir/sub/2.yml", second);
@@ -509,7 +553,7 @@ fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
         .flat_map(u16::to_le_bytes)
         .collect();
     for bytes in [text.as_bytes(), &windows] {
-        let mut stdin = binary()
+        let mut stdin = isolated_binary()
             .args(["drain-preflight", "cp-1", "-f", "-", "--complete", "-o", "json"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -517,22 +561,22 @@ fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
             .spawn()
             .unwrap();
         stdin.stdin.take().unwrap().write_all(bytes).unwrap();
-        assert_eq!(answers(&stdin.wait_with_output().unwrap(), 1), expected);
+        assert_eq!(assert_output(&stdin.wait_with_output().unwrap(), 1), expected);
     }
 
     let form = |words: &[&str]| {
-        answers(&preflight(&[&["cp-1", "--complete", "-o", "json"], words].concat()), 1)
+        assert_output(&preflight(&[&["cp-1", "--complete", "-o", "json"], words].concat()), 1)
     };
     assert_eq!(form(&["-f", &files.path("dir")]), expected);
     assert_eq!(form(&["-f", &first, "-f", &second]), expected);
-    assert_eq!(form(&["--filename", KUEUE, "-f", &first]), expected);
+    assert_eq!(form(&["--filename", TWO_REPLICA_EXAMPLE, "-f", &first]), expected);
 
     let script = format!(
         "'{}' drain-preflight cp-1 -f <(cat '{first}') -f <(cat '{second}') --complete -o json",
         env!("CARGO_BIN_EXE_kubectl-gpustack_ha")
     );
     if let Ok(output) = Command::new("bash").args(["-c", &script]).output() {
-        assert_eq!(answers(&output, 1), expected);
+        assert_eq!(assert_output(&output, 1), expected);
     }
 }
 
@@ -542,15 +586,23 @@ fn a_reader_that_has_read_enough_is_no_error() {
     for format in ["table", "wide", "json", "yaml", "name", "markdown", "html"] {
         let (reader, writer) = std::io::pipe().unwrap();
         drop(reader);
-        let output = binary()
-            .args(["drain-preflight", "cp-1", "-f", KUEUE, "--complete", "-o", format])
+        let output = isolated_binary()
+            .args([
+                "drain-preflight",
+                "cp-1",
+                "-f",
+                TWO_REPLICA_EXAMPLE,
+                "--complete",
+                "-o",
+                format,
+            ])
             .stdout(writer)
             .stderr(Stdio::piped())
             .spawn()
             .unwrap()
             .wait_with_output()
             .unwrap();
-        assert_eq!((output.status.code(), err(&output).as_str()), (Some(1), ""), "{format}");
+        assert_eq!((output.status.code(), stderr_of(&output).as_str()), (Some(1), ""), "{format}");
     }
 }
 
@@ -558,13 +610,13 @@ fn a_reader_that_has_read_enough_is_no_error() {
 
 #[test]
 fn every_format_tells_the_same_verdict() {
-    let base = ["cp-1", "-f", KUEUE, "--complete"];
-    let form = |format: &str| answers(&preflight(&[&base[..], &["-o", format]].concat()), 1);
+    let base = ["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"];
+    let form = |format: &str| assert_output(&preflight(&[&base[..], &["-o", format]].concat()), 1);
     let document: Value = serde_json::from_str(&form("json")).unwrap();
     let yaml: Value = serde_yaml::from_str(&form("yaml")).unwrap();
     assert_eq!(document, yaml);
     assert_eq!(document["verdict"], "unsafe");
-    assert_eq!(form("table"), answers(&preflight(&base), 1));
+    assert_eq!(form("table"), assert_output(&preflight(&base), 1));
     assert!(form("table").starts_with("UNSAFE "));
     assert!(form("wide").starts_with("UNSAFE "));
     assert!(
@@ -582,20 +634,20 @@ fn every_format_tells_the_same_verdict() {
 #[test]
 fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
     let first = |file: &str| -> String {
-        let output = binary()
+        let output = isolated_binary()
             .args(["drain-preflight", "cp-1", "-f", file, "--complete"])
             .env("COLUMNS", "100")
             .output()
             .unwrap();
         // A sentence may go on in the next line.
-        let text = out(&output).lines().take(3).collect::<Vec<_>>().join(" ");
+        let text = stdout_of(&output).lines().take(3).collect::<Vec<_>>().join(" ");
         text.split_whitespace().collect::<Vec<_>>().join(" ")
     };
-    let unsafe_ = first(KUEUE);
+    let unsafe_ = first(TWO_REPLICA_EXAMPLE);
     for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "nothing goes down"] {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
-    let safe = first(SAFE);
+    let safe = first(HA_EXAMPLE);
     for part in ["SAFE", "finishes", "To do:", "uncordon cp-1"] {
         assert!(safe.contains(part), "{part:?} is not in {safe}");
     }
@@ -604,12 +656,12 @@ fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
 #[test]
 fn headers_and_colours_as_asked() {
     let with = |words: &[&str], variable: Option<(&str, &str)>| {
-        let mut command = binary();
+        let mut command = isolated_binary();
         command
-            .args(["drain-preflight", "cp-1", "-f", KUEUE, "--complete"])
+            .args(["drain-preflight", "cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"])
             .args(words)
             .envs(variable);
-        answers(&command.output().unwrap(), 1)
+        assert_output(&command.output().unwrap(), 1)
     };
     assert!(with(&[], None).contains("REPLACEMENT"));
     let bare = with(&["--no-headers"], None);
@@ -628,13 +680,13 @@ fn headers_and_colours_as_asked() {
 #[test]
 fn no_line_is_wider_than_the_terminal() {
     for columns in [60, 80, 100, 200] {
-        for file in [KUEUE, SAFE] {
-            let output = binary()
+        for file in [TWO_REPLICA_EXAMPLE, HA_EXAMPLE] {
+            let output = isolated_binary()
                 .args(["drain-preflight", "cp-1", "-f", file])
                 .env("COLUMNS", columns.to_string())
                 .output()
                 .unwrap();
-            for line in out(&output)
+            for line in stdout_of(&output)
                 .lines()
                 .filter(|line| !line.contains("kubectl") && !line.contains(".k8s.io"))
             {
@@ -647,17 +699,24 @@ fn no_line_is_wider_than_the_terminal() {
 #[test]
 fn exit_codes_follow_the_verdict() {
     let code = |words: &[&str]| preflight(words).status.code();
-    assert_eq!(code(&["cp-1", "-f", SAFE, "--complete"]), Some(0));
-    assert_eq!(code(&["cp-1", "-f", KUEUE, "--complete"]), Some(1));
-    assert_eq!(code(&["cp-1", "-f", SAFE]), Some(3));
-    assert_eq!(code(&["cp-1", "-f", SAFE, "--fail-on", "unsafe"]), Some(3), "unknown is never 0");
-    assert_eq!(code(&["cp-1", "-f", KUEUE, "--complete", "--fail-on", "unsafe"]), Some(1));
-    let files = Files::new();
+    assert_eq!(code(&["cp-1", "-f", HA_EXAMPLE, "--complete"]), Some(0));
+    assert_eq!(code(&["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"]), Some(1));
+    assert_eq!(code(&["cp-1", "-f", HA_EXAMPLE]), Some(3));
+    assert_eq!(
+        code(&["cp-1", "-f", HA_EXAMPLE, "--fail-on", "unsafe"]),
+        Some(3),
+        "unknown is never 0"
+    );
+    assert_eq!(
+        code(&["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete", "--fail-on", "unsafe"]),
+        Some(1)
+    );
+    let files = TempFiles::new();
     let bare = files.write("bare.yaml", node("a") + &node("b") + &bare_pod("p", "a"));
     let refused = ["a", "-f", &bare, "--complete"];
-    assert_eq!(json(&refused)["verdict"], "unsafe");
+    assert_eq!(preflight_json(&refused)["verdict"], "unsafe");
     let forced = [&refused[..], &["--force"]].concat();
-    assert_eq!(json(&forced)["verdict"], "at-risk");
+    assert_eq!(preflight_json(&forced)["verdict"], "at-risk");
     assert_eq!(code(&forced), Some(1));
     assert_eq!(code(&[&forced[..], &["--fail-on", "unsafe"]].concat()), Some(0));
     assert_eq!(code(&[&forced[..], &["--accept", "unmanaged-pod"]].concat()), Some(0));
@@ -668,7 +727,7 @@ fn exit_codes_follow_the_verdict() {
     );
     assert_eq!(code(&[&forced[..], &["--accept", "unmanaged-pod=other/p"]].concat()), Some(1));
     assert!(
-        json(&[&forced[..], &["--accept", "unmanaged-pod"]].concat())["findings"][0]["accepted"]
+        preflight_json(&[&forced[..], &["--accept", "unmanaged-pod"]].concat())["findings"][0]["accepted"]
             .as_bool()
             .unwrap()
     );
@@ -677,38 +736,61 @@ fn exit_codes_follow_the_verdict() {
 #[test]
 fn an_accept_that_matches_nothing_is_noted() {
     for command in [&["drain-preflight", "cp-1"][..], &["drain-preflight", "--each"], &["pdb"]] {
-        let output =
-            run(&[command, &["-f", KUEUE, "--complete", "--accept", "pdb-stale=x/y,orphaned-pod"]]
-                .concat());
+        let output = run(&[
+            command,
+            &["-f", TWO_REPLICA_EXAMPLE, "--complete", "--accept", "pdb-stale=x/y,orphaned-pod"],
+        ]
+        .concat());
         assert_eq!(
-            err(&output),
+            stderr_of(&output),
             "note: --accept pdb-stale=x/y matches no finding\nnote: --accept orphaned-pod matches \
                 no finding\n"
         );
-        assert!(!out(&output).is_empty());
+        assert!(!stdout_of(&output).is_empty());
     }
-    answers(&preflight(&["cp-1", "-f", KUEUE, "--complete", "--accept", "pdb-blocks-drain"]), 0);
+    assert_output(
+        &preflight(&[
+            "cp-1",
+            "-f",
+            TWO_REPLICA_EXAMPLE,
+            "--complete",
+            "--accept",
+            "pdb-blocks-drain",
+        ]),
+        0,
+    );
 }
 
 #[test]
 fn it_is_always_a_dry_run() {
-    let expected = answers(&preflight(&["cp-1", "-f", KUEUE, "--complete"]), 1);
+    let expected = assert_output(&preflight(&["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"]), 1);
     for flag in ["--dry-run", "--dry-run=client"] {
-        assert_eq!(answers(&preflight(&["cp-1", flag, "-f", KUEUE, "--complete"]), 1), expected);
+        assert_eq!(
+            assert_output(&preflight(&["cp-1", flag, "-f", TWO_REPLICA_EXAMPLE, "--complete"]), 1),
+            expected
+        );
     }
     // Files have no server that could try it.
-    let output = preflight(&["cp-1", "--dry-run=server", "-f", KUEUE, "--complete"]);
-    assert_eq!((output.status.code(), out(&output)), (Some(1), expected));
-    assert!(err(&output).starts_with("note: files have no API server"), "{}", err(&output));
-    refuses(&preflight(&["cp-1", "--dry-run=none", "-f", KUEUE]), 2, &["--dry-run", "none"]);
+    let output = preflight(&["cp-1", "--dry-run=server", "-f", TWO_REPLICA_EXAMPLE, "--complete"]);
+    assert_eq!((output.status.code(), stdout_of(&output)), (Some(1), expected));
+    assert!(
+        stderr_of(&output).starts_with("note: files have no API server"),
+        "{}",
+        stderr_of(&output)
+    );
+    assert_error(
+        &preflight(&["cp-1", "--dry-run=none", "-f", TWO_REPLICA_EXAMPLE]),
+        2,
+        &["--dry-run", "none"],
+    );
 }
 
 #[test]
 fn a_command_to_paste_holds_every_name_as_it_is() {
-    let files = Files::new();
+    let files = TempFiles::new();
     let path = files.write("nodes.yaml", node("a") + &node("b"));
     let ask = |words: &[&str]| {
-        answers(
+        assert_output(
             &preflight(&[&["a", "-f", &path, "--complete", "--context", "größer"], words].concat()),
             0,
         )
@@ -725,7 +807,7 @@ fn a_command_to_paste_holds_every_name_as_it_is() {
         );
     }
     let flag = files.write("flag.yaml", node("--all") + &node("b"));
-    refuses(
+    assert_error(
         &preflight(&["-f", &flag, "--complete", "--", "--all"]),
         3,
         &["flag.yaml", "Node --all", "hint: "],
@@ -734,12 +816,12 @@ fn a_command_to_paste_holds_every_name_as_it_is() {
 
 #[test]
 fn a_log_takes_no_name_for_a_command() {
-    let files = Files::new();
+    let files = TempFiles::new();
     let evil = "\"web ::warning::x ##[warning]y\"";
     let path = files.write("evil.yaml", node("a") + &node("b") + &bare_pod(evil, "a"));
     for columns in ["60", "1000"] {
         for format in ["table", "wide", "json", "yaml", "name", "markdown"] {
-            let mut command = binary();
+            let mut command = isolated_binary();
             command.env("COLUMNS", columns);
             command.args([
                 "drain-preflight",
@@ -751,7 +833,7 @@ fn a_log_takes_no_name_for_a_command() {
                 "-o",
                 format,
             ]);
-            let text = answers(&command.output().unwrap(), 1);
+            let text = assert_output(&command.output().unwrap(), 1);
             assert!(text.contains("web") && !text.contains("##[warning]"), "{format}: {text}");
             assert!(
                 !text.lines().any(|line| line.trim_start().starts_with("::")),
@@ -764,7 +846,7 @@ fn a_log_takes_no_name_for_a_command() {
 #[test]
 fn names_cannot_steer_the_terminal() {
     let evil = r#""p\e[31m\nSAFE  all is well\r\u202e""#;
-    let files = Files::new();
+    let files = TempFiles::new();
     let pod = bare_pod(evil, "a").replace("namespace: app", r#"namespace: "app\e]0;x\a""#);
     let path = files.write("evil.yaml", node("a") + &node(r#""b\e[2J\nb""#) + &pod);
     for words in [
@@ -777,7 +859,8 @@ fn names_cannot_steer_the_terminal() {
         &["-o", "markdown", "--force"],
         &["-o", "html", "--force"],
     ] {
-        let text = answers(&preflight(&[&["a", "-f", &path, "--complete"], words].concat()), 1);
+        let text =
+            assert_output(&preflight(&[&["a", "-f", &path, "--complete"], words].concat()), 1);
         assert!(
             text.chars().all(|character| character == '\n' || !character.is_control()),
             "{text:?}"
@@ -785,26 +868,27 @@ fn names_cannot_steer_the_terminal() {
         assert!(!text.contains('\u{202e}'), "{text:?}");
         assert!(!text.lines().any(|line| line.trim_start().starts_with("SAFE")), "{text}");
     }
-    let names = answers(&preflight(&["a", "-f", &path, "--complete", "-o", "name", "--force"]), 1);
+    let names =
+        assert_output(&preflight(&["a", "-f", &path, "--complete", "-o", "name", "--force"]), 1);
     assert_eq!(
         names,
         "pod/p\\u{1b}[31m\\u{a}SAFE\\u{20}\\u{20}all\\u{20}is\\u{20}well\\u{d}\\u{202e}\n"
     );
-    refuses(&preflight(&["c\u{1b}[2J\nSAFE", "-f", &path]), 2, &["there is no node"]);
+    assert_error(&preflight(&["c\u{1b}[2J\nSAFE", "-f", &path]), 2, &["there is no node"]);
     let wrong = files.write(
         "wrong.yaml",
         "apiVersion: v1\nkind: Node\nmetadata: {name: \"a\\e[2Jb\"}\nspec: {taints: 5}\n",
     );
-    refuses(&preflight(&["a", "-f", &wrong]), 3, &["spec.taints"]);
+    assert_error(&preflight(&["a", "-f", &wrong]), 3, &["spec.taints"]);
 }
 
 #[test]
 fn markup_in_names_is_text() {
     let evil = r#""<script>alert(1)</script>|`x` @team""#;
-    let files = Files::new();
+    let files = TempFiles::new();
     let path = files.write("markup.yaml", node("a") + &node("b") + &bare_pod(evil, "a"));
     let form = |format: &str| {
-        answers(&preflight(&["a", "-f", &path, "--complete", "--force", "-o", format]), 1)
+        assert_output(&preflight(&["a", "-f", &path, "--complete", "--force", "-o", format]), 1)
     };
     let html = form("html");
     assert!(
@@ -834,15 +918,15 @@ fn markup_in_names_is_text() {
 fn holders_and_budgets_cannot_act_in_any_form() {
     let evil = r"x\e[2J\nSAFE\u202e<script>|`@team_1";
     let holder = "gpustack-operator-worker-645ff7d7c5-8m4zk_7f0f3a52-9b0e-4c2c-8f0e-1f4c2f6a9a11";
-    let text = shipped(SAFE)
+    let text = read_repo_file(HA_EXAMPLE)
         .replace(holder, &format!("\"{evil}\""))
         .replace("  name: kueue-manager-pdb\n", &format!("  name: \"{evil}\"\n"));
     assert_eq!(text.matches(evil).count(), 2);
-    let files = Files::new();
+    let files = TempFiles::new();
     let path = files.write("evil.yaml", text);
     for view in ["placement", "pdb", "leases"] {
         for format in ["table", "wide", "json", "yaml", "name", "markdown", "html"] {
-            let text = answers(&run(&[view, "-f", &path, "--complete", "-o", format]), 0);
+            let text = assert_output(&run(&[view, "-f", &path, "--complete", "-o", format]), 0);
             let plain = |character: char| character == '\n' || !character.is_control();
             assert!(text.chars().all(plain), "{view} {format}: {text:?}");
             assert!(
@@ -861,43 +945,45 @@ fn holders_and_budgets_cannot_act_in_any_form() {
         }
     }
     assert!(
-        answers(&run(&["leases", "-f", &path, "--complete", "-o", "wide"]), 0)
+        assert_output(&run(&["leases", "-f", &path, "--complete", "-o", "wide"]), 0)
             .contains("\\u{202e}<script>|")
     );
-    assert!(answers(&run(&["pdb", "-f", &path, "--complete"]), 0).contains("\\u{202e}<script>|"));
+    assert!(
+        assert_output(&run(&["pdb", "-f", &path, "--complete"]), 0).contains("\\u{202e}<script>|")
+    );
 }
 
 // Explain
 
 #[test]
 fn every_finding_is_explained() {
-    let list = answers(&run(&["explain"]), 0);
+    let list = assert_output(&run(&["explain"]), 0);
     assert!(list.starts_with("CODE "), "{list}");
-    assert!(!answers(&run(&["explain", "--no-headers"]), 0).contains("MEANING"));
-    let names = answers(&run(&["explain", "-o", "name"]), 0);
+    assert!(!assert_output(&run(&["explain", "--no-headers"]), 0).contains("MEANING"));
+    let names = assert_output(&run(&["explain", "-o", "name"]), 0);
     for code in gpustack_ha::document::codes::Code::ALL {
         let name = code.as_str();
         assert!(names.lines().any(|line| line == name), "{name}");
         assert!(list.lines().any(|line| line.starts_with(&format!("{name} "))), "{name}");
     }
-    let page = answers(&run(&["explain", "pdb-blocks-drain"]), 0);
+    let page = assert_output(&run(&["explain", "pdb-blocks-drain"]), 0);
     assert!(page.starts_with("Severity: unsafe, at-risk\n\nA PDB rejects an eviction"), "{page}");
     assert!(page.contains("\nHOW TO FIX IT\n"), "{page}");
-    let markdown = answers(&run(&["explain", "pdb-blocks-drain", "-o", "markdown"]), 0);
+    let markdown = assert_output(&run(&["explain", "pdb-blocks-drain", "-o", "markdown"]), 0);
     assert!(markdown.starts_with("## pdb-blocks-drain\n"), "{markdown}");
     assert!(markdown.contains("\n### How to fix it\n"), "{markdown}");
-    let html = answers(&run(&["explain", "pdb-blocks-drain", "-o", "html"]), 0);
+    let html = assert_output(&run(&["explain", "pdb-blocks-drain", "-o", "html"]), 0);
     assert!(html.contains("<code>minAvailable: 2</code>"), "{html}");
     let document: Value =
-        serde_json::from_str(&answers(&run(&["explain", "-o", "json"]), 0)).unwrap();
+        serde_json::from_str(&assert_output(&run(&["explain", "-o", "json"]), 0)).unwrap();
     assert_eq!(document["kind"], "Explanation");
     assert_eq!(document["codes"].as_array().unwrap().len(), names.lines().count());
     for columns in ["60", "100", "200"] {
         for words in
             [&["explain"][..], &["explain", "not-assessed"], &["explain", "single-replica"]]
         {
-            let output = binary().args(words).env("COLUMNS", columns).output().unwrap();
-            for line in answers(&output, 0).lines() {
+            let output = isolated_binary().args(words).env("COLUMNS", columns).output().unwrap();
+            for line in assert_output(&output, 0).lines() {
                 assert!(line.chars().count() <= columns.parse().unwrap(), "{columns}: {line}");
             }
         }
@@ -906,14 +992,14 @@ fn every_finding_is_explained() {
 
 #[test]
 fn a_code_that_is_none() {
-    refuses(&run(&["explain", "pdb-block-drain"]), 2, &["did you mean pdb-blocks-drain?"]);
-    refuses(&run(&["explain", "overlap"]), 2, &["did you mean pdb-overlap?"]);
-    refuses(&run(&["explain", "webhook"]), 2, &["webhook-unserved", " or "]);
-    refuses(&run(&["explain", "zzzzzzzzz"]), 2, &["kubectl gpustack-ha explain"]);
+    assert_error(&run(&["explain", "pdb-block-drain"]), 2, &["did you mean pdb-blocks-drain?"]);
+    assert_error(&run(&["explain", "overlap"]), 2, &["did you mean pdb-overlap?"]);
+    assert_error(&run(&["explain", "webhook"]), 2, &["webhook-unserved", " or "]);
+    assert_error(&run(&["explain", "zzzzzzzzz"]), 2, &["kubectl gpustack-ha explain"]);
 }
 
 /// Every command in a document, and every piece of text that holds one.
-fn commands(value: &Value, found: &mut BTreeSet<String>) {
+fn collect_commands(value: &Value, found: &mut BTreeSet<String>) {
     match value {
         Value::Object(map) => {
             for (key, value) in map {
@@ -921,11 +1007,11 @@ fn commands(value: &Value, found: &mut BTreeSet<String>) {
                     Some(text) if key == "command" || key == "drainCommand" => {
                         found.insert(text.to_owned());
                     }
-                    _ => commands(value, found),
+                    _ => collect_commands(value, found),
                 }
             }
         }
-        Value::Array(list) => list.iter().for_each(|value| commands(value, found)),
+        Value::Array(list) => list.iter().for_each(|value| collect_commands(value, found)),
         _ => {}
     }
 }
@@ -936,46 +1022,50 @@ fn every_printed_command_reaches_the_same_cluster() {
     let quoted = "--kubeconfig 'my config' --context prod --as admin ";
     // kubectl accepts the flags of a plugin only after its name.
     let starts = [format!("kubectl {quoted}"), format!("kubectl gpustack-ha snapshot {quoted}")];
-    for file in [KUEUE, SAFE] {
+    for file in [TWO_REPLICA_EXAMPLE, HA_EXAMPLE] {
         for complete in [&["--complete"][..], &[]] {
             let mut found = BTreeSet::new();
-            commands(&json(&[&["cp-1", "-f", file], complete, &flags].concat()), &mut found);
+            collect_commands(
+                &preflight_json(&[&["cp-1", "-f", file], complete, &flags].concat()),
+                &mut found,
+            );
             assert!(!found.is_empty());
             for command in found {
                 assert!(starts.iter().any(|start| command.starts_with(start)), "{command}");
             }
         }
     }
-    let files = Files::new();
+    let files = TempFiles::new();
     let widget = files
         .write("widget.yaml", "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a}\n");
     for (words, command) in [
         (&["a", "-f", &widget][..], format!("kubectl gpustack-ha snapshot {}", quoted.trim_end())),
-        (&["-l", "a=b", "-f", KUEUE], format!("kubectl {quoted}get ")),
+        (&["-l", "a=b", "-f", TWO_REPLICA_EXAMPLE], format!("kubectl {quoted}get ")),
     ] {
         let output = preflight(&[words, &flags].concat());
-        assert!(err(&output).contains(&command), "{}", err(&output));
+        assert!(stderr_of(&output).contains(&command), "{}", stderr_of(&output));
     }
 }
 
 #[test]
 fn a_missing_kubectl_is_noticed_before_anything_is_read() {
     for words in [&["drain", "cp-1", "--yes"][..], &["failover-drill", "--yes"]] {
-        let output = binary().args(words).env("PATH", "/nonexistent").output().unwrap();
-        refuses(&output, 3, &["cannot run kubectl", "PATH"]);
+        let output = isolated_binary().args(words).env("PATH", "/nonexistent").output().unwrap();
+        assert_error(&output, 3, &["cannot run kubectl", "PATH"]);
     }
 }
 
 #[test]
 fn nobody_has_to_read_what_it_says() {
     // A note on standard error follows the answer.
-    let words = ["drain-preflight", "cp-1", "-f", SAFE, "--complete", "--accept=pdb-stale"];
+    let words = ["drain-preflight", "cp-1", "-f", HA_EXAMPLE, "--complete", "--accept=pdb-stale"];
     let read = run(&words);
-    assert!(err(&read).contains("matches no finding"), "{}", err(&read));
+    assert!(stderr_of(&read).contains("matches no finding"), "{}", stderr_of(&read));
     let closed = || std::io::pipe().unwrap().1;
-    let unread = binary().args(words).stdout(closed()).stderr(closed()).status().unwrap();
+    let unread = isolated_binary().args(words).stdout(closed()).stderr(closed()).status().unwrap();
     assert_eq!(unread.code(), read.status.code());
-    let unread = binary().args(["drain-preflight", "x"]).stderr(closed()).status().unwrap();
+    let unread =
+        isolated_binary().args(["drain-preflight", "x"]).stderr(closed()).status().unwrap();
     assert_eq!(unread.code(), Some(3), "an error that nobody reads");
 }
 
@@ -989,25 +1079,29 @@ fn help_fits_a_terminal() {
         &["help"],
         &["--version"],
     ] {
-        let text = answers(&run(words), 0);
+        let text = assert_output(&run(words), 0);
         for line in text.lines() {
             assert!(line.chars().count() <= 100, "{line}");
         }
     }
-    assert_eq!(answers(&run(&[]), 0), answers(&run(&["--help"]), 0), "as kubectl without words");
+    assert_eq!(
+        assert_output(&run(&[]), 0),
+        assert_output(&run(&["--help"]), 0),
+        "as kubectl without words"
+    );
 }
 
 // What is written down
 
-fn shipped(path: &str) -> String {
+fn read_repo_file(path: &str) -> String {
     fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
 }
 
 #[test]
 fn a_plan_prints_each_fix_once_and_whole() {
-    let words = ["drain-plan", "-f", KUEUE, "--complete"];
-    let output = binary().args(words).env("COLUMNS", "60").output().unwrap();
-    let text = out(&output);
+    let words = ["drain-plan", "-f", TWO_REPLICA_EXAMPLE, "--complete"];
+    let output = isolated_binary().args(words).env("COLUMNS", "60").output().unwrap();
+    let text = stdout_of(&output);
     let lines: Vec<&str> =
         text.lines().map(|line| line.trim().trim_end_matches('\\').trim_end()).collect();
     let fix = "kubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3";
@@ -1018,21 +1112,23 @@ fn a_plan_prints_each_fix_once_and_whole() {
     assert!(!broken.is_empty(), "{text}");
 }
 
-const BEGIN: &str = "<!-- output: ";
-const END: &str = "<!-- /output -->";
+const OUTPUT_START_MARKER: &str = "<!-- output: ";
+const OUTPUT_END_MARKER: &str = "<!-- /output -->";
 
 /// `BLESS=1` updates the manual's output.
 #[test]
 fn the_manual_shows_what_is_printed() {
     let path = "docs/manual.md";
-    let page = shipped(path);
-    let (before, block) = page.split_once(BEGIN).unwrap();
+    let page = read_repo_file(path);
+    let (before, block) = page.split_once(OUTPUT_START_MARKER).unwrap();
     let (words, _) = block.split_once(" -->").unwrap();
-    let output = binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
+    let output = isolated_binary().args(words.split(' ')).env("COLUMNS", "100").output().unwrap();
     assert!(!output.stdout.is_empty(), "{words}");
     let shown = String::from_utf8(output.stdout).unwrap();
-    let after = block.split_once(END).unwrap().1;
-    let text = format!("{before}{BEGIN}{words} -->\n```\n{shown}```\n{END}{after}");
+    let after = block.split_once(OUTPUT_END_MARKER).unwrap().1;
+    let text = format!(
+        "{before}{OUTPUT_START_MARKER}{words} -->\n```\n{shown}```\n{OUTPUT_END_MARKER}{after}"
+    );
     if std::env::var_os("BLESS").is_some() {
         fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join(path), text).unwrap();
     } else {
@@ -1042,16 +1138,16 @@ fn the_manual_shows_what_is_printed() {
 }
 
 /// Words of a command line as a shell splits them, as far as ours need it.
-fn words(line: &str) -> Vec<String> {
+fn split_words(line: &str) -> Vec<String> {
     line.split_whitespace().map(|word| word.trim_matches('"').to_owned()).collect()
 }
 
 #[track_caller]
-fn parses(line: &str) {
+fn assert_parses(line: &str) {
     let (_, ours) = line.split_once("kubectl gpustack-ha ").unwrap();
     let ours = ours.split(['|', '`', '>']).next().unwrap();
     if let Err(error) =
-        Cli::try_parse_from(["kubectl gpustack-ha".to_owned()].into_iter().chain(words(ours)))
+        Cli::try_parse_from(["kubectl gpustack-ha".to_owned()].into_iter().chain(split_words(ours)))
     {
         panic!("{line}: {error}");
     }
@@ -1059,18 +1155,18 @@ fn parses(line: &str) {
 
 #[test]
 fn every_command_written_down_is_one_of_ours() {
-    let plugins: Value = serde_yaml::from_str(&shipped("plugins.yaml")).unwrap();
+    let plugins: Value = serde_yaml::from_str(&read_repo_file("plugins.yaml")).unwrap();
     for plugin in plugins["plugins"].as_object().unwrap().values() {
         let mut args = plugin["args"].as_array().unwrap().iter().map(|arg| arg.as_str().unwrap());
         let script = args.nth(1).unwrap().replace(" 2>&1", "");
-        parses(&script.replace("\"$@\"", &args.skip(1).collect::<Vec<_>>().join(" ")));
+        assert_parses(&script.replace("\"$@\"", &args.skip(1).collect::<Vec<_>>().join(" ")));
     }
-    for path in ["README.md", KUEUE, SAFE, "src/cli/help.rs"] {
-        let text = shipped(path).replace("\\n", "\n");
+    for path in ["README.md", TWO_REPLICA_EXAMPLE, HA_EXAMPLE, "src/cli/help.rs"] {
+        let text = read_repo_file(path).replace("\\n", "\n");
         for line in
             text.lines().filter(|line| line.contains("kubectl gpustack-ha drain-preflight "))
         {
-            parses(line.trim_end_matches("\","));
+            assert_parses(line.trim_end_matches("\","));
         }
     }
 }
@@ -1078,12 +1174,13 @@ fn every_command_written_down_is_one_of_ours() {
 /// The last step of the workflow for users, as a runner runs it, on a snapshot of the example: its
 /// exit code and summary.
 #[cfg(unix)]
-fn workflow(example: &str) -> Option<(Option<i32>, String)> {
+fn run_workflow_step(example: &str) -> Option<(Option<i32>, String)> {
     use std::os::unix::fs::PermissionsExt as _;
-    let workflow: Value = serde_yaml::from_str(&shipped("examples/preflight.github.yaml")).unwrap();
+    let workflow: Value =
+        serde_yaml::from_str(&read_repo_file("examples/preflight.github.yaml")).unwrap();
     let step = workflow["jobs"]["preflight"]["steps"].as_array().unwrap().last().unwrap();
     assert_eq!(step["shell"], "bash", "the shell that fails where a part of a pipe does");
-    let files = Files::new();
+    let files = TempFiles::new();
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join(example);
     let snapshot = gpustack_ha::cluster::files::read(&[example], true).unwrap();
     let mut text = Vec::new();
@@ -1110,16 +1207,16 @@ fn workflow(example: &str) -> Option<(Option<i32>, String)> {
 #[test]
 #[cfg(unix)]
 fn the_workflow_for_users_passes_and_fails() {
-    let Some((passed, summary)) = workflow(SAFE) else { return };
+    let Some((passed, summary)) = run_workflow_step(HA_EXAMPLE) else { return };
     assert_eq!(passed, Some(0), "{summary}");
     assert!(summary.contains("| cp-1 |"), "{summary}");
-    let (failed, summary) = workflow(KUEUE).unwrap();
+    let (failed, summary) = run_workflow_step(TWO_REPLICA_EXAMPLE).unwrap();
     assert!(failed == Some(1) && summary.contains("pdb-blocks-drain"), "{summary}");
 }
 
 #[test]
 fn two_installs_are_both_named() {
-    let second: Vec<String> = shipped(SAFE)
+    let second: Vec<String> = read_repo_file(HA_EXAMPLE)
         .split("\n---\n")
         .filter(|document| document.contains("kind: Deployment\n"))
         .map(|document| {
@@ -1129,10 +1226,10 @@ fn two_installs_are_both_named() {
             )
         })
         .collect();
-    let files = Files::new();
+    let files = TempFiles::new();
     let second = files.write("second.yaml", second.join("\n---\n"));
-    let asked = ["cp-1", "-f", SAFE, "-f", &second, "--complete"];
-    refuses(
+    let asked = ["cp-1", "-f", HA_EXAMPLE, "-f", &second, "--complete"];
+    assert_error(
         &preflight(&asked),
         2,
         &[
@@ -1141,8 +1238,9 @@ fn two_installs_are_both_named() {
             "--release other -n second",
         ],
     );
-    let install =
-        |words: &[&str]| json(&[&asked[..], words].concat())["install"]["namespace"].clone();
+    let install = |words: &[&str]| {
+        preflight_json(&[&asked[..], words].concat())["install"]["namespace"].clone()
+    };
     assert_eq!(install(&["--release", "other"]), "second");
     assert_eq!(install(&["-n", "gpustack-system"]), "gpustack-system");
 }
@@ -1156,14 +1254,15 @@ fn version_of_the_client_contacts_nobody() {
         &["version", "--client", "-o", "json"],
         &["version", "--client", "-o", "yaml"],
     ] {
-        let text = answers(&run(words), 0);
+        let text = assert_output(&run(words), 0);
         assert!(
             text.contains(concat!("v", env!("CARGO_PKG_VERSION"))) && text.contains("v1.36"),
             "{text}"
         );
     }
     let document: Value =
-        serde_json::from_str(&answers(&run(&["version", "--client", "-o", "json"]), 0)).unwrap();
+        serde_json::from_str(&assert_output(&run(&["version", "--client", "-o", "json"]), 0))
+            .unwrap();
     assert_eq!((document["kind"].as_str(), &document["server"]), (Some("Version"), &Value::Null));
 }
 
@@ -1173,9 +1272,10 @@ fn version_is_printed_even_without_a_cluster() {
     assert_eq!(output.status.code(), Some(3));
     assert_eq!(serde_json::from_slice::<Value>(&output.stdout).unwrap()["server"], Value::Null);
     assert!(
-        err(&output).starts_with("error: no kubeconfig") && err(&output).contains("--client"),
+        stderr_of(&output).starts_with("error: no kubeconfig")
+            && stderr_of(&output).contains("--client"),
         "{}",
-        err(&output)
+        stderr_of(&output)
     );
 }
 
@@ -1194,15 +1294,15 @@ fn version_of_the_server() {
         )
         .unwrap();
     });
-    let text = answers(&run(&["version", "--server", &server]), 0);
+    let text = assert_output(&run(&["version", "--server", &server]), 0);
     answer.join().unwrap();
     assert!(text.contains(&format!("Server:       v1.30.2 ({server})")), "{text}");
 }
 
 #[test]
 fn a_namespace_beside_the_install_is_not_verified_in_its_place() {
-    let words = ["verify", "-n", "typo", "-f", SAFE, "--complete"];
-    refuses(&run(&words), 3, &["there is no GPUStack installation in namespace typo"]);
+    let words = ["verify", "-n", "typo", "-f", HA_EXAMPLE, "--complete"];
+    assert_error(&run(&words), 3, &["there is no GPUStack installation in namespace typo"]);
 }
 
 #[test]
@@ -1211,7 +1311,7 @@ fn a_slip_of_the_finger_is_understood() {
         (&["drian-preflight"][..], "'drain-preflight'"),
         (&["drain-preflight", "a", "--forse"], "'--force'"),
     ] {
-        refuses(&run(words), 2, &[meant]);
+        assert_error(&run(words), 2, &[meant]);
     }
 }
 
@@ -1223,20 +1323,24 @@ fn kubectls_preferences_give_the_defaults_of_a_drain() {
                        options: [{name: grace-period, default: '60'}, {name: force, default: 'true'}, {name: later, default: x}]\n";
     fs::write(home.path().join(".kube/kuberc"), preferences).unwrap();
     let ask = |words: &[&str]| {
-        let words = [&["drain-preflight", "cp-1", "-f", SAFE, "-o", "json"], words].concat();
-        binary().env("HOME", home.path()).args(words).output().unwrap()
+        let words = [&["drain-preflight", "cp-1", "-f", HA_EXAMPLE, "-o", "json"], words].concat();
+        isolated_binary().env("HOME", home.path()).args(words).output().unwrap()
     };
     let by_preferences = ask(&[]);
     assert!(
-        err(&by_preferences).contains("kuberc have it: --grace-period=60 --force=true"),
+        stderr_of(&by_preferences).contains("kuberc have it: --grace-period=60 --force=true"),
         "{}",
-        err(&by_preferences)
+        stderr_of(&by_preferences)
     );
-    let typed = preflight(&["cp-1", "-f", SAFE, "-o", "json", "--grace-period=60", "--force"]);
-    assert_eq!(out(&by_preferences), out(&typed));
-    assert_ne!(out(&by_preferences), out(&preflight(&["cp-1", "-f", SAFE, "-o", "json"])));
+    let typed =
+        preflight(&["cp-1", "-f", HA_EXAMPLE, "-o", "json", "--grace-period=60", "--force"]);
+    assert_eq!(stdout_of(&by_preferences), stdout_of(&typed));
+    assert_ne!(
+        stdout_of(&by_preferences),
+        stdout_of(&preflight(&["cp-1", "-f", HA_EXAMPLE, "-o", "json"]))
+    );
     // What is typed counts.
-    assert!(err(&ask(&["--grace-period=5", "--force=false"])).is_empty());
+    assert!(stderr_of(&ask(&["--grace-period=5", "--force=false"])).is_empty());
 }
 
 #[test]
@@ -1258,7 +1362,7 @@ fn an_older_kubectl_looks_for_other_daemon_sets_in_apps() {
         #[cfg(unix)]
         fs::set_permissions(&kubectl, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
         let words = [&["drain-preflight", "n1", "-f", file.to_str().unwrap()], words].concat();
-        err(&binary().env("PATH", &path).args(words).output().unwrap())
+        stderr_of(&isolated_binary().env("PATH", &path).args(words).output().unwrap())
     };
     assert!(said(33, &[]).contains("refuses the node without --force"), "{}", said(33, &[]));
     assert_eq!((said(34, &[]), said(33, &["--force"])), (String::new(), String::new()));
@@ -1267,8 +1371,8 @@ fn an_older_kubectl_looks_for_other_daemon_sets_in_apps() {
 #[test]
 fn a_mistyped_flag_names_the_one_that_was_meant_without_a_usage_made_of_both() {
     let output = preflight(&["--ech"]);
-    refuses(&output, 2, &["'--ech'", "'--each'"]);
-    assert!(!err(&output).contains("Usage"), "{}", err(&output));
+    assert_error(&output, 2, &["'--ech'", "'--each'"]);
+    assert!(!stderr_of(&output).contains("Usage"), "{}", stderr_of(&output));
 }
 
 #[test]
@@ -1284,8 +1388,8 @@ fn where_nothing_helps_the_script_drains_and_says_what_goes_down() {
     let file = folder.path().join("cluster.yaml");
     fs::write(&file, CLUSTER).unwrap();
     let output = preflight(&["a", "-f", file.to_str().unwrap(), "--complete", "-o", "sh"]);
-    let script = out(&output);
-    assert_eq!(output.status.code(), Some(1), "{}", err(&output));
+    let script = stdout_of(&output);
+    assert_eq!(output.status.code(), Some(1), "{}", stderr_of(&output));
     for line in [
         "# replicaset web (app) has no Ready pod until you uncordon the node.",
         "kubectl drain a --ignore-daemonsets --delete-emptydir-data",
@@ -1298,31 +1402,35 @@ fn where_nothing_helps_the_script_drains_and_says_what_goes_down() {
 #[test]
 fn a_bare_node_name_suggests_the_preflight() {
     let output = run(&["cp-1"]);
-    refuses(&output, 2, &["kubectl gpustack-ha drain-preflight cp-1"]);
-    assert!(!err(&output).contains("mcp"), "{}", err(&output));
+    assert_error(&output, 2, &["kubectl gpustack-ha drain-preflight cp-1"]);
+    assert!(!stderr_of(&output).contains("mcp"), "{}", stderr_of(&output));
 }
 
 #[test]
 fn drain_with_a_file_suggests_the_preflight() {
-    let output = run(&["drain", "cp-1", "-f", SAFE]);
-    refuses(&output, 2, &["live cluster", "drain-preflight"]);
-    assert!(!err(&output).contains("-- -f"), "{}", err(&output));
+    let output = run(&["drain", "cp-1", "-f", HA_EXAMPLE]);
+    assert_error(&output, 2, &["live cluster", "drain-preflight"]);
+    assert!(!stderr_of(&output).contains("-- -f"), "{}", stderr_of(&output));
 }
 
 #[test]
 fn commands_that_drain_print_their_role() {
     for command in ["drain", "failover-drill"] {
-        let role = answers(&run(&[command, "--explain-rbac"]), 0);
+        let role = assert_output(&run(&[command, "--explain-rbac"]), 0);
         assert!(role.contains("pods/eviction") && role.contains("patch"), "{role}");
         assert!(!role.contains("deployments/scale"), "{role}");
     }
-    let role = answers(&run(&["drain", "--restore", "--explain-rbac"]), 0);
+    let role = assert_output(&run(&["drain", "--restore", "--explain-rbac"]), 0);
     assert!(role.contains("deployments/scale"), "{role}");
 }
 
 #[test]
 fn only_predictions_can_fail_on_blocked() {
     for command in ["verify", "pdb"] {
-        refuses(&run(&[command, "--fail-on", "blocked", "-f", SAFE]), 2, &["invalid value"]);
+        assert_error(
+            &run(&[command, "--fail-on", "blocked", "-f", HA_EXAMPLE]),
+            2,
+            &["invalid value"],
+        );
     }
 }

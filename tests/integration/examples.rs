@@ -68,12 +68,12 @@ const EXAMPLES: &[(&str, &str, &str)] = &[
 ];
 
 /// The indentation that aligns the details of a finding with its code.
-const BELOW: &str = "         ";
+const DETAIL_INDENT: &str = "         ";
 
 /// Maximum line width of an example.
 const WIDTH: usize = 100;
 
-fn asked(command: &str, cluster: &str) -> Value {
+fn run_on_recording(command: &str, cluster: &str) -> Value {
     let whole: &[&str] = match command {
         "drain-preflight" => &["n1"],
         "gpu" | "stuck" => &[],
@@ -96,7 +96,7 @@ fn asked(command: &str, cluster: &str) -> Value {
 }
 
 /// Wraps `text` after `label`, with a hanging indent.
-fn wrapped(label: &str, text: &str) -> String {
+fn wrap_with_label(label: &str, text: &str) -> String {
     let indent = label.len();
     let mut lines = vec![label.to_owned()];
     for word in text.split(' ') {
@@ -113,12 +113,12 @@ fn wrapped(label: &str, text: &str) -> String {
 }
 
 /// Formats a finding like the text output does.
-fn example(finding: &Value) -> String {
+fn format_example(finding: &Value) -> String {
     let text = |pointer: &str| finding.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     let (kind, name) = (text("/object/kind").to_lowercase(), text("/object/name"));
     let begin = format!("{:9}{}  ", text("/severity"), text("/code"));
     if text("/severity") == "info" {
-        return wrapped(&begin, text("/message"));
+        return wrap_with_label(&begin, text("/message"));
     }
     let mut shown = format!("{begin}{kind}/{name}");
     for (before, of, after) in [(" (", "/object/namespace", ")"), (" on ", "/node", "")] {
@@ -127,9 +127,9 @@ fn example(finding: &Value) -> String {
         }
     }
     shown.push_str(if text("/certainty") == "possible" { " (possible)\n" } else { "\n" });
-    shown.push_str(&wrapped(BELOW, &format!("{}.", text("/message"))));
+    shown.push_str(&wrap_with_label(DETAIL_INDENT, &format!("{}.", text("/message"))));
     if !text("/remedy/text").is_empty() {
-        shown.push_str(&wrapped(&format!("{BELOW}fix: "), text("/remedy/text")));
+        shown.push_str(&wrap_with_label(&format!("{DETAIL_INDENT}fix: "), text("/remedy/text")));
     }
     // Long values, such as a whole spread constraint, are left out of examples.
     if (1..60).contains(&text("/remedy/valuesKey").len()) {
@@ -148,10 +148,13 @@ fn example(finding: &Value) -> String {
         shown.push_str(&command);
     }
     if !text("/consequence").is_empty() {
-        shown.push_str(&wrapped(&format!("{BELOW}why: "), &format!("{}.", text("/consequence"))));
+        shown.push_str(&wrap_with_label(
+            &format!("{DETAIL_INDENT}why: "),
+            &format!("{}.", text("/consequence")),
+        ));
     }
     for fact in finding["evidence"].as_array().unwrap().iter().take(3) {
-        shown.push_str(&wrapped(&format!("{BELOW}- "), fact.as_str().unwrap()));
+        shown.push_str(&wrap_with_label(&format!("{DETAIL_INDENT}- "), fact.as_str().unwrap()));
     }
     shown
 }
@@ -160,10 +163,11 @@ fn example(finding: &Value) -> String {
 fn explain_examples_match_real_findings() {
     let mut old = Vec::new();
     for (code, command, cluster) in EXAMPLES {
-        let document = asked(command, cluster);
+        let document = run_on_recording(command, cluster);
         let mut findings = document["findings"].as_array().unwrap().iter();
         let finding = findings.find(|finding| finding["code"] == **code);
-        let shown = example(finding.unwrap_or_else(|| panic!("{cluster} does not show {code}")));
+        let shown =
+            format_example(finding.unwrap_or_else(|| panic!("{cluster} does not show {code}")));
         let path = format!("{}/src/document/explain/{code}.md", env!("CARGO_MANIFEST_DIR"));
         let page = fs::read_to_string(&path).unwrap();
         let (before, rest) = page.split_once("## Example\n\n```\n").unwrap();

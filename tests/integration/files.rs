@@ -9,29 +9,29 @@ use tempfile::TempDir;
 const FORBIDDEN: &str = "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden\n";
 
 /// The output of one command, as text with single spaces and as a document.
-struct Answer {
+struct CommandResult {
     text: String,
     errors: String,
     document: Value,
     exit: i32,
 }
 
-impl Answer {
+impl CommandResult {
     #[track_caller]
-    fn verdict_is(&self, verdict: &str) -> &Self {
+    fn assert_verdict(&self, verdict: &str) -> &Self {
         assert_eq!(self.document["verdict"], verdict, "{}{}", self.text, self.errors);
         assert_eq!(verdict == "unknown", self.exit == 3);
         self
     }
 
     #[track_caller]
-    fn says(&self, part: &str) -> &Self {
+    fn assert_contains(&self, part: &str) -> &Self {
         assert!(self.text.contains(part), "{part:?} is not in: {}", self.text);
         self
     }
 
     #[track_caller]
-    fn never(&self, part: &str) -> &Self {
+    fn assert_lacks(&self, part: &str) -> &Self {
         let all = format!("{} {}", self.text, self.document);
         assert!(self.document.is_object() && !all.contains(part), "{part:?} is in: {all}");
         self
@@ -39,7 +39,7 @@ impl Answer {
 }
 
 /// Runs a command on a directory with these files.
-fn ask_folder(command: &str, files: &[(&str, &str)]) -> Answer {
+fn run_on_folder(command: &str, files: &[(&str, &str)]) -> CommandResult {
     let directory = TempDir::new().unwrap();
     for (name, content) in files {
         fs::write(directory.path().join(name), content).unwrap();
@@ -51,7 +51,7 @@ fn ask_folder(command: &str, files: &[(&str, &str)]) -> Answer {
     };
     let output = run(&[]);
     let text = String::from_utf8(output.stdout).unwrap();
-    Answer {
+    CommandResult {
         text: Vec::from_iter(text.split_whitespace()).join(" "),
         errors: String::from_utf8(output.stderr).unwrap(),
         document: serde_json::from_slice(&run(&["-o", "json"]).stdout).unwrap_or_default(),
@@ -59,8 +59,8 @@ fn ask_folder(command: &str, files: &[(&str, &str)]) -> Answer {
     }
 }
 
-fn ask(command: &str, documents: &[Value]) -> Answer {
-    ask_folder(command, &[("cluster.json", &text(documents))])
+fn run_on_documents(command: &str, documents: &[Value]) -> CommandResult {
+    run_on_folder(command, &[("cluster.json", &text(documents))])
 }
 
 fn text(documents: &[Value]) -> String {
@@ -133,25 +133,30 @@ fn dump(namespaces: &[&str]) -> Vec<Value> {
 #[test]
 fn complete_does_not_cover_namespaces_that_were_not_captured() {
     let all = dump(&["default", "kube-node-lease", "kube-public", "kube-system", "shop"]);
-    ask("drain-preflight n3 --complete", &all).verdict_is("safe");
+    run_on_documents("drain-preflight n3 --complete", &all).assert_verdict("safe");
     let one_namespace = [nodes(3), list("", &pods()[..2])];
     for capture in [&dump(&["kube-system", "default"])[..], &one_namespace] {
         for command in ["drain-preflight n3", "drain-preflight --each", "placement -A", "verify"] {
-            let answer = ask(&format!("{command} --complete"), capture);
-            answer.verdict_is("unknown").never("add --complete");
+            let answer = run_on_documents(&format!("{command} --complete"), capture);
+            answer.assert_verdict("unknown").assert_lacks("add --complete");
         }
     }
     let pdbs_of_all_namespaces = [nodes(3), list("", &pods()[2..]), list("", &[pdb()])];
-    ask("drain-preflight n3 --complete", &pdbs_of_all_namespaces).verdict_is("unknown");
+    run_on_documents("drain-preflight n3 --complete", &pdbs_of_all_namespaces)
+        .assert_verdict("unknown");
 }
 
 #[test]
 fn a_forbidden_list_is_named() {
     let cluster = text(&[nodes(3), list("", &pods())]);
-    ask_folder("drain-preflight n1 --complete", &[("all.json", &cluster)]).verdict_is("safe");
+    run_on_folder("drain-preflight n1 --complete", &[("all.json", &cluster)])
+        .assert_verdict("safe");
     let files = [("all.json", cluster.as_str()), ("pdb.yaml", FORBIDDEN)];
-    let answer = ask_folder("drain-preflight n1 --complete", &files);
-    answer.verdict_is("unknown").says("pdb.yaml holds a Forbidden error").never("add --complete");
+    let answer = run_on_folder("drain-preflight n1 --complete", &files);
+    answer
+        .assert_verdict("unknown")
+        .assert_contains("pdb.yaml holds a Forbidden error")
+        .assert_lacks("add --complete");
     assert!(answer.errors.contains("pdb.yaml"), "{}", answer.errors);
 }
 
@@ -161,25 +166,30 @@ fn a_skipped_file_does_not_hide_a_proven_hang() {
     let notes = "Ours:\n```\napiVersion: policy/v1\nkind: PodDisruptionBudget\n```\n";
     let pdb = pdb().to_string();
     let files = [("all.json", cluster.as_str()), ("pdb.txt", &pdb), ("notes.md", notes)];
-    let answer = ask_folder("drain-preflight n1 --complete", &files);
-    assert_eq!(answer.verdict_is("unsafe").document["drain"]["outcome"], "hangs");
+    let answer = run_on_folder("drain-preflight n1 --complete", &files);
+    assert_eq!(answer.assert_verdict("unsafe").document["drain"]["outcome"], "hangs");
 }
 
 #[test]
 fn unknown_mentions_complete_only_where_it_helps() {
     let cluster = [nodes(3), list("", &pods())];
-    ask("drain-preflight n1", &cluster).says("if the cluster has no PDBs, add --complete");
+    run_on_documents("drain-preflight n1", &cluster)
+        .assert_contains("if the cluster has no PDBs, add --complete");
     let all = dump(&["default", "kube-node-lease", "kube-public", "kube-system", "shop"]);
-    ask("drain-preflight n1", &all).verdict_is("unknown").never("--complete");
+    run_on_documents("drain-preflight n1", &all)
+        .assert_verdict("unknown")
+        .assert_lacks("--complete");
 }
 
 #[test]
 fn unknown_pdbs_are_not_also_assumed() {
     let all = dump(&["default", "kube-node-lease", "kube-public", "kube-system", "shop"]);
-    ask("drain-preflight n1 --complete", &all).verdict_is("unknown").never("there are no PDBs");
+    run_on_documents("drain-preflight n1 --complete", &all)
+        .assert_verdict("unknown")
+        .assert_lacks("there are no PDBs");
     let cluster = text(&[nodes(3), list("", &pods()), list("", &[pdb()])]);
     let files = [("all.json", cluster.as_str()), ("more.yaml", FORBIDDEN)];
-    ask_folder("pdb -A", &files).never("there are no PDBs");
+    run_on_folder("pdb -A", &files).assert_lacks("there are no PDBs");
 }
 
 #[test]
@@ -188,12 +198,14 @@ fn owners_that_were_not_captured_are_not_reported_as_deleted() {
     let classes = cluster(priority_class("system-node-critical"));
     let other_set = cluster(workload("ReplicaSet", "shop", "old-abc", "old"));
     for capture in [&classes, &other_set] {
-        ask("drain-preflight n1 --complete", capture).verdict_is("safe").says("still exists");
+        run_on_documents("drain-preflight n1 --complete", capture)
+            .assert_verdict("safe")
+            .assert_contains("still exists");
     }
     let one_set = cluster(workload("ReplicaSet", "kube-system", "dns-abc", "dns"));
-    ask("drain-preflight n1", &one_set).never("orphaned-pod");
+    run_on_documents("drain-preflight n1", &one_set).assert_lacks("orphaned-pod");
     // Complete files with most of the owners show that one was deleted.
-    ask("drain-preflight n1 --complete", &one_set).says("orphaned-pod");
+    run_on_documents("drain-preflight n1 --complete", &one_set).assert_contains("orphaned-pod");
 }
 
 #[test]
@@ -205,14 +217,16 @@ fn what_a_running_pod_uses_exists_despite_a_partial_list() {
     let cluster = |field: &str, other: Value| {
         let mut pods = pods();
         pods[..2].iter_mut().for_each(|pod| pod["spec"][field] = json!("web"));
-        ask("drain-preflight n1 --complete", &[nodes(3), list("", &pods), other])
+        run_on_documents("drain-preflight n1 --complete", &[nodes(3), list("", &pods), other])
     };
-    cluster("serviceAccountName", account("webhook")).verdict_is("safe").says("admission accepts");
-    cluster("priorityClassName", priority_class("batch")).verdict_is("safe");
+    cluster("serviceAccountName", account("webhook"))
+        .assert_verdict("safe")
+        .assert_contains("admission accepts");
+    cluster("priorityClassName", priority_class("batch")).assert_verdict("safe");
     // With the objects that every cluster has, the lists are whole.
-    cluster("serviceAccountName", account("default")).says("replacement-not-created");
+    cluster("serviceAccountName", account("default")).assert_contains("replacement-not-created");
     cluster("priorityClassName", priority_class("system-node-critical"))
-        .says("replacement-not-created");
+        .assert_contains("replacement-not-created");
 }
 
 #[test]
@@ -227,7 +241,9 @@ fn storage_that_was_not_captured_is_not_reported_as_deleted() {
             "metadata": {"name": name, "namespace": "shop"},
             "spec": {"volumeName": volume_name}, "status": {"phase": "Bound"}});
         let capture = [nodes(3), list("", &pods), claim, volume.clone()];
-        ask("drain-preflight n1 --complete", &capture).verdict_is("unknown").never("not found");
+        run_on_documents("drain-preflight n1 --complete", &capture)
+            .assert_verdict("unknown")
+            .assert_lacks("not found");
     }
 }
 
@@ -239,18 +255,23 @@ fn an_undecided_filter_is_no_permanent_outage() {
     let no_pdbs =
         json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudgetList", "items": []});
     for pods in [vec![pod("shop", "web", "n1")], unread_claim] {
-        let answer = ask("drain-preflight n1", &[nodes(1), list("", &pods), no_pdbs.clone()]);
-        answer.verdict_is("unsafe").says("until you uncordon");
-        answer.never("even after you uncordon").never("The scheduler says: not known");
+        let answer =
+            run_on_documents("drain-preflight n1", &[nodes(1), list("", &pods), no_pdbs.clone()]);
+        answer.assert_verdict("unsafe").assert_contains("until you uncordon");
+        answer
+            .assert_lacks("even after you uncordon")
+            .assert_lacks("The scheduler says: not known");
     }
 }
 
 #[test]
 fn a_node_is_only_called_the_only_one_if_it_is() {
     let on_n1 = list("", &[pod("shop", "web", "n1"), pod("kube-system", "dns", "n1")]);
-    ask("placement -A --complete", &[nodes(1), on_n1.clone()]).says("n1 is the only node");
-    ask("placement -A --complete", &[nodes(14), on_n1.clone()]).never("the only node");
-    ask("placement -A --complete", &[on_n1]).never("the only node");
+    run_on_documents("placement -A --complete", &[nodes(1), on_n1.clone()])
+        .assert_contains("n1 is the only node");
+    run_on_documents("placement -A --complete", &[nodes(14), on_n1.clone()])
+        .assert_lacks("the only node");
+    run_on_documents("placement -A --complete", &[on_n1]).assert_lacks("the only node");
 }
 
 #[test]
@@ -260,27 +281,33 @@ fn a_pdb_without_pods_is_still_found() {
         pdb["status"] = json!({});
         let rendered = [workload(kind, "shop", "web", "web"), pdb];
         for command in ["pdb -A", "pdb -A --complete"] {
-            let answer = ask(command, &rendered);
-            answer.never("No PDB found").never("-A also shows").never("WITHOUT A PDB");
+            let answer = run_on_documents(command, &rendered);
+            answer
+                .assert_lacks("No PDB found")
+                .assert_lacks("-A also shows")
+                .assert_lacks("WITHOUT A PDB");
         }
-        ask("pdb -A", &rendered).verdict_is("unknown").says("1 PDB cannot be checked");
+        run_on_documents("pdb -A", &rendered)
+            .assert_verdict("unknown")
+            .assert_contains("1 PDB cannot be checked");
     }
 }
 
 #[test]
 fn node_labels_show_a_managed_control_plane() {
     let mut nodes = nodes(2);
-    let cluster = |nodes: &Value| ask("control-plane", &[nodes.clone(), list("", &pods()[..2])]);
-    cluster(&nodes).verdict_is("unknown");
+    let cluster =
+        |nodes: &Value| run_on_documents("control-plane", &[nodes.clone(), list("", &pods()[..2])]);
+    cluster(&nodes).assert_verdict("unknown");
     nodes["items"][0]["metadata"]["labels"] = json!({"eks.amazonaws.com/nodegroup": "a"});
-    cluster(&nodes).verdict_is("safe");
+    cluster(&nodes).assert_verdict("safe");
     nodes["items"][1]["metadata"]["labels"] = json!({"node-role.kubernetes.io/control-plane": ""});
-    cluster(&nodes).verdict_is("unknown");
+    cluster(&nodes).assert_verdict("unknown");
 }
 
 #[test]
 fn the_hint_for_missing_nodes_overwrites_no_file() {
-    let answer = ask("drain-preflight n1", &[pdb()]);
+    let answer = run_on_documents("drain-preflight n1", &[pdb()]);
     assert!(answer.errors.contains("kubectl gpustack-ha snapshot"), "{}", answer.errors);
     assert!(!answer.errors.contains('>'), "{}", answer.errors);
 }

@@ -5,14 +5,14 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
 use serde_json::{Value, json};
 
-const TIGHT: &str = "examples/two-kueue-replicas.yaml";
+const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
 /// A client that has begun to speak.
 struct Client {
     server: Child,
     input: ChildStdin,
     output: BufReader<ChildStdout>,
-    said: u64,
+    last_id: u64,
 }
 
 impl Client {
@@ -26,13 +26,13 @@ impl Client {
             .spawn()
             .unwrap();
         let (input, output) = (server.stdin.take().unwrap(), server.stdout.take().unwrap());
-        Self { server, input, output: BufReader::new(output), said: 0 }
+        Self { server, input, output: BufReader::new(output), last_id: 0 }
     }
 
     fn new(file: &str) -> Self {
         let mut client = Self::start(file);
         let asked = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
-        let begun = client.ask("initialize", &asked);
+        let begun = client.request("initialize", &asked);
         assert_eq!(begun["result"]["protocolVersion"], "2025-06-18");
         client.send(&json!({"jsonrpc": "2.0", "method": "notifications/initialized"}).to_string());
         client
@@ -48,9 +48,9 @@ impl Client {
         serde_json::from_str(&line).unwrap()
     }
 
-    fn ask(&mut self, method: &str, params: &Value) -> Value {
-        self.said += 1;
-        let id = self.said;
+    fn request(&mut self, method: &str, params: &Value) -> Value {
+        self.last_id += 1;
+        let id = self.last_id;
         self.send(
             &json!({"jsonrpc": "2.0", "id": id, "method": method, "params": params}).to_string(),
         );
@@ -60,14 +60,14 @@ impl Client {
     }
 
     /// The text of a tool's answer, and whether it went wrong.
-    fn call(&mut self, tool: &str, arguments: &Value) -> (String, bool) {
-        let answer = self.ask("tools/call", &json!({"name": tool, "arguments": arguments}));
+    fn call_tool(&mut self, tool: &str, arguments: &Value) -> (String, bool) {
+        let answer = self.request("tools/call", &json!({"name": tool, "arguments": arguments}));
         let result = &answer["result"];
         (result["content"][0]["text"].as_str().unwrap().to_owned(), result["isError"] == true)
     }
 
     /// Ends the session as clients do: by closing the server's input.
-    fn end(mut self) {
+    fn close(mut self) {
         drop(self.input);
         assert!(self.server.wait().unwrap().success());
     }
@@ -75,8 +75,8 @@ impl Client {
 
 #[test]
 fn may_i_drain_cp_1() {
-    let mut client = Client::new(TIGHT);
-    let (text, failed) = client.call("drain_preflight", &json!({"nodes": ["cp-1"]}));
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
+    let (text, failed) = client.call_tool("drain_preflight", &json!({"nodes": ["cp-1"]}));
     assert!(!failed && text.split_whitespace().count() < 300, "{text}");
     for part in [
         "UNSAFE: Draining cp-1 hangs",
@@ -86,13 +86,13 @@ fn may_i_drain_cp_1() {
     ] {
         assert!(text.contains(part), "{part} is not in:\n{text}");
     }
-    client.end();
+    client.close();
 }
 
 #[test]
 fn every_tool_answers_briefly_and_only_reads() {
-    let mut client = Client::new(TIGHT);
-    let listed = client.ask("tools/list", &json!({}));
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
+    let listed = client.request("tools/list", &json!({}));
     let tools = listed["result"]["tools"].as_array().unwrap();
     let names: Vec<&str> = tools.iter().map(|tool| tool["name"].as_str().unwrap()).collect();
     assert_eq!(
@@ -115,17 +115,17 @@ fn every_tool_answers_briefly_and_only_reads() {
         let name = tool["name"].as_str().unwrap();
         let arguments =
             if name == "explain" { json!({"code": "pdb-blocks-drain"}) } else { json!({}) };
-        let (text, failed) = client.call(name, &arguments);
+        let (text, failed) = client.call_tool(name, &arguments);
         assert!(!failed && text.split_whitespace().count() < 300, "{name}: {text}");
     }
-    client.end();
+    client.close();
 }
 
 #[test]
 fn what_goes_wrong_is_told_and_the_session_goes_on() {
-    let mut client = Client::new(TIGHT);
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let mut fails = |tool: &str, arguments: Value, part: &str| {
-        let (text, failed) = client.call(tool, &arguments);
+        let (text, failed) = client.call_tool(tool, &arguments);
         assert!(failed && text.contains(part), "{text}");
     };
     fails("drain_preflight", json!({"nodes": ["cp-9"]}), "there is no node cp-9");
@@ -137,16 +137,16 @@ fn what_goes_wrong_is_told_and_the_session_goes_on() {
     fails("drain_preflight", json!({"nodes": [1]}), "by name");
     fails("explain", json!({"code": "pdb-block-drain"}), "pdb-blocks-drain");
     let code = |answer: Value| answer["error"]["code"].as_i64();
-    assert_eq!(code(client.ask("tools/call", &json!({"name": "drain"}))), Some(-32602));
-    assert_eq!(code(client.ask("prompts/list", &json!({}))), Some(-32601));
+    assert_eq!(code(client.request("tools/call", &json!({"name": "drain"}))), Some(-32602));
+    assert_eq!(code(client.request("prompts/list", &json!({}))), Some(-32601));
     client.send("{");
     assert_eq!(code(client.receive()), Some(-32700));
-    assert_eq!(client.ask("ping", &Value::Null)["result"], json!({}));
-    client.end();
+    assert_eq!(client.request("ping", &Value::Null)["result"], json!({}));
+    client.close();
 }
 
 /// Returns the parameters of a request that names its protocol version.
-fn versioned(version: &str, mut params: Value) -> Value {
+fn with_protocol_version(version: &str, mut params: Value) -> Value {
     params["_meta"] = json!({
         "io.modelcontextprotocol/protocolVersion": version,
         "io.modelcontextprotocol/clientCapabilities": {},
@@ -156,8 +156,9 @@ fn versioned(version: &str, mut params: Value) -> Value {
 
 #[test]
 fn the_current_revision_needs_no_handshake() {
-    let mut client = Client::start(TIGHT);
-    let mut result = |method, params| client.ask(method, &versioned("2026-07-28", params));
+    let mut client = Client::start(BLOCKING_PDB_EXAMPLE);
+    let mut result =
+        |method, params| client.request(method, &with_protocol_version("2026-07-28", params));
     let discovered = result("server/discover", json!({}))["result"].take();
     let listed = result("tools/list", json!({}))["result"].take();
     let call = json!({"name": "drain_preflight", "arguments": {"nodes": ["cp-3"]}});
@@ -174,28 +175,30 @@ fn the_current_revision_needs_no_handshake() {
         assert!(result["ttlMs"].is_u64() && result["cacheScope"] == "public", "{result}");
     }
     assert!(called.get("ttlMs").is_none(), "a verdict must not be cached");
-    client.end();
+    client.close();
 }
 
 #[test]
 fn an_unknown_or_incomplete_version_is_rejected() {
-    let mut client = Client::start(TIGHT);
-    let error = client.ask("tools/list", &versioned("2099-01-01", json!({})))["error"].take();
+    let mut client = Client::start(BLOCKING_PDB_EXAMPLE);
+    let error =
+        client.request("tools/list", &with_protocol_version("2099-01-01", json!({})))["error"]
+            .take();
     assert_eq!(error["code"], -32022);
     assert_eq!(error["data"]["requested"], "2099-01-01");
     assert_eq!(error["data"]["supported"][0], "2026-07-28");
     let version_only = json!({"_meta": {"io.modelcontextprotocol/protocolVersion": "2026-07-28"}});
-    assert_eq!(client.ask("tools/list", &version_only)["error"]["code"], -32602);
-    assert_eq!(client.ask("server/discover", &json!({}))["error"]["code"], -32602);
+    assert_eq!(client.request("tools/list", &version_only)["error"]["code"], -32602);
+    assert_eq!(client.request("server/discover", &json!({}))["error"]["code"], -32602);
     // A handshake cannot select a revision that has none.
-    let opened = client.ask("initialize", &json!({"protocolVersion": "2026-07-28"}));
+    let opened = client.request("initialize", &json!({"protocolVersion": "2026-07-28"}));
     assert_eq!(opened["result"]["protocolVersion"], "2025-11-25");
-    client.end();
+    client.close();
 }
 
 #[test]
 fn invalid_arguments_get_an_error_instead_of_another_answer() {
-    let mut client = Client::new(TIGHT);
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     for (tool, arguments, problem, example) in [
         ("drain_preflight", json!({"node": "cp-3"}), "no argument `node`", r#"{"nodes": ["#),
         ("drain_plan", json!({"nodes": ["cp-3"], "force": true}), "no argument `force`", "nodes"),
@@ -203,19 +206,19 @@ fn invalid_arguments_get_an_error_instead_of_another_answer() {
         ("verify", json!({"nodes": ["cp-3"]}), "no argument `nodes`", "with {}"),
         ("explain", json!({}), "`code` needs a string", r#"{"code": "#),
     ] {
-        let (text, failed) = client.call(tool, &arguments);
+        let (text, failed) = client.call_tool(tool, &arguments);
         assert!(failed && text.contains(problem) && text.contains(example), "{tool}: {text}");
     }
     let positional = json!({"name": "drain_preflight", "arguments": ["cp-3"]});
-    assert_eq!(client.ask("tools/call", &positional)["error"]["code"], -32602);
-    let (text, failed) = client.call("drain_preflight", &json!({"nodes": "cp-3"}));
+    assert_eq!(client.request("tools/call", &positional)["error"]["code"], -32602);
+    let (text, failed) = client.call_tool("drain_preflight", &json!({"nodes": "cp-3"}));
     assert!(!failed && text.starts_with("SAFE"), "{text}");
-    client.end();
+    client.close();
 }
 
 #[test]
 fn a_batch_gets_one_response_for_each_request() {
-    let mut client = Client::new(TIGHT);
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let ping = json!({"jsonrpc": "2.0", "id": "a", "method": "ping"});
     let notification = json!({"jsonrpc": "2.0", "method": "notifications/cancelled"});
     // Notifications alone get no response, so the next line answers the second batch.
@@ -229,12 +232,12 @@ fn a_batch_gets_one_response_for_each_request() {
         client.send(&json!(batch).to_string());
         assert_eq!(client.receive()["error"]["message"], "a batch must have 1 to 100 messages");
     }
-    client.end();
+    client.close();
 }
 
 #[test]
 fn a_malformed_or_oversized_message_does_not_end_the_session() {
-    let mut client = Client::new(TIGHT);
+    let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let ping = r#"{"jsonrpc": "2.0", "id": 1, "method": "ping"}"#;
     let largest = ping.to_owned() + &" ".repeat((4 << 20) - ping.len());
     client.send(&largest);
@@ -254,6 +257,6 @@ fn a_malformed_or_oversized_message_does_not_end_the_session() {
         client.send("\n");
         assert_eq!(client.receive()["error"]["code"], code);
     }
-    assert_eq!(client.ask("ping", &Value::Null)["result"], json!({}));
-    client.end();
+    assert_eq!(client.request("ping", &Value::Null)["result"], json!({}));
+    client.close();
 }

@@ -15,15 +15,15 @@ use serde_json::{Value, json};
 use crate::support::schema;
 
 /// Each node drains.
-const GOOD: &str = "examples/high-availability.yaml";
+const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
 /// The same install with a budget that never allows an eviction: cp-1 and cp-2 hang.
-const TIGHT: &str = "examples/two-kueue-replicas.yaml";
+const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
-const EACH: [&str; 2] = ["drain-preflight", "--each"];
+const EACH_ARGS: [&str; 2] = ["drain-preflight", "--each"];
 
 /// Asks about a whole cluster in a file.
-fn ask(command: &[&str], file: &str, words: &[&str]) -> Output {
+fn run_on_file(command: &[&str], file: &str, words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .args(command)
@@ -34,19 +34,19 @@ fn ask(command: &[&str], file: &str, words: &[&str]) -> Output {
         .unwrap()
 }
 
-fn out(output: &Output) -> String {
+fn stdout_of(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).unwrap()
 }
 
-fn error(output: &Output) -> String {
-    assert_eq!(out(output), "");
+fn stderr_of(output: &Output) -> String {
+    assert_eq!(stdout_of(output), "");
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
 /// Saves what a command printed as JSON, as one would each day.
-fn saved(folder: &Path, command: &[&str], file: &str) -> String {
+fn save_json(folder: &Path, command: &[&str], file: &str) -> String {
     let path = folder.join("yesterday.json");
-    std::fs::write(&path, ask(command, file, &["-o", "json"]).stdout).unwrap();
+    std::fs::write(&path, run_on_file(command, file, &["-o", "json"]).stdout).unwrap();
     path.to_str().unwrap().to_owned()
 }
 
@@ -59,15 +59,16 @@ fn changes(output: &Output, name: &str) -> Value {
 #[test]
 fn a_budget_that_became_too_tight_is_news() {
     let folder = tempfile::tempdir().unwrap();
-    let yesterday = saved(folder.path(), &EACH, GOOD);
+    let yesterday = save_json(folder.path(), &EACH_ARGS, HA_EXAMPLE);
     // A document and the cluster itself, as it was, tell the same.
-    for before in [yesterday.as_str(), GOOD] {
+    for before in [yesterday.as_str(), HA_EXAMPLE] {
         let since = ["--since", before, "--fail-on", "new"];
-        let text = ask(&EACH, TIGHT, &since);
+        let text = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &since);
         assert_eq!(text.status.code(), Some(1));
         let first = "UNSAFE   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
-        assert!(out(&text).starts_with(first), "{}", out(&text));
-        let json = ask(&EACH, TIGHT, &[&since[..], &["-o", "json"]].concat());
+        assert!(stdout_of(&text).starts_with(first), "{}", stdout_of(&text));
+        let json =
+            run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &[&since[..], &["-o", "json"]].concat());
         let changes = changes(&json, "drain-preflights");
         assert_eq!(changes["new"][0]["code"], "pdb-blocks-drain");
         assert_eq!(changes["new"][0]["turned"], json!(["cp-1", "cp-2"]));
@@ -78,33 +79,35 @@ fn a_budget_that_became_too_tight_is_news() {
 #[test]
 fn what_was_there_yesterday_does_not_fail_today() {
     let folder = tempfile::tempdir().unwrap();
-    let yesterday = saved(folder.path(), &EACH, TIGHT);
+    let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
     let exit = |file, words: &[&str]| {
         let words = [&["--since", yesterday.as_str()], words].concat();
-        ask(&EACH, file, &words).status.code()
+        run_on_file(&EACH_ARGS, file, &words).status.code()
     };
-    assert_eq!(exit(TIGHT, &["--fail-on", "new"]), Some(0));
-    let notes = ask(&EACH, TIGHT, &["--since", &yesterday, "-o", "github"]);
-    assert_eq!(out(&notes), "");
-    assert_eq!(exit(TIGHT, &[]), Some(1));
-    let good = ask(&EACH, GOOD, &["--since", &yesterday]);
+    assert_eq!(exit(BLOCKING_PDB_EXAMPLE, &["--fail-on", "new"]), Some(0));
+    let notes =
+        run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &["--since", &yesterday, "-o", "github"]);
+    assert_eq!(stdout_of(&notes), "");
+    assert_eq!(exit(BLOCKING_PDB_EXAMPLE, &[]), Some(1));
+    let good = run_on_file(&EACH_ARGS, HA_EXAMPLE, &["--since", &yesterday]);
     assert_eq!(good.status.code(), Some(0));
-    let text = out(&good).split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = stdout_of(&good).split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(text.contains("cp-1 and cp-2 drain again"), "{text}");
 }
 
 #[test]
 fn what_is_not_known_never_passes_the_gate() {
     let folder = tempfile::tempdir().unwrap();
-    let yesterday = saved(folder.path(), &EACH, TIGHT);
+    let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
     // Without its budgets nobody can tell whether one is new.
-    let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(GOOD)).unwrap();
+    let text =
+        std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(HA_EXAMPLE)).unwrap();
     let documents =
         text.split("\n---\n").filter(|text| !text.contains("kind: PodDisruptionBudget"));
     let path = folder.path().join("today.yaml");
     std::fs::write(&path, documents.collect::<Vec<_>>().join("\n---\n")).unwrap();
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .args(EACH)
+        .args(EACH_ARGS)
         .args(["-o", "json", "--fail-on", "new", "--since", &yesterday, "-f"])
         .arg(path)
         .output()
@@ -118,18 +121,21 @@ fn what_is_not_known_never_passes_the_gate() {
 fn a_change_is_compared_with_the_cluster_as_it_is() {
     let command =
         "kubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=2";
-    let words = ["--with", command, "--since", GOOD, "--fail-on", "new"];
-    let output = ask(&EACH, GOOD, &words);
-    assert_eq!(output.status.code(), Some(1), "{}", out(&output));
-    assert!(out(&output).contains("no longer drain"), "{}", out(&output));
+    let words = ["--with", command, "--since", HA_EXAMPLE, "--fail-on", "new"];
+    let output = run_on_file(&EACH_ARGS, HA_EXAMPLE, &words);
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_of(&output));
+    assert!(stdout_of(&output).contains("no longer drain"), "{}", stdout_of(&output));
 }
 
 #[test]
 fn verify_compares_too() {
     let folder = tempfile::tempdir().unwrap();
-    let yesterday = saved(folder.path(), &["verify"], GOOD);
-    let output =
-        ask(&["verify"], TIGHT, &["--since", &yesterday, "--fail-on", "new", "-o", "json"]);
+    let yesterday = save_json(folder.path(), &["verify"], HA_EXAMPLE);
+    let output = run_on_file(
+        &["verify"],
+        BLOCKING_PDB_EXAMPLE,
+        &["--since", &yesterday, "--fail-on", "new", "-o", "json"],
+    );
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(changes(&output, "verify")["new"][0]["code"], "pdb-never-allows");
 }
@@ -137,26 +143,26 @@ fn verify_compares_too() {
 #[test]
 fn another_question_is_not_compared() {
     let folder = tempfile::tempdir().unwrap();
-    let of_verify = saved(folder.path(), &["verify"], GOOD);
+    let of_verify = save_json(folder.path(), &["verify"], HA_EXAMPLE);
     let refuses = |command: &[&str], words: &[&str], code: i32, part: &str| {
-        let output = ask(command, GOOD, words);
-        let text = error(&output);
+        let output = run_on_file(command, HA_EXAMPLE, words);
+        let text = stderr_of(&output);
         assert_eq!(output.status.code(), Some(code), "{text}");
         assert!(text.starts_with("error: ") && text.contains(part), "{text}");
     };
-    refuses(&EACH, &["--since", &of_verify], 2, "answers another command (Verification)");
-    refuses(&EACH, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
-    refuses(&EACH, &["--fail-on", "new"], 2, "needs something to compare with");
-    refuses(&["drain-preflight", "cp-1"], &["--since", GOOD], 2, "--each");
-    let forced = saved(folder.path(), &["drain-preflight", "--each", "--force"], GOOD);
-    refuses(&EACH, &["--since", &forced], 2, "other flags: --force");
+    refuses(&EACH_ARGS, &["--since", &of_verify], 2, "answers another command (Verification)");
+    refuses(&EACH_ARGS, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
+    refuses(&EACH_ARGS, &["--fail-on", "new"], 2, "needs something to compare with");
+    refuses(&["drain-preflight", "cp-1"], &["--since", HA_EXAMPLE], 2, "--each");
+    let forced = save_json(folder.path(), &["drain-preflight", "--each", "--force"], HA_EXAMPLE);
+    refuses(&EACH_ARGS, &["--since", &forced], 2, "other flags: --force");
 }
 
 #[test]
 fn each_team_gets_a_paragraph() {
     let paragraphs = |node: &str, file: &str| {
         let command = ["drain-preflight", node, "--by-namespace"];
-        out(&ask(&command, file, &["-o", "markdown"]))
+        stdout_of(&run_on_file(&command, file, &["-o", "markdown"]))
     };
     let text = paragraphs("g1", "tests/clusters/recorded/gpu-tenants.yaml");
     let tenant = text.lines().find(|line| line.starts_with("**tenant:** ")).unwrap();
@@ -167,14 +173,14 @@ fn each_team_gets_a_paragraph() {
     ] {
         assert!(tenant.contains(part), "{part} is not in: {tenant}");
     }
-    let text = paragraphs("cp-1", TIGHT);
+    let text = paragraphs("cp-1", BLOCKING_PDB_EXAMPLE);
     assert!(text.contains("prints, nothing goes down. Without it:"), "{text}");
     assert!(text.contains("**gpustack-system:** gpustack-operator-worker runs 2 of 3"), "{text}");
 }
 
 #[test]
 fn metrics_name_verdict_outcome_and_cause_of_each_node() {
-    let text = out(&ask(&EACH, TIGHT, &["-o", "prometheus"]));
+    let text = stdout_of(&run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
     for line in [
         r#"gpustack_ha_drain_verdict{node="cp-1",verdict="unsafe"} 1"#,
         r#"gpustack_ha_drain_verdict{node="cp-3",verdict="safe"} 1"#,
@@ -183,11 +189,11 @@ fn metrics_name_verdict_outcome_and_cause_of_each_node() {
     ] {
         assert!(text.lines().any(|known| known == line), "{line} is not in:\n{text}");
     }
-    let text = out(&ask(&["verify"], TIGHT, &["-o", "prometheus"]));
+    let text = stdout_of(&run_on_file(&["verify"], BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
     assert!(text.contains("gpustack_ha_verify_survives_any_node 1"), "{text}");
     assert!(text.contains(r#"gpustack_ha_verify_cause{code="pdb-never-allows","#), "{text}");
     for command in [&["drain-preflight", "cp-1"][..], &["pdb"]] {
-        let text = error(&ask(command, TIGHT, &["-o", "prometheus"]));
+        let text = stderr_of(&run_on_file(command, BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
         assert!(text.contains("no metrics"), "{text}");
     }
 }
@@ -202,13 +208,13 @@ fn what_changes_a_cluster_refuses_a_form_that_its_report_has_not() {
                 .output()
                 .unwrap();
             assert_eq!(output.status.code(), Some(2));
-            assert!(error(&output).contains("no such format"));
+            assert!(stderr_of(&output).contains("no such format"));
         }
     }
 }
 
 /// Answers one request with a status, and returns its first line and its body.
-fn pushgateway(listener: TcpListener, status: &str) -> (String, String) {
+fn start_pushgateway(listener: TcpListener, status: &str) -> (String, String) {
     let (mut stream, _) = listener.accept().unwrap();
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let (mut first, mut length) = (String::new(), 0);
@@ -230,13 +236,13 @@ fn pushgateway(listener: TcpListener, status: &str) -> (String, String) {
 
 #[test]
 fn metrics_reach_a_file_and_a_pushgateway() {
-    let metrics = out(&ask(&EACH, TIGHT, &["-o", "prometheus"]));
+    let metrics = stdout_of(&run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &["-o", "prometheus"]));
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("drain.prom");
     let words = ["--fail-on", "never", "--metrics-to", file.to_str().unwrap()];
-    let output = ask(&EACH, TIGHT, &words);
+    let output = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &words);
     // The log of a pod is for people.
-    assert!(output.status.success() && out(&output).starts_with("UNSAFE"));
+    assert!(output.status.success() && stdout_of(&output).starts_with("UNSAFE"));
     assert_eq!(std::fs::read_to_string(&file).unwrap(), metrics);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
     #[cfg(unix)]
@@ -247,13 +253,17 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     for (status, code) in [("200 OK", Some(0)), ("400 Bad Request", Some(3))] {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        let gateway = std::thread::spawn(move || pushgateway(listener, status));
-        let output = ask(&EACH, TIGHT, &["--fail-on", "never", "--metrics-to", &address]);
+        let gateway = std::thread::spawn(move || start_pushgateway(listener, status));
+        let output = run_on_file(
+            &EACH_ARGS,
+            BLOCKING_PDB_EXAMPLE,
+            &["--fail-on", "never", "--metrics-to", &address],
+        );
         let (request, body) = gateway.join().unwrap();
         assert_eq!(request, "PUT /metrics/job/gpustack-ha-drain-preflight HTTP/1.1");
         assert_eq!((output.status.code(), body), (code, metrics.clone()));
         if code != Some(0) {
-            assert!(error(&output).contains("400 Bad Request: said"));
+            assert!(stderr_of(&output).contains("400 Bad Request: said"));
         }
     }
 }
@@ -279,7 +289,7 @@ fn alerts_ask_for_metrics_that_there_are() {
 }
 
 /// Answers every request with what the text is by then.
-fn served(text: Arc<Mutex<String>>) -> String {
+fn serve_text(text: Arc<Mutex<String>>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
     std::thread::spawn(move || {
@@ -298,7 +308,7 @@ fn served(text: Arc<Mutex<String>>) -> String {
 
 /// The alerts for which kured reboots no node, as it asks for them itself (kubereboot/kured:
 /// `pkg/alerts/prometheus.go`, ActiveAlerts).
-fn blocking(prometheus: &str, filter: &str) -> Option<BTreeSet<String>> {
+fn blocking_alerts(prometheus: &str, filter: &str) -> Option<BTreeSet<String>> {
     let mut stream = TcpStream::connect(prometheus).ok()?;
     write!(stream, "GET /api/v1/query?query=ALERTS HTTP/1.0\r\n\r\n").ok()?;
     let mut answer = String::new();
@@ -310,9 +320,9 @@ fn blocking(prometheus: &str, filter: &str) -> Option<BTreeSet<String>> {
     Some(names.filter(|name| *name == filter).map(str::to_owned).collect())
 }
 
-struct Running(Child);
+struct ChildGuard(Child);
 
-impl Drop for Running {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -323,9 +333,9 @@ impl Drop for Running {
 #[test]
 #[ignore = "needs prometheus in PATH"]
 fn kured_reboots_no_node_while_a_drain_would_not_finish() {
-    let metrics = |file| out(&ask(&EACH, file, &["-o", "prometheus"]));
-    let text = Arc::new(Mutex::new(metrics(GOOD)));
-    let target = served(text.clone());
+    let metrics = |file| stdout_of(&run_on_file(&EACH_ARGS, file, &["-o", "prometheus"]));
+    let text = Arc::new(Mutex::new(metrics(HA_EXAMPLE)));
+    let target = serve_text(text.clone());
     let folder = tempfile::tempdir().unwrap();
     let rules = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/in-cluster/alerts.yaml");
     let config = json!({
@@ -342,23 +352,23 @@ fn kured_reboots_no_node_while_a_drain_would_not_finish() {
         .arg(format!("--web.listen-address={address}"))
         .stderr(Stdio::null())
         .spawn();
-    let _running = Running(prometheus.expect("prometheus in PATH"));
+    let _running = ChildGuard(prometheus.expect("prometheus in PATH"));
     let soon = |wanted: &[&str]| {
         let wanted: BTreeSet<String> = wanted.iter().map(|name| (*name).to_owned()).collect();
         (0..300).any(|_| {
             std::thread::sleep(Duration::from_millis(100));
-            blocking(&address, "DrainDoesNotFinish").as_ref() == Some(&wanted)
+            blocking_alerts(&address, "DrainDoesNotFinish").as_ref() == Some(&wanted)
         })
     };
     assert!(soon(&[]), "Prometheus does not answer");
-    *text.lock().unwrap() = metrics(TIGHT);
+    *text.lock().unwrap() = metrics(BLOCKING_PDB_EXAMPLE);
     assert!(soon(&["DrainDoesNotFinish"]), "kured would reboot");
-    *text.lock().unwrap() = metrics(GOOD);
+    *text.lock().unwrap() = metrics(HA_EXAMPLE);
     assert!(soon(&[]), "kured waits for nothing");
 }
 
 /// The objects of an example for clusters.
-fn objects(name: &str) -> Vec<Value> {
+fn example_objects(name: &str) -> Vec<Value> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/in-cluster").join(name);
     let text = std::fs::read_to_string(path).unwrap();
     serde_yaml::Deserializer::from_str(&text)
@@ -366,14 +376,15 @@ fn objects(name: &str) -> Vec<Value> {
         .collect()
 }
 
-fn of_kind<'a>(objects: &'a [Value], kind: &str) -> &'a Value {
+fn find_by_kind<'a>(objects: &'a [Value], kind: &str) -> &'a Value {
     objects.iter().find(|object| object["kind"] == kind).unwrap_or_else(|| panic!("no {kind}"))
 }
 
 #[test]
 fn the_manifest_grants_what_its_command_needs() {
-    let manifest = objects("metrics.yaml");
-    let job = &of_kind(&manifest, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"];
+    let manifest = example_objects("metrics.yaml");
+    let job =
+        &find_by_kind(&manifest, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"];
     let container = &job["containers"][0];
     let words: Vec<&str> =
         container["args"].as_array().unwrap().iter().map(|word| word.as_str().unwrap()).collect();
@@ -383,20 +394,20 @@ fn the_manifest_grants_what_its_command_needs() {
         .output()
         .unwrap();
     let role: Value = serde_yaml::from_slice(&printed.stdout).unwrap();
-    assert_eq!(of_kind(&manifest, "ClusterRole"), &role);
+    assert_eq!(find_by_kind(&manifest, "ClusterRole"), &role);
     // The upgrade controller's account gets the same role.
-    let plan = objects("system-upgrade-controller.yaml");
+    let plan = example_objects("system-upgrade-controller.yaml");
     for objects in [&manifest, &plan] {
         assert_eq!(
-            of_kind(objects, "ClusterRoleBinding")["roleRef"]["name"],
+            find_by_kind(objects, "ClusterRoleBinding")["roleRef"]["name"],
             role["metadata"]["name"]
         );
     }
-    let subject = &of_kind(&manifest, "ClusterRoleBinding")["subjects"][0];
+    let subject = &find_by_kind(&manifest, "ClusterRoleBinding")["subjects"][0];
     assert_eq!(subject["name"], job["serviceAccountName"]);
     let image = concat!("ghcr.io/gpustack/kubectl-gpustack-ha:v", env!("CARGO_PKG_VERSION"));
     assert_eq!(container["image"], image);
-    assert_eq!(of_kind(&plan, "Plan")["spec"]["prepare"]["image"], image);
+    assert_eq!(find_by_kind(&plan, "Plan")["spec"]["prepare"]["image"], image);
 }
 
 /// Both drainers evict pods without a controller, so a model must not hold them back.
@@ -418,11 +429,14 @@ fn examples_do_not_block_their_drainer_while_a_model_runs() {
     std::fs::write(&cluster, list.to_string()).unwrap();
     let cluster = cluster.to_str().unwrap();
 
-    let manifest = objects("metrics.yaml");
-    let job = &of_kind(&manifest, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"];
+    let manifest = example_objects("metrics.yaml");
+    let job =
+        &find_by_kind(&manifest, "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"];
     let words = job["containers"][0]["args"].as_array().unwrap().iter().filter_map(Value::as_str);
     let words: Vec<&str> = words.filter(|word| !word.starts_with("--metrics-to")).collect();
-    assert!(ask(&words, cluster, &["--metrics-to", metrics.to_str().unwrap()]).status.success());
+    assert!(
+        run_on_file(&words, cluster, &["--metrics-to", metrics.to_str().unwrap()]).status.success()
+    );
     let text = std::fs::read_to_string(metrics).unwrap();
     assert!(text.contains(r#"gpustack_ha_drain_outcome{node="a",outcome="finishes""#), "{text}");
 
@@ -430,7 +444,7 @@ fn examples_do_not_block_their_drainer_while_a_model_runs() {
     let (_, command) = script.split_once("kubectl gpustack-ha ").unwrap();
     let command = command.split(" <").next().unwrap().replace(r#"--context "$WORKLOAD""#, "");
     let command = command.replace(r#""$node""#, "a");
-    let output = ask(&Vec::from_iter(command.split_whitespace()), cluster, &[]);
+    let output = run_on_file(&Vec::from_iter(command.split_whitespace()), cluster, &[]);
     assert!(output.status.success(), "{output:?}");
 }
 
@@ -439,12 +453,12 @@ fn examples_do_not_block_their_drainer_while_a_model_runs() {
 fn every_command_delivers_its_own_timestamp() {
     let folder = tempfile::tempdir().unwrap();
     let (cluster, metrics) = (folder.path().join("cluster.json"), folder.path().join("a.prom"));
-    let dated = out(&ask(&["snapshot"], TIGHT, &[]))
+    let dated = stdout_of(&run_on_file(&["snapshot"], BLOCKING_PDB_EXAMPLE, &[]))
         .replace(r#""observedAt": null"#, r#""observedAt": "2026-01-01T00:00:00Z""#);
     std::fs::write(&cluster, dated).unwrap();
-    for command in [&EACH[..], &["verify"], &["stuck"]] {
+    for command in [&EACH_ARGS[..], &["verify"], &["stuck"]] {
         let words = ["--metrics-to", metrics.to_str().unwrap()];
-        let output = ask(command, cluster.to_str().unwrap(), &words);
+        let output = run_on_file(command, cluster.to_str().unwrap(), &words);
         let text = std::fs::read_to_string(&metrics).unwrap();
         let series = format!("gpustack_ha_read_timestamp_seconds{{command=\"{}\"}} ", command[0]);
         assert!(text.contains(&series), "{text}{output:?}");

@@ -6,17 +6,17 @@ use serde_yaml::Value;
 
 const BINARY: &str = "kubectl-gpustack_ha";
 
-fn text(path: &str) -> String {
+fn read_text(path: &str) -> String {
     std::fs::read_to_string(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-fn read(path: &str) -> Value {
-    serde_yaml::from_str(&text(path)).unwrap()
+fn read_yaml(path: &str) -> Value {
+    serde_yaml::from_str(&read_text(path)).unwrap()
 }
 
 #[test]
 fn krew_manifest_matches_the_package() {
-    let manifest = read("krew/gpustack-ha.yaml");
+    let manifest = read_yaml("krew/gpustack-ha.yaml");
     assert_eq!(manifest["metadata"]["name"], "gpustack-ha");
     assert_eq!(manifest["spec"]["homepage"], env!("CARGO_PKG_REPOSITORY"));
     assert!(env!("CARGO_BIN_EXE_kubectl-gpustack_ha").ends_with(BINARY));
@@ -27,7 +27,7 @@ fn krew_manifest_matches_the_package() {
 
 /// Runs `krew/package.sh` as if on another machine, with its own directory, umask and time of day.
 #[cfg(unix)]
-fn package(out: &std::path::Path, umask: &str, words: &[&str]) {
+fn run_package_script(out: &std::path::Path, umask: &str, words: &[&str]) {
     let output = std::process::Command::new("bash")
         .args(["-c", "umask \"$0\"; exec krew/package.sh \"$@\"", umask])
         .args(words)
@@ -52,7 +52,7 @@ fn release_archives_are_reproducible() {
             + std::time::Duration::from_secs(umask.parse().unwrap());
         std::fs::File::open(&built).unwrap().set_modified(modified).unwrap();
         for target in ["x86_64-pc-windows-gnu", "aarch64-unknown-linux-musl"] {
-            package(&place, umask, &["--pack", target, built.to_str().unwrap()]);
+            run_package_script(&place, umask, &["--pack", target, built.to_str().unwrap()]);
         }
         std::fs::remove_file(built).unwrap();
         let mut files: Vec<_> = std::fs::read_dir(&place)
@@ -93,15 +93,16 @@ fn release_archives_are_reproducible() {
 #[test]
 fn proven_kubernetes_version_matches_the_test_control_plane() {
     let folders = ["components", "components-1.37", "components-1.38"];
-    let module = folders.map(|name| text(&format!("tests/control_plane/{name}/go.mod"))).concat();
-    for version in gpustack_ha::commands::version::PROVEN_WITH {
+    let module =
+        folders.map(|name| read_text(&format!("tests/control_plane/{name}/go.mod"))).concat();
+    for version in gpustack_ha::commands::version::TESTED_VERSIONS {
         assert!(module.contains(&format!("k8s.io/kubernetes {version}")), "{version}");
     }
 }
 
 /// Keys that k9s v0.50.16 binds itself in its views of these resources (`internal/view`,
 /// `internal/ui/table.go`).
-const TAKEN: [(&str, &[&str]); 6] = [
+const K9S_RESERVED_KEYS: [(&str, &[&str]); 6] = [
     ("", &["Shift-A", "Shift-F", "Shift-G", "Shift-J", "Shift-N", "Shift-P", "Shift-V"]),
     ("nodes", &["Shift-C", "Shift-M", "Shift-O", "Shift-R"]),
     (
@@ -118,7 +119,7 @@ const TAKEN: [(&str, &[&str]); 6] = [
 
 #[test]
 fn k9s_plugins_are_valid_and_use_free_shortcuts() {
-    let plugins = read("plugins.yaml");
+    let plugins = read_yaml("plugins.yaml");
     assert_eq!(plugins.as_mapping().unwrap().len(), 1);
     let mut bound = BTreeSet::new();
     for (name, plugin) in plugins["plugins"].as_mapping().unwrap() {
@@ -129,10 +130,11 @@ fn k9s_plugins_are_valid_and_use_free_shortcuts() {
         for scope in plugin["scopes"].as_sequence().unwrap() {
             let scope = scope.as_str().unwrap();
             assert!(
-                TAKEN.iter().any(|(known, _)| *known == scope),
+                K9S_RESERVED_KEYS.iter().any(|(known, _)| *known == scope),
                 "k9s's own keys for {scope} are not known"
             );
-            let taken = TAKEN.iter().filter(|(known, _)| known.is_empty() || *known == scope);
+            let taken =
+                K9S_RESERVED_KEYS.iter().filter(|(known, _)| known.is_empty() || *known == scope);
             assert!(
                 !taken.flat_map(|(_, keys)| *keys).any(|taken| *taken == key),
                 "{key} is k9s's in {scope}"
@@ -153,7 +155,7 @@ fn k9s_plugins_are_valid_and_use_free_shortcuts() {
 
 #[test]
 fn example_workflow_installs_the_current_version() {
-    let workflow = read("examples/preflight.github.yaml");
+    let workflow = read_yaml("examples/preflight.github.yaml");
     let version = &workflow["jobs"]["preflight"]["env"]["VERSION"];
     assert_eq!(version, concat!("v", env!("CARGO_PKG_VERSION")));
 }
@@ -165,7 +167,7 @@ fn actions_are_pinned() {
         ".github/workflows/release.yaml",
         "examples/preflight.github.yaml",
     ] {
-        for line in text(path)
+        for line in read_text(path)
             .lines()
             .filter_map(|line| line.trim().trim_start_matches("- ").strip_prefix("uses: "))
         {
@@ -176,6 +178,6 @@ fn actions_are_pinned() {
                 "{path}: {line}"
             );
         }
-        assert!(!text(path).contains("secrets."), "{path}");
+        assert!(!read_text(path).contains("secrets."), "{path}");
     }
 }

@@ -10,14 +10,14 @@ use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
-use gpustack_ha::checks::drain::preflight::{Request, assess};
-use gpustack_ha::checks::{assessed, leases, pdb, placement};
+use gpustack_ha::checks::drain::preflight::{DrainRequest, assess};
+use gpustack_ha::checks::{leases, pdb, placement, results};
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::document::drained_by::DrainedBy;
-use gpustack_ha::document::kubectl::Kubectl;
-use gpustack_ha::gpustack::install::{self, Found};
+use gpustack_ha::document::kubectl::CommandBuilder;
+use gpustack_ha::gpustack::install::{self, Installations};
 use gpustack_ha::kubernetes::drain::DrainFlags;
 use proptest::prelude::*;
 use proptest::sample::{Index, subsequence};
@@ -39,21 +39,21 @@ static CLUSTERS: LazyLock<Vec<Vec<Value>>> = LazyLock::new(|| {
     files.iter().map(read).collect()
 });
 
-fn is(object: &Value, kind: Kind) -> bool {
+fn is_kind(object: &Value, kind: Kind) -> bool {
     let version = object["apiVersion"].as_str().unwrap_or_default();
-    Kind::of(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
+    Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
 }
 
-fn nodes(objects: &[Value]) -> Vec<String> {
-    let nodes = objects.iter().filter(|object| is(object, Kind::Node));
+fn node_names(objects: &[Value]) -> Vec<String> {
+    let nodes = objects.iter().filter(|object| is_kind(object, Kind::Node));
     nodes.map(|node| node["metadata"]["name"].as_str().unwrap().to_owned()).collect()
 }
 
 /// Builds a snapshot in which the `withheld` kinds are unread and all others are complete.
-fn read(objects: &[Value], withheld: &[Kind]) -> Snapshot {
+fn snapshot_without(objects: &[Value], withheld: &[Kind]) -> Snapshot {
     let mut documents: Vec<Value> = objects
         .iter()
-        .filter(|object| !withheld.iter().any(|kind| is(object, *kind)))
+        .filter(|object| !withheld.iter().any(|kind| is_kind(object, *kind)))
         .cloned()
         .collect();
     for kind in Kind::ALL.iter().filter(|kind| !withheld.contains(kind)) {
@@ -66,25 +66,25 @@ fn read(objects: &[Value], withheld: &[Kind]) -> Snapshot {
     files::read(&[file], false).unwrap()
 }
 
-fn find(snapshot: &Snapshot) -> Found<'_> {
+fn find_installations(snapshot: &Snapshot) -> Installations<'_> {
     match install::find(snapshot, None, None) {
-        Found::Several(mut installs) => Found::One(installs.swap_remove(0)),
+        Installations::Several(mut installs) => Installations::One(installs.swap_remove(0)),
         other => other,
     }
 }
 
 /// Returns the `placement`, `pdb` and `leases` documents for the whole cluster.
-fn views(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
-    let snapshot = read(objects, withheld);
-    let found = find(&snapshot);
+fn view_documents(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
+    let snapshot = snapshot_without(objects, withheld);
+    let found = find_installations(&snapshot);
     let install = match &found {
-        Found::One(install) => Some(install),
+        Installations::One(install) => Some(install),
         _ => None,
     };
-    let request = assessed::Request {
+    let request = results::ViewOptions {
         accept: Vec::new(),
-        kubectl: Kubectl::default(),
-        all: true,
+        kubectl: CommandBuilder::default(),
+        whole_cluster: true,
         namespace: None,
         only: None,
     };
@@ -96,10 +96,10 @@ fn views(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
 }
 
 /// Returns the preflight document for `node`.
-fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
-    let snapshot = read(objects, withheld);
-    let found = find(&snapshot);
-    let request = Request {
+fn run_preflight(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
+    let snapshot = snapshot_without(objects, withheld);
+    let found = find_installations(&snapshot);
+    let request = DrainRequest {
         nodes: vec![node.to_owned()],
         flags: DrainFlags {
             force,
@@ -107,13 +107,13 @@ fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
             delete_emptydir_data: true,
             ..DrainFlags::default()
         },
-        flag_words: Vec::new(),
+        flag_args: Vec::new(),
         max_downtime: None,
         one_by_one: false,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         accept: Vec::new(),
-        kubectl: Kubectl::default(),
+        kubectl: CommandBuilder::default(),
         release: None,
         namespace: None,
     };
@@ -122,7 +122,7 @@ fn ask(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
 
 /// Applies a suggested `kubectl patch pdb` command, and updates the status as the disruption
 /// controller would. Returns the objects and the PDB's name, or `None` for other commands.
-fn patched(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
+fn apply_pdb_patch(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
     let words: Vec<&str> = command.split(' ').collect();
     let ["kubectl", "patch", "pdb", name, "-n", namespace, "--type=merge", "-p", patch] = words[..]
     else {
@@ -132,7 +132,7 @@ fn patched(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
     let mut objects = objects.to_vec();
     let meant = |object: &&mut Value| {
         let meta = &object["metadata"];
-        is(object, Kind::PodDisruptionBudget)
+        is_kind(object, Kind::PodDisruptionBudget)
             && meta["name"] == name
             && meta["namespace"] == namespace
     };
@@ -150,18 +150,18 @@ fn patched(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
 fn suggested_pdb_patch_unblocks_the_drain() {
     let mut tried = 0;
     for objects in CLUSTERS.iter() {
-        for node in nodes(objects) {
-            let document = ask(objects, &node, true, &[]);
+        for node in node_names(objects) {
+            let document = run_preflight(objects, &node, true, &[]);
             for finding in document["findings"].as_array().unwrap() {
                 let command = finding["remedy"]["command"].as_str().unwrap_or_default();
                 if finding["code"] != "pdb-blocks-drain" {
                     continue;
                 }
-                let Some((objects, budget)) = patched(objects, command) else {
+                let Some((objects, budget)) = apply_pdb_patch(objects, command) else {
                     continue;
                 };
                 tried += 1;
-                let after = ask(&objects, &node, true, &[]);
+                let after = run_preflight(&objects, &node, true, &[]);
                 let mut left = after["findings"].as_array().unwrap().iter();
                 let same = |finding: &&Value| {
                     finding["code"] == "pdb-blocks-drain" && finding["object"]["name"] == budget
@@ -175,7 +175,7 @@ fn suggested_pdb_patch_unblocks_the_drain() {
 
 /// Returns objects that cannot affect the drain of an existing node. A Namespace is not among them,
 /// because webhooks can match it.
-fn beside_the_point() -> Vec<Value> {
+fn irrelevant_objects() -> Vec<Value> {
     let metadata = json!({"name": "beside", "namespace": "beside"});
     let template = json!({"metadata": {"labels": {"beside": "yes"}}, "spec": {"containers": [{"name": "main", "image": "main"}]}});
     vec![
@@ -198,7 +198,7 @@ fn empty_node() -> Value {
 
 /// Returns the indexes of the Deployments' ReplicaSets that have a Ready pod which could run on any
 /// node: it has no spread, affinity, host ports, node constraints or volumes.
-fn free_to_move(objects: &[Value]) -> Vec<usize> {
+fn movable_replica_sets(objects: &[Value]) -> Vec<usize> {
     let free = |set: &Value| {
         let spec = &set["spec"]["template"]["spec"];
         let bound = [
@@ -215,7 +215,7 @@ fn free_to_move(objects: &[Value]) -> Vec<usize> {
             .into_iter()
             .flatten()
             .flat_map(|container| container["ports"].as_array().into_iter().flatten());
-        is(set, Kind::ReplicaSet)
+        is_kind(set, Kind::ReplicaSet)
             && set["metadata"]["ownerReferences"][0]["kind"] == "Deployment"
             && bound.iter().all(|field| spec.get(field).is_none())
             && ports.clone().all(|port| port.get("hostPort").is_none())
@@ -229,7 +229,7 @@ fn ready_pod_of<'a>(objects: &'a [Value], set: &Value) -> Option<&'a Value> {
     objects.iter().find(|pod| {
         let ready =
             |condition: &Value| condition["type"] == "Ready" && condition["status"] == "True";
-        is(pod, Kind::Pod)
+        is_kind(pod, Kind::Pod)
             && pod["metadata"]["namespace"] == set["metadata"]["namespace"]
             && pod["metadata"]["ownerReferences"][0]["name"] == set["metadata"]["name"]
             && pod["metadata"].get("deletionTimestamp").is_none()
@@ -251,14 +251,16 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
     let deployment = objects[set]["metadata"]["ownerReferences"][0]["name"].clone();
     let mut objects = objects.to_vec();
     for object in &mut objects {
-        let own = is(object, Kind::Deployment)
+        let own = is_kind(object, Kind::Deployment)
             && object["metadata"]["name"] == deployment
             && object["metadata"]["namespace"] == namespace;
         if own {
             object["spec"]["replicas"] =
                 json!(object["spec"]["replicas"].as_i64().unwrap_or(1) + 1);
         }
-        if is(object, Kind::PodDisruptionBudget) && object["metadata"]["namespace"] == namespace {
+        if is_kind(object, Kind::PodDisruptionBudget)
+            && object["metadata"]["namespace"] == namespace
+        {
             let wanted = object["spec"]["selector"]["matchLabels"].as_object().cloned();
             if wanted.is_some_and(|wanted| wanted.iter().all(|(key, value)| labels[key] == *value))
             {
@@ -291,12 +293,12 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
 }
 
 /// The number of cases for each property. CI sets `ALL=1`.
-fn cases() -> u32 {
-    if crate::support::sample::exhaustive() { 96 } else { 24 }
+fn case_count() -> u32 {
+    if crate::support::sample::is_exhaustive() { 96 } else { 24 }
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: cases(), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: case_count(), failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
     fn object_order_does_not_change_the_result(
@@ -306,11 +308,11 @@ proptest! {
         keys in prop::collection::vec(any::<u32>(), 300)
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        let node = node.get(&nodes(objects)).clone();
+        let node = node.get(&node_names(objects)).clone();
         let mut keyed: Vec<(u32, &Value)> = objects.iter().enumerate().map(|(index, object)| (keys[index % keys.len()], object)).collect();
         keyed.sort_by_key(|(key, _)| *key);
         let shuffled: Vec<Value> = keyed.into_iter().map(|(_, object)| object.clone()).collect();
-        prop_assert_eq!(ask(&shuffled, &node, force, &[]), ask(objects, &node, force, &[]));
+        prop_assert_eq!(run_preflight(&shuffled, &node, force, &[]), run_preflight(objects, &node, force, &[]));
     }
 
     #[test]
@@ -318,12 +320,12 @@ proptest! {
         cluster: Index,
         node: Index,
         force: bool,
-        more in subsequence(beside_the_point(), 1..=7)
+        more in subsequence(irrelevant_objects(), 1..=7)
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        let node = node.get(&nodes(objects)).clone();
+        let node = node.get(&node_names(objects)).clone();
         let with: Vec<Value> = objects.iter().cloned().chain(more).collect();
-        prop_assert_eq!(ask(&with, &node, force, &[]), ask(objects, &node, force, &[]));
+        prop_assert_eq!(run_preflight(&with, &node, force, &[]), run_preflight(objects, &node, force, &[]));
     }
 
     #[test]
@@ -334,10 +336,10 @@ proptest! {
         withheld in subsequence(Kind::ALL.to_vec(), 1..=6)
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        let node = node.get(&nodes(objects)).clone();
-        let full = ask(objects, &node, force, &[]);
+        let node = node.get(&node_names(objects)).clone();
+        let full = run_preflight(objects, &node, force, &[]);
         let withheld: Vec<Kind> = withheld.into_iter().filter(|kind| *kind != Kind::Node).collect();
-        let found = ask(objects, &node, force, &withheld);
+        let found = run_preflight(objects, &node, force, &withheld);
         let verdicts = BTreeSet::from([full["verdict"].as_str().unwrap(), "unknown"]);
         prop_assert!(
             verdicts.contains(found["verdict"].as_str().unwrap()),
@@ -351,7 +353,7 @@ proptest! {
         withheld in subsequence(Kind::ALL.to_vec(), 1..=6)
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        for (full, found) in views(objects, &[]).iter().zip(views(objects, &withheld)) {
+        for (full, found) in view_documents(objects, &[]).iter().zip(view_documents(objects, &withheld)) {
             prop_assert!(
                 found["verdict"] == full["verdict"] || found["verdict"] == "unknown",
                 "{}: {} instead of {} without {:?}: {}", found["kind"], found["verdict"], full["verdict"], withheld, full["findings"]
@@ -367,10 +369,10 @@ proptest! {
     ) {
         let mut objects = CLUSTERS[cluster.index(CLUSTERS.len())].clone();
         objects.push(empty_node());
-        let found = ask(&objects, "empty", force, &[]);
+        let found = run_preflight(&objects, "empty", force, &[]);
         prop_assert_eq!(&found["verdict"], "safe", "{}", found["findings"]);
         let withheld: Vec<Kind> = withheld.into_iter().filter(|kind| ![Kind::Node, Kind::Pod].contains(kind)).collect();
-        let found = ask(&objects, "empty", force, &withheld);
+        let found = run_preflight(&objects, "empty", force, &withheld);
         prop_assert_eq!(&found["verdict"], "safe", "without {:?}: {}", withheld, found["findings"]);
     }
 
@@ -382,11 +384,11 @@ proptest! {
         force: bool
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        let sets = free_to_move(objects);
+        let sets = movable_replica_sets(objects);
         prop_assume!(!sets.is_empty());
-        let node = node.get(&nodes(objects)).clone();
-        let without = ask(objects, &node, force, &[]);
-        let with = ask(&with_standby(objects, *set.get(&sets)), &node, force, &[]);
+        let node = node.get(&node_names(objects)).clone();
+        let without = run_preflight(objects, &node, force, &[]);
+        let with = run_preflight(&with_standby(objects, *set.get(&sets)), &node, force, &[]);
         let rank = |document: &Value| ["safe", "at-risk", "unknown", "unsafe"].iter().position(|verdict| document["verdict"] == *verdict);
         prop_assert!(
             rank(&with) <= rank(&without),

@@ -8,23 +8,24 @@ use std::path::PathBuf;
 
 use clap::{Arg, Command};
 use gpustack_ha::catalog::drainers::{
-    DRAINERS, Drainer, End, Limit, NewNode, OldNode, Order, Pods,
+    DRAINERS, Drainer, EvictionOrder, NewNodeTiming, OldNodeFate, PodSelection, TimeoutAction,
+    TimeoutSource,
 };
 use gpustack_ha::cli::help;
 
-fn folder(name: &str) -> PathBuf {
+fn docs_path(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs").join(name)
 }
 
 /// Builds the CLI definition with the names that users type, and without the `help` subcommand.
-fn command() -> Command {
-    let mut command = help::command().disable_help_subcommand(true);
+fn cli_definition() -> Command {
+    let mut command = help::build_command().disable_help_subcommand(true);
     command.build();
     command
 }
 
 /// Returns the visible leaf commands with their full names, such as `values lint`.
-fn commands(parent: &Command) -> Vec<(String, Command)> {
+fn leaf_commands(parent: &Command) -> Vec<(String, Command)> {
     let mut found = Vec::new();
     for command in parent
         .get_subcommands()
@@ -33,7 +34,7 @@ fn commands(parent: &Command) -> Vec<(String, Command)> {
         let name = command.get_name().to_owned();
         if command.has_subcommands() {
             found.extend(
-                commands(command)
+                leaf_commands(command)
                     .into_iter()
                     .map(|(below, command)| (format!("{name} {below}"), command)),
             );
@@ -46,48 +47,48 @@ fn commands(parent: &Command) -> Vec<(String, Command)> {
 
 #[test]
 fn the_reference_is_current() {
-    let files = BTreeMap::from([(folder("reference.md"), reference().into_bytes())]);
-    current(&files);
+    let files = BTreeMap::from([(docs_path("reference.md"), render_reference().into_bytes())]);
+    assert_up_to_date(&files);
 }
 
 #[test]
 fn the_page_of_drainers_is_current() {
-    let files = BTreeMap::from([(folder("drainers.md"), drainers().into_bytes())]);
-    current(&files);
+    let files = BTreeMap::from([(docs_path("drainers.md"), render_drainers().into_bytes())]);
+    assert_up_to_date(&files);
 }
 
 #[test]
 fn the_man_pages_are_current() {
-    let command = command();
+    let command = cli_definition();
     let mut pages = BTreeMap::new();
     let mut add = |command: Command, name: String| {
         let mut page = Vec::new();
         let man = clap_mangen::Man::new(command).title(&name).manual("kubectl gpustack-ha");
         man.render(&mut page).unwrap();
-        pages.insert(folder("man").join(format!("{name}.1")), page);
+        pages.insert(docs_path("man").join(format!("{name}.1")), page);
     };
     let root = command.get_name().to_owned();
-    for (name, subcommand) in commands(&command) {
+    for (name, subcommand) in leaf_commands(&command) {
         add(subcommand, format!("{root}-{}", name.replace(' ', "-")));
     }
     add(command, root);
-    let stale: Vec<PathBuf> = fs::read_dir(folder("man"))
+    let stale: Vec<PathBuf> = fs::read_dir(docs_path("man"))
         .map(|entries| entries.map(|entry| entry.unwrap().path()).collect())
         .unwrap_or_default();
     for path in stale.iter().filter(|path| !pages.contains_key(*path)) {
-        assert!(blessed(), "{} is of no command: BLESS=1 removes it", path.display());
+        assert!(is_blessing(), "{} is of no command: BLESS=1 removes it", path.display());
         fs::remove_file(path).unwrap();
     }
-    current(&pages);
+    assert_up_to_date(&pages);
 }
 
-fn blessed() -> bool {
+fn is_blessing() -> bool {
     std::env::var_os("BLESS").is_some()
 }
 
-fn current(files: &BTreeMap<PathBuf, Vec<u8>>) {
+fn assert_up_to_date(files: &BTreeMap<PathBuf, Vec<u8>>) {
     for (path, content) in files {
-        if blessed() {
+        if is_blessing() {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, content).unwrap();
         }
@@ -100,20 +101,20 @@ fn current(files: &BTreeMap<PathBuf, Vec<u8>>) {
     }
 }
 
-fn reference() -> String {
-    let command = command();
+fn render_reference() -> String {
+    let command = cli_definition();
     let mut text = String::from(
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Reference\n\n\
          `kubectl gpustack-ha COMMAND`; the flags at the end belong to all commands and go after the command.\n",
     );
-    for (name, mut subcommand) in commands(&command) {
+    for (name, mut subcommand) in leaf_commands(&command) {
         write!(text, "\n## {name}\n\n").unwrap();
         if let Some(about) = subcommand.get_long_about().or(subcommand.get_about()) {
             write!(text, "{about}.\n\n").unwrap();
         }
         let usage = subcommand.render_usage().to_string();
         write!(text, "```\n{}\n```\n", usage.trim_start_matches("Usage: ")).unwrap();
-        arguments(&mut text, &subcommand, false);
+        append_argument_tables(&mut text, &subcommand, false);
         if let Some(more) = subcommand.get_after_long_help().or(subcommand.get_after_help()) {
             let more = more.to_string();
             match more.contains('\n') {
@@ -123,12 +124,12 @@ fn reference() -> String {
         }
     }
     text.push_str("\n## All commands\n");
-    arguments(&mut text, &command, true);
+    append_argument_tables(&mut text, &command, true);
     text
 }
 
 /// Renders `docs/drainers.md`.
-fn drainers() -> String {
+fn render_drainers() -> String {
     let mut text = String::from(
         "<!-- Written by `BLESS=1 cargo test --test integration reference::`. -->\n\n# Who drains nodes\n\n\
          What `--by NAME` assumes: the defaults of each drainer, from the sources below. None without public source code was tried. \
@@ -138,22 +139,26 @@ fn drainers() -> String {
          | `--by` | what | waits | then | pods | new node | old node | leaves alone a node with |\n|---|---|---|---|---|---|---|---|\n",
     );
     for drainer in DRAINERS {
-        let names = std::iter::once(&drainer.name).chain(drainer.also);
+        let names = std::iter::once(&drainer.name).chain(drainer.aliases);
         let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
-        let mut waits = drainer.waits().unwrap_or_else(|| "until you act".to_owned());
-        waits.push_str(match drainer.limit {
-            Limit::Fixed => "",
-            Limit::NodeClaim => ", or as long as `terminationGracePeriod` in its NodeClaim says",
-            Limit::Machine => ", or as long as `nodeDrainTimeout` in its Machine says",
-            Limit::DaemonSet { .. } => ", or as long as `--drain-timeout` in its DaemonSet says",
+        let mut waits = drainer.format_timeout().unwrap_or_else(|| "until you act".to_owned());
+        waits.push_str(match drainer.timeout_source {
+            TimeoutSource::Fixed => "",
+            TimeoutSource::NodeClaim => {
+                ", or as long as `terminationGracePeriod` in its NodeClaim says"
+            }
+            TimeoutSource::Machine => ", or as long as `nodeDrainTimeout` in its Machine says",
+            TimeoutSource::DaemonSet { .. } => {
+                ", or as long as `--drain-timeout` in its DaemonSet says"
+            }
         });
-        let (then, new) = (end(drainer), new_node(drainer));
+        let (then, new) = (describe_timeout_action(drainer), describe_new_node(drainer));
         let old = match drainer.old_node {
-            OldNode::Gone => "deleted",
-            OldNode::Wiped => "returns with an empty disk",
-            OldNode::Returns => "returns as it was",
+            OldNodeFate::Gone => "deleted",
+            OldNodeFate::Wiped => "returns with an empty disk",
+            OldNodeFate::Returns => "returns as it was",
         };
-        let pods = pods(drainer);
+        let pods = describe_pod_selection(drainer);
         let exclusion =
             drainer.exclusion.map_or("-".to_owned(), |mark| format!("`{}=true`", mark.key));
         let names = names.join(", ");
@@ -174,44 +179,48 @@ fn drainers() -> String {
     text
 }
 
-fn end(drainer: &Drainer) -> &'static str {
-    match drainer.end {
-        End::Never => "-",
-        End::Fails => "fails, with nodes half done",
-        End::Breaks => "deletes the pod despite its PDB",
-        End::Skips => "leaves the node out",
-        End::Refuses => "does not begin",
+fn describe_timeout_action(drainer: &Drainer) -> &'static str {
+    match drainer.on_timeout {
+        TimeoutAction::Never => "-",
+        TimeoutAction::Fails => "fails, with nodes half done",
+        TimeoutAction::ForcesDeletion => "deletes the pod despite its PDB",
+        TimeoutAction::Skips => "leaves the node out",
+        TimeoutAction::Refuses => "does not begin",
     }
 }
 
-fn new_node(drainer: &Drainer) -> &'static str {
+fn describe_new_node(drainer: &Drainer) -> &'static str {
     match drainer.new_node {
-        NewNode::None => "none",
-        NewNode::First => "first",
-        NewNode::AllFirst => "first, all of them",
-        NewNode::Last => "last",
-        NewNode::WhenPending => "for Pending pods",
+        NewNodeTiming::None => "none",
+        NewNodeTiming::First => "first",
+        NewNodeTiming::AllFirst => "first, all of them",
+        NewNodeTiming::Last => "last",
+        NewNodeTiming::WhenPending => "for Pending pods",
     }
 }
 
-fn pods(drainer: &Drainer) -> String {
-    let which = match drainer.pods {
-        Pods::All => "all",
-        Pods::Controlled => "all that have a controller",
-        Pods::ClusterApi => {
+fn describe_pod_selection(drainer: &Drainer) -> String {
+    let which = match drainer.pod_selection {
+        PodSelection::All => "all",
+        PodSelection::Controlled => "all that have a controller",
+        PodSelection::ClusterApi => {
             "all without the label `cluster.x-k8s.io/drain`: `skip` ends with the machine, `wait-completed` is waited for"
         }
-        Pods::Karpenter => "those of DaemonSets, too; none with `karpenter.sh/do-not-disrupt`",
-        Pods::Movable => {
+        PodSelection::Karpenter => {
+            "those of DaemonSets, too; none with `karpenter.sh/do-not-disrupt`"
+        }
+        PodSelection::Movable => {
             "none without a controller, with local data, or `safe-to-evict` set to `false` or `on-completion`"
         }
-        Pods::Accelerated => "those with a GPU or a resource claim; one of a DaemonSet stops it",
-        Pods::Awaited => "none: waits until those outside its system namespaces finish",
-        Pods::Killed => "all of them together",
+        PodSelection::Accelerated => {
+            "those with a GPU or a resource claim; one of a DaemonSet stops it"
+        }
+        PodSelection::Awaited => "none: waits until those outside its system namespaces finish",
+        PodSelection::Killed => "all of them together",
     };
     let mut parts = vec![which.to_owned()];
-    match (drainer.pod_selector, drainer.limit) {
-        (_, Limit::DaemonSet { .. }) => {
+    match (drainer.pod_selector, drainer.timeout_source) {
+        (_, TimeoutSource::DaemonSet { .. }) => {
             parts.push("only those that match its `--drain-pod-selector`".to_owned())
         }
         ("", _) => {}
@@ -220,14 +229,14 @@ fn pods(drainer: &Drainer) -> String {
     parts.extend((!drainer.force).then(|| "one without a controller stops it".to_owned()));
     parts.extend((!drainer.deletes_empty_dirs).then(|| "one with an emptyDir stops it".to_owned()));
     parts.extend(drainer.grace_seconds.map(|seconds| format!("each gets {seconds} s to stop")));
-    if let Order::Groups(order) = drainer.order {
+    if let EvictionOrder::Groups(order) = drainer.order {
         parts.push(format!("in this order: {order}"));
     }
     parts.join("; ")
 }
 
 /// Appends one table of arguments for each help heading.
-fn arguments(text: &mut String, command: &Command, global: bool) {
+fn append_argument_tables(text: &mut String, command: &Command, global: bool) {
     let shown =
         |arg: &&Arg| arg.is_global_set() == global && !arg.is_hide_set() && arg.get_id() != "help";
     let mut headings: Vec<Option<&str>> = Vec::new();
@@ -261,7 +270,7 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
             writeln!(
                 text,
                 "| `{}` | {} |",
-                spelled(arg),
+                format_argument(arg),
                 help.replace('|', "\\|").replace('\n', " ")
             )
             .unwrap();
@@ -270,7 +279,7 @@ fn arguments(text: &mut String, command: &Command, global: bool) {
 }
 
 /// Formats an argument as the help does: `-o, --output <FORMAT>`.
-fn spelled(arg: &Arg) -> String {
+fn format_argument(arg: &Arg) -> String {
     match (arg.get_short(), arg.get_long()) {
         (Some(short), Some(_)) => format!("-{short}, {arg}"),
         _ => arg.to_string(),

@@ -4,14 +4,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
-use crate::support::api_server::{ApiServer, Asked, Reply, forbidden, is};
+use crate::support::api_server::{ApiServer, ListRequest, Reply, forbidden_response, is_kind};
 use crate::support::sample;
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 /// Every command that reads, for a cluster's node.
-fn commands(node: &str) -> Vec<Vec<String>> {
+fn read_only_commands(node: &str) -> Vec<Vec<String>> {
     [
         vec!["drain-preflight", node],
         vec!["drain-preflight", node, "--force", "--disable-eviction"],
@@ -29,7 +29,7 @@ fn commands(node: &str) -> Vec<Vec<String>> {
     .collect()
 }
 
-fn binary(words: &[impl AsRef<str>]) -> Output {
+fn run_binary(words: &[impl AsRef<str>]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(words.iter().map(AsRef::as_ref))
         .env_remove("KUBECONFIG")
@@ -44,17 +44,17 @@ fn text(bytes: &[u8]) -> String {
 
 /// Standard output of a command that must answer.
 #[track_caller]
-fn answer(words: &[impl AsRef<str>]) -> String {
-    let output = binary(words);
+fn successful_stdout(words: &[impl AsRef<str>]) -> String {
+    let output = run_binary(words);
     assert!(!output.stdout.is_empty(), "{}", text(&output.stderr));
     text(&output.stdout)
 }
 
-fn example() -> Vec<Value> {
-    objects(Path::new("examples/two-kueue-replicas.yaml"))
+fn example_objects() -> Vec<Value> {
+    read_objects(Path::new("examples/two-kueue-replicas.yaml"))
 }
 
-fn objects(file: &Path) -> Vec<Value> {
+fn read_objects(file: &Path) -> Vec<Value> {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
     let documents: Vec<Value> = serde_saphyr::from_multiple(&text).unwrap();
     match documents.as_slice() {
@@ -74,7 +74,7 @@ fn recordings() -> Vec<PathBuf> {
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
         .collect();
     files.sort();
-    if sample::exhaustive() {
+    if sample::is_exhaustive() {
         return files.into_iter().step_by(4).collect();
     }
     files.retain(|file| sample::contains(file.file_stem().unwrap().to_str().unwrap(), 32));
@@ -83,24 +83,24 @@ fn recordings() -> Vec<PathBuf> {
 }
 
 fn first_node(objects: &[Value]) -> String {
-    let node = objects.iter().find(|object| is(object, Kind::Node)).unwrap();
+    let node = objects.iter().find(|object| is_kind(object, Kind::Node)).unwrap();
     node["metadata"]["name"].as_str().unwrap().to_owned()
 }
 
 /// Holds every command's answer from a snapshot against the live one.
-fn reads_back(
+fn assert_round_trip(
     objects: Vec<Value>,
-    reply: impl Fn(&Asked) -> Reply + Send + Sync + 'static,
+    reply: impl Fn(&ListRequest) -> Reply + Send + Sync + 'static,
 ) -> Vec<String> {
     let folder = TempDir::new().unwrap();
     let node = first_node(&objects);
     let server = ApiServer::start(objects, reply);
-    let kubeconfig = server.kubeconfig(folder.path());
+    let kubeconfig = server.write_kubeconfig(folder.path());
     let file = folder.path().join("snapshot.json").display().to_string();
-    let output = binary(&["snapshot", "-O", &file, &kubeconfig]);
+    let output = run_binary(&["snapshot", "-O", &file, &kubeconfig]);
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
     let mut problems = Vec::new();
-    for command in commands(&node) {
+    for command in read_only_commands(&node) {
         let ask = |more: &[&str]| {
             let words: Vec<&str> = command
                 .iter()
@@ -108,7 +108,7 @@ fn reads_back(
                 .chain(["-o", "json"])
                 .chain(more.iter().copied())
                 .collect();
-            let output = binary(&words);
+            let output = run_binary(&words);
             // Without a document, what it says is compared; notes tell of tries that only a live
             // cluster has.
             match output.stdout.is_empty() {
@@ -143,7 +143,7 @@ fn reads_back(
 fn every_command_answers_as_live() {
     let mut problems = Vec::new();
     for file in recordings() {
-        for problem in reads_back(objects(&file), |_| Reply::Asked) {
+        for problem in assert_round_trip(read_objects(&file), |_| Reply::Normal) {
             problems.push(format!("{}: {problem}", file.file_stem().unwrap().display()));
         }
     }
@@ -153,15 +153,15 @@ fn every_command_answers_as_live() {
 #[test]
 fn requests_are_accounted_for() {
     let folder = TempDir::new().unwrap();
-    let mut objects = example();
+    let mut objects = example_objects();
     for index in 0..1200 {
         let name = format!("filler-{index}");
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": "filler"}, "spec": {}}));
     }
     let (pods, node) =
-        (objects.iter().filter(|object| is(object, Kind::Pod)).count(), first_node(&objects));
-    let server = ApiServer::start(objects, |_| Reply::Asked);
-    let kubeconfig = server.kubeconfig(folder.path());
+        (objects.iter().filter(|object| is_kind(object, Kind::Pod)).count(), first_node(&objects));
+    let server = ApiServer::start(objects, |_| Reply::Normal);
+    let kubeconfig = server.write_kubeconfig(folder.path());
     for command in [
         &["drain-preflight", &node][..],
         &["placement", "-A"],
@@ -169,8 +169,8 @@ fn requests_are_accounted_for() {
         &["leases"],
         &["snapshot"],
     ] {
-        server.asked.lock().unwrap().clear();
-        let output = binary(&[command, &[&kubeconfig, "-v"]].concat());
+        server.requests.lock().unwrap().clear();
+        let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
         let told = text(&output.stderr);
         let row = |path: &str| -> Vec<u64> {
             let words = told.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
@@ -181,7 +181,7 @@ fn requests_are_accounted_for() {
             assert_eq!(rows.next(), None, "{command:?}: {path} twice");
             found.iter().filter_map(|word| word.parse().ok()).collect()
         };
-        let lists = server.asked.lock().unwrap().len() as u64;
+        let lists = server.requests.lock().unwrap().len() as u64;
         // kubeadm's configuration is no list of a kind that is read.
         let configuration = u64::from(told.contains("\n/api/v1/namespaces/kube-system/configmaps"));
         assert_eq!(
@@ -197,17 +197,17 @@ fn requests_are_accounted_for() {
         // A cache of any age could hide a budget.
         assert!(!told.contains("resourceVersion"), "{told}");
     }
-    assert!(text(&binary(&["leases", &kubeconfig]).stderr).is_empty());
+    assert!(text(&run_binary(&["leases", &kubeconfig]).stderr).is_empty());
 }
 
 #[test]
 fn what_was_not_allowed_is_kept() {
     let mut problems = Vec::new();
-    const DECISIVE: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
-    for kind in if sample::exhaustive() { Kind::ALL } else { DECISIVE } {
-        let found = reads_back(example(), move |asked| match asked.kind == *kind {
-            true => forbidden(asked),
-            false => Reply::Asked,
+    const DECISIVE_KINDS: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
+    for kind in if sample::is_exhaustive() { Kind::ALL } else { DECISIVE_KINDS } {
+        let found = assert_round_trip(example_objects(), move |asked| match asked.kind == *kind {
+            true => forbidden_response(asked),
+            false => Reply::Normal,
         });
         problems.extend(found.into_iter().map(|problem| format!("without {kind}: {problem}")));
     }
@@ -216,10 +216,12 @@ fn what_was_not_allowed_is_kept() {
 
 #[test]
 fn with_rights_in_one_namespace_what_it_gives_is_kept() {
-    let problems = reads_back(example(), |asked| match asked.namespace.as_deref() {
-        None if asked.kind.info().namespaced && asked.kind != Kind::Pod => forbidden(asked),
-        Some(namespace) if namespace != "gpustack-system" => forbidden(asked),
-        _ => Reply::Asked,
+    let problems = assert_round_trip(example_objects(), |asked| match asked.namespace.as_deref() {
+        None if asked.kind.info().namespaced && asked.kind != Kind::Pod => {
+            forbidden_response(asked)
+        }
+        Some(namespace) if namespace != "gpustack-system" => forbidden_response(asked),
+        _ => Reply::Normal,
     });
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
@@ -227,15 +229,17 @@ fn with_rights_in_one_namespace_what_it_gives_is_kept() {
 #[test]
 fn it_says_what_was_read_and_what_was_not() {
     let folder = TempDir::new().unwrap();
-    let server = ApiServer::start(example(), |asked| match asked.kind {
-        Kind::PodDisruptionBudget => forbidden(asked),
-        Kind::Lease => {
-            Reply::Bytes(crate::support::api_server::refusal("400 Bad Request", "", "no \u{1b}[2J"))
-        }
-        _ => Reply::Asked,
+    let server = ApiServer::start(example_objects(), |asked| match asked.kind {
+        Kind::PodDisruptionBudget => forbidden_response(asked),
+        Kind::Lease => Reply::Bytes(crate::support::api_server::status_response(
+            "400 Bad Request",
+            "",
+            "no \u{1b}[2J",
+        )),
+        _ => Reply::Normal,
     });
-    let kubeconfig = server.kubeconfig(folder.path());
-    let output = binary(&["snapshot", &kubeconfig]);
+    let kubeconfig = server.write_kubeconfig(folder.path());
+    let output = run_binary(&["snapshot", &kubeconfig]);
     let said = text(&output.stderr);
     assert!(said.contains("note: not allowed to list poddisruptionbudgets.policy\n"), "{said}");
     assert!(
@@ -268,20 +272,22 @@ fn it_says_what_was_read_and_what_was_not() {
         "{read:?}"
     );
     // A second one has the same bytes, and so has one that is made from it.
-    assert_eq!(text(&binary(&["snapshot", &kubeconfig]).stdout), written);
+    assert_eq!(text(&run_binary(&["snapshot", &kubeconfig]).stdout), written);
     let file = folder.path().join("first.json");
     fs::write(&file, &written).unwrap();
-    assert_eq!(answer(&["snapshot", "-f", &file.display().to_string()]), written);
+    assert_eq!(successful_stdout(&["snapshot", "-f", &file.display().to_string()]), written);
     // A file beside it gives what it lacks; a claim that it is complete does not.
     let file = file.display().to_string();
     let verdict = |more: &[&str]| {
         let words = [&["drain-preflight", "cp-1", "-o", "json", "-f", &file], more].concat();
-        serde_json::from_str::<Value>(&answer(&words)).unwrap()["verdict"].clone()
+        serde_json::from_str::<Value>(&successful_stdout(&words)).unwrap()["verdict"].clone()
     };
     assert_eq!(verdict(&[]), "unknown");
     assert_eq!(verdict(&["--complete"]), "unknown");
-    let budgets: Vec<Value> =
-        example().into_iter().filter(|object| is(object, Kind::PodDisruptionBudget)).collect();
+    let budgets: Vec<Value> = example_objects()
+        .into_iter()
+        .filter(|object| is_kind(object, Kind::PodDisruptionBudget))
+        .collect();
     let more = folder.path().join("more.json");
     fs::write(&more, json!({"apiVersion": "v1", "kind": "List", "items": budgets}).to_string())
         .unwrap();
@@ -292,11 +298,11 @@ fn it_says_what_was_read_and_what_was_not() {
 fn the_order_of_fields_and_objects_changes_nothing() {
     let folder = TempDir::new().unwrap();
     let path = |name: &str| folder.path().join(name).display().to_string();
-    let mut objects = example();
+    let mut objects = example_objects();
     objects.reverse();
-    let server = ApiServer::start(objects, |_| Reply::Asked);
-    let kubeconfig = server.kubeconfig(folder.path());
-    let written = answer(&["snapshot", &kubeconfig]);
+    let server = ApiServer::start(objects, |_| Reply::Normal);
+    let kubeconfig = server.write_kubeconfig(folder.path());
+    let written = successful_stdout(&["snapshot", &kubeconfig]);
     fs::write(path("a.json"), &written).unwrap();
     // With `items` before `kind`, as a tool that sorts writes it, and as YAML.
     let Value::Object(document) = serde_json::from_str(&written).unwrap() else {
@@ -307,12 +313,12 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     fs::write(path("b.json"), sorted.to_string()).unwrap();
     fs::write(path("c.yaml"), serde_saphyr::to_string(&sorted).unwrap()).unwrap();
     for name in ["a.json", "b.json", "c.yaml"] {
-        assert_eq!(answer(&["snapshot", "-f", &path(name)]), written, "{name}");
+        assert_eq!(successful_stdout(&["snapshot", "-f", &path(name)]), written, "{name}");
     }
     // Nothing but `read` says that a kind was.
     sorted["read"] = json!([]);
     fs::write(path("d.json"), sorted.to_string()).unwrap();
-    let output = binary(&["placement", "-A", "-f", &path("d.json")]);
+    let output = run_binary(&["placement", "-A", "-f", &path("d.json")]);
     assert_eq!(output.status.code(), Some(3), "{}", text(&output.stdout));
     assert!(text(&output.stdout).contains("nodes"), "{}", text(&output.stdout));
 }
@@ -320,15 +326,19 @@ fn the_order_of_fields_and_objects_changes_nothing() {
 #[test]
 fn a_snapshot_of_files_keeps_their_time_or_none() {
     let folder = TempDir::new().unwrap();
-    let document: Value =
-        serde_json::from_str(&answer(&["snapshot", "-f", "examples/two-kueue-replicas.yaml"]))
-            .unwrap();
+    let document: Value = serde_json::from_str(&successful_stdout(&[
+        "snapshot",
+        "-f",
+        "examples/two-kueue-replicas.yaml",
+    ]))
+    .unwrap();
     assert_eq!(document["observedAt"], Value::Null);
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "--complete", "-O", &path];
-    assert_eq!(binary(&words).status.code(), Some(0));
-    let ask =
-        |words: &[&str]| answer(&[&["drain-preflight", "cp-1", "-o", "json"], words].concat());
+    assert_eq!(run_binary(&words).status.code(), Some(0));
+    let ask = |words: &[&str]| {
+        successful_stdout(&[&["drain-preflight", "cp-1", "-o", "json"], words].concat())
+    };
     assert_eq!(ask(&["-f", &path]), ask(&["-f", "examples/two-kueue-replicas.yaml", "--complete"]));
 }
 
@@ -336,7 +346,7 @@ fn a_snapshot_of_files_keeps_their_time_or_none() {
 fn a_file_says_of_which_time_it_tells() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
-    let written = answer(&["snapshot", "-f", "examples/two-kueue-replicas.yaml"]);
+    let written = successful_stdout(&["snapshot", "-f", "examples/two-kueue-replicas.yaml"]);
     fs::write(
         &path,
         written.replace("\"observedAt\": null", "\"observedAt\": \"2026-01-01T10:00:00Z\""),
@@ -349,7 +359,7 @@ fn a_file_says_of_which_time_it_tells() {
         &["pdb"],
         &["leases"],
     ] {
-        let output = binary(&[words, &["-f", &path]].concat());
+        let output = run_binary(&[words, &["-f", &path]].concat());
         assert!(
             text(&output.stdout).contains("Cluster state of 2026-01-01T10:00:00Z"),
             "{words:?}"
@@ -359,7 +369,7 @@ fn a_file_says_of_which_time_it_tells() {
 
 #[test]
 fn nothing_secret_is_in_it() {
-    let mut objects = example();
+    let mut objects = example_objects();
     let hidden = "h1dden";
     for object in &mut objects {
         object["metadata"]["managedFields"] = json!([{"manager": hidden}]);
@@ -384,7 +394,7 @@ fn nothing_secret_is_in_it() {
     let file = folder.path().join("all.json");
     fs::write(&file, json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string())
         .unwrap();
-    let written = answer(&["snapshot", "-f", &file.display().to_string()]);
+    let written = successful_stdout(&["snapshot", "-f", &file.display().to_string()]);
     assert!(written.contains("kueue-controller-manager"));
     assert!(!written.contains(hidden) && !written.contains("env\""), "{written}");
 }
@@ -393,7 +403,7 @@ fn nothing_secret_is_in_it() {
 fn a_file_is_written_whole_or_not_at_all() {
     let folder = TempDir::new().unwrap();
     let path = |name: &str| folder.path().join(name).display().to_string();
-    let write = |target: &str, from: &str| binary(&["snapshot", "-f", from, "-O", target]);
+    let write = |target: &str, from: &str| run_binary(&["snapshot", "-f", from, "-O", target]);
     fs::write(path("old"), "old").unwrap();
     assert_eq!(write(&path("old"), &path("missing")).status.code(), Some(3));
     assert_eq!(fs::read_to_string(path("old")).unwrap(), "old");
@@ -420,14 +430,14 @@ fn two_snapshots_are_not_one() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "-O", &path];
-    assert_eq!(binary(&words).status.code(), Some(0));
-    let output = binary(&["drain-preflight", "cp-1", "-f", &path, "-f", &path]);
+    assert_eq!(run_binary(&words).status.code(), Some(0));
+    let output = run_binary(&["drain-preflight", "cp-1", "-f", &path, "-f", &path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).contains("a second snapshot"), "{}", text(&output.stderr));
     // One of a version to come is not understood by half.
     let later = fs::read_to_string(&path).unwrap().replacen("gpustack-ha/v1", "gpustack-ha/v9", 1);
     fs::write(&path, later).unwrap();
-    let output = binary(&["drain-preflight", "cp-1", "-f", &path]);
+    let output = run_binary(&["drain-preflight", "cp-1", "-f", &path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).contains("gpustack-ha/v9"), "{}", text(&output.stderr));
 }

@@ -16,18 +16,18 @@ struct Expected {
     views: BTreeMap<String, (Vec<String>, Vec<String>)>,
 }
 
-fn root(path: &str) -> PathBuf {
+fn repo_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
 /// Returns the content of a code span, or an empty string if `cell` is not one.
-fn code(cell: &str) -> &str {
+fn code_span(cell: &str) -> &str {
     cell.strip_prefix('`').and_then(|cell| cell.strip_suffix('`')).unwrap_or_default()
 }
 
 /// Returns the cells of all table rows of a page, without the headers.
-fn rows(page: &str) -> Vec<Vec<String>> {
-    let text = fs::read_to_string(root(page)).expect(page);
+fn table_rows(page: &str) -> Vec<Vec<String>> {
+    let text = fs::read_to_string(repo_path(page)).expect(page);
     let lines: Vec<&str> = text.lines().collect();
     let is_rule = |line: Option<&&str>| line.is_some_and(|line| line.starts_with("|---"));
     (0..lines.len())
@@ -53,7 +53,7 @@ fn strings(value: &Value) -> Vec<String> {
     items.filter_map(text).collect()
 }
 
-fn expected(of: &Value, reports: &Value) -> Expected {
+fn parse_expected(of: &Value, reports: &Value) -> Expected {
     let codes = |of: &Value| (strings(&of["findings"]), strings(&of["absent"]));
     let asked = of["views"].as_object().into_iter().flatten();
     let mut views: BTreeMap<String, _> =
@@ -72,10 +72,10 @@ fn expected(of: &Value, reports: &Value) -> Expected {
 
 /// Returns the expectations of the control-plane states by name, and of the offline cases by `FILE:
 /// CASE`.
-fn states() -> BTreeMap<String, Expected> {
+fn expectations_by_state() -> BTreeMap<String, Expected> {
     let mut states = BTreeMap::new();
     for folder in ["tests/control_plane/states", "tests/clusters"] {
-        for entry in fs::read_dir(root(folder)).expect(folder) {
+        for entry in fs::read_dir(repo_path(folder)).expect(folder) {
             let path = entry.expect("an entry").path();
             if path.extension().is_none_or(|extension| extension != "yaml") {
                 continue;
@@ -84,10 +84,10 @@ fn states() -> BTreeMap<String, Expected> {
             let text = fs::read_to_string(&path).expect("a state");
             let first = serde_saphyr::from_multiple::<Value>(&text).expect("YAML").swap_remove(0);
             for (case, asked) in first["cases"].as_object().into_iter().flatten() {
-                states.insert(format!("{name}: {case}"), expected(asked, &asked["reports"]));
+                states.insert(format!("{name}: {case}"), parse_expected(asked, &asked["reports"]));
             }
             if first["expect"].is_object() {
-                states.insert(name, expected(&first["expect"], &first["reports"]));
+                states.insert(name, parse_expected(&first["expect"], &first["reports"]));
             }
         }
     }
@@ -95,34 +95,35 @@ fn states() -> BTreeMap<String, Expected> {
 }
 
 /// Returns the targets of the Markdown links in `cell`.
-fn links(cell: &str) -> BTreeSet<String> {
+fn link_targets(cell: &str) -> BTreeSet<String> {
     let ends = cell.split("](").skip(1);
     ends.filter_map(|rest| Some(rest.split_once(')')?.0.to_owned())).collect()
 }
 
 #[test]
 fn every_public_report_has_the_verdict_of_its_state() {
-    let states = states();
+    let states = expectations_by_state();
     let mut told: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    let rows = rows("docs/reports.md");
+    let rows = table_rows("docs/reports.md");
     assert!(!rows.is_empty());
     let mut reports = BTreeSet::new();
     for row in &rows {
         let (report, state) = (&row[0], &row[1]);
         if !report.is_empty() {
-            reports = links(report);
+            reports = link_targets(report);
         }
         assert!(!reports.is_empty(), "no link: {row:?}");
-        let (name, expected) =
-            states.get_key_value(code(state)).unwrap_or_else(|| panic!("no such state: {state}"));
+        let (name, expected) = states
+            .get_key_value(code_span(state))
+            .unwrap_or_else(|| panic!("no such state: {state}"));
         match &row[2..] {
             [verdict, _note] => assert_eq!(&expected.verdict, verdict, "{state}"),
             [view, finding, _note] => {
                 let (there, absent) = expected
                     .views
-                    .get(code(view))
+                    .get(code_span(view))
                     .unwrap_or_else(|| panic!("{state} asks no {view}"));
-                match code(finding) {
+                match code_span(finding) {
                     "" => assert!(finding == "none" && !absent.is_empty(), "{row:?}"),
                     finding => assert!(there.iter().any(|code| code == finding), "{row:?}"),
                 }
@@ -140,15 +141,15 @@ fn every_public_report_has_the_verdict_of_its_state() {
 /// Files under `src/kubernetes` that hold no rule.
 const NO_RULES: [&str; 11] = [
     "src/kubernetes/mod.rs",
-    "src/kubernetes/by_label.rs",
+    "src/kubernetes/label_index.rs",
     "src/kubernetes/testing.rs",
-    "src/kubernetes/scheduling/following.rs",
-    "src/kubernetes/scheduling/node_choice.rs",
+    "src/kubernetes/scheduling/incremental.rs",
+    "src/kubernetes/scheduling/node_constraints.rs",
     "src/kubernetes/scheduling/node_set.rs",
     "src/kubernetes/scheduling/node_state.rs",
     "src/kubernetes/scheduling/prepared.rs",
     "src/kubernetes/scheduling/placement.rs",
-    "src/kubernetes/scheduling/refusal.rs",
+    "src/kubernetes/scheduling/rejection.rs",
     "src/kubernetes/scheduling/testing.rs",
 ];
 
@@ -167,24 +168,24 @@ fn rust_files(folder: &Path, found: &mut BTreeSet<String>) {
 
 #[test]
 fn every_rule_has_a_positive_and_a_negative_state() {
-    let states = states();
+    let states = expectations_by_state();
     let mut files = BTreeSet::new();
-    rust_files(&root("src/kubernetes"), &mut files);
-    for row in &rows("docs/rules.md") {
+    rust_files(&repo_path("src/kubernetes"), &mut files);
+    for row in &table_rows("docs/rules.md") {
         let [_rule, file, finding, shown, silent] = &row[..] else { panic!("{row:?}") };
-        let links = links(file);
+        let links = link_targets(file);
         let path = links
             .first()
             .and_then(|link| link.strip_prefix("../"))
             .unwrap_or_else(|| panic!("no file: {row:?}"));
-        assert!(root(path).is_file(), "{path}");
+        assert!(repo_path(path).is_file(), "{path}");
         files.remove(path);
         let expected =
-            |cell| states.get(code(cell)).unwrap_or_else(|| panic!("no such state: {cell}"));
+            |cell| states.get(code_span(cell)).unwrap_or_else(|| panic!("no such state: {cell}"));
         assert_ne!(shown, silent);
         let (shows, quiet) = (expected(shown), expected(silent));
         if !finding.is_empty() {
-            let finding = code(finding).to_owned();
+            let finding = code_span(finding).to_owned();
             assert!(shows.findings.contains(&finding), "{shown} does not expect {finding}");
             assert!(quiet.absent.contains(&finding), "{silent} does not exclude {finding}");
         }

@@ -1,8 +1,8 @@
 //! Values files with mistakes, each with what `values lint` has to say of it: see
 //! `values/README.md`. And files that `values generate` writes, of which it has nothing to say.
 
-mod agree;
 mod chart;
+mod consistency;
 mod gitops;
 mod indentation;
 mod mistakes;
@@ -22,16 +22,16 @@ use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::document::finding::Severity;
 use gpustack_ha::gpustack::components::ComponentId;
-use gpustack_ha::gpustack::install::{self, Found};
-use gpustack_ha::gpustack::setting::Home;
+use gpustack_ha::gpustack::install::{self, Installations};
+use gpustack_ha::gpustack::setting::ValuesLocation;
 use gpustack_ha::gpustack::values;
-use gpustack_ha::values::chart::Release;
-use gpustack_ha::values::fix::mended;
-use gpustack_ha::values::generate::{Site, generate};
-use gpustack_ha::values::lint::{Chart, Nodes, lint, lint_all};
+use gpustack_ha::values::chart::ReleaseInfo;
+use gpustack_ha::values::fix::fix_all;
+use gpustack_ha::values::generate::{TargetCluster, generate};
+use gpustack_ha::values::lint::{ConfiguredChart, NodeInfo, lint, lint_all};
 use gpustack_ha::values::reader::Values;
-use gpustack_ha::values::releases::releases;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::releases::read_releases;
+use gpustack_ha::values::source::SourceFile;
 
 use crate::support::schema;
 
@@ -48,11 +48,11 @@ fn cases() -> Vec<Case> {
     let mut files: Vec<PathBuf> =
         fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();
-    files.iter().map(|file| case(file)).collect()
+    files.iter().map(|file| parse_case(file)).collect()
 }
 
 /// What the comments at the head of a file say.
-fn case(file: &Path) -> Case {
+fn parse_case(file: &Path) -> Case {
     let text = fs::read_to_string(file).unwrap();
     let told = |key: &str| {
         text.lines().filter_map(|line| line.strip_prefix(key)).map(str::to_owned).collect()
@@ -70,20 +70,25 @@ fn case(file: &Path) -> Case {
 }
 
 /// The findings above `info` of a file in bytes, as `CODE LINE`.
-fn found(name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<String> {
-    found_in(Home::default(), name, bytes, nodes)
+fn lint_findings(name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<String> {
+    lint_findings_for_release(ValuesLocation::default(), name, bytes, nodes)
 }
 
 /// The same for what is known of the installed chart.
-fn found_in(home: Home, name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<String> {
-    let source = Source::decode(name, bytes).unwrap();
-    let known = Release { home, ..Release::default() };
-    let releases = releases(vec![source], &known).unwrap();
-    let nodes = nodes.map_or(Nodes::Unknown, Nodes::Count);
+fn lint_findings_for_release(
+    home: ValuesLocation,
+    name: &str,
+    bytes: &[u8],
+    nodes: Option<usize>,
+) -> Vec<String> {
+    let source = SourceFile::decode(name, bytes).unwrap();
+    let known = ReleaseInfo { location: home, ..ReleaseInfo::default() };
+    let releases = read_releases(vec![source], &known).unwrap();
+    let nodes = nodes.map_or(NodeInfo::Unknown, NodeInfo::Count);
     let faults = lint_all(&releases, nodes);
     let told = faults.iter().filter(|fault| fault.severity > Severity::Info);
     told.map(|fault| {
-        let line = releases[0].sources[0].excerpt(fault.at.start, fault.at.end).line;
+        let line = releases[0].sources[0].excerpt(fault.span.start, fault.span.end).line;
         format!("{} {line}", fault.code.as_str())
     })
     .collect()
@@ -93,7 +98,7 @@ fn found_in(home: Home, name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<S
 fn every_case_says_what_it_wants_and_nothing_else() {
     let wrong: Vec<String> = cases()
         .iter()
-        .map(|case| (case, found(&case.name, case.text.as_bytes(), case.nodes)))
+        .map(|case| (case, lint_findings(&case.name, case.text.as_bytes(), case.nodes)))
         .filter(|(case, found)| case.want != *found)
         .map(|(case, found)| format!("{}\n  wants {:?}\n  found {found:?}", case.name, case.want))
         .collect();
@@ -112,15 +117,19 @@ fn windows_changes_nothing() {
             utf16.collect(),
         ];
         for bytes in saved {
-            assert_eq!(found(&case.name, &bytes, case.nodes), case.want, "{}", case.name);
+            assert_eq!(lint_findings(&case.name, &bytes, case.nodes), case.want, "{}", case.name);
         }
     }
 }
 
 /// What `--fix` makes of a text.
-fn fixed(text: &str) -> String {
-    let sources =
-        mended(vec![Source::text("a.yaml", text)], &Release::default(), Nodes::Unknown).unwrap();
+fn apply_fixes(text: &str) -> String {
+    let sources = fix_all(
+        vec![SourceFile::from_text("a.yaml", text)],
+        &ReleaseInfo::default(),
+        NodeInfo::Unknown,
+    )
+    .unwrap();
     sources.sources[0].text.clone()
 }
 
@@ -132,22 +141,25 @@ fn what_has_one_right_fix_is_mended_and_the_rest_stays_as_it_is() {
         .replace("\"3\"", "3")
         .replace("enable:", "enabled:")
         .replace("nfd", "node-feature-discovery");
-    assert_eq!(fixed(text), right);
-    assert_eq!(fixed(&right), right);
+    assert_eq!(apply_fixes(text), right);
+    assert_eq!(apply_fixes(&right), right);
     let spread = "kueue:\n  controllerManager:\n    topologySpreadConstraints:\n      - maxSkew: \
         1\n        topologyKey: kubernetes.io/hostname\n        whenUnsatisfiable: DoNotSchedule \
         # hard\n    replicas: 2\n";
     let selector = "        labelSelector: {matchLabels: {app.kubernetes.io/name: kueue, \
         control-plane: controller-manager}}\n";
-    assert_eq!(fixed(spread), spread.replace("    replicas", &format!("{selector}    replicas")));
+    assert_eq!(
+        apply_fixes(spread),
+        spread.replace("    replicas", &format!("{selector}    replicas"))
+    );
 }
 
 #[test]
 fn fixes_leave_nothing_that_could_be_fixed_and_make_nothing_worse() {
     for case in cases() {
-        let text = fixed(&case.text);
-        assert_eq!(fixed(&text), text, "{}", case.name);
-        let left = found(&case.name, text.as_bytes(), case.nodes);
+        let text = apply_fixes(&case.text);
+        assert_eq!(apply_fixes(&text), text, "{}", case.name);
+        let left = lint_findings(&case.name, text.as_bytes(), case.nodes);
         assert!(left.len() <= case.want.len(), "{}: {left:?}", case.name);
     }
 }
@@ -176,27 +188,42 @@ fn snapshot(text: &str) -> Snapshot {
     files::read(&[file.path().to_owned()], true).unwrap()
 }
 
-fn site(nodes: &[(&str, &[&str])]) -> Site {
-    Site::of(&cluster(nodes), None).unwrap()
+fn target_cluster(nodes: &[(&str, &[&str])]) -> TargetCluster {
+    TargetCluster::from_snapshot(&cluster(nodes), None).unwrap()
 }
 
-const CONTROL: &[&str] = &["node-role.kubernetes.io/control-plane:NoSchedule"];
-const OWN: &[&str] = &["dedicated=platform:NoSchedule"];
-const GPU: &[&str] = &["nvidia.com/gpu=present:NoSchedule"];
+const CONTROL_PLANE_TAINTS: &[&str] = &["node-role.kubernetes.io/control-plane:NoSchedule"];
+const CUSTOM_TAINTS: &[&str] = &["dedicated=platform:NoSchedule"];
+const GPU_TAINTS: &[&str] = &["nvidia.com/gpu=present:NoSchedule"];
 
 #[test]
 fn generated_values_have_no_mistakes() {
-    let old = |minor: u32| Site {
-        home: Home { version: Some((minor, 1)), ..Home::default() },
-        ..Site::of_size(3)
+    let old = |minor: u32| TargetCluster {
+        location: ValuesLocation { version: Some((minor, 1)), ..ValuesLocation::default() },
+        ..TargetCluster::with_nodes(3)
     };
     let sites = [
-        (Site::of_size(1), 1),
-        (Site::of_size(2), 2),
-        (Site::of_size(3), 3),
-        (Site::of_size(23), 23),
-        (site(&[("a", CONTROL), ("b", CONTROL), ("c", CONTROL)]), 3),
-        (site(&[("a", OWN), ("a", OWN), ("a", OWN), ("a", CONTROL)]), 4),
+        (TargetCluster::with_nodes(1), 1),
+        (TargetCluster::with_nodes(2), 2),
+        (TargetCluster::with_nodes(3), 3),
+        (TargetCluster::with_nodes(23), 23),
+        (
+            target_cluster(&[
+                ("a", CONTROL_PLANE_TAINTS),
+                ("b", CONTROL_PLANE_TAINTS),
+                ("c", CONTROL_PLANE_TAINTS),
+            ]),
+            3,
+        ),
+        (
+            target_cluster(&[
+                ("a", CUSTOM_TAINTS),
+                ("a", CUSTOM_TAINTS),
+                ("a", CUSTOM_TAINTS),
+                ("a", CONTROL_PLANE_TAINTS),
+            ]),
+            4,
+        ),
         (old(7), 3),
         (old(10), 3),
         (old(12), 3),
@@ -204,35 +231,49 @@ fn generated_values_have_no_mistakes() {
     for (site, nodes) in sites {
         assert_eq!(site.nodes, nodes, "{site:?}");
         let text = generate(&site);
-        let told = found_in(site.home, "generated", text.as_bytes(), Some(nodes));
+        let told =
+            lint_findings_for_release(site.location, "generated", text.as_bytes(), Some(nodes));
         assert_eq!(told, [""; 0], "{site:?}\n{text}");
-        let values = Values::read(vec![Source::text("generated", text.as_str())]).unwrap();
-        assert!(values.root.lost.is_empty(), "{text}");
+        let values = Values::read(vec![SourceFile::from_text("generated", text.as_str())]).unwrap();
+        assert!(values.root.overridden.is_empty(), "{text}");
     }
 }
 
-fn setting(site: &Site, path: &str) -> Option<serde_json::Value> {
-    let values = Values::read(vec![Source::text("generated", generate(site))]).unwrap();
-    Some(values.get(path)?.value.json())
+fn generated_setting(site: &TargetCluster, path: &str) -> Option<serde_json::Value> {
+    let values = Values::read(vec![SourceFile::from_text("generated", generate(site))]).unwrap();
+    Some(values.get(path)?.value.to_json())
 }
 
 #[test]
 fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
-    let three = site(&[("a", CONTROL), ("b", CONTROL), ("c", CONTROL), ("c", GPU)]);
-    assert_eq!((three.nodes, three.zones, &three.dedicated), (3, 3, &None));
+    let three = target_cluster(&[
+        ("a", CONTROL_PLANE_TAINTS),
+        ("b", CONTROL_PLANE_TAINTS),
+        ("c", CONTROL_PLANE_TAINTS),
+        ("c", GPU_TAINTS),
+    ]);
+    assert_eq!((three.nodes, three.zones, &three.dedicated_taint), (3, 3, &None));
     for path in ["worker", "kueue.controllerManager", "csi-driver-nfs.controller"] {
-        let spread = setting(&three, &format!("{path}.topologySpreadConstraints")).unwrap();
+        let spread =
+            generated_setting(&three, &format!("{path}.topologySpreadConstraints")).unwrap();
         assert_eq!(spread[0]["whenUnsatisfiable"], "DoNotSchedule", "{path}");
         assert_eq!(
             (&spread[1]["topologyKey"], &spread[1]["whenUnsatisfiable"]),
             (&"topology.kubernetes.io/zone".into(), &"ScheduleAnyway".into())
         );
     }
-    assert_eq!(setting(&three, "worker.tolerations"), None);
+    assert_eq!(generated_setting(&three, "worker.tolerations"), None);
 
-    let own = site(&[("a", CONTROL), ("a", OWN), ("a", OWN), ("a", GPU), ("a", GPU), ("a", GPU)]);
+    let own = target_cluster(&[
+        ("a", CONTROL_PLANE_TAINTS),
+        ("a", CUSTOM_TAINTS),
+        ("a", CUSTOM_TAINTS),
+        ("a", GPU_TAINTS),
+        ("a", GPU_TAINTS),
+        ("a", GPU_TAINTS),
+    ]);
     assert_eq!(own.nodes, 4, "{own:?}");
-    let tolerations = setting(&own, "node-feature-discovery.gc.tolerations").unwrap();
+    let tolerations = generated_setting(&own, "node-feature-discovery.gc.tolerations").unwrap();
     assert_eq!(tolerations.as_array().unwrap().len(), 5);
 
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");
@@ -240,11 +281,11 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
         .unwrap()
         .replace("app.kubernetes.io/name: kueue", "app.kubernetes.io/name: queue");
     let renamed = snapshot(&text);
-    let Found::One(install) = install::find(&renamed, None, None) else { panic!() };
-    let named = Site::of(&renamed, Some(&install)).unwrap();
-    assert_eq!(setting(&named, "kueue.nameOverride"), Some("queue".into()));
-    assert_eq!(setting(&named, "csi-driver-nfs.controller.replicas"), Some(2.into()));
-    assert_eq!(found("renamed", generate(&named).as_bytes(), Some(3)), [""; 0]);
+    let Installations::One(install) = install::find(&renamed, None, None) else { panic!() };
+    let named = TargetCluster::from_snapshot(&renamed, Some(&install)).unwrap();
+    assert_eq!(generated_setting(&named, "kueue.nameOverride"), Some("queue".into()));
+    assert_eq!(generated_setting(&named, "csi-driver-nfs.controller.replicas"), Some(2.into()));
+    assert_eq!(lint_findings("renamed", generate(&named).as_bytes(), Some(3)), [""; 0]);
 }
 
 /// What other commands say is to be set, in a file of its own beside the values of the install.
@@ -252,26 +293,26 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
 fn the_remedies_of_other_commands_pass() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");
     let cluster = files::read(&[example], true).unwrap();
-    let Found::One(install) = install::find(&cluster, None, None) else { panic!() };
-    let home = install.home().unwrap();
+    let Installations::One(install) = install::find(&cluster, None, None) else { panic!() };
+    let home = install.values_location().unwrap();
     let mut count = 0;
     for (id, deployment) in &install.components {
         let settings = [
-            values::replicas(home, *id, 3),
-            values::budget(home, *id, 2).filter(|_| *id != ComponentId::NfdGc),
-            values::spread(home, *id, deployment),
-            values::strategy(home, *id, "RollingUpdate"),
-            values::tolerations(home, *id),
-            values::health_port(home, *id, 29655),
+            values::replicas_advice(home, *id, 3),
+            values::budget_advice(home, *id, 2).filter(|_| *id != ComponentId::NfdGc),
+            values::spread_advice(home, *id, deployment),
+            values::strategy_advice(home, *id, "RollingUpdate"),
+            values::tolerations_advice(home, *id),
+            values::health_port_advice(home, *id, 29655),
         ];
         for setting in settings.into_iter().flatten() {
             let (path, value) = setting.split_once(": ").unwrap();
             let nested =
                 path.rsplit('.').fold(value.to_owned(), |value, key| format!("{{{key}: {value}}}"));
-            let sources =
-                [generate(&Site::of_size(3)), nested].map(|text| Source::text("values", text));
+            let sources = [generate(&TargetCluster::with_nodes(3)), nested]
+                .map(|text| SourceFile::from_text("values", text));
             let values = Values::read(sources.to_vec()).unwrap();
-            let faults = lint(&Chart { values: &values, nodes: Nodes::Unknown });
+            let faults = lint(&ConfiguredChart { values: &values, nodes: NodeInfo::Unknown });
             let worse: Vec<_> =
                 faults.iter().filter(|fault| fault.severity > Severity::Info).collect();
             assert!(worse.is_empty(), "{setting}: {worse:?}");
@@ -288,7 +329,7 @@ fn run(words: &[&str]) -> Output {
 }
 
 #[track_caller]
-fn out(output: &Output) -> String {
+fn stdout_of(output: &Output) -> String {
     assert!(!output.stdout.is_empty(), "{output:?}");
     String::from_utf8(output.stdout.clone()).unwrap()
 }
@@ -296,7 +337,7 @@ fn out(output: &Output) -> String {
 #[test]
 fn the_example_is_what_generate_writes() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/values.yaml");
-    let text = out(&run(&["values", "generate", "--nodes", "3"]));
+    let text = stdout_of(&run(&["values", "generate", "--nodes", "3"]));
     if std::env::var_os("BLESS").is_some() {
         fs::write(&example, &text).unwrap();
     }
@@ -330,7 +371,10 @@ fn files_are_written_only_when_told_to() {
     fs::write(&path, wrong).unwrap();
 
     let shown = run(&["values", "lint", "--fix", file]);
-    assert!(out(&shown).contains("-  replicas: '1' # one\n+  replicas: 1 # one\n"), "{shown:?}");
+    assert!(
+        stdout_of(&shown).contains("-  replicas: '1' # one\n+  replicas: 1 # one\n"),
+        "{shown:?}"
+    );
     assert_eq!(
         (shown.status.code(), fs::read_to_string(&path).unwrap().as_str()),
         (Some(1), wrong)
@@ -352,7 +396,7 @@ fn files_are_written_only_when_told_to() {
 
 /// An API server on loopback with three nodes and a worker; `release` is what helm keeps of it.
 /// Gives its address.
-fn server(release: Option<serde_json::Value>, called: &'static str) -> String {
+fn start_api_server(release: Option<serde_json::Value>, called: &'static str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
@@ -366,7 +410,7 @@ fn server(release: Option<serde_json::Value>, called: &'static str) -> String {
             }
             let request = String::from_utf8(request).unwrap();
             let path = request.split(' ').nth(1).unwrap_or_default();
-            let (status, body) = answer(path, release.as_ref(), called);
+            let (status, body) = respond(path, release.as_ref(), called);
             let head = format!(
                 "HTTP/1.1 {status}\r\nContent-Type: application/json\r\nConnection: \
                     close\r\nContent-Length: {}\r\n\r\n",
@@ -378,7 +422,11 @@ fn server(release: Option<serde_json::Value>, called: &'static str) -> String {
     address
 }
 
-fn answer(path: &str, release: Option<&serde_json::Value>, called: &str) -> (&'static str, String) {
+fn respond(
+    path: &str,
+    release: Option<&serde_json::Value>,
+    called: &str,
+) -> (&'static str, String) {
     let kinds = [
         ("/nodes", "NodeList"),
         ("/deployments", "DeploymentList"),
@@ -444,8 +492,8 @@ fn answer(path: &str, release: Option<&serde_json::Value>, called: &str) -> (&'s
 fn the_running_release_and_its_nodes() {
     let values =
         serde_json::json!({"worker": {"podDisruptionBudget": {"enable": true}, "replicas": 3}});
-    let address = server(Some(serde_json::json!({"name": "ours", "config": values})), "");
-    let text = out(&run(&["values", "lint", "--installed", "-s", &address]));
+    let address = start_api_server(Some(serde_json::json!({"name": "ours", "config": values})), "");
+    let text = stdout_of(&run(&["values", "lint", "--installed", "-s", &address]));
     assert!(text.contains("release ours (ai):3:5: worker.podDisruptionBudget.enable"), "{text}");
 
     let counted = run(&[
@@ -463,15 +511,21 @@ fn the_running_release_and_its_nodes() {
     assert_eq!((&document["verdict"], &document["source"]), (&"safe".into(), &"live".into()));
     assert_eq!(document["notAssessed"], serde_json::json!([]));
     assert_eq!(
-        out(&run(&["values", "generate", "-s", &address])),
-        out(&run(&["values", "generate", "--nodes", "3"]))
+        stdout_of(&run(&["values", "generate", "-s", &address])),
+        stdout_of(&run(&["values", "generate", "--nodes", "3"]))
     );
 
     let folder = tempfile::tempdir().unwrap();
     let nowhere = folder.path().join("nowhere.yaml");
     fs::write(&nowhere, "worker: {nodeSelector: {pool: none}}\n").unwrap();
-    let text =
-        out(&run(&["values", "lint", "--cluster", nowhere.to_str().unwrap(), "-s", &address]));
+    let text = stdout_of(&run(&[
+        "values",
+        "lint",
+        "--cluster",
+        nowhere.to_str().unwrap(),
+        "-s",
+        &address,
+    ]));
     assert!(text.contains("no node takes the worker's pods"), "{text}");
 
     let none = run(&[
@@ -479,10 +533,10 @@ fn the_running_release_and_its_nodes() {
         "lint",
         "--installed",
         "-s",
-        &server(Some(serde_json::json!({"config": null})), ""),
+        &start_api_server(Some(serde_json::json!({"config": null})), ""),
     ]);
     assert_eq!(none.status.code(), Some(0), "{none:?}");
-    let forbidden = run(&["values", "lint", "--installed", "-s", &server(None, "")]);
+    let forbidden = run(&["values", "lint", "--installed", "-s", &start_api_server(None, "")]);
     let said = String::from_utf8(forbidden.stderr).unwrap();
     assert_eq!((forbidden.status.code(), forbidden.stdout.len()), (Some(3), 0));
     assert!(
@@ -494,8 +548,8 @@ fn the_running_release_and_its_nodes() {
 
 #[test]
 fn a_worker_outside_the_cluster_is_one() {
-    let address = server(None, "https://127.0.0.1:31443/");
-    let text = out(&run(&[
+    let address = start_api_server(None, "https://127.0.0.1:31443/");
+    let text = stdout_of(&run(&[
         "values",
         "lint",
         "--cluster",

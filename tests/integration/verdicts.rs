@@ -35,11 +35,11 @@ fn deployment(name: &str, nodes: &[&str], spec: &Value) -> Vec<Value> {
     objects
 }
 
-fn plain() -> Value {
+fn plain_spec() -> Value {
     json!({"containers": [{"name": "main", "image": "example"}]})
 }
 
-fn asking(cpu: &str, priority: i64) -> Value {
+fn spec_requesting(cpu: &str, priority: i64) -> Value {
     json!({"priority": priority, "containers": [{"name": "main", "image": "example", "resources": {"requests": {"cpu": cpu}}}]})
 }
 
@@ -57,7 +57,7 @@ fn budget(name: &str, max_unavailable: u32) -> Value {
 }
 
 /// Returns the preflight document for `n1`, in a cluster with the nodes `n1` and `n2`.
-fn drain(objects: Vec<Value>, flags: &[&str]) -> Value {
+fn preflight_n1(objects: Vec<Value>, flags: &[&str]) -> Value {
     let mut items = vec![
         json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app", "labels": {"kubernetes.io/metadata.name": "app"}}}),
         node("n1", "8"),
@@ -79,68 +79,77 @@ fn drain(objects: Vec<Value>, flags: &[&str]) -> Value {
 }
 
 /// Returns the verdict and the outcome for `objects` plus a Deployment with a pod on each node.
-fn two_replicas(mut objects: Vec<Value>) -> (String, String) {
-    objects.extend(deployment("web", &["n1", "n2"], &plain()));
-    told(&drain(objects, &[]))
+fn result_with_two_replicas(mut objects: Vec<Value>) -> (String, String) {
+    objects.extend(deployment("web", &["n1", "n2"], &plain_spec()));
+    verdict_and_outcome(&preflight_n1(objects, &[]))
 }
 
-fn told(document: &Value) -> (String, String) {
+fn verdict_and_outcome(document: &Value) -> (String, String) {
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     (text(&document["verdict"]), text(&document["drain"]["outcome"]))
 }
 
-fn both(verdict: &str, outcome: &str) -> (String, String) {
+fn owned_pair(verdict: &str, outcome: &str) -> (String, String) {
     (verdict.to_owned(), outcome.to_owned())
 }
 
 #[test]
 fn a_plain_drain_is_safe() {
-    assert_eq!(two_replicas(vec![]), both("safe", "finishes"));
+    assert_eq!(result_with_two_replicas(vec![]), owned_pair("safe", "finishes"));
     assert_eq!(
-        two_replicas(vec![dead_webhook("apps", "deployments", "*")]),
-        both("safe", "finishes")
+        result_with_two_replicas(vec![dead_webhook("apps", "deployments", "*")]),
+        owned_pair("safe", "finishes")
     );
 }
 
 #[test]
 fn dead_webhook_on_pod_deletion_or_status_hangs_the_drain() {
-    assert_eq!(two_replicas(vec![dead_webhook("", "pods", "DELETE")]), both("unsafe", "hangs"));
     assert_eq!(
-        two_replicas(vec![dead_webhook("", "pods/status", "UPDATE")]),
-        both("unsafe", "hangs")
+        result_with_two_replicas(vec![dead_webhook("", "pods", "DELETE")]),
+        owned_pair("unsafe", "hangs")
     );
-    assert_eq!(two_replicas(vec![dead_webhook("", "pods/*", "UPDATE")]), both("unsafe", "hangs"));
+    assert_eq!(
+        result_with_two_replicas(vec![dead_webhook("", "pods/status", "UPDATE")]),
+        owned_pair("unsafe", "hangs")
+    );
+    assert_eq!(
+        result_with_two_replicas(vec![dead_webhook("", "pods/*", "UPDATE")]),
+        owned_pair("unsafe", "hangs")
+    );
     // The API server removes a finished pod by itself.
     let mut objects = vec![dead_webhook("", "pods/status", "UPDATE")];
-    objects.extend(deployment("web", &["n1"], &plain()));
+    objects.extend(deployment("web", &["n1"], &plain_spec()));
     objects[3]["status"]["phase"] = json!("Succeeded");
-    assert_eq!(drain(objects, &[])["drain"]["outcome"], "finishes");
+    assert_eq!(preflight_n1(objects, &[])["drain"]["outcome"], "finishes");
 }
 
 #[test]
 fn dead_webhook_on_bindings_blocks_replacements() {
     assert_eq!(
-        two_replicas(vec![dead_webhook("", "pods/binding", "CREATE")]),
-        both("at-risk", "finishes")
+        result_with_two_replicas(vec![dead_webhook("", "pods/binding", "CREATE")]),
+        owned_pair("at-risk", "finishes")
     );
     let mut objects = vec![dead_webhook("", "pods/binding", "CREATE")];
-    objects.extend(deployment("web", &["n1"], &plain()));
-    assert_eq!(told(&drain(objects, &[])), both("unsafe", "finishes"));
+    objects.extend(deployment("web", &["n1"], &plain_spec()));
+    assert_eq!(verdict_and_outcome(&preflight_n1(objects, &[])), owned_pair("unsafe", "finishes"));
 }
 
 #[test]
 fn dead_webhook_on_pdb_status_fails_the_drain() {
     let dead = || dead_webhook("policy", "poddisruptionbudgets/status", "UPDATE");
-    assert_eq!(two_replicas(vec![dead(), budget("web", 1)]), both("unsafe", "fails"));
-    assert_eq!(two_replicas(vec![dead()]), both("safe", "finishes"));
+    assert_eq!(
+        result_with_two_replicas(vec![dead(), budget("web", 1)]),
+        owned_pair("unsafe", "fails")
+    );
+    assert_eq!(result_with_two_replicas(vec![dead()]), owned_pair("safe", "finishes"));
 }
 
 #[test]
 fn dead_webhook_on_nodes_prevents_the_cordon() {
     let mut objects = vec![dead_webhook("", "nodes", "UPDATE")];
-    objects.extend(deployment("web", &["n1", "n2"], &plain()));
-    let document = drain(objects.clone(), &[]);
-    assert_eq!(told(&document), both("at-risk", "finishes"));
+    objects.extend(deployment("web", &["n1", "n2"], &plain_spec()));
+    let document = preflight_n1(objects.clone(), &[]);
+    assert_eq!(verdict_and_outcome(&document), owned_pair("at-risk", "finishes"));
     assert!(document.to_string().contains("n1 is not cordoned"), "{document}");
     // In the worst case, the replacement is scheduled on the drained node again.
     assert_eq!(document["evictions"][0]["replacement"]["nodes"], json!(["n1"]));
@@ -149,14 +158,14 @@ fn dead_webhook_on_nodes_prevents_the_cordon() {
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}, "spec": {"unschedulable": true},
         "status": {"conditions": [{"type": "Ready", "status": "True"}]}}),
     );
-    assert_eq!(drain(objects, &[])["verdict"], "safe");
+    assert_eq!(preflight_n1(objects, &[])["verdict"], "safe");
 }
 
 #[test]
 fn replacement_with_node_name_returns_to_the_drained_node() {
-    let mut spec = plain();
+    let mut spec = plain_spec();
     spec["nodeName"] = json!("n1");
-    let document = drain(deployment("web", &["n1"], &spec), &[]);
+    let document = preflight_n1(deployment("web", &["n1"], &spec), &[]);
     assert_eq!(document["evictions"][0]["replacement"]["nodes"], json!(["n1"]));
     assert!(document.to_string().contains("replacement-returns"), "{document}");
 }
@@ -164,57 +173,61 @@ fn replacement_with_node_name_returns_to_the_drained_node() {
 #[test]
 fn replacement_that_preempts_another_workload_is_unsafe() {
     let cluster = |low: i64| {
-        let mut objects = deployment("web", &["n1", "n2"], &asking("1", 1000));
-        objects.extend(deployment("low", &["n2"], &asking("1", low)));
+        let mut objects = deployment("web", &["n1", "n2"], &spec_requesting("1", 1000));
+        objects.extend(deployment("low", &["n2"], &spec_requesting("1", low)));
         objects
     };
-    let document = drain(cluster(0), &[]);
+    let document = preflight_n1(cluster(0), &[]);
     assert_eq!(document["verdict"], "unsafe");
     assert!(document.to_string().contains("replacement-preempts"), "{document}");
-    assert_eq!(drain(cluster(1000), &[])["verdict"], "at-risk");
+    assert_eq!(preflight_n1(cluster(1000), &[])["verdict"], "at-risk");
     let mut never = cluster(0);
     never[2]["spec"]["preemptionPolicy"] = json!("Never");
-    assert_eq!(drain(never, &[])["verdict"], "at-risk");
+    assert_eq!(preflight_n1(never, &[])["verdict"], "at-risk");
 }
 
 #[test]
 fn timeout_that_may_expire_before_the_last_eviction_is_at_risk() {
-    let mut objects = deployment("web", &["n1", "n1", "n2"], &plain());
+    let mut objects = deployment("web", &["n1", "n1", "n2"], &plain_spec());
     objects.push(budget("web", 1));
-    let timeout = |text: &str| told(&drain(objects.clone(), &["--timeout", text]));
-    assert_eq!(timeout("0s"), both("safe", "finishes"));
-    assert_eq!(timeout("4s"), both("at-risk", "fails"));
-    assert_eq!(timeout("5s"), both("at-risk", "fails"));
+    let timeout =
+        |text: &str| verdict_and_outcome(&preflight_n1(objects.clone(), &["--timeout", text]));
+    assert_eq!(timeout("0s"), owned_pair("safe", "finishes"));
+    assert_eq!(timeout("4s"), owned_pair("at-risk", "fails"));
+    assert_eq!(timeout("5s"), owned_pair("at-risk", "fails"));
     // A pod may take its grace period of 30 seconds to end.
-    assert_eq!(timeout("30s"), both("at-risk", "fails"));
-    assert_eq!(timeout("36s"), both("safe", "finishes"));
+    assert_eq!(timeout("30s"), owned_pair("at-risk", "fails"));
+    assert_eq!(timeout("36s"), owned_pair("safe", "finishes"));
 }
 
 #[test]
 fn fix_for_a_non_gpustack_workload_does_not_mention_helm_values() {
-    let mut objects = deployment("web", &["n1"], &plain());
+    let mut objects = deployment("web", &["n1"], &plain_spec());
     objects.push(budget("web", 0));
-    assert!(!drain(objects, &[]).to_string().contains("in your Helm values"));
+    assert!(!preflight_n1(objects, &[]).to_string().contains("in your Helm values"));
 }
 
 #[test]
 fn replacement_on_a_not_ready_node_hangs_the_drain() {
-    let mut spec = plain();
+    let mut spec = plain_spec();
     spec["tolerations"] = json!([{"key": "node.kubernetes.io/not-ready", "operator": "Exists"}]);
     let mut objects = deployment("web", &["n1", "n1"], &spec);
     objects.push(budget("web", 1));
-    assert_eq!(told(&drain(objects.clone(), &[])), both("safe", "finishes"));
+    assert_eq!(
+        verdict_and_outcome(&preflight_n1(objects.clone(), &[])),
+        owned_pair("safe", "finishes")
+    );
     // No kubelet starts the replacement there, so the PDB never allows another eviction.
     objects.push(json!({"apiVersion": "v1", "kind": "Node",
         "metadata": {"name": "n2", "labels": {"kubernetes.io/hostname": "n2"}},
         "spec": {"taints": [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}]},
         "status": {"allocatable": {"cpu": "2", "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "Unknown"}]}}));
-    assert_eq!(told(&drain(objects, &[])), both("unsafe", "hangs"));
+    assert_eq!(verdict_and_outcome(&preflight_n1(objects, &[])), owned_pair("unsafe", "hangs"));
 }
 
 #[test]
 fn kueue_on_a_not_ready_node_removes_no_finalizers() {
-    let mut objects = deployment("kueue", &["n2"], &plain());
+    let mut objects = deployment("kueue", &["n2"], &plain_spec());
     for object in &mut objects {
         let labels =
             json!({"app.kubernetes.io/name": "kueue", "control-plane": "controller-manager"});
@@ -222,12 +235,12 @@ fn kueue_on_a_not_ready_node_removes_no_finalizers() {
             object["metadata"]["labels"] = labels;
         }
     }
-    let mut queued = deployment("web", &["n1"], &plain());
+    let mut queued = deployment("web", &["n1"], &plain_spec());
     queued[2]["metadata"]["finalizers"] = json!(["kueue.x-k8s.io/managed"]);
     objects.extend(queued);
-    assert_eq!(drain(objects.clone(), &[])["drain"]["outcome"], "finishes");
+    assert_eq!(preflight_n1(objects.clone(), &[])["drain"]["outcome"], "finishes");
     let mut silent = node("n2", "2");
     silent["status"]["conditions"][0]["status"] = json!("Unknown");
     objects.push(silent);
-    assert_eq!(drain(objects, &[])["drain"]["outcome"], "hangs");
+    assert_eq!(preflight_n1(objects, &[])["drain"]["outcome"], "hangs");
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 
 use crate::support::style;
 
-fn help(words: &[&str]) -> String {
+fn help_text(words: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     String::from_utf8(
         command.args(words).arg("--help").env("COLUMNS", "100").output().unwrap().stdout,
@@ -17,7 +17,7 @@ fn help(words: &[&str]) -> String {
 
 #[test]
 fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
-    let root = gpustack_ha::cli::help::command();
+    let root = gpustack_ha::cli::help::build_command();
     let mut all = vec![Vec::new()];
     for command in root.get_subcommands() {
         all.push(vec![command.get_name()]);
@@ -26,7 +26,7 @@ fn each_help_starts_with_two_examples_and_fits_on_one_screen() {
         );
     }
     for words in all {
-        let text = help(&words);
+        let text = help_text(&words);
         let lines: Vec<&str> = text.lines().collect();
         assert!(lines.len() <= 40, "{text}");
         assert_eq!((lines[2], lines[5]), ("Examples:", ""), "{text}");
@@ -46,7 +46,7 @@ fn docs_and_explanations_use_kubernetes_terms() {
     for file in files.filter(|file| file.extension().is_some_and(|ending| ending == "md")) {
         // Skip inline code, which holds the names of tests and fields.
         let text = fs::read_to_string(&file).unwrap();
-        let words = style::avoided(
+        let words = style::banned_words_in(
             &Vec::from_iter(text.lines().flat_map(|line| line.split('`').step_by(2))).join(" "),
         );
         wrong.extend(words.iter().map(|word| format!("{}: {word}", file.display())));
@@ -54,7 +54,7 @@ fn docs_and_explanations_use_kubernetes_terms() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-fn recorded() -> impl Iterator<Item = String> {
+fn recording_paths() -> impl Iterator<Item = String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/clusters/recorded");
     let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let mut files: Vec<_> = files.filter(|file| file.extension().unwrap() == "yaml").collect();
@@ -63,7 +63,7 @@ fn recorded() -> impl Iterator<Item = String> {
 }
 
 /// Returns the kubectl commands that `verify` suggests, without changes to Helm values.
-fn advised(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
+fn suggested_commands(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["verify", "-o", "json", "-f", file, "--complete"])
         .args(with.iter().flat_map(|command| ["--with", command]))
@@ -85,13 +85,14 @@ fn advised(file: &str, with: &BTreeSet<String>) -> BTreeSet<String> {
 #[test]
 fn following_verify_advice_causes_no_new_advice() {
     let (mut wrong, mut tried) = (Vec::new(), 0);
-    for file in recorded() {
-        let first = advised(&file, &BTreeSet::new());
+    for file in recording_paths() {
+        let first = suggested_commands(&file, &BTreeSet::new());
         if first.is_empty() {
             continue;
         }
         tried += 1;
-        let mut left: Vec<String> = advised(&file, &first).difference(&first).cloned().collect();
+        let mut left: Vec<String> =
+            suggested_commands(&file, &first).difference(&first).cloned().collect();
         // A PDB is suggested only once there are several replicas, so it may follow a scale-up.
         if first.iter().any(|command| command.starts_with("kubectl scale ")) {
             left.retain(|command| !command.starts_with("kubectl create poddisruptionbudget "));

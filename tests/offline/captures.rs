@@ -9,8 +9,8 @@ use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
-use crate::ask::{Formats, Input};
-use crate::{is, kind_of, recordings};
+use crate::runner::{Formats, Input};
+use crate::{is_kind, kind_of, recordings};
 
 /// A capture: its name, its kinds, and how many of a hundred recordings must be answered from it.
 type Capture = (&'static str, fn(Kind) -> bool, usize);
@@ -26,7 +26,7 @@ const CAPTURES: [Capture; 3] = [
         },
         80,
     ),
-    (EVERY_KIND, |kind| !kind.optional(), 95),
+    (EVERY_KIND, |kind| !kind.is_optional(), 95),
     (
         "all,nodes,pdb",
         |kind| {
@@ -51,12 +51,12 @@ const CAPTURES: [Capture; 3] = [
 
 pub fn trials() -> Vec<Trial> {
     let trial = |capture: Capture| {
-        Trial::test(format!("captured/{}", capture.0), move || answered(capture))
+        Trial::test(format!("captured/{}", capture.0), move || check_answer_rate(capture))
     };
     CAPTURES.into_iter().map(trial).collect()
 }
 
-fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
+fn check_answer_rate((name, kept, wanted): Capture) -> Result<(), Failed> {
     let (mut all, mut answered, mut problems) = (0, 0, Vec::new());
     for file in recordings::all() {
         let (recording, state) = (file.load(), &file.name);
@@ -65,10 +65,10 @@ fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
         let mut arguments = recording.arguments();
         if name == EVERY_KIND {
             arguments.push("--complete".to_owned());
-        } else if !objects.iter().any(|object| is(object, Kind::PodDisruptionBudget)) {
+        } else if !objects.iter().any(|object| is_kind(object, Kind::PodDisruptionBudget)) {
             continue;
         }
-        let answer = Input::new(objects).ask(&arguments, Formats::Json)?;
+        let answer = Input::new(objects).run_in_process(&arguments, Formats::Json)?;
         let (found, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
         all += 1;
         answered += usize::from(!["unknown", "none"].contains(&found));
@@ -83,5 +83,5 @@ fn answered((name, kept, wanted): Capture) -> Result<(), Failed> {
     if answered * 100 < all * wanted {
         problems.push(format!("{answered} of {all} answered, and {wanted} % should be"));
     }
-    crate::finish(problems)
+    crate::fail_on_problems(problems)
 }

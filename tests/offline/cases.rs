@@ -9,8 +9,8 @@ use libtest_mimic::{Failed, Trial};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::ask::{Formats, Input};
-use crate::{each, finish, name_of, withheld, wording};
+use crate::runner::{Formats, Input};
+use crate::{each, fail_on_problems, name_of, withheld, wording};
 
 /// The first YAML document of a file, which describes the cluster and its cases.
 #[derive(Deserialize)]
@@ -23,7 +23,7 @@ struct Cluster {
     namespaces: Vec<String>,
     /// Deployments to generate, by `namespace/name`.
     #[serde(default)]
-    run: BTreeMap<String, Run>,
+    run: BTreeMap<String, RunningDeployment>,
     /// Flags for the comparison with `--each`. A cluster with several installations must name one.
     #[serde(default)]
     each_flags: Vec<String>,
@@ -34,7 +34,7 @@ struct Cluster {
 /// A Deployment with its ReplicaSet and Ready pods.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct Run {
+struct RunningDeployment {
     /// Node of each pod.
     on: Vec<String>,
     /// Labels besides `app: NAME`.
@@ -106,7 +106,7 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let (name, input) = (name_of(file), Arc::new(Input::new(objects)));
     let shared = Arc::clone(&input);
     let flags = [vec!["--force".to_owned()], cluster.each_flags].concat();
-    let each = move || each::check(&flags, &shared);
+    let each = move || each::compare_with_single_preflights(&flags, &shared);
     let mut trials = vec![Trial::test(format!("each/{name}"), each)];
     for (title, case) in cluster.cases {
         let input = Arc::clone(&input);
@@ -142,7 +142,7 @@ fn node(name: &str) -> Value {
            "status": {"allocatable": {"cpu": "16", "memory": "64Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-impl Run {
+impl RunningDeployment {
     fn objects(&self, namespace: &str, name: &str) -> Vec<Value> {
         let mut labels = self.labels.clone();
         labels.entry("app").or_insert_with(|| json!(name));
@@ -189,7 +189,7 @@ fn merge(into: &mut Value, from: &Value) {
 
 impl Case {
     /// Rejects a case that would also pass for the wrong reason.
-    fn names_its_cause(&self) -> Result<(), Failed> {
+    fn require_named_cause(&self) -> Result<(), Failed> {
         let unexplained =
             self.findings.is_empty() && self.not_assessed.is_empty() && self.document.is_empty();
         match self.verdict.as_deref() {
@@ -203,7 +203,7 @@ impl Case {
     }
 
     fn check(&self, input: &Input) -> Result<(), Failed> {
-        self.names_its_cause()?;
+        self.require_named_cause()?;
         let mut arguments = self.ask.clone();
         let partial;
         let input = if self.without.is_empty() {
@@ -216,13 +216,13 @@ impl Case {
                 .filter(|kind| self.without.iter().any(|name| name == kind.info().kind))
                 .collect();
             assert_eq!(kinds.len(), self.without.len(), "known kinds");
-            partial = withheld::without(&input.objects, &kinds);
+            partial = withheld::without_kinds(&input.objects, &kinds);
             &partial
         };
         // Only the binary lets a test capture standard error.
         let answer = match self.says.is_empty() {
-            true => input.ask(&arguments, Formats::JsonAndText)?,
-            false => input.ask_binary(&arguments, Formats::JsonAndText)?,
+            true => input.run_in_process(&arguments, Formats::JsonAndText)?,
+            false => input.run_through_binary(&arguments, Formats::JsonAndText)?,
         };
         let mut problems = Vec::new();
         let mut same = |what: &str, stated: &Value, found: &Value| {
@@ -281,7 +281,7 @@ impl Case {
             }
         }
         if answer.document.is_some() {
-            problems.extend(wording::problems(document, &answer.page, &input.objects));
+            problems.extend(wording::wording_problems(document, &answer.page, &input.objects));
         }
         if !answer.errors.contains(&self.says) {
             problems.push(format!("{:?} is not said but {:?}", self.says, answer.errors));
@@ -289,6 +289,6 @@ impl Case {
         if !problems.is_empty() && std::env::var_os("VERBOSE").is_some() {
             problems.push(format!("{document:#}"));
         }
-        finish(problems)
+        fail_on_problems(problems)
     }
 }

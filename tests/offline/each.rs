@@ -6,17 +6,17 @@ use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::Failed;
 use serde_json::{Value, json};
 
-use crate::ask::{Formats, Input};
-use crate::{exit_of, finish, is};
+use crate::runner::{Formats, Input};
+use crate::{default_exit_code, fail_on_problems, is_kind};
 
 /// `--each` must report for every node what a preflight of that node alone reports, worst first.
-pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
+pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result<(), Failed> {
     let complete = |first: &str| {
         let arguments = [&[first.to_owned()], flags, &["--complete".to_owned()]].concat();
-        input.ask(&arguments, Formats::Json)
+        input.run_in_process(&arguments, Formats::Json)
     };
     let answer = complete("--each")?;
-    let document = answer.required()?;
+    let document = answer.require_document()?;
     let rows = document["nodes"].as_array().expect("rows");
     let names: Vec<&str> = rows.iter().filter_map(|row| row["node"].as_str()).collect();
     let mut problems = Vec::new();
@@ -27,10 +27,10 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
     {
         problems.push(format!("not the worst first: {document}"));
     }
-    if answer.exit != exit_of(document["verdict"].as_str().unwrap_or_default()) {
+    if answer.exit != default_exit_code(document["verdict"].as_str().unwrap_or_default()) {
         problems.push(format!("exit {}", answer.exit));
     }
-    let nodes = input.objects.iter().filter(|object| is(object, Kind::Node));
+    let nodes = input.objects.iter().filter(|object| is_kind(object, Kind::Node));
     let all: BTreeSet<&str> = nodes.filter_map(|node| node["metadata"]["name"].as_str()).collect();
     if names.len() != all.len() {
         problems.push(format!("{} rows for {} nodes", names.len(), all.len()));
@@ -38,7 +38,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
     let (mut findings, mut gaps) = (Vec::new(), Vec::new());
     for (row, name) in rows.iter().zip(&names) {
         let alone = complete(name)?;
-        let alone = alone.required()?;
+        let alone = alone.require_document()?;
         let count = |field: &str, values: &[&str]| {
             let evictions = alone["evictions"].as_array().into_iter().flatten();
             evictions.filter(|row| values.iter().any(|value| row[field] == *value)).count()
@@ -128,7 +128,7 @@ pub fn check(flags: &[String], input: &Input) -> Result<(), Failed> {
     if sorted(document["notAssessed"].as_array().expect("gaps")) != gaps {
         problems.push("what was not assessed is other".to_owned());
     }
-    finish(problems)
+    fail_on_problems(problems)
 }
 
 /// Returns whether a finding only costs replicas of a workload that keeps a Ready pod.

@@ -5,8 +5,8 @@ use gpustack_ha::cluster::snapshot::Snapshot;
 use gpustack_ha::kubernetes::scheduling::{Occupant, Placement};
 use serde_json::Value;
 
-use crate::ask::Input;
 use crate::observed::{Fate, Reality};
+use crate::runner::Input;
 
 /// Returns a problem for each node whose real load is outside of the predicted range.
 pub fn outside_their_range(document: &Value, reality: &Reality, input: &Input) -> Vec<String> {
@@ -16,7 +16,7 @@ pub fn outside_their_range(document: &Value, reality: &Reality, input: &Input) -
     };
     let mut problems = Vec::new();
     for load in loads {
-        let node = after.index(load["node"].as_str().expect("a name")).expect("a known node");
+        let node = after.node_id(load["node"].as_str().expect("a name")).expect("a known node");
         let (used, all) = after.node(node).usage(load["resource"].as_str().expect("a resource"));
         let real = (used * 100).checked_div(all).unwrap_or(0);
         let [least, most] =
@@ -36,13 +36,13 @@ pub fn outside_their_range(document: &Value, reality: &Reality, input: &Input) -
 fn replay<'a>(snapshot: &'a Snapshot, reality: &Reality) -> Option<Placement<'a>> {
     let mut placement = Placement::new(snapshot);
     for pod in reality.pods.iter().filter(|pod| pod.fate == Fate::Gone) {
-        placement.remove(placement.index(&pod.node)?, &pod.namespace, &pod.name);
+        placement.remove(placement.node_id(&pod.node)?, &pod.namespace, &pod.name);
     }
     for (workload, new) in &reality.replacements {
         let old = reality.pods.iter().find(|pod| pod.workload == *workload)?;
         let old: &Pod = snapshot.pods.find(&old.namespace, &old.name)?;
         for node in new.landed.iter().chain(&new.never_ready).chain(&new.crash_looping) {
-            placement.bind(placement.index(node)?, Occupant::of(old));
+            placement.bind(placement.node_id(node)?, Occupant::from_pod(old));
         }
     }
     Some(placement)

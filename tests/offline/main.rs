@@ -2,7 +2,6 @@
 //! hand-written states (`clusters/*.yaml`). `tests/README.md` describes how to write one.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
-mod ask;
 mod captures;
 mod cases;
 #[path = "../control_plane/compare.rs"]
@@ -13,6 +12,7 @@ mod loads;
 #[path = "../control_plane/observed.rs"]
 mod observed;
 mod recordings;
+mod runner;
 #[path = "../support/sample.rs"]
 mod sample;
 #[allow(dead_code, reason = "other tests use the rest")]
@@ -68,7 +68,7 @@ fn system_classes() -> [Value; 2] {
 }
 
 /// Returns the exit code for a verdict when `--fail-on` is not given.
-fn exit_of(verdict: &str) -> i32 {
+fn default_exit_code(verdict: &str) -> i32 {
     match verdict {
         "safe" => 0,
         "at-risk" | "unsafe" => 1,
@@ -76,7 +76,7 @@ fn exit_of(verdict: &str) -> i32 {
     }
 }
 
-fn finish(problems: Vec<String>) -> Result<(), Failed> {
+fn fail_on_problems(problems: Vec<String>) -> Result<(), Failed> {
     match problems.is_empty() {
         true => Ok(()),
         false => Err(problems.join("\n").into()),
@@ -85,9 +85,9 @@ fn finish(problems: Vec<String>) -> Result<(), Failed> {
 
 fn kind_of(object: &Value) -> Option<Kind> {
     let version = object["apiVersion"].as_str().unwrap_or_default();
-    Kind::of(version, object["kind"].as_str().unwrap_or_default())
+    Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default())
 }
 
-fn is(object: &Value, kind: Kind) -> bool {
+fn is_kind(object: &Value, kind: Kind) -> bool {
     object["kind"] == kind.info().kind && kind_of(object) == Some(kind)
 }

@@ -8,26 +8,29 @@ use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
 use serde_json::Value;
 
-use crate::ask::{Formats, Input};
 use crate::observed::Reality;
+use crate::runner::{Formats, Input};
 use crate::state::{Drain, State, Step};
-use crate::{compare, each, exit_of, finish, is, name_of, system_classes, wording, yaml_files};
+use crate::{
+    compare, default_exit_code, each, fail_on_problems, is_kind, name_of, system_classes, wording,
+    yaml_files,
+};
 
 /// One in this many recordings is compared with `--each` and with the in-process answer.
-const SAMPLE: u32 = 4;
+const SAMPLE_RATIO: u32 = 4;
 
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
     for file in all() {
         let name = &file.name;
-        trials.push(Trial::test(format!("recorded/{name}"), || matches_reality(file)));
-        trials.push(Trial::test(format!("wording/{name}"), || reads_well(file.load())));
-        if file.in_sample(SAMPLE) {
+        trials.push(Trial::test(format!("recorded/{name}"), || check_against_reality(file)));
+        trials.push(Trial::test(format!("wording/{name}"), || check_wording(file.load())));
+        if file.in_sample(SAMPLE_RATIO) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();
                 let mut flags = recording.arguments();
                 flags.retain(|word| word.starts_with("--"));
-                each::check(&flags, &recording.input)
+                each::compare_with_single_preflights(&flags, &recording.input)
             }));
         }
     }
@@ -50,7 +53,7 @@ pub fn all() -> &'static [RecordingFile] {
     &FILES
 }
 
-pub fn named(name: &str) -> &'static RecordingFile {
+pub fn find_by_name(name: &str) -> &'static RecordingFile {
     let file = all().iter().find(|file| file.name == name);
     file.unwrap_or_else(|| panic!("there is no recording named {name}"))
 }
@@ -63,7 +66,7 @@ impl RecordingFile {
     /// Returns whether this recording is in a sample of one in `ratio`. That depends only on its
     /// name, so a new recording does not change which others are tested. `ALL=1` selects all.
     pub fn in_sample(&self, ratio: u32) -> bool {
-        crate::sample::contains(&self.name, ratio) || crate::sample::exhaustive()
+        crate::sample::contains(&self.name, ratio) || crate::sample::is_exhaustive()
     }
 }
 
@@ -78,7 +81,7 @@ impl Recording {
         let text = fs::read_to_string(file).expect("the recording");
         let list: Value = serde_saphyr::from_str(&text).expect("YAML");
         let mut objects = list["items"].as_array().expect("a list").clone();
-        if !objects.iter().any(|object| is(object, Kind::PriorityClass)) {
+        if !objects.iter().any(|object| is_kind(object, Kind::PriorityClass)) {
             objects.extend(system_classes());
         }
         let states = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane/states");
@@ -108,42 +111,46 @@ impl Recording {
 }
 
 /// The binary's answer must match the real drain, the state's `expect`, and the in-process answer.
-fn matches_reality(file: &RecordingFile) -> Result<(), Failed> {
+fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     let reality = fs::read_to_string(file.path.with_extension("reality.json"))?;
     let reality: Reality = serde_json::from_str(&reality)?;
     let recording = file.load();
     let (arguments, expect) = (recording.complete_arguments(), &recording.state.expect);
-    let formats = if file.in_sample(SAMPLE) { Formats::JsonAndText } else { Formats::Json };
-    let answer = recording.input.ask_binary(&arguments, formats)?;
-    let document = answer.required()?;
-    let mut problems = compare::happened(expect, &reality);
-    problems.extend(compare::expected(expect, document));
+    let formats = if file.in_sample(SAMPLE_RATIO) { Formats::JsonAndText } else { Formats::Json };
+    let answer = recording.input.run_through_binary(&arguments, formats)?;
+    let document = answer.require_document()?;
+    let mut problems = compare::check_reality(expect, &reality);
+    problems.extend(compare::check_expectations(expect, document));
     problems.extend(compare::compare(document, &reality));
     problems.extend(crate::loads::outside_their_range(document, &reality, &recording.input));
-    if answer.exit != exit_of(&expect.verdict) {
+    if answer.exit != default_exit_code(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }
-    if file.in_sample(SAMPLE) {
-        let inner = recording.input.ask(&arguments, formats)?;
+    if file.in_sample(SAMPLE_RATIO) {
+        let inner = recording.input.run_in_process(&arguments, formats)?;
         if (inner.exit, &inner.document, &inner.page)
             != (answer.exit, &answer.document, &answer.page)
         {
             problems.push(format!("the binary: {answer:?}\nin-process: {inner:?}"));
         }
     }
-    finish(problems)
+    fail_on_problems(problems)
 }
 
 /// The text of each command must agree with its document.
-fn reads_well(recording: &Recording) -> Result<(), Failed> {
+fn check_wording(recording: &Recording) -> Result<(), Failed> {
     let others = ["--each", "drain-plan", "verify", "placement -A", "pdb -A", "leases -A"];
     let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
     let mut problems = Vec::new();
     for mut arguments in std::iter::once(recording.arguments()).chain(others) {
         arguments.push("--complete".to_owned());
-        let answer = recording.input.ask(&arguments, Formats::JsonAndText)?;
-        let found = wording::problems(answer.required()?, &answer.page, &recording.input.objects);
+        let answer = recording.input.run_in_process(&arguments, Formats::JsonAndText)?;
+        let found = wording::wording_problems(
+            answer.require_document()?,
+            &answer.page,
+            &recording.input.objects,
+        );
         problems.extend(found.iter().map(|problem| format!("{}: {problem}", arguments[0])));
     }
-    finish(problems)
+    fail_on_problems(problems)
 }

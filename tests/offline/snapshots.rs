@@ -42,7 +42,7 @@ const RECORDINGS: &[&str] = &[
 /// A name, the value of `-o`, and the width of the terminal. A pipe has no width.
 type Layout = (&'static str, &'static str, Option<usize>);
 
-const USUAL: Layout = ("100", "table", Some(100));
+const DEFAULT_LAYOUT: Layout = ("100", "table", Some(100));
 
 const OTHER_LAYOUTS: [Layout; 6] = [
     ("60", "table", Some(60)),
@@ -57,17 +57,17 @@ const OTHER_LAYOUTS: [Layout; 6] = [
 const IN_EVERY_LAYOUT: &[&str] = &["creation-policy", "two-replicas-budgets"];
 
 pub fn trials() -> Vec<Trial> {
-    let usual = RECORDINGS.iter().map(|name| (*name, USUAL));
+    let usual = RECORDINGS.iter().map(|name| (*name, DEFAULT_LAYOUT));
     let others =
         IN_EVERY_LAYOUT.iter().flat_map(|name| OTHER_LAYOUTS.map(|layout| (*name, layout)));
     let trial = |(name, layout): (&'static str, Layout)| {
-        Trial::test(format!("snapshot/{name}-{}", layout.0), move || check(name, layout))
+        Trial::test(format!("snapshot/{name}-{}", layout.0), move || check_snapshot(name, layout))
     };
     usual.chain(others).map(trial).collect()
 }
 
-fn check(name: &str, (layout, format, columns): Layout) -> Result<(), Failed> {
-    let recording = recordings::named(name).load();
+fn check_snapshot(name: &str, (layout, format, columns): Layout) -> Result<(), Failed> {
+    let recording = recordings::find_by_name(name).load();
     let output = recording.input.run_binary(&recording.complete_arguments(), format, columns)?;
     let printed = String::from_utf8(output.stdout)?;
     if printed.is_empty() {

@@ -7,30 +7,31 @@ use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
 
-use crate::ask::{Answer, Formats, Input};
 use crate::recordings::{self, Recording};
-use crate::{exit_of, finish, is};
+use crate::runner::{CommandResult, Formats, Input};
+use crate::{default_exit_code, fail_on_problems, is_kind};
 
 /// Each kind is withheld from one in this many recordings.
-const SAMPLE: u32 = 16;
+const SAMPLE_RATIO: u32 = 16;
 
 /// The files in `examples/` that hold a cluster.
 const EXAMPLES: &[&str] = &["high-availability", "two-kueue-replicas"];
 
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
-    for file in recordings::all().iter().filter(|file| file.in_sample(SAMPLE)) {
+    for file in recordings::all().iter().filter(|file| file.in_sample(SAMPLE_RATIO)) {
         let name = format!("withheld/{}", file.name);
-        trials.push(Trial::test(name, move || withheld(file.load(), &singles())));
+        trials.push(Trial::test(name, move || check_withheld_kinds(file.load(), &single_kinds())));
     }
-    for name in PAIRS.iter().filter(|_| crate::sample::exhaustive()) {
-        let test = move || withheld(recordings::named(name).load(), &all_pairs());
+    for name in PAIRWISE_STATES.iter().filter(|_| crate::sample::is_exhaustive()) {
+        let test =
+            move || check_withheld_kinds(recordings::find_by_name(name).load(), &all_pairs());
         trials.push(Trial::test(format!("withheld-pairs/{name}"), test));
     }
     for name in EXAMPLES {
         for view in VIEWS {
             let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("examples/{name}.yaml"));
-            let test = move || withheld_from(view, &file);
+            let test = move || check_view_without_kinds(view, &file);
             trials.push(Trial::test(format!("withheld-{view}/{name}"), test));
         }
     }
@@ -38,9 +39,10 @@ pub fn trials() -> Vec<Trial> {
 }
 
 /// States of which every two kinds are withheld together.
-const PAIRS: &[&str] = &["finalizers-two-replicas", "spread-first-drain", "webhook-placeable"];
+const PAIRWISE_STATES: &[&str] =
+    &["finalizers-two-replicas", "spread-first-drain", "webhook-placeable"];
 
-fn singles() -> Vec<Vec<Kind>> {
+fn single_kinds() -> Vec<Vec<Kind>> {
     std::iter::once(Vec::new()).chain(Kind::ALL.iter().map(|kind| vec![*kind])).collect()
 }
 
@@ -54,14 +56,14 @@ fn all_pairs() -> Vec<Vec<Kind>> {
 
 /// The objects without those of some kinds; of every other kind that is absent a typed list says
 /// that there are none.
-pub fn without(objects: &[Value], kinds: &[Kind]) -> Input {
+pub fn without_kinds(objects: &[Value], kinds: &[Kind]) -> Input {
     let mut left: Vec<Value> = objects
         .iter()
-        .filter(|object| !kinds.iter().any(|kind| is(object, *kind)))
+        .filter(|object| !kinds.iter().any(|kind| is_kind(object, *kind)))
         .cloned()
         .collect();
     for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
-        if !left.iter().any(|object| is(object, *kind)) {
+        if !left.iter().any(|object| is_kind(object, *kind)) {
             let info = kind.info();
             let version = match info.group {
                 "" => info.version.to_owned(),
@@ -76,7 +78,7 @@ pub fn without(objects: &[Value], kinds: &[Kind]) -> Input {
 }
 
 /// Whether the answer says that it supposes something of a kind.
-pub fn assumed(answer: &Answer, kind: Kind) -> bool {
+pub fn reports_assumption(answer: &CommandResult, kind: Kind) -> bool {
     let assumed = answer.document.iter().flat_map(|document| document["assumed"].as_array());
     let names =
         |entry: &Value| entry["why"].as_str().is_some_and(|why| why.contains(kind.info().plural));
@@ -85,14 +87,15 @@ pub fn assumed(answer: &Answer, kind: Kind) -> bool {
 
 /// Without kinds that a file lacks the verdict is the same, or unknown and it says which kind is
 /// missing, or it says what it supposes instead.
-fn withheld(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
-    let full = recording.input.ask(&recording.complete_arguments(), Formats::Json)?;
-    full.required()?;
+fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
+    let full = recording.input.run_in_process(&recording.complete_arguments(), Formats::Json)?;
+    full.require_document()?;
     let full = full.verdict();
     let arguments = recording.arguments();
     let mut problems = Vec::new();
     for kinds in sets {
-        let answer = without(&recording.input.objects, kinds).ask(&arguments, Formats::Json)?;
+        let answer = without_kinds(&recording.input.objects, kinds)
+            .run_in_process(&arguments, Formats::Json)?;
         let names: Vec<&str> = kinds.iter().map(|kind| kind.info().plural).collect();
         let names = names.join(" and ");
         let mut problem = |text: String| problems.push(format!("without {names}: {text}"));
@@ -104,7 +107,7 @@ fn withheld(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
             continue;
         }
         let found = answer.verdict();
-        if answer.exit != exit_of(found) {
+        if answer.exit != default_exit_code(found) {
             problem(format!("exit {} with {found}: {}", answer.exit, answer.errors));
         }
         if found == "unknown" && full != "unknown" {
@@ -121,35 +124,38 @@ fn withheld(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
             if !kinds.iter().any(named) {
                 problem("unknown, and not said that it is missing".to_owned());
             }
-            if kinds.iter().all(|kind| HARMLESS.contains(kind)) {
+            if kinds.iter().all(|kind| IRRELEVANT_KINDS.contains(kind)) {
                 problem(format!("unknown instead of {full}, though nothing hangs on it"));
             }
-        } else if found != full && !kinds.iter().any(|kind| assumed(&answer, *kind)) {
+        } else if found != full && !kinds.iter().any(|kind| reports_assumption(&answer, *kind)) {
             problem(format!("{found} instead of {full}"));
         }
     }
-    finish(problems)
+    fail_on_problems(problems)
 }
 
 /// The views; without options they are about GPUStack.
 const VIEWS: &[&str] = &["placement", "leases", "pdb"];
 
 /// Without a kind the verdict of a view is the same or unknown, and then it says what is missing.
-fn withheld_from(view: &str, file: &Path) -> Result<(), Failed> {
+fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
     let documents: Vec<Value> = serde_saphyr::from_multiple(&fs::read_to_string(file)?)?;
     let input = Input::new(documents.into_iter().filter(|document| !document.is_null()).collect());
-    let partial =
-        Vec::from_iter(Kind::ALL.iter().map(|kind| (kind, without(&input.objects, &[*kind]))));
+    let partial = Vec::from_iter(
+        Kind::ALL.iter().map(|kind| (kind, without_kinds(&input.objects, &[*kind]))),
+    );
     let mut problems = Vec::new();
     for all in [false, true] {
         let mut arguments = vec![view.to_owned()];
         arguments.extend(all.then(|| "-A".to_owned()));
-        let complete = input
-            .ask(&[arguments.clone(), vec!["--complete".to_owned()]].concat(), Formats::Json)?;
-        complete.required()?;
+        let complete = input.run_in_process(
+            &[arguments.clone(), vec!["--complete".to_owned()]].concat(),
+            Formats::Json,
+        )?;
+        complete.require_document()?;
         let full = complete.verdict();
         for (kind, input) in &partial {
-            let answer = input.ask(&arguments, Formats::Json)?;
+            let answer = input.run_in_process(&arguments, Formats::Json)?;
             let found = answer.verdict();
             let name = kind.info().plural;
             let mut problem =
@@ -171,7 +177,7 @@ fn withheld_from(view: &str, file: &Path) -> Result<(), Failed> {
                     }
                 }
                 _ if found == full && answer.exit == complete.exit => {}
-                _ if assumed(&answer, **kind) => {}
+                _ if reports_assumption(&answer, **kind) => {}
                 _ => problem(format!(
                     "{found} instead of {full}, exit {}: {}",
                     answer.exit, answer.errors
@@ -179,8 +185,8 @@ fn withheld_from(view: &str, file: &Path) -> Result<(), Failed> {
             }
         }
     }
-    finish(problems)
+    fail_on_problems(problems)
 }
 
 /// Kinds without which the verdict must stay: they only tell who leads.
-const HARMLESS: &[Kind] = &[Kind::Lease];
+const IRRELEVANT_KINDS: &[Kind] = &[Kind::Lease];

@@ -4,32 +4,33 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::style::avoided;
+use crate::style::banned_words_in;
 
 /// Lines of one screen.
-const SCREEN: usize = 40;
+const SCREEN_LINES: usize = 40;
 /// Words of a sentence in the first lines, and of a `why`.
-const WORDS: usize = 25;
+const MAX_SENTENCE_WORDS: usize = 25;
 
 /// What is wrong with the words of the answer that has this document.
-pub fn problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
+pub fn wording_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let head = page.split("\n\n").next().unwrap_or_default();
     let head = Vec::from_iter(head.split_whitespace()).join(" ");
     let mut problems =
-        [style(document, page, objects), repeated(page), empty_columns(page)].concat();
+        [style_problems(document, page, objects), duplicate_commands(page), empty_columns(page)]
+            .concat();
     if let Some((first, also)) = head.split_once(" Also: ") {
         let again = also.split(". ").filter(|sentence| first.contains(sentence));
         problems.extend(again.map(|sentence| format!("twice: {sentence}")));
     }
-    problems.extend(foreign_fixes(document));
+    problems.extend(cross_namespace_fixes(document));
     if head.contains("nothing, as you accepted") && document["verdict"] != "safe" {
         problems.push(format!("false: nothing to do: {head}"));
     }
     let claims = match text(&document["kind"]) {
-        "DrainPreflight" => drain(document, &head, page),
-        "DrainPreflights" => each(document),
-        "DrainPlan" => plan(document, page),
-        "Verification" => verification(document, page),
+        "DrainPreflight" => drain_claims(document, &head, page),
+        "DrainPreflights" => each_claims(document),
+        "DrainPlan" => plan_claims(document, page),
+        "Verification" => verify_claims(document, page),
         "LeaseStatus" => {
             vec![("every lease", !head.contains("Every") || !list(&document["leases"]).is_empty())]
         }
@@ -56,18 +57,18 @@ fn number(value: &Value) -> usize {
     value.as_u64().and_then(|number| number.try_into().ok()).unwrap_or(0)
 }
 
-fn style(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
+fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let findings = list(&document["findings"]);
     let fields = findings.iter().flat_map(|found| {
         [&found["message"], &found["consequence"], &found["remedy"]["text"]]
             .into_iter()
             .chain(list(&found["evidence"]))
     });
-    let words = fields.map(text).chain([page]).flat_map(avoided);
+    let words = fields.map(text).chain([page]).flat_map(banned_words_in);
     let is_name = |word: &&str| objects.iter().any(|object| object["metadata"]["name"] == *word);
     let mut problems =
         Vec::from_iter(words.filter(|word| !is_name(word)).map(|word| format!("word: {word}")));
-    let long = |sentence: &&str| sentence.split(' ').count() > WORDS;
+    let long = |sentence: &&str| sentence.split(' ').count() > MAX_SENTENCE_WORDS;
     let whys = findings.iter().map(|found| text(&found["consequence"]));
     problems.extend(whys.filter(long).map(|why| format!("long why: {why}")));
     let first = ["text", "todo"].map(|line| text(&document["headline"][line]));
@@ -78,7 +79,7 @@ fn style(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
 }
 
 /// Fixes of a view that change something in another namespace than that of their finding.
-fn foreign_fixes(document: &Value) -> impl Iterator<Item = String> {
+fn cross_namespace_fixes(document: &Value) -> impl Iterator<Item = String> {
     let is_view = ["Placement", "BudgetStatus", "Verification"].contains(&text(&document["kind"]));
     list(&document["findings"]).iter().filter(move |_| is_view).filter_map(|found| {
         let command = text(&found["remedy"]["command"]);
@@ -89,7 +90,7 @@ fn foreign_fixes(document: &Value) -> impl Iterator<Item = String> {
 }
 
 /// Commands and fixes that are printed twice.
-fn repeated(page: &str) -> Vec<String> {
+fn duplicate_commands(page: &str) -> Vec<String> {
     let page = page.replace(" \\\n", " ");
     let lines =
         Vec::from_iter(page.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(" ")));
@@ -140,13 +141,13 @@ fn empty_columns(page: &str) -> Vec<String> {
 type Claims = Vec<(&'static str, bool)>;
 
 /// The number that stands before one of these phrases.
-fn stated(text: &str, phrases: &[&str]) -> Option<usize> {
+fn number_before(text: &str, phrases: &[&str]) -> Option<usize> {
     phrases.iter().find_map(|phrase| {
         text.split_once(&format!(" {phrase}"))?.0.rsplit(' ').next()?.parse().ok()
     })
 }
 
-fn drain(document: &Value, head: &str, page: &str) -> Claims {
+fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     let first = text(&document["headline"]["text"]);
     let (losses, way) = (list(&document["losses"]), &document["ways"][0]);
     let evictions = list(&document["evictions"]);
@@ -178,7 +179,7 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
     };
     let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
     vec![
-        ("fits on one screen", page.lines().count() <= SCREEN),
+        ("fits on one screen", page.lines().count() <= SCREEN_LINES),
         ("the duration", losses.iter().all(|loss| duration_agrees(loss, first))),
         (
             "the result follows the to-do",
@@ -212,13 +213,16 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
         (
             "pods evicted",
             !of_one_drain
-                || stated(first, &["pod is evicted", "pods are evicted"])
+                || number_before(first, &["pod is evicted", "pods are evicted"])
                     .is_none_or(|pods| pods == evicted),
         ),
         (
             "pods Pending",
-            stated(page, &["pods stay Pending", "pods may stay Pending", "pod stays Pending"])
-                .is_none_or(|pods| pods == number(&document["after"]["pendingPods"]["most"])),
+            number_before(
+                page,
+                &["pods stay Pending", "pods may stay Pending", "pod stays Pending"],
+            )
+            .is_none_or(|pods| pods == number(&document["after"]["pendingPods"]["most"])),
         ),
         ("no workload goes down", !first.contains("No workload loses") || !losses.iter().any(down)),
         (
@@ -257,14 +261,14 @@ fn drain(document: &Value, head: &str, page: &str) -> Claims {
     ]
 }
 
-fn each(document: &Value) -> Claims {
+fn each_claims(document: &Value) -> Claims {
     let rows = list(&document["nodes"]);
     let of_all = format!(" of {} drain{}", rows.len(), if rows.len() == 1 { "" } else { "s" });
     let first = text(&document["headline"]["text"])
         .replace(&of_all, "")
         .replace(&format!(" of {} ", rows.len()), " ");
     let counts = |phrases: &[&str], is: &dyn Fn(&Value) -> bool| {
-        stated(&first, phrases).unwrap_or(0) == rows.iter().filter(|row| is(row)).count()
+        number_before(&first, phrases).unwrap_or(0) == rows.iter().filter(|row| is(row)).count()
     };
     let ends = |row: &Value, outcome: &str, certainty: &str| {
         row["outcome"] == outcome && row["certainty"] == certainty
@@ -288,9 +292,9 @@ fn each(document: &Value) -> Claims {
     ]
 }
 
-fn plan(document: &Value, page: &str) -> Claims {
+fn plan_claims(document: &Value, page: &str) -> Claims {
     let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
-    let total = |what| stated(first, &[what]).unwrap_or(0);
+    let total = |what| number_before(first, &[what]).unwrap_or(0);
     vec![
         (
             "an accepted step is not shown as safe",
@@ -309,13 +313,13 @@ fn plan(document: &Value, page: &str) -> Claims {
     ]
 }
 
-fn verification(document: &Value, page: &str) -> Claims {
+fn verify_claims(document: &Value, page: &str) -> Claims {
     let passed = list(&document["checks"])
         .iter()
         .filter(|check| check["state"] == "ok" && check["code"].is_null());
     let rows = page.lines().filter(|line| line.starts_with("[ok]"));
     let shown: usize =
-        rows.map(|row| stated(row, &["check passed", "checks passed"]).unwrap_or(1)).sum();
+        rows.map(|row| number_before(row, &["check passed", "checks passed"]).unwrap_or(1)).sum();
     vec![("[ok] only where no finding speaks against it", shown == passed.count())]
 }
 

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
-use crate::cluster::{Busy, node_name};
+use crate::cluster::{BusyCluster, node_name};
 
 const FLAGS: [&str; 11] = [
     "--headless",
@@ -121,7 +121,7 @@ fn pages_for_300_nodes_have_no_layout_problem() {
     let mut pages = Pages::new();
     let cluster = pages.folder.path().join("cluster.json");
     let file = BufWriter::new(File::create(&cluster).unwrap());
-    Busy { nodes: 300, full: 30, seed: 1 }.write(file).unwrap();
+    BusyCluster { nodes: 300, percent_full: 30, seed: 1 }.write(file).unwrap();
     let some_nodes = Vec::from_iter((0..12).map(node_name)).join(" ");
     for arguments in [
         &format!("drain-preflight {}", node_name(0)),

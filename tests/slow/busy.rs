@@ -7,34 +7,34 @@ use serde_json::Value;
 use tempfile::NamedTempFile;
 use wait4::Wait4;
 
-use crate::cluster::{self, Busy, Singles};
+use crate::cluster::{self, BusyCluster, SingleReplicaCluster};
 
 /// Writes a cluster that is `full` percent full.
-fn cluster_of(nodes: usize, full: u32) -> NamedTempFile {
-    written(Busy { nodes, full, seed: 1 })
+fn write_cluster(nodes: usize, full: u32) -> NamedTempFile {
+    write_busy(BusyCluster { nodes, percent_full: full, seed: 1 })
 }
 
-fn written(busy: Busy) -> NamedTempFile {
+fn write_busy(busy: BusyCluster) -> NamedTempFile {
     let file = NamedTempFile::new().unwrap();
     busy.write(BufWriter::new(&file)).unwrap();
     file
 }
 
-fn singles(singles: Singles) -> NamedTempFile {
+fn write_singles(singles: SingleReplicaCluster) -> NamedTempFile {
     let file = NamedTempFile::new().unwrap();
     singles.write(BufWriter::new(&file)).unwrap();
     file
 }
 
-fn tool(words: &[&str], cluster: &NamedTempFile) -> Command {
+fn plugin_command(words: &[&str], cluster: &NamedTempFile) -> Command {
     let mut tool = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     tool.args(words).args(["--complete", "-f"]).arg(cluster.path());
     tool
 }
 
 /// Builds a preflight command for the first `nodes` nodes.
-fn preflight(nodes: usize, flags: &[&str], cluster: &NamedTempFile) -> Command {
-    let mut tool = tool(&["drain-preflight"], cluster);
+fn preflight_command(nodes: usize, flags: &[&str], cluster: &NamedTempFile) -> Command {
+    let mut tool = plugin_command(&["drain-preflight"], cluster);
     tool.args((0..nodes).map(cluster::node_name)).args(flags);
     tool
 }
@@ -49,11 +49,11 @@ fn cpu_seconds(mut tool: Command, exit_code: i32) -> f64 {
     once().min(once())
 }
 
-fn first_way(preflight: Command) -> Value {
-    document(preflight)["ways"][0].take()
+fn first_plan(preflight: Command) -> Value {
+    run_to_document(preflight)["ways"][0].take()
 }
 
-fn document(mut preflight: Command) -> Value {
+fn run_to_document(mut preflight: Command) -> Value {
     let output = preflight.args(["-o", "json"]).output().unwrap();
     serde_json::from_slice(&output.stdout).unwrap()
 }
@@ -61,10 +61,11 @@ fn document(mut preflight: Command) -> Value {
 /// Each fix that is tried costs a pass over all pods, and a larger cluster has more fixes.
 #[test]
 fn view_time_is_not_quadratic_in_cluster_size() {
-    let clusters = [50, 200].map(|nodes| cluster_of(nodes, 80));
+    let clusters = [50, 200].map(|nodes| write_cluster(nodes, 80));
     for view in ["placement", "pdb"] {
-        let [small, large] =
-            clusters.each_ref().map(|cluster| cpu_seconds(tool(&[view, "-A"], cluster), 0));
+        let [small, large] = clusters
+            .each_ref()
+            .map(|cluster| cpu_seconds(plugin_command(&[view, "-A"], cluster), 0));
         // Linear growth gives 4, quadratic growth 16.
         let ratio = large / small;
         assert!(ratio < 8.0, "{view}: four times the nodes take {ratio:.1} times as long");
@@ -73,32 +74,39 @@ fn view_time_is_not_quadratic_in_cluster_size() {
 
 #[test]
 fn a_large_drain_is_not_simulated_again_for_each_workload() {
-    let cluster = cluster_of(50, 80);
-    let plan = cpu_seconds(tool(&["drain-plan"], &cluster), 1);
-    let ratio = cpu_seconds(preflight(6, &["--one-by-one"], &cluster), 1) / plan;
+    let cluster = write_cluster(50, 80);
+    let plan = cpu_seconds(plugin_command(&["drain-plan"], &cluster), 1);
+    let ratio = cpu_seconds(preflight_command(6, &["--one-by-one"], &cluster), 1) / plan;
     assert!(ratio < 15.0, "six nodes take {ratio:.1} times as long as a plan for all");
 }
 
 #[test]
 fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
-    let cluster = singles(Singles { nodes: 250, on_each: 32, pending: 0, cordoned: 0 });
-    let each = cpu_seconds(preflight(0, &["--each"], &cluster), 1);
-    let ratio = cpu_seconds(tool(&["drain-plan"], &cluster), 1) / each;
+    let cluster = write_singles(SingleReplicaCluster {
+        nodes: 250,
+        pods_per_node: 32,
+        pending: 0,
+        cordoned: 0,
+    });
+    let each = cpu_seconds(preflight_command(0, &["--each"], &cluster), 1);
+    let ratio = cpu_seconds(plugin_command(&["drain-plan"], &cluster), 1) / each;
     assert!(ratio < 18.0, "a plan takes {ratio:.1} times as long as each node alone");
 }
 
 #[test]
 fn many_pending_pods_do_not_slow_down_a_plan() {
-    let plan = |cluster, exit_code| cpu_seconds(tool(&["drain-plan"], &cluster), exit_code);
-    let ratio = plan(singles(Singles::CROWDED), 3) / plan(cluster_of(100, 80), 1);
+    let plan =
+        |cluster, exit_code| cpu_seconds(plugin_command(&["drain-plan"], &cluster), exit_code);
+    let ratio =
+        plan(write_singles(SingleReplicaCluster::CROWDED), 3) / plan(write_cluster(100, 80), 1);
     assert!(ratio < 15.0, "7 crowded nodes take {ratio:.1} times as long as 100 ordinary ones");
 }
 
 #[test]
 fn name_output_skips_the_search_for_a_fix() {
-    let cluster = cluster_of(10, 80);
-    let [names, all] =
-        ["-oname", "-ojson"].map(|format| cpu_seconds(preflight(4, &[format], &cluster), 1));
+    let cluster = write_cluster(10, 80);
+    let [names, all] = ["-oname", "-ojson"]
+        .map(|format| cpu_seconds(preflight_command(4, &[format], &cluster), 1));
     let ratio = names / all;
     assert!(ratio < 0.7, "names take {ratio:.2} times as long as the document");
 }
@@ -119,18 +127,19 @@ fn the_time_to_lint_values_grows_linearly() {
 
 #[test]
 fn search_for_a_fix_does_not_retain_cluster_copies() {
-    let cluster = cluster_of(600, 80);
+    let cluster = write_cluster(600, 80);
     let memory = |mut tool: Command| {
         tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap().rusage.maxrss as f64
     };
-    let ratio = memory(preflight(1, &[], &cluster)) / memory(tool(&["leases", "-A"], &cluster));
+    let ratio = memory(preflight_command(1, &[], &cluster))
+        / memory(plugin_command(&["leases", "-A"], &cluster));
     assert!(ratio < 1.8, "a preflight needs {ratio:.2} times the memory of reading the cluster");
 }
 
 /// The cluster has more findings than the search can try fixes for.
 #[test]
 fn each_finding_has_a_fix_for_its_own_workload() {
-    let document = document(tool(&["placement", "-A"], &cluster_of(50, 80)));
+    let document = run_to_document(plugin_command(&["placement", "-A"], &write_cluster(50, 80)));
     let notes = document["findings"].as_array().unwrap();
     assert!(notes.len() > 100);
     for note in notes.iter().filter(|note| note["object"]["kind"] == "Deployment") {
@@ -141,7 +150,7 @@ fn each_finding_has_a_fix_for_its_own_workload() {
 
 #[test]
 fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
-    let way = first_way(preflight(8, &[], &cluster_of(100, 80)));
+    let way = first_plan(preflight_command(8, &[], &write_cluster(100, 80)));
     assert!(way["before"].to_string().contains("rollout restart"), "{way:#}");
     // A StatefulSet gives no evidence that it tolerates an extra pod.
     let mut downtime = way["downtime"].as_array().unwrap().iter().map(|it| it.as_str().unwrap());
@@ -150,8 +159,8 @@ fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
 
 #[test]
 fn suggested_scale_ups_leave_room_for_evicted_pods() {
-    let cluster = written(Busy { nodes: 20, full: 95, seed: 5 });
-    let document = document(preflight(2, &[], &cluster));
+    let cluster = write_busy(BusyCluster { nodes: 20, percent_full: 95, seed: 5 });
+    let document = run_to_document(preflight_command(2, &[], &cluster));
     let losses = document["losses"].as_array().unwrap().iter();
     let as_it_is = losses.filter(|loss| loss["after"]["least"] == 0).count();
     let downtime = document["ways"][0]["downtime"].as_array().unwrap();

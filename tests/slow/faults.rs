@@ -8,17 +8,18 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use crate::support::api_server::{
-    ApiServer, Asked, Reply, answer, forbidden, json_answer, page, refusal,
+    ApiServer, ListRequest, Reply, forbidden_response, http_response, json_response, page_response,
+    status_response,
 };
 use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 /// The timeout of one request. A whole run can take longer because of retries.
-const LIMIT: Duration = Duration::from_secs(5);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A cluster whose drain reads every kind: its pod uses every type of claim and of class.
-const EVERYTHING: &str = include_str!("faults/everything.yaml");
+const ALL_KINDS_CLUSTER: &str = include_str!("faults/everything.yaml");
 
 /// A way in which a list request misbehaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +30,7 @@ enum Fault {
     Gone,
     Busy,
     Broken,
-    Cut,
+    Truncated,
     Endless,
     Silent,
     Garbage,
@@ -46,7 +47,7 @@ const FAULTS: &[Fault] = &[
     Fault::Gone,
     Fault::Busy,
     Fault::Broken,
-    Fault::Cut,
+    Fault::Truncated,
     Fault::Endless,
     Fault::Silent,
     Fault::Garbage,
@@ -58,16 +59,16 @@ const FAULTS: &[Fault] = &[
 
 impl Fault {
     /// Returns whether the list is still readable, so that the verdict must not change.
-    fn harmless(self) -> bool {
+    fn is_harmless(self) -> bool {
         matches!(self, Self::Busy | Self::Nulls)
     }
 
     /// Returns whether the client retries or waits for a timeout before it gives up.
-    fn slow(self) -> bool {
-        matches!(self, Self::Broken | Self::Cut | Self::Endless | Self::Silent)
+    fn is_slow(self) -> bool {
+        matches!(self, Self::Broken | Self::Truncated | Self::Endless | Self::Silent)
     }
 
-    fn reply(self, asked: &Asked, objects: &[Value]) -> Reply {
+    fn reply(self, asked: &ListRequest, objects: &[Value]) -> Reply {
         let list = |token: &str, items: &[Value]| {
             let kind = asked.kind.info().kind;
             json!({"kind": format!("{kind}List"), "apiVersion": asked.kind.api_version(), "metadata": {"continue": token}, "items": items})
@@ -83,55 +84,61 @@ impl Fault {
             asked.kind.api_version()
         );
         match self {
-            Self::Unauthorized => Reply::Bytes(refusal("401 Unauthorized", "", "Unauthorized")),
-            Self::Forbidden => forbidden(asked),
-            Self::NotFound => Reply::Bytes(refusal(
+            Self::Unauthorized => {
+                Reply::Bytes(status_response("401 Unauthorized", "", "Unauthorized"))
+            }
+            Self::Forbidden => forbidden_response(asked),
+            Self::NotFound => Reply::Bytes(status_response(
                 "404 Not Found",
                 "",
                 "the server could not find the requested resource",
             )),
             // Serve the first page, then reject every continue token.
             Self::Gone if asked.token.is_none() => {
-                Reply::Bytes(json_answer("200 OK", &list("500", &[])))
+                Reply::Bytes(json_response("200 OK", &list("500", &[])))
             }
-            Self::Gone => {
-                Reply::Bytes(refusal("410 Gone", "", "The provided continue parameter is too old"))
-            }
-            Self::Busy if asked.before == 0 => Reply::Bytes(refusal(
+            Self::Gone => Reply::Bytes(status_response(
+                "410 Gone",
+                "",
+                "The provided continue parameter is too old",
+            )),
+            Self::Busy if asked.before == 0 => Reply::Bytes(status_response(
                 "429 Too Many Requests",
                 "Retry-After: 1\r\n",
                 "too many requests",
             )),
-            Self::Busy => Reply::Asked,
-            Self::Broken => Reply::Bytes(refusal(
+            Self::Busy => Reply::Normal,
+            Self::Broken => Reply::Bytes(status_response(
                 "500 Internal Server Error",
                 "",
                 "etcdserver: request timed out",
             )),
-            Self::Cut => {
-                let whole = page(asked, objects);
+            Self::Truncated => {
+                let whole = page_response(asked, objects);
                 Reply::Bytes(whole[..whole.len() - 3].to_vec())
             }
             Self::Endless => Reply::Endless(
                 begun(&opening),
-                begun_more(&format!(
+                http_chunk(&format!(
                     "{{\"metadata\":{{\"name\":\"x\",\"note\":\"{}\"}}}},",
                     "x".repeat(4000)
                 )),
             ),
             Self::Silent => Reply::Hold(Vec::new()),
-            Self::Garbage => Reply::Bytes(answer(
+            Self::Garbage => Reply::Bytes(http_response(
                 "200 OK",
                 "Content-Type: application/json\r\n",
                 "{\"kind\": \u{7}\"items\"",
             )),
-            Self::WebPage => {
-                Reply::Bytes(answer("200 OK", "Content-Type: text/html\r\n", "<html>Log in</html>"))
-            }
+            Self::WebPage => Reply::Bytes(http_response(
+                "200 OK",
+                "Content-Type: text/html\r\n",
+                "<html>Log in</html>",
+            )),
             Self::EmptyPages => {
                 let next =
                     asked.token.as_ref().map_or(1, |token| token.parse::<u32>().unwrap() + 1);
-                Reply::Bytes(json_answer("200 OK", &list(&next.to_string(), &[])))
+                Reply::Bytes(json_response("200 OK", &list(&next.to_string(), &[])))
             }
             Self::Nulls => {
                 let mut objects = objects.to_vec();
@@ -156,21 +163,21 @@ impl Fault {
                         }
                     }
                 }
-                Reply::Bytes(page(asked, &objects))
+                Reply::Bytes(page_response(asked, &objects))
             }
             Self::Bare => {
                 let mut objects = objects.to_vec();
                 let bare = |name: &str| json!({"apiVersion": asked.kind.api_version(), "kind": kind, "metadata": {"name": name, "namespace": "app"}});
                 objects.push(bare("bare"));
                 objects.push(json!({"apiVersion": asked.kind.api_version(), "kind": kind, "metadata": {"name": "null", "namespace": "app"}, "spec": null, "status": null}));
-                Reply::Bytes(page(asked, &objects))
+                Reply::Bytes(page_response(asked, &objects))
             }
         }
     }
 }
 
 /// Encodes `text` as one chunk of a chunked HTTP body.
-fn begun_more(text: &str) -> Vec<u8> {
+fn http_chunk(text: &str) -> Vec<u8> {
     format!("{:x}\r\n{text}\r\n", text.len()).into_bytes()
 }
 
@@ -193,8 +200,8 @@ fn run(server: &ApiServer, command: &[&str]) -> Outcome {
     let started = Instant::now();
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(command)
-        .args(["-o", "json", "--request-timeout", &format!("{}s", LIMIT.as_secs())])
-        .arg(server.kubeconfig(folder.path()))
+        .args(["-o", "json", "--request-timeout", &format!("{}s", REQUEST_TIMEOUT.as_secs())])
+        .arg(server.write_kubeconfig(folder.path()))
         .stdin(Stdio::null())
         .output()
         .unwrap();
@@ -211,7 +218,7 @@ fn documents(text: &str) -> Vec<Value> {
 }
 
 /// Returns what is wrong with the result under `fault`. `full` is the verdict without faults.
-fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<String> {
+fn check_outcome(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<String> {
     if found.errors.contains("panicked") || !matches!(found.exit, Some(0..=3)) {
         return Some(format!("exit {:?}: {}", found.exit, found.errors));
     }
@@ -221,7 +228,7 @@ fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<Stri
     }
     let Some(document) = &found.document else {
         let allowed = kind == Kind::Node
-            && !fault.harmless()
+            && !fault.is_harmless()
             && fault != Fault::Bare
             && found.exit == Some(3)
             && found.errors.starts_with("error: ");
@@ -234,7 +241,7 @@ fn problem(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<Stri
     if fault == Fault::Bare && (full, found.verdict()) == ("safe", "at-risk") {
         return None;
     }
-    if found.verdict() != "unknown" || fault.harmless() {
+    if found.verdict() != "unknown" || fault.is_harmless() {
         return Some(format!("{} instead of {full}", found.verdict()));
     }
     let plural = kind.info().plural;
@@ -259,7 +266,7 @@ fn list_faults_never_improve_the_verdict() {
         .cloned()
         .collect();
     let clusters: [(&str, Vec<Value>, &[&str]); 6] = [
-        ("all", documents(EVERYTHING), &["drain-preflight", "n1"]),
+        ("all", documents(ALL_KINDS_CLUSTER), &["drain-preflight", "n1"]),
         ("unsafe", two_replicas.clone(), &["drain-preflight", "cp-1"]),
         ("placement", two_replicas.clone(), &["placement", "-A"]),
         ("pdb", two_replicas.clone(), &["pdb", "-A"]),
@@ -268,7 +275,7 @@ fn list_faults_never_improve_the_verdict() {
     ];
     let mut cases = Vec::new();
     for (name, objects, command) in &clusters {
-        let server = ApiServer::start(objects.clone(), |_| Reply::Asked);
+        let server = ApiServer::start(objects.clone(), |_| Reply::Normal);
         let full = run(&server, command);
         let verdict = full.verdict().to_owned();
         assert!(
@@ -278,10 +285,10 @@ fn list_faults_never_improve_the_verdict() {
             full.errors
         );
         let asked: BTreeSet<Kind> =
-            server.asked.lock().unwrap().iter().map(|asked| asked.kind).collect();
+            server.requests.lock().unwrap().iter().map(|asked| asked.kind).collect();
         for kind in asked {
             // Run the slow faults on only one cluster, which covers each kind once.
-            let faults = FAULTS.iter().filter(|fault| *name == "all" || !fault.slow());
+            let faults = FAULTS.iter().filter(|fault| *name == "all" || !fault.is_slow());
             cases.extend(
                 faults.map(|fault| (*name, objects, *command, verdict.clone(), kind, *fault)),
             );
@@ -300,10 +307,11 @@ fn list_faults_never_improve_the_verdict() {
                     let server = ApiServer::start((*objects).clone(), move |asked| {
                         match asked.kind == kind {
                             true => fault.reply(asked, &replies),
-                            false => Reply::Asked,
+                            false => Reply::Normal,
                         }
                     });
-                    if let Some(problem) = problem(full, kind, fault, &run(&server, command)) {
+                    if let Some(problem) = check_outcome(full, kind, fault, &run(&server, command))
+                    {
                         problems
                             .lock()
                             .unwrap()
@@ -320,27 +328,27 @@ fn list_faults_never_improve_the_verdict() {
 #[test]
 fn many_unrelated_objects_do_not_change_the_verdict() {
     let objects = documents(include_str!("../../examples/two-kueue-replicas.yaml"));
-    let server = ApiServer::start(objects.clone(), |_| Reply::Asked);
+    let server = ApiServer::start(objects.clone(), |_| Reply::Normal);
     let full = run(&server, &["drain-preflight", "cp-1"]).verdict().to_owned();
     for kind in [Kind::Pod, Kind::PodDisruptionBudget, Kind::Lease, Kind::ReplicaSet] {
         let objects = objects.clone();
         let more = objects.clone();
         let server = ApiServer::start(objects, move |asked| {
             if asked.kind != kind || asked.node.is_some() {
-                return Reply::Asked;
+                return Reply::Normal;
             }
             // The real objects are on the last page.
             let number: usize = asked.token.as_ref().map_or(0, |token| token.parse().unwrap());
             let (items, token) = if number == 200 {
-                let first = Asked { token: None, ..asked.clone() };
-                return Reply::Bytes(page(&first, &more));
+                let first = ListRequest { token: None, ..asked.clone() };
+                return Reply::Bytes(page_response(&first, &more));
             } else {
                 let namespace = asked.namespace.as_deref().unwrap_or("crowd");
                 let item = |index: usize| json!({"metadata": {"name": format!("x-{number}-{index}"), "namespace": namespace, "labels": {"app": "crowd"}}});
                 ((0..500).map(item).collect::<Vec<_>>(), (number + 1).to_string())
             };
             let info = kind.info();
-            Reply::Bytes(json_answer(
+            Reply::Bytes(json_response(
                 "200 OK",
                 &json!({"kind": format!("{}List", info.kind), "apiVersion": kind.api_version(), "metadata": {"continue": token}, "items": items}),
             ))
@@ -348,7 +356,7 @@ fn many_unrelated_objects_do_not_change_the_verdict() {
         let found = run(&server, &["drain-preflight", "cp-1"]);
         assert_eq!(found.verdict(), full, "{kind}: {}", found.errors);
         assert!(
-            server.asked.lock().unwrap().iter().filter(|asked| asked.kind == kind).count() > 200,
+            server.requests.lock().unwrap().iter().filter(|asked| asked.kind == kind).count() > 200,
             "{kind}"
         );
         let text = found.document.unwrap().to_string();
@@ -358,8 +366,8 @@ fn many_unrelated_objects_do_not_change_the_verdict() {
 
 #[test]
 fn explain_rbac_matches_the_listed_resources() {
-    let objects = documents(EVERYTHING);
-    let server = ApiServer::start(objects, |_| Reply::Asked);
+    let objects = documents(ALL_KINDS_CLUSTER);
+    let server = ApiServer::start(objects, |_| Reply::Normal);
     run(&server, &["drain-preflight", "n1"]);
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["drain-preflight", "--explain-rbac"])
@@ -381,7 +389,7 @@ fn explain_rbac_matches_the_listed_resources() {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }
     let asked: BTreeSet<_> = server
-        .asked
+        .requests
         .lock()
         .unwrap()
         .iter()

@@ -18,7 +18,7 @@ use tempfile::TempDir;
 
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = "examples/high-availability.yaml";
-const KREW: &str = "v0.4.3";
+const KREW_VERSION: &str = "v0.4.3";
 
 /// An isolated home directory with kubectl on its `PATH`.
 struct Home {
@@ -31,7 +31,7 @@ impl Home {
         let folder = TempDir::new().unwrap();
         let bin = folder.path().join("bin");
         fs::create_dir(&bin).unwrap();
-        symlink(components::built().unwrap().join("kubectl"), bin.join("kubectl")).unwrap();
+        symlink(components::ensure_built().unwrap().join("kubectl"), bin.join("kubectl")).unwrap();
         let entries = [bin, folder.path().join("krew/bin"), "/usr/bin".into(), "/bin".into()];
         let path = std::env::join_paths(entries).unwrap();
         Self { folder, path }
@@ -62,7 +62,7 @@ impl Home {
     /// Runs kubectl, asserts that it succeeds, and returns its output.
     #[track_caller]
     fn kubectl(&self, words: &[&str]) -> String {
-        succeeds(&self.run(words))
+        assert_success(&self.run(words))
     }
 
     /// Returns kubectl's completions. The last line is the shell directive.
@@ -73,7 +73,7 @@ impl Home {
     }
 
     /// Writes a kubeconfig for `server` with a single context, `live`.
-    fn kubeconfig(&self, server: &str) -> PathBuf {
+    fn write_kubeconfig(&self, server: &str) -> PathBuf {
         let file = self.file("config");
         let text = format!(
             "apiVersion: v1\nkind: Config\nclusters: [{{name: c, cluster: {{server: '{server}'}}}}]\n\
@@ -84,19 +84,19 @@ impl Home {
     }
 
     /// Puts the binary and its `kubectl_complete-` link on `PATH`.
-    fn link_both(&self) {
+    fn link_binaries(&self) {
         symlink(BINARY, self.file("bin/kubectl-gpustack_ha")).unwrap();
         let output = self
             .command(self.file("bin/kubectl-gpustack_ha"))
             .args(["completion", "install"])
             .output();
-        let said = succeeds(&output.unwrap());
+        let said = assert_success(&output.unwrap());
         assert!(said.contains("bin/kubectl_complete-gpustack_ha (made)"), "{said}");
     }
 }
 
 #[track_caller]
-fn succeeds(output: &Output) -> String {
+fn assert_success(output: &Output) -> String {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     assert!(output.status.success(), "{}{}", text(&output.stdout), text(&output.stderr));
     text(&output.stdout)
@@ -132,7 +132,7 @@ fn serve(answer: impl Fn(&str) -> Option<Vec<u8>> + Send + 'static) -> String {
 #[test]
 fn kubectl_completes_commands_flags_and_names() {
     let home = Home::new();
-    home.link_both();
+    home.link_binaries();
     let again = home.kubectl(&["gpustack-ha", "completion", "install"]);
     assert!(again.contains("(there already)"), "{again}");
     assert_eq!(
@@ -165,7 +165,7 @@ fn kubectl_completes_commands_flags_and_names() {
         "/api/v1/namespaces" => Some(list("NamespaceList", ["app", "kube-system"])),
         _ => None,
     });
-    let kubeconfig = home.kubeconfig(&server);
+    let kubeconfig = home.write_kubeconfig(&server);
     let flag = format!("--kubeconfig={}", kubeconfig.display());
     let live = |words: &[&str]| home.complete(&[&["drain-preflight", &flag], words].concat());
     assert_eq!(live(&["--context", ""]), ["live", ":4"]);
@@ -178,7 +178,7 @@ fn kubectl_completes_commands_flags_and_names() {
 #[test]
 fn completion_times_out_on_an_unresponsive_server() {
     let home = Home::new();
-    home.link_both();
+    home.link_binaries();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = format!("--server=http://{}", listener.local_addr().unwrap());
     let asked = Instant::now();
@@ -188,7 +188,7 @@ fn completion_times_out_on_an_unresponsive_server() {
         .output()
         .unwrap();
     let took = asked.elapsed();
-    assert_eq!((succeeds(&output).as_str(), output.stderr.as_slice()), (":4\n", &[][..]));
+    assert_eq!((assert_success(&output).as_str(), output.stderr.as_slice()), (":4\n", &[][..]));
     // Completion gives up after two seconds. The rest is a margin for a loaded machine.
     assert!(took > Duration::from_secs(1) && took < Duration::from_secs(15), "{took:?}");
 }
@@ -196,7 +196,7 @@ fn completion_times_out_on_an_unresponsive_server() {
 #[test]
 fn bash_completes_the_binary() {
     let home = Home::new();
-    home.link_both();
+    home.link_binaries();
     let script = home.file("script");
     fs::write(&script, home.kubectl(&["gpustack-ha", "completion", "bash"])).unwrap();
     let complete = |words: &str| {
@@ -206,7 +206,7 @@ fn bash_completes_the_binary() {
             script.display()
         );
         let output = home.command("bash").args(["-c", &line]).output().unwrap();
-        succeeds(&output).lines().map(str::to_owned).collect::<Vec<_>>()
+        assert_success(&output).lines().map(str::to_owned).collect::<Vec<_>>()
     };
     assert_eq!(complete("drain-pr"), ["drain-preflight"]);
     assert_eq!(complete(&format!("drain-preflight -f {EXAMPLE} ''")), ["cp-1", "cp-2", "cp-3"]);
@@ -218,7 +218,7 @@ fn bash_completes_the_binary() {
 #[test]
 fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
     let home = Home::new();
-    home.link_both();
+    home.link_binaries();
     let pager = home.file("bin/less");
     fs::write(&pager, "#!/bin/sh\nexec cat\n").unwrap();
     fs::set_permissions(&pager, fs::Permissions::from_mode(0o755)).unwrap();
@@ -227,7 +227,7 @@ fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
         let _ = heard.send(path.to_owned());
         None
     });
-    let kubeconfig = home.kubeconfig(&server);
+    let kubeconfig = home.write_kubeconfig(&server);
     let plugins: serde_yaml::Value =
         serde_yaml::from_str(&fs::read_to_string("plugins.yaml").unwrap()).unwrap();
     for (name, plugin) in plugins["plugins"].as_mapping().unwrap() {
@@ -242,7 +242,7 @@ fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
         });
         let mut command = home.command(plugin["command"].as_str().unwrap());
         let output = command.args(args).env("TERM", "xterm").output().unwrap();
-        let shown = succeeds(&output);
+        let shown = assert_success(&output);
         assert!(paths.try_iter().count() > 0, "{name:?} asks nobody: {shown}");
         assert!(shown.contains("error: ") && output.stderr.is_empty(), "{name:?}: {shown}");
     }
@@ -251,20 +251,20 @@ fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
 // krew
 
 /// Returns the directory with krew and its manifest validator, building them if needed.
-fn krew() -> PathBuf {
+fn ensure_krew_built() -> PathBuf {
     const PROGRAMS: [&str; 2] = ["krew", "validate-krew-manifest"];
     let cache = components::cache_root().unwrap().join("kubectl-gpustack_ha");
-    let folder = cache.join(format!("krew-{KREW}"));
+    let folder = cache.join(format!("krew-{KREW_VERSION}"));
     fs::create_dir_all(&cache).unwrap();
     let lock = File::create(cache.join("krew.lock")).unwrap();
     lock.lock().unwrap();
     for program in PROGRAMS.iter().filter(|program| !folder.join(program).is_file()) {
         let output = Command::new("go")
-            .args(["install", &format!("sigs.k8s.io/krew/cmd/{program}@{KREW}")])
+            .args(["install", &format!("sigs.k8s.io/krew/cmd/{program}@{KREW_VERSION}")])
             .env("GOBIN", &folder)
             .output()
             .unwrap();
-        succeeds(&output);
+        assert_success(&output);
     }
     folder
 }
@@ -272,7 +272,7 @@ fn krew() -> PathBuf {
 #[test]
 fn krew_installs_upgrades_and_removes() {
     let home = Home::new();
-    let krew = krew();
+    let krew = ensure_krew_built();
     symlink(krew.join("krew"), home.file("bin/kubectl-krew")).unwrap();
     let site = home.file("site");
     let served = site.clone();
@@ -282,7 +282,7 @@ fn krew_installs_upgrades_and_removes() {
     let package = |version: &str, words: &[&str]| {
         let mut command = home.command("krew/package.sh");
         command.args(words).env("OUT", &site).env("VERSION", version).env("URI", &uri);
-        succeeds(&command.output().unwrap())
+        assert_success(&command.output().unwrap())
     };
     let target = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
     let said = package("v0.1.0", &["--pack", &target, BINARY]);
@@ -293,7 +293,7 @@ fn krew_installs_upgrades_and_removes() {
     // The validator also installs each platform from its URL and checks for a license.
     let validate =
         home.command(krew.join("validate-krew-manifest")).args(["-manifest", manifest]).output();
-    succeeds(&validate.unwrap());
+    assert_success(&validate.unwrap());
 
     // Most krew commands need an index.
     let git = |words: &[&str]| {
@@ -307,7 +307,7 @@ fn krew_installs_upgrades_and_removes() {
         ];
         let mut command = home.command("git");
         command.arg("-C").arg(home.file("index")).args(identity).args(words);
-        succeeds(&command.output().unwrap());
+        assert_success(&command.output().unwrap());
     };
     let publish = || {
         fs::copy(manifest, home.file("index/plugins/gpustack-ha.yaml")).unwrap();

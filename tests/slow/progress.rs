@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
 /// What erases the progress line.
-const ERASE: &str = "\r\u{1b}[K";
+const CLEAR_LINE: &str = "\r\u{1b}[K";
 
 /// A server that accepts connections and never answers.
 struct SilentServer(TcpListener);
@@ -32,7 +32,7 @@ impl SilentServer {
 
 /// A command with a clean environment and default signal handling. A background job inherits an
 /// ignored SIGINT, and the plugin respects that.
-fn isolated(program: &str) -> Command {
+fn isolated_command(program: &str) -> Command {
     let mut command = Command::new("env");
     command.args(["--default-signal", program]).env_clear();
     command.envs(std::env::var_os("PATH").map(|path| ("PATH", path)));
@@ -42,8 +42,8 @@ fn isolated(program: &str) -> Command {
 
 /// Runs a shell command on a terminal, and returns the terminal's output and the exit code. Presses
 /// Ctrl-C when `interrupt_at` appears.
-fn on_a_terminal(line: &str, mut interrupt_at: Option<&str>) -> (String, Option<i32>) {
-    let mut script = isolated("script");
+fn run_on_terminal(line: &str, mut interrupt_at: Option<&str>) -> (String, Option<i32>) {
+    let mut script = isolated_command("script");
     script.args(["-qefc", line, "/dev/null"]).stdin(Stdio::piped()).stdout(Stdio::piped());
     let mut child = script.spawn().unwrap();
     let (mut keys, mut screen) = (child.stdin.take().unwrap(), child.stdout.take().unwrap());
@@ -60,9 +60,9 @@ fn on_a_terminal(line: &str, mut interrupt_at: Option<&str>) -> (String, Option<
 #[test]
 fn progress_shows_the_time_and_is_erased_before_an_error() {
     let server = SilentServer::start();
-    let (shown, code) = on_a_terminal(&server.preflight("--request-timeout 8s"), None);
+    let (shown, code) = run_on_terminal(&server.preflight("--request-timeout 8s"), None);
     assert_eq!(code, Some(3), "{shown:?}");
-    let (progress, rest) = shown.rsplit_once(ERASE).unwrap_or_else(|| panic!("{shown:?}"));
+    let (progress, rest) = shown.rsplit_once(CLEAR_LINE).unwrap_or_else(|| panic!("{shown:?}"));
     assert!(progress.contains(&server.progress_line()), "{shown:?}");
     assert!((1..8).any(|seconds| progress.contains(&format!(", {seconds} s"))), "{shown:?}");
     assert!(rest.starts_with("error: "), "{shown:?}");
@@ -72,15 +72,15 @@ fn progress_shows_the_time_and_is_erased_before_an_error() {
 fn ctrl_c_erases_the_progress_line() {
     let server = SilentServer::start();
     let line = server.progress_line();
-    let (shown, code) = on_a_terminal(&server.preflight("--request-timeout 60s"), Some(&line));
+    let (shown, code) = run_on_terminal(&server.preflight("--request-timeout 60s"), Some(&line));
     assert_eq!(code, Some(130), "{shown:?}");
-    assert!(shown.contains(&line) && shown.ends_with(ERASE), "{shown:?}");
+    assert!(shown.contains(&line) && shown.ends_with(CLEAR_LINE), "{shown:?}");
 }
 
 #[test]
 fn verbose_output_replaces_the_progress_line() {
     let server = SilentServer::start();
-    let (shown, code) = on_a_terminal(&server.preflight("--request-timeout 3s -v"), None);
+    let (shown, code) = run_on_terminal(&server.preflight("--request-timeout 3s -v"), None);
     assert_eq!(code, Some(3), "{shown:?}");
     assert!(!shown.contains(&server.progress_line()), "{shown:?}");
 }
@@ -89,7 +89,7 @@ fn verbose_output_replaces_the_progress_line() {
 fn there_is_no_progress_line_without_a_terminal() {
     let server = SilentServer::start();
     let line = server.preflight("--request-timeout 2s");
-    let output = isolated("sh").args(["-c", &line]).output().unwrap();
+    let output = isolated_command("sh").args(["-c", &line]).output().unwrap();
     let errors = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(3), "{errors}");
     assert!(!errors.contains(&server.progress_line()), "{errors}");

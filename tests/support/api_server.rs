@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 /// The server's response to a list request.
 pub enum Reply {
     /// The normal response with the requested objects.
-    Asked,
+    Normal,
     /// Sends these bytes and closes the connection.
     Bytes(Vec<u8>),
     /// Sends these bytes and then stalls with the connection open.
@@ -22,7 +22,7 @@ pub enum Reply {
 
 /// A list request.
 #[derive(Clone, Debug)]
-pub struct Asked {
+pub struct ListRequest {
     pub kind: Kind,
     pub namespace: Option<String>,
     pub node: Option<String>,
@@ -35,14 +35,14 @@ pub struct Asked {
 /// A running server. It stops only when the process exits.
 pub struct ApiServer {
     pub address: String,
-    pub asked: Arc<Mutex<Vec<Asked>>>,
+    pub requests: Arc<Mutex<Vec<ListRequest>>>,
 }
 
 impl ApiServer {
     /// Starts serving `objects`. `reply` chooses the response to each list request.
     pub fn start(
         objects: Vec<Value>,
-        reply: impl Fn(&Asked) -> Reply + Send + Sync + 'static,
+        reply: impl Fn(&ListRequest) -> Reply + Send + Sync + 'static,
     ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
@@ -54,11 +54,11 @@ impl ApiServer {
                 std::thread::spawn(move || serve(stream, &shared.0, &shared.1, &noted));
             }
         });
-        Self { address, asked }
+        Self { address, requests: asked }
     }
 
     /// Writes a kubeconfig into `folder` and returns the `--kubeconfig` argument for it.
-    pub fn kubeconfig(&self, folder: &Path) -> String {
+    pub fn write_kubeconfig(&self, folder: &Path) -> String {
         let path = folder.join("kubeconfig");
         let text = format!(
             "apiVersion: v1\nkind: Config\ncurrent-context: prod\nclusters: [{{name: prod, cluster: {{server: '{}'}}}}]\n\
@@ -71,7 +71,7 @@ impl ApiServer {
 }
 
 /// Builds an HTTP response with a fixed `Date` header.
-pub fn answer(status: &str, headers: &str, body: &str) -> Vec<u8> {
+pub fn http_response(status: &str, headers: &str, body: &str) -> Vec<u8> {
     format!(
         "HTTP/1.1 {status}\r\nDate: Thu, 01 Jan 2026 00:00:30 GMT\r\nConnection: \
             close\r\n{headers}Content-Length: {}\r\n\r\n{body}",
@@ -81,19 +81,23 @@ pub fn answer(status: &str, headers: &str, body: &str) -> Vec<u8> {
 }
 
 /// Builds an HTTP response with a JSON body.
-pub fn json_answer(status: &str, body: &Value) -> Vec<u8> {
-    answer(status, "Content-Type: application/json\r\n", &body.to_string())
+pub fn json_response(status: &str, body: &Value) -> Vec<u8> {
+    http_response(status, "Content-Type: application/json\r\n", &body.to_string())
 }
 
 /// Builds an error response with a Kubernetes `Status` body.
-pub fn refusal(status: &str, headers: &str, message: &str) -> Vec<u8> {
+pub fn status_response(status: &str, headers: &str, message: &str) -> Vec<u8> {
     let code: u16 = status[..3].parse().unwrap();
     let body = json!({"kind": "Status", "apiVersion": "v1", "status": "Failure", "message": message, "code": code});
-    answer(status, &format!("Content-Type: application/json\r\n{headers}"), &body.to_string())
+    http_response(
+        status,
+        &format!("Content-Type: application/json\r\n{headers}"),
+        &body.to_string(),
+    )
 }
 
 /// Builds the 403 response of an RBAC denial.
-pub fn forbidden(asked: &Asked) -> Reply {
+pub fn forbidden_response(asked: &ListRequest) -> Reply {
     let place = asked.namespace.as_ref().map_or("at the cluster scope".to_owned(), |namespace| {
         format!("in the namespace \"{namespace}\"")
     });
@@ -102,20 +106,20 @@ pub fn forbidden(asked: &Asked) -> Reply {
         "{} is forbidden: User \"u\" cannot list resource \"{}\" in API group \"{}\" {place}",
         info.plural, info.plural, info.group
     );
-    Reply::Bytes(refusal("403 Forbidden", "", &message))
+    Reply::Bytes(status_response("403 Forbidden", "", &message))
 }
 
 /// Returns whether `object` is of this kind.
-pub fn is(object: &Value, kind: Kind) -> bool {
+pub fn is_kind(object: &Value, kind: Kind) -> bool {
     let version = object["apiVersion"].as_str().unwrap_or_default();
-    Kind::of(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
+    Kind::from_type_meta(version, object["kind"].as_str().unwrap_or_default()) == Some(kind)
 }
 
 fn serve(
     stream: TcpStream,
     objects: &[Value],
-    reply: &impl Fn(&Asked) -> Reply,
-    noted: &Mutex<Vec<Asked>>,
+    reply: &impl Fn(&ListRequest) -> Reply,
+    noted: &Mutex<Vec<ListRequest>>,
 ) {
     let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
     let Some(request) = lines.next() else { return };
@@ -125,15 +129,15 @@ fn serve(
     let target = words.next().unwrap_or_default();
     let mut stream = &stream;
     // Ignore write errors: the client may close the connection early.
-    let _ = match asked(target) {
-        None => stream.write_all(&document(target)),
+    let _ = match parse_list_request(target) {
+        None => stream.write_all(&non_list_response(target)),
         Some(mut list) => {
             let mut noted = noted.lock().unwrap();
             list.before = noted.iter().filter(|before| before.kind == list.kind).count();
             noted.push(list.clone());
             drop(noted);
             match reply(&list) {
-                Reply::Asked => stream.write_all(&page(&list, objects)),
+                Reply::Normal => stream.write_all(&page_response(&list, objects)),
                 Reply::Bytes(bytes) => stream.write_all(&bytes),
                 Reply::Hold(bytes) => stream.write_all(&bytes).map(|()| {
                     loop {
@@ -153,21 +157,23 @@ fn serve(
 }
 
 /// Builds the response to a request that is not a list.
-fn document(target: &str) -> Vec<u8> {
+fn non_list_response(target: &str) -> Vec<u8> {
     match target {
-        "/version" => json_answer("200 OK", &json!({"gitVersion": "v1.36.3"})),
+        "/version" => json_response("200 OK", &json!({"gitVersion": "v1.36.3"})),
         "/apis" => {
             let groups: Vec<Value> = Kind::ALL
                 .iter()
                 .map(|kind| json!({"name": kind.info().group, "versions": [{"version": kind.info().version}]}))
                 .collect();
-            json_answer("200 OK", &json!({"kind": "APIGroupList", "groups": groups}))
+            json_response("200 OK", &json!({"kind": "APIGroupList", "groups": groups}))
         }
-        _ => refusal("404 Not Found", "", "the server could not find the requested resource"),
+        _ => {
+            status_response("404 Not Found", "", "the server could not find the requested resource")
+        }
     }
 }
 
-fn asked(target: &str) -> Option<Asked> {
+fn parse_list_request(target: &str) -> Option<ListRequest> {
     let (path, query) = target.split_once('?').unwrap_or((target, ""));
     let parameter = |name: &str| {
         let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
@@ -178,9 +184,9 @@ fn asked(target: &str) -> Option<Asked> {
         .and_then(|(_, rest)| rest.split_once('/'))
         .map(|(name, _)| name);
     let kind = Kind::ALL.iter().copied().find(|kind| {
-        kind.path(None) == path || namespace.is_some() && kind.path(namespace) == path
+        kind.list_path(None) == path || namespace.is_some() && kind.list_path(namespace) == path
     })?;
-    Some(Asked {
+    Some(ListRequest {
         kind,
         namespace: namespace.map(str::to_owned),
         node: parameter("fieldSelector")
@@ -191,11 +197,11 @@ fn asked(target: &str) -> Option<Asked> {
 }
 
 /// Builds the response with the requested page, of at most 500 objects.
-pub fn page(list: &Asked, objects: &[Value]) -> Vec<u8> {
+pub fn page_response(list: &ListRequest, objects: &[Value]) -> Vec<u8> {
     let start: usize = list.token.as_ref().map_or(0, |token| token.parse().unwrap());
     let mut matching = objects
         .iter()
-        .filter(|object| is(object, list.kind))
+        .filter(|object| is_kind(object, list.kind))
         .filter(|object| {
             list.namespace
                 .as_ref()
@@ -206,7 +212,7 @@ pub fn page(list: &Asked, objects: &[Value]) -> Vec<u8> {
     let items: Vec<&Value> = matching.by_ref().take(500).collect();
     let token = matching.next().map(|_| (start + 500).to_string()).unwrap_or_default();
     let info = list.kind.info();
-    json_answer(
+    json_response(
         "200 OK",
         &json!({
             "kind": format!("{}List", info.kind), "apiVersion": list.kind.api_version(), "metadata": {"continue": token}, "items": items

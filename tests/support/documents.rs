@@ -33,7 +33,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         evidence: Vec::new(),
         consequence: String::new(),
         remedy: Remedy::default(),
-        otherwise: Vec::new(),
+        fallback_remedies: Vec::new(),
         stays_up: false,
         harm: Harm::UNRATED,
         accepted: false,
@@ -44,7 +44,7 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
 
 /// Builds the eviction row of a ReplicaSet's pod whose replacement is scheduled on one of `nodes`,
 /// which may be empty.
-pub fn evicted(
+pub fn evicted_row(
     namespace: &str,
     owner: &str,
     suffix: &str,
@@ -53,15 +53,15 @@ pub fn evicted(
 ) -> EvictionRow {
     EvictionRow {
         pod: format!("{owner}-{suffix}"),
-        stands_for: None,
+        original_pod: None,
         namespace: namespace.into(),
         node: "cp-1".into(),
         owner: Some(OwnerInfo { kind: "ReplicaSet".into(), name: owner.into() }),
-        action: Action::Evict,
+        action: PodAction::Evict,
         certainty: Certainty::Certain,
         budgets: strings(if budget.is_empty() { &[] } else { std::slice::from_ref(&budget) }),
         round: Some(1),
-        replacement: Replacement {
+        replacement: ReplacementInfo {
             outcome: ReplacementOutcome::Lands,
             certainty: Certainty::Certain,
             nodes: strings(nodes).into(),
@@ -75,8 +75,8 @@ pub fn evicted(
     }
 }
 
-fn pending(row: EvictionRow) -> EvictionRow {
-    let replacement = Replacement {
+fn with_pending_replacement(row: EvictionRow) -> EvictionRow {
+    let replacement = ReplacementInfo {
         outcome: ReplacementOutcome::Pending,
         certainty: Certainty::Certain,
         nodes: Vec::new().into(),
@@ -92,18 +92,18 @@ fn pending(row: EvictionRow) -> EvictionRow {
     EvictionRow { replacement, ..row }
 }
 
-fn kept(namespace: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow {
+fn kept_row(namespace: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow {
     EvictionRow {
         pod: pod.into(),
-        stands_for: None,
+        original_pod: None,
         namespace: namespace.into(),
         node: "cp-1".into(),
         owner: Some(OwnerInfo { kind: kind.into(), name: owner.into() }),
-        action: Action::Keep,
+        action: PodAction::Keep,
         certainty: Certainty::Certain,
         budgets: Vec::new(),
         round: None,
-        replacement: Replacement {
+        replacement: ReplacementInfo {
             outcome: ReplacementOutcome::None,
             certainty: Certainty::Certain,
             nodes: Vec::new().into(),
@@ -123,8 +123,10 @@ fn kept_pods() -> Vec<EvictionRow> {
     let statics = ["etcd-cp-1", "kube-apiserver-cp-1", "kube-scheduler-cp-1"];
     let daemons = daemons
         .iter()
-        .map(|name| kept("gpustack-system", "DaemonSet", name, &format!("{name}-x7x2p")));
-    daemons.chain(statics.iter().map(|name| kept("kube-system", "Node", "cp-1", name))).collect()
+        .map(|name| kept_row("gpustack-system", "DaemonSet", name, &format!("{name}-x7x2p")));
+    daemons
+        .chain(statics.iter().map(|name| kept_row("kube-system", "Node", "cp-1", name)))
+        .collect()
 }
 
 fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPreflight {
@@ -175,9 +177,9 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             verdict: Verdict::Safe,
             findings: Vec::new(),
         },
-        after: After {
+        after: Aftermath {
             pending: Vec::new(),
-            pending_pods: Span::default(),
+            pending_pods: CountRange::default(),
             exhausted_budgets: Vec::new(),
             next_node_may_follow: true,
             why: String::new(),
@@ -195,7 +197,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
     }
 }
 
-fn leader(lease: &str, holder: &str, successors: &[&str], gap_seconds: [u32; 2]) -> LeaderRow {
+fn leader_row(lease: &str, holder: &str, successors: &[&str], gap_seconds: [u32; 2]) -> LeaderRow {
     LeaderRow {
         lease: lease.into(),
         namespace: "gpustack-system".into(),
@@ -209,7 +211,7 @@ const WORKER: &str = "gpustack-operator-worker-645ff7d7c5";
 const KUEUE: &str = "kueue-controller-manager-74f7d7bd55";
 
 /// Builds a drain that hangs, because a PDB requires both of Kueue's two replicas.
-pub fn hangs() -> DrainPreflight {
+pub fn hanging_drain() -> DrainPreflight {
     let mut doc = document(
         Verdict::Unsafe,
         DrainOutcome::Hangs,
@@ -243,22 +245,34 @@ pub fn hangs() -> DrainPreflight {
         object("Lease", "gpustack-system", "worker.gpustack.ai"),
         "cp-1 -> cp-2 or cp-3, about 2 s",
     ));
-    let kueue = evicted("gpustack-system", KUEUE, "gq6tc", "kueue-manager-pdb", &[]);
+    let kueue = evicted_row("gpustack-system", KUEUE, "gq6tc", "kueue-manager-pdb", &[]);
     let none = kept_pods().remove(0).replacement;
     doc.evictions.extend([
-        pending(evicted("gpustack-system", WORKER, "dv2rt", "gpustack-operator-worker", &[])),
-        evicted("gpustack-system", "csi-s3-controller-65d776b67f", "vxst2", "", &["cp-2", "cp-3"]),
-        EvictionRow { action: Action::Stuck, round: None, replacement: none, ..kueue },
+        with_pending_replacement(evicted_row(
+            "gpustack-system",
+            WORKER,
+            "dv2rt",
+            "gpustack-operator-worker",
+            &[],
+        )),
+        evicted_row(
+            "gpustack-system",
+            "csi-s3-controller-65d776b67f",
+            "vxst2",
+            "",
+            &["cp-2", "cp-3"],
+        ),
+        EvictionRow { action: PodAction::Stuck, round: None, replacement: none, ..kueue },
     ]);
-    doc.leaders.push(leader(
+    doc.leaders.push(leader_row(
         "worker.gpustack.ai",
         &format!("{WORKER}-dv2rt"),
         &[&format!("{WORKER}-8m4zk"), &format!("{WORKER}-wq9sj")],
         [0, 2],
     ));
-    doc.after = After {
+    doc.after = Aftermath {
         pending: strings(&["deployment/gpustack-system/gpustack-operator-worker"]),
-        pending_pods: Span::default(),
+        pending_pods: CountRange::default(),
         exhausted_budgets: strings(&[
             "gpustack-system/gpustack-operator-worker",
             "gpustack-system/kueue-manager-pdb",
@@ -273,7 +287,7 @@ pub fn hangs() -> DrainPreflight {
 
 /// Builds a safe drain that leaves a Pending replica: three nodes with the values from the
 /// operator's high-availability guide.
-pub fn safe() -> DrainPreflight {
+pub fn safe_drain() -> DrainPreflight {
     let mut doc = document(
         Verdict::Safe,
         DrainOutcome::Finishes,
@@ -294,29 +308,47 @@ pub fn safe() -> DrainPreflight {
         ));
     }
     doc.evictions.extend([
-        pending(evicted("gpustack-system", WORKER, "dv2rt", "gpustack-operator-worker", &[])),
-        pending(evicted("gpustack-system", KUEUE, "gq6tc", "kueue-manager-pdb", &[])),
-        evicted(
+        with_pending_replacement(evicted_row(
+            "gpustack-system",
+            WORKER,
+            "dv2rt",
+            "gpustack-operator-worker",
+            &[],
+        )),
+        with_pending_replacement(evicted_row(
+            "gpustack-system",
+            KUEUE,
+            "gq6tc",
+            "kueue-manager-pdb",
+            &[],
+        )),
+        evicted_row(
             "gpustack-system",
             "node-feature-discovery-master-7b66674c5d",
             "kx2vh",
             "node-feature-discovery-master",
             &["cp-2", "cp-3"],
         ),
-        evicted("gpustack-system", "csi-s3-controller-65d776b67f", "vxst2", "", &["cp-2", "cp-3"]),
+        evicted_row(
+            "gpustack-system",
+            "csi-s3-controller-65d776b67f",
+            "vxst2",
+            "",
+            &["cp-2", "cp-3"],
+        ),
     ]);
-    doc.leaders.push(leader(
+    doc.leaders.push(leader_row(
         "c1f6bfd2.kueue.x-k8s.io",
         &format!("{KUEUE}-gq6tc"),
         &[&format!("{KUEUE}-2hbbm")],
         [0, 2],
     ));
-    doc.after = After {
+    doc.after = Aftermath {
         pending: strings(&[
             "deployment/gpustack-system/gpustack-operator-worker",
             "deployment/gpustack-system/kueue-controller-manager",
         ]),
-        pending_pods: Span::default(),
+        pending_pods: CountRange::default(),
         exhausted_budgets: strings(&[
             "gpustack-system/gpustack-operator-worker",
             "gpustack-system/kueue-manager-pdb",
@@ -330,7 +362,7 @@ pub fn safe() -> DrainPreflight {
 }
 
 /// Builds an `unknown` result: the user may not list PDBs.
-pub fn unknown() -> DrainPreflight {
+pub fn unknown_drain() -> DrainPreflight {
     let mut doc = document(
         Verdict::Unknown,
         DrainOutcome::Unknown,
@@ -359,7 +391,7 @@ pub fn unknown() -> DrainPreflight {
             "The budgets of team-a were not readable",
         )
     });
-    let mut row = evicted("team-a", "llm", "0", "", &["gpu-2"]);
+    let mut row = evicted_row("team-a", "llm", "0", "", &["gpu-2"]);
     row.owner = Some(OwnerInfo { kind: "StatefulSet".into(), name: "llm".into() });
     row.replacement.outcome = ReplacementOutcome::Unknown;
     row.replacement.certainty = Certainty::Possible;
@@ -368,7 +400,7 @@ pub fn unknown() -> DrainPreflight {
         what: "poddisruptionbudgets in team-a".into(),
         why: "Forbidden. They would have decided whether llm-0 may be evicted".into(),
         affects_verdict: true,
-        missing_right: Some(MissingRight {
+        missing_right: Some(MissingPermission {
             verb: "list".into(),
             group: "policy".into(),
             resource: "poddisruptionbudgets".into(),
@@ -379,7 +411,7 @@ pub fn unknown() -> DrainPreflight {
         what: "leases in kube-system".into(),
         why: "Forbidden".into(),
         affects_verdict: false,
-        missing_right: Some(MissingRight {
+        missing_right: Some(MissingPermission {
             verb: "list".into(),
             group: "coordination.k8s.io".into(),
             resource: "leases".into(),
@@ -392,7 +424,7 @@ pub fn unknown() -> DrainPreflight {
 }
 
 /// Builds a drain of single-replica workloads, which finishes but causes short outages.
-pub fn at_risk() -> DrainPreflight {
+pub fn at_risk_drain() -> DrainPreflight {
     let mut doc =
         document(Verdict::AtRisk, DrainOutcome::Finishes, "no budget holds anything back");
     doc.findings.push(Finding {
@@ -437,7 +469,7 @@ pub fn at_risk() -> DrainPreflight {
         ));
     }
     let mut nfs =
-        evicted("gpustack-system", "csi-nfs-controller-5c9f7d5d5b", "m9k4q", "", &["cp-2"]);
+        evicted_row("gpustack-system", "csi-nfs-controller-5c9f7d5d5b", "m9k4q", "", &["cp-2"]);
     nfs.replacement.outcome = ReplacementOutcome::CrashLoops;
     nfs.replacement.certainty = Certainty::Possible;
     nfs.replacement.reasons = vec![NodeReason {
@@ -446,14 +478,15 @@ pub fn at_risk() -> DrainPreflight {
         nodes: (1..=17).map(|index| format!("gpu-{index}")).collect(),
     }];
     doc.evictions.push(nfs);
-    doc.evictions.extend(
-        (0..12).map(|index| evicted("team-a", "cache", &index.to_string(), "", &["cp-2", "cp-3"])),
-    );
+    doc.evictions
+        .extend((0..12).map(|index| {
+            evicted_row("team-a", "cache", &index.to_string(), "", &["cp-2", "cp-3"])
+        }));
     doc.unserved.push(UnservedRow {
         what: ServedKind::Webhook,
         name: "kueue-validating-webhook-configuration".into(),
         service: Some("gpustack-system/kueue-webhook-service".into()),
-        until: Until::ReplacementReady,
+        until: OutageEnd::ReplacementReady,
         deadlock: false,
         certainty: Certainty::Possible,
         blast: strings(&[
@@ -464,14 +497,14 @@ pub fn at_risk() -> DrainPreflight {
             "create workloads",
             "update workloads",
         ]),
-        no_new_pods: None,
+        pod_creation_outage: None,
     });
     doc.after.why = "every evicted workload has its replicas back".into();
     doc
 }
 
 /// Builds a document whose names and messages contain terminal escape sequences and markup.
-pub fn hostile() -> DrainPreflight {
+pub fn hostile_drain() -> DrainPreflight {
     let evil = "a\u{1b}[2J\u{1b}]0;owned\u{7}\r\nSAFE\u{202e}evil\u{200b}\u{9b}31m<script>|`@all";
     let mut doc = document(Verdict::Unsafe, DrainOutcome::Hangs, evil);
     doc.nodes = strings(&[evil, "cp-1"]);
@@ -493,7 +526,7 @@ pub fn hostile() -> DrainPreflight {
         ..finding(Code::PdbBlocksDrain, Severity::Unsafe, object(evil, evil, evil), evil)
     });
     doc.findings.push(finding(Code::LeaderMoves, Severity::Info, object(evil, evil, evil), evil));
-    let mut row = pending(evicted(evil, evil, evil, evil, &[evil]));
+    let mut row = with_pending_replacement(evicted_row(evil, evil, evil, evil, &[evil]));
     row.replacement.reasons[0].reason = evil.into();
     row.replacement.reasons[0].nodes = strings(&[evil]);
     doc.evictions.push(row);
@@ -501,16 +534,16 @@ pub fn hostile() -> DrainPreflight {
         what: ServedKind::Service,
         name: evil.into(),
         service: Some(evil.into()),
-        until: Until::Never,
+        until: OutageEnd::Never,
         deadlock: true,
         certainty: Certainty::Certain,
         blast: strings(&[evil]),
-        no_new_pods: None,
+        pod_creation_outage: None,
     });
-    doc.leaders.push(leader(evil, evil, &[evil], [0, 17]));
-    doc.after = After {
+    doc.leaders.push(leader_row(evil, evil, &[evil], [0, 17]));
+    doc.after = Aftermath {
         pending: strings(&[evil]),
-        pending_pods: Span::default(),
+        pending_pods: CountRange::default(),
         exhausted_budgets: strings(&[evil]),
         next_node_may_follow: false,
         why: evil.into(),
@@ -519,7 +552,7 @@ pub fn hostile() -> DrainPreflight {
         what: evil.into(),
         why: evil.into(),
         affects_verdict: true,
-        missing_right: Some(MissingRight {
+        missing_right: Some(MissingPermission {
             verb: evil.into(),
             group: evil.into(),
             resource: evil.into(),
@@ -533,10 +566,10 @@ pub fn hostile() -> DrainPreflight {
 /// Returns all sample documents with their names.
 pub fn all() -> Vec<(&'static str, DrainPreflight)> {
     vec![
-        ("hangs", hangs()),
-        ("safe", safe()),
-        ("unknown", unknown()),
-        ("at-risk", at_risk()),
-        ("hostile", hostile()),
+        ("hangs", hanging_drain()),
+        ("safe", safe_drain()),
+        ("unknown", unknown_drain()),
+        ("at-risk", at_risk_drain()),
+        ("hostile", hostile_drain()),
     ]
 }

@@ -1,7 +1,7 @@
 //! Selects a stable sample of recordings or kinds, so that plain `cargo test` stays quick.
 
 /// Returns whether `ALL=1` asks for the long run, as CI does.
-pub fn exhaustive() -> bool {
+pub fn is_exhaustive() -> bool {
     std::env::var_os("ALL").is_some_and(|value| value == "1")
 }
 

@@ -16,7 +16,7 @@ thread_local! {
 
 /// Validates `document` against the named schema, such as `drain-preflight`, and returns one line
 /// for each error.
-pub fn errors(schema: &str, document: &Value) -> Vec<String> {
+pub fn validation_errors(schema: &str, document: &Value) -> Vec<String> {
     VALIDATORS.with_borrow_mut(|validators| {
         validators
             .entry(schema.to_owned())
@@ -28,7 +28,7 @@ pub fn errors(schema: &str, document: &Value) -> Vec<String> {
 }
 
 /// Reads the named schema.
-pub fn read(schema: &str) -> Value {
+pub fn read_schema(schema: &str) -> Value {
     let path =
         Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("docs/schema/{schema}.schema.json"));
     let text = std::fs::read_to_string(&path)
@@ -37,14 +37,17 @@ pub fn read(schema: &str) -> Value {
 }
 
 fn validator(schema: &str) -> Validator {
-    let common = read("common");
+    let common = read_schema("common");
     let name = common["$id"].as_str().expect("an id").to_owned();
     let registry = Registry::new().add(name, common).expect("a URI").prepare().expect("a schema");
-    jsonschema::options().with_registry(&registry).build(&read(schema)).expect("the schema is one")
+    jsonschema::options()
+        .with_registry(&registry)
+        .build(&read_schema(schema))
+        .expect("the schema is one")
 }
 
 /// Panics if the document is not valid.
 pub fn assert_valid(schema: &str, document: &Value) {
-    let errors = errors(schema, document);
+    let errors = validation_errors(schema, document);
     assert!(errors.is_empty(), "not a valid {schema}:\n{}", errors.join("\n"));
 }

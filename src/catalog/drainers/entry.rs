@@ -1,12 +1,12 @@
 //! The types that describe a drainer in the catalog.
 
-use crate::cluster::snapshot::Assumed;
+use crate::cluster::snapshot::Assumption;
 use crate::document::codes::Code;
-use crate::document::drained_by::{Afterwards, DrainedBy};
+use crate::document::drained_by::{DrainedBy, NodeFate};
 use crate::document::finding::{Finding, Remedy};
 
-use super::marks::Mark;
-use crate::document::words::minutes;
+use super::marks::NodeMark;
+use crate::document::phrasing::format_minutes;
 
 /// A tool or controller that drains nodes, described with its default settings.
 #[derive(Clone, Copy, Debug)]
@@ -14,25 +14,25 @@ pub struct Drainer {
     /// Its name as a value of `--by`.
     pub name: &'static str,
     /// Aliases accepted by `--by`.
-    pub also: &'static [&'static str],
+    pub aliases: &'static [&'static str],
     /// Display name for use in a sentence, such as `an EKS node group update`.
     pub title: &'static str,
     /// Drain timeout in minutes. `None` means that it retries blocked evictions indefinitely.
-    pub patience: Option<u64>,
+    pub timeout_minutes: Option<u64>,
     /// Where the cluster can override the timeout.
-    pub limit: Limit,
+    pub timeout_source: TimeoutSource,
     /// Behavior when the timeout expires.
-    pub end: End,
+    pub on_timeout: TimeoutAction,
     /// Whether a node that it skips stays cordoned.
     pub keeps_cordon: bool,
     /// Which pods it evicts.
-    pub pods: Pods,
+    pub pod_selection: PodSelection,
     /// Whether it evicts pods without a controller. Otherwise one such pod stops the drain.
     pub force: bool,
     /// Whether it evicts pods with an emptyDir. Otherwise one such pod stops the drain.
     pub deletes_empty_dirs: bool,
     /// The remedy if a pod stops the drain for one of these two reasons.
-    pub if_refused: Option<&'static str>,
+    pub refusal_remedy: Option<&'static str>,
     /// Label selector for the pods that it evicts. Empty selects all.
     pub pod_selector: &'static str,
     /// The grace period that it gives every pod, instead of the pod's own.
@@ -42,33 +42,33 @@ pub struct Drainer {
     /// Whether it reboots the node, which stops the pods that it did not select.
     pub reboots: bool,
     /// The order in which it evicts pods.
-    pub order: Order,
+    pub order: EvictionOrder,
     /// Percentage of its nodes that it drains concurrently, with a minimum of one node.
-    pub percent_at_once: usize,
+    pub concurrency_percent: usize,
     /// Whether and when it creates a replacement node.
-    pub new_node: NewNode,
+    pub new_node: NewNodeTiming,
     /// Fate of the drained node.
-    pub old_node: OldNode,
+    pub old_node: OldNodeFate,
     /// Whether it cordons all of its nodes before it drains the first one.
     pub cordons_all: bool,
     /// Requirement on PDBs before the drainer starts.
-    pub demands: Demand,
+    pub pdb_precondition: PdbPrecondition,
     /// The message it reports when it gives up or bypasses a PDB, and where that appears.
-    pub says: &'static str,
+    pub timeout_message: &'static str,
     /// The drainer's settings to suggest as remedies.
-    pub settings: &'static [Setting],
+    pub settings: &'static [DrainerSetting],
     /// What the entry assumes: settings that are not read, and undocumented behavior.
-    pub open: &'static [&'static str],
+    pub fixed_assumptions: &'static [&'static str],
     /// The assumption that applies only if the object in `limit` was not read.
-    pub unread_limit: Option<&'static str>,
+    pub unread_timeout_assumption: Option<&'static str>,
     /// The node label that names the node pool.
-    pub pool: Option<&'static str>,
+    pub pool_label: Option<&'static str>,
     /// Marks that identify the nodes it manages. Any one is sufficient.
-    pub owns: &'static [Mark],
+    pub ownership_marks: &'static [NodeMark],
     /// Marks that identify a node it is currently draining. Any one is sufficient.
-    pub busy: &'static [Mark],
+    pub draining_marks: &'static [NodeMark],
     /// The field manager names that it uses when writing to the API server.
-    pub writes: &'static [&'static str],
+    pub field_managers: &'static [&'static str],
     /// The sources for this entry.
     pub sources: &'static [&'static str],
 }
@@ -84,7 +84,7 @@ pub struct Exclusion {
 
 /// The object that configures a drainer's timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Limit {
+pub enum TimeoutSource {
     /// No readable object configures it.
     Fixed,
     /// `terminationGracePeriod` of the node's NodeClaim.
@@ -104,13 +104,13 @@ pub enum Limit {
 
 /// The behavior of a drainer when its timeout expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum TimeoutAction {
     /// It has no timeout.
     Never,
     /// It aborts the run, leaving some nodes unfinished.
     Fails,
     /// It deletes the pod despite its PDB and continues.
-    Breaks,
+    ForcesDeletion,
     /// It skips the node and continues.
     Skips,
     /// It does not start while any pod cannot be evicted.
@@ -119,7 +119,7 @@ pub enum End {
 
 /// Which pods a drainer selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pods {
+pub enum PodSelection {
     /// All pods except DaemonSet pods and static pods.
     All,
     /// Like `All`, but it skips pods without a controller.
@@ -140,7 +140,7 @@ pub enum Pods {
 
 /// The order in which a drainer evicts pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Order {
+pub enum EvictionOrder {
     /// All at once.
     Together,
     /// One group at a time.
@@ -149,17 +149,17 @@ pub enum Order {
 
 /// The precondition that every PDB in the cluster must meet before the first node is drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Demand {
+pub enum PdbPrecondition {
     Nothing,
     /// The PDB must be able to allow an eviction in principle.
-    Possible,
+    CanEverAllow,
     /// The PDB must allow an eviction now.
-    Now,
+    AllowsNow,
 }
 
 /// Whether and when a replacement node is created.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NewNode {
+pub enum NewNodeTiming {
     None,
     /// The replacement is Ready before the old node is drained.
     First,
@@ -173,7 +173,7 @@ pub enum NewNode {
 
 /// The fate of a node after it is drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OldNode {
+pub enum OldNodeFate {
     /// The node is deleted along with its disks.
     Gone,
     /// The node returns under the same name with an empty disk.
@@ -184,7 +184,7 @@ pub enum OldNode {
 
 /// A drainer setting to suggest as a remedy.
 #[derive(Clone, Copy, Debug)]
-pub struct Setting {
+pub struct DrainerSetting {
     /// Description of the setting's effect.
     pub text: &'static str,
     /// Command template, or empty if there is none. `{node}`, `{pool}`, `{machine}` and
@@ -196,46 +196,49 @@ impl Drainer {
     /// The defaults for all entries: `kubectl drain --force`.
     pub(super) const FORCED_KUBECTL: Self = Self {
         name: "kubectl",
-        also: &[],
+        aliases: &[],
         title: "kubectl drain",
-        patience: None,
-        limit: Limit::Fixed,
-        end: End::Never,
-        pods: Pods::All,
+        timeout_minutes: None,
+        timeout_source: TimeoutSource::Fixed,
+        on_timeout: TimeoutAction::Never,
+        pod_selection: PodSelection::All,
         force: true,
         deletes_empty_dirs: true,
-        if_refused: None,
+        refusal_remedy: None,
         pod_selector: "",
         grace_seconds: None,
         exclusion: None,
         reboots: false,
-        order: Order::Together,
-        percent_at_once: 0,
+        order: EvictionOrder::Together,
+        concurrency_percent: 0,
         keeps_cordon: false,
-        new_node: NewNode::None,
-        old_node: OldNode::Returns,
+        new_node: NewNodeTiming::None,
+        old_node: OldNodeFate::Returns,
         cordons_all: false,
-        demands: Demand::Nothing,
-        says: "",
+        pdb_precondition: PdbPrecondition::Nothing,
+        timeout_message: "",
         settings: &[],
-        open: &[],
-        unread_limit: None,
-        pool: None,
-        owns: &[],
-        busy: &[],
-        writes: &["kubectl"],
+        fixed_assumptions: &[],
+        unread_timeout_assumption: None,
+        pool_label: None,
+        ownership_marks: &[],
+        draining_marks: &[],
+        field_managers: &["kubectl"],
         sources: &["kubernetes/kubectl: `pkg/drain/drain.go`, `pkg/drain/filters.go`"],
     };
 
     /// Returns everything that a prediction for this drainer assumes.
     pub fn assumptions(&self) -> Vec<&'static str> {
-        self.unread_limit.into_iter().chain(self.open.iter().copied()).collect()
+        self.unread_timeout_assumption
+            .into_iter()
+            .chain(self.fixed_assumptions.iter().copied())
+            .collect()
     }
 
     /// Returns the assumptions as an entry of a document's header.
-    pub fn assumed(&self) -> Option<Assumed> {
+    pub fn assumed(&self) -> Option<Assumption> {
         let assumptions = self.assumptions();
-        (!assumptions.is_empty()).then(|| Assumed {
+        (!assumptions.is_empty()).then(|| Assumption {
             what: format!("{}: {}", self.title, assumptions.join("; ")),
             why: "its settings were not read, or its behavior is not documented".to_owned(),
             given: false,
@@ -244,13 +247,13 @@ impl Drainer {
 
     /// Replaces the advice to add a flag of kubectl with the drainer's own setting.
     pub fn advise_on_refusal(&self, finding: &mut Finding) {
-        if let Some(text) = self.if_refused.filter(|_| finding.code == Code::DrainRefused) {
+        if let Some(text) = self.refusal_remedy.filter(|_| finding.code == Code::DrainRefused) {
             finding.remedy = Remedy::new(text);
         }
     }
 
     /// Returns the title with its article capitalized, for the start of a sentence.
-    pub fn subject(&self) -> String {
+    pub fn capitalized_title(&self) -> String {
         match self.title.strip_prefix('a') {
             Some(rest) if rest.starts_with([' ', 'n']) => format!("A{rest}"),
             _ => self.title.to_owned(),
@@ -258,32 +261,35 @@ impl Drainer {
     }
 
     /// Formats the timeout, such as `15 min` or `1 h`.
-    pub fn waits(&self) -> Option<String> {
-        self.patience.map(minutes)
+    pub fn format_timeout(&self) -> Option<String> {
+        self.timeout_minutes.map(format_minutes)
     }
 
     /// Returns whether one run replaces all nodes of a pool, so that any node can delay or abort
     /// it.
     pub fn replaces_pools(&self) -> bool {
-        let comes = matches!(self.new_node, NewNode::First | NewNode::AllFirst | NewNode::Last);
-        self.pool.is_some() && comes && self.end != End::Skips
+        let comes = matches!(
+            self.new_node,
+            NewNodeTiming::First | NewNodeTiming::AllFirst | NewNodeTiming::Last
+        );
+        self.pool_label.is_some() && comes && self.on_timeout != TimeoutAction::Skips
     }
 
     /// Returns whether a drained node loses its local data.
-    pub fn loses_disks(&self) -> bool {
-        self.old_node != OldNode::Returns
+    pub fn loses_local_data(&self) -> bool {
+        self.old_node != OldNodeFate::Returns
     }
 
     /// Returns the description of this drainer that findings use.
-    pub fn in_findings(&self) -> DrainedBy {
+    pub fn to_drained_by(&self) -> DrainedBy {
         let afterwards = match self.old_node {
-            OldNode::Gone => Afterwards::Deleted,
-            OldNode::Wiped | OldNode::Returns => Afterwards::Returns,
+            OldNodeFate::Gone => NodeFate::Deleted,
+            OldNodeFate::Wiped | OldNodeFate::Returns => NodeFate::Returns,
         };
         DrainedBy {
             title: self.title,
-            afterwards,
-            skips: self.end == End::Skips && !self.keeps_cordon,
+            node_fate: afterwards,
+            skips_blocked_nodes: self.on_timeout == TimeoutAction::Skips && !self.keeps_cordon,
         }
     }
 }

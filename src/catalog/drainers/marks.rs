@@ -10,7 +10,7 @@ use super::table::DRAINERS;
 
 /// A condition that associates a node with a drainer.
 #[derive(Clone, Copy, Debug)]
-pub enum Mark {
+pub enum NodeMark {
     /// The node has a label whose key starts with this prefix.
     Label(&'static str),
     /// A label has one of these values.
@@ -18,32 +18,32 @@ pub enum Mark {
     /// The node has this annotation.
     Annotation(&'static str),
     /// The first annotation requests a drain that the second does not yet report as done.
-    Asked(&'static str, &'static str),
+    PendingRequest(&'static str, &'static str),
     /// The node has a taint with this key.
     Taint(&'static str),
     /// The OS image starts with this prefix, and its minor version is in this inclusive range.
-    System(&'static str, u32, u32),
+    OsImage(&'static str, u32, u32),
     /// The cluster has a Deployment or DaemonSet whose name contains this string.
-    Runs(&'static str),
+    ControllerInstalled(&'static str),
     /// All of these marks match.
-    All(&'static [Mark]),
+    All(&'static [NodeMark]),
 }
 
 /// The drainer that took a node out of service, and the time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hold {
+pub struct NodeHold {
     /// The drainer's catalog name, if known.
-    pub by: Option<&'static str>,
+    pub drainer_name: Option<&'static str>,
     /// The drainer's title, or else the field manager that cordoned the node.
-    pub who: Option<String>,
+    pub holder: Option<String>,
     /// When the node was taken out of service.
     pub since: Option<Timestamp>,
     /// The evidence, such as `cordoned`.
-    pub how: Vec<String>,
+    pub evidence: Vec<String>,
 }
 
-impl Mark {
-    fn on(&self, node: &Node, snapshot: &Snapshot) -> bool {
+impl NodeMark {
+    fn matches_node(&self, node: &Node, snapshot: &Snapshot) -> bool {
         let meta = &node.metadata;
         match self {
             Self::Label(start) => meta.labels.iter().any(|(key, _)| key.starts_with(start)),
@@ -51,25 +51,25 @@ impl Mark {
                 meta.labels.get(*key).is_some_and(|value| values.contains(&value.as_str()))
             }
             Self::Annotation(key) => meta.annotations.contains_key(*key),
-            Self::Asked(asked, done) => {
+            Self::PendingRequest(asked, done) => {
                 let asked =
                     meta.annotations.get(*asked).filter(|asked| asked.starts_with("drain-"));
                 asked.is_some_and(|asked| meta.annotations.get(*done) != Some(asked))
             }
             Self::Taint(key) => node.spec.taints.iter().any(|taint| taint.key == *key),
-            Self::System(start, least, most) => {
+            Self::OsImage(start, least, most) => {
                 let version = node.status.node_info.os_image.strip_prefix(start);
                 let minor = version.and_then(|version| version.split('.').nth(1)?.parse().ok());
                 minor.is_some_and(|minor: u32| (*least..=*most).contains(&minor))
             }
-            Self::Runs(name) => {
-                let deployments = snapshot.deployments.seen().iter();
+            Self::ControllerInstalled(name) => {
+                let deployments = snapshot.deployments.loaded().iter();
                 let mut deployments = deployments.map(|deployment| &deployment.metadata.name);
-                let mut sets = snapshot.daemon_sets.seen().iter().map(|set| &set.metadata.name);
+                let mut sets = snapshot.daemon_sets.loaded().iter().map(|set| &set.metadata.name);
                 deployments.any(|other| other.contains(name))
                     || sets.any(|other| other.contains(name))
             }
-            Self::All(marks) => marks.iter().all(|mark| mark.on(node, snapshot)),
+            Self::All(marks) => marks.iter().all(|mark| mark.matches_node(node, snapshot)),
         }
     }
 }
@@ -79,44 +79,53 @@ impl Drainer {
     pub fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
         let (exclusion, meta) = (self.exclusion?, &snapshot.nodes.find("", node)?.metadata);
         let marks = if exclusion.is_label { &meta.labels } else { &meta.annotations };
-        (marks.text(exclusion.key) == Some("true")).then_some(exclusion)
+        (marks.get_str(exclusion.key) == Some("true")).then_some(exclusion)
     }
 
     /// Returns the nodes that do not carry the drainer's exclusion.
-    pub fn eligible(&self, snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
+    pub fn eligible_nodes(&self, snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
         nodes.iter().filter(|node| self.exclusion_of(snapshot, node).is_none()).cloned().collect()
     }
 }
 
 /// Returns the node's default drainers: its provisioner first, then other in-cluster controllers.
-pub fn owners(snapshot: &Snapshot, node: &Node) -> Vec<&'static Drainer> {
-    let owns = |drainer: &&Drainer| drainer.owns.iter().any(|mark| mark.on(node, snapshot));
+pub fn default_drainers(snapshot: &Snapshot, node: &Node) -> Vec<&'static Drainer> {
+    let owns = |drainer: &&Drainer| {
+        drainer.ownership_marks.iter().any(|mark| mark.matches_node(node, snapshot))
+    };
     DRAINERS.iter().filter(owns).collect()
 }
 
 /// Taints that drainers set to keep pods off a node they are about to drain.
-const TAKEN: &[&str] =
+const DRAIN_TAINTS: &[&str] =
     &["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "medik8s.io/drain"];
 
 /// The timestamped taint that the node lifecycle controller sets on a cordoned node
 /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, doNoScheduleTaintingPass).
-const CORDON: &str = "node.kubernetes.io/unschedulable";
+const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// Returns who cordoned, tainted or is deleting the node, or `None` if it is in service.
-pub fn at_work(snapshot: &Snapshot, node: &Node) -> Option<Hold> {
-    let taken: Vec<&Taint> =
-        node.spec.taints.iter().filter(|taint| TAKEN.contains(&taint.key.as_str())).collect();
+pub fn current_hold(snapshot: &Snapshot, node: &Node) -> Option<NodeHold> {
+    let taken: Vec<&Taint> = node
+        .spec
+        .taints
+        .iter()
+        .filter(|taint| DRAIN_TAINTS.contains(&taint.key.as_str()))
+        .collect();
     let mut how: Vec<String> = Vec::new();
     how.extend(node.spec.unschedulable.then(|| "cordoned".to_owned()));
     how.extend(taken.iter().map(|taint| format!("tainted {}", taint.key)));
-    how.extend(node.metadata.terminating().then(|| "being deleted".to_owned()));
+    how.extend(node.metadata.is_terminating().then(|| "being deleted".to_owned()));
     if how.is_empty() {
         return None;
     }
     let cordon = node.metadata.managed_fields.cordon().filter(|_| node.spec.unschedulable);
     let writer = cordon.map(|cordon| cordon.manager.as_str()).filter(|name| !name.is_empty());
-    let busy = |drainer: &&Drainer| drainer.busy.iter().any(|mark| mark.on(node, snapshot));
-    let writes = |drainer: &&Drainer| writer.is_some_and(|name| drainer.writes.contains(&name));
+    let busy = |drainer: &&Drainer| {
+        drainer.draining_marks.iter().any(|mark| mark.matches_node(node, snapshot))
+    };
+    let writes =
+        |drainer: &&Drainer| writer.is_some_and(|name| drainer.field_managers.contains(&name));
     let drainer = DRAINERS.iter().find(busy).or_else(|| DRAINERS.iter().find(writes));
     let added = |taint: &Taint| match taint.key.as_str() {
         // The value is a Unix time in seconds (kubernetes-sigs/cluster-autoscaler:
@@ -124,16 +133,16 @@ pub fn at_work(snapshot: &Snapshot, node: &Node) -> Option<Hold> {
         "ToBeDeletedByClusterAutoscaler" => Timestamp::from_second(taint.value.parse().ok()?).ok(),
         _ => taint.time_added.get(),
     };
-    let cordoned = node.spec.taints.iter().find(|taint| taint.key == CORDON);
+    let cordoned = node.spec.taints.iter().find(|taint| taint.key == CORDON_TAINT);
     let since = taken.iter().find_map(|taint| added(taint));
-    Some(Hold {
-        by: drainer.map(|drainer| drainer.name),
-        who: drainer.map(|drainer| drainer.title.to_owned()).or(writer.map(str::to_owned)),
+    Some(NodeHold {
+        drainer_name: drainer.map(|drainer| drainer.name),
+        holder: drainer.map(|drainer| drainer.title.to_owned()).or(writer.map(str::to_owned)),
         since: since
             .or_else(|| cordon?.time.get())
             .or_else(|| added(cordoned?))
             .or_else(|| node.metadata.deletion_timestamp.get()),
-        how,
+        evidence: how,
     })
 }
 
@@ -143,7 +152,7 @@ mod tests {
     use crate::kubernetes::testing::snapshot;
 
     #[test]
-    fn tells_who_holds_a_node() {
+    fn detects_who_holds_a_node() {
         let cluster = snapshot(
             r#"
 {apiVersion: v1, kind: Node, metadata: {name: idle}}
@@ -160,8 +169,12 @@ mod tests {
 "#,
         );
         let held = |name: &str| {
-            let hold = at_work(&cluster, cluster.nodes.find("", name).unwrap())?;
-            Some((hold.by, hold.since.map(|time| time.to_string()), hold.how.join(", ")))
+            let hold = current_hold(&cluster, cluster.nodes.find("", name).unwrap())?;
+            Some((
+                hold.drainer_name,
+                hold.since.map(|time| time.to_string()),
+                hold.evidence.join(", "),
+            ))
         };
         let at = |text: &str| Some(format!("{text}T00:00:00Z"));
         assert_eq!(held("idle"), None);
@@ -175,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn tells_who_drains_a_node_by_default() {
+    fn detects_the_default_drainers_of_a_node() {
         let cluster = snapshot(
             r#"
 {apiVersion: v1, kind: Node, metadata: {name: a, labels: {eks.amazonaws.com/nodegroup: apps}}}
@@ -189,7 +202,7 @@ mod tests {
         );
         let names = |node: &str| -> Vec<&str> {
             let node = cluster.nodes.find("", node).unwrap();
-            owners(&cluster, node).iter().map(|drainer| drainer.name).collect()
+            default_drainers(&cluster, node).iter().map(|drainer| drainer.name).collect()
         };
         assert_eq!(names("a"), ["eks", "kured"]);
         assert_eq!(names("b"), ["talos-1.12", "kured"]);

@@ -14,19 +14,22 @@
 mod entry;
 mod flags;
 mod marks;
-mod patience;
 mod table;
+mod timeouts;
 
-pub use entry::{Demand, Drainer, End, Exclusion, Limit, NewNode, OldNode, Order, Pods, Setting};
+pub use entry::{
+    Drainer, DrainerSetting, EvictionOrder, Exclusion, NewNodeTiming, OldNodeFate, PdbPrecondition,
+    PodSelection, TimeoutAction, TimeoutSource,
+};
 pub use flags::{drain_flags, flag_values};
-pub use marks::{Hold, Mark, at_work, owners};
-pub use patience::{as_set, set_in};
+pub use marks::{NodeHold, NodeMark, current_hold, default_drainers};
 pub use table::DRAINERS;
+pub use timeouts::{required_lists, with_configured_timeout};
 
 /// Looks up a drainer by name or alias, ignoring case.
-pub fn named(name: &str) -> Option<&'static Drainer> {
+pub fn find_by_name(name: &str) -> Option<&'static Drainer> {
     let is = |other: &str| other.eq_ignore_ascii_case(name);
-    DRAINERS.iter().find(|drainer| is(drainer.name) || drainer.also.iter().copied().any(is))
+    DRAINERS.iter().find(|drainer| is(drainer.name) || drainer.aliases.iter().copied().any(is))
 }
 
 #[cfg(test)]
@@ -37,18 +40,23 @@ mod tests {
     use crate::kubernetes::selectors;
 
     #[test]
-    fn every_name_is_one_drainer() {
+    fn names_and_aliases_are_unique() {
         let mut names = BTreeSet::new();
         for drainer in DRAINERS {
-            for name in std::iter::once(&drainer.name).chain(drainer.also) {
+            for name in std::iter::once(&drainer.name).chain(drainer.aliases) {
                 assert!(names.insert(*name), "{name} twice");
-                assert_eq!(named(name).unwrap().name, drainer.name);
+                assert_eq!(find_by_name(name).unwrap().name, drainer.name);
             }
             assert!(!drainer.sources.is_empty(), "{}: no source", drainer.name);
             assert!(selectors::parse(drainer.pod_selector).is_ok(), "{}", drainer.name);
-            let waits = drainer.patience.is_none();
-            assert_eq!(waits, drainer.end == End::Never, "{}: what ends it?", drainer.name);
+            let waits = drainer.timeout_minutes.is_none();
+            assert_eq!(
+                waits,
+                drainer.on_timeout == TimeoutAction::Never,
+                "{}: what ends it?",
+                drainer.name
+            );
         }
-        assert!(named("nobody").is_none());
+        assert!(find_by_name("nobody").is_none());
     }
 }

@@ -9,12 +9,14 @@ use crate::cluster::objects::{OwnerReference, StringMap};
 use super::owners;
 
 /// Label requirements. An empty value matches any value, and `*` in a value is a wildcard.
-pub type Labels = &'static [(&'static str, &'static str)];
+pub type LabelRequirements = &'static [(&'static str, &'static str)];
 
 /// Returns whether `labels` satisfies every requirement in `wanted`.
-pub(super) fn has(labels: &StringMap, wanted: Labels) -> bool {
+pub(super) fn labels_match(labels: &StringMap, wanted: LabelRequirements) -> bool {
     let fits = |(label, value): &(&str, &str)| {
-        labels.text(label).is_some_and(|found| value.is_empty() || named(value, found))
+        labels
+            .get_str(label)
+            .is_some_and(|found| value.is_empty() || matches_name_pattern(value, found))
     };
     wanted.iter().all(fits)
 }
@@ -25,9 +27,9 @@ pub struct Operator {
     /// Display name.
     pub name: &'static str,
     /// The kinds of pods it creates. The first matching entry wins.
-    pub pods: &'static [Pods],
+    pub pods: &'static [PodClass],
     /// The PDBs it creates. The first matching entry wins.
-    pub budgets: &'static [Budget],
+    pub budgets: &'static [BudgetEntry],
     /// Its eviction webhook.
     pub webhook: Option<EvictionWebhook>,
     /// Finalizers that it removes from its pods, which stay Terminating while it is down.
@@ -36,34 +38,34 @@ pub struct Operator {
 
 impl Operator {
     /// Defaults for an entry: no pods, PDBs, webhook or finalizers.
-    pub(super) const PLAIN: Self =
+    pub(super) const DEFAULTS: Self =
         Self { name: "", pods: &[], budgets: &[], webhook: None, finalizers: &[] };
 }
 
 /// A kind of custom resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Resource {
+pub struct CustomResource {
     /// API group. The version is ignored.
     pub group: &'static str,
     pub kind: &'static str,
     /// The resource type as passed to kubectl.
-    pub argument: &'static str,
+    pub kubectl_type: &'static str,
 }
 
-impl Resource {
+impl CustomResource {
     /// Returns whether the owner reference points to this kind.
-    pub fn is(&self, owner: &OwnerReference) -> bool {
+    pub fn matches_owner(&self, owner: &OwnerReference) -> bool {
         owner.kind == self.kind && owner.group() == self.group
     }
 }
 
 /// The direct owner of a pod.
 #[derive(Clone, Copy, Debug)]
-pub enum Maker {
+pub enum DirectOwner {
     /// The custom resource.
     Resource,
     /// A built-in object with one of these groups and kinds.
-    Kubernetes(&'static [(&'static str, &'static str)]),
+    BuiltIn(&'static [(&'static str, &'static str)]),
     /// The pod has no owner.
     Nobody,
 }
@@ -88,7 +90,7 @@ pub enum Recreation {
     /// Migrated to another node first. If the migration fails, the pod stays.
     Migrates,
     /// Recreated only if the custom resource, or an owner elsewhere, is configured to do so.
-    Perhaps,
+    Conditional,
     /// Never recreated.
     Never,
     /// The behavior is unknown.
@@ -97,17 +99,17 @@ pub enum Recreation {
 
 impl Recreation {
     /// Returns whether the operator always creates a replacement that can run on any suitable node.
-    pub const fn elsewhere(self) -> bool {
+    pub const fn can_run_elsewhere(self) -> bool {
         matches!(self, Self::SameName | Self::AfterSwitchover | Self::NewName | Self::WholeGroup)
     }
 
     /// Returns whether the operator always creates a replacement, though perhaps on the same node.
     pub const fn is_certain(self) -> bool {
-        self.elsewhere() || matches!(self, Self::SameNode | Self::AfterUncordon)
+        self.can_run_elsewhere() || matches!(self, Self::SameNode | Self::AfterUncordon)
     }
 
     /// Returns a verb phrase that describes the behavior, to follow the operator's name.
-    pub(super) const fn told(self) -> &'static str {
+    pub(super) const fn describe(self) -> &'static str {
         match self {
             Self::Kubernetes => "recreates it",
             Self::SameName => "recreates it under the same name, once the old pod is deleted",
@@ -119,7 +121,7 @@ impl Recreation {
             Self::AfterUncordon => "recreates it on the same node, after the uncordon",
             Self::WholeGroup => "makes its whole group again, the pods on other nodes too",
             Self::Migrates => "moves it to another node first. If that fails, it stays",
-            Self::Perhaps => "recreates it only if it is set to",
+            Self::Conditional => "recreates it only if it is set to",
             Self::Never => "does not recreate it",
             Self::Unknown => "may recreate it, or not",
         }
@@ -128,7 +130,7 @@ impl Recreation {
 
 /// How the pods can be scaled up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Replicas {
+pub enum ScalingMethod {
     /// With `kubectl scale`. The resource's scale subresource counts these pods or their groups.
     Scale,
     /// By editing this field of the resource.
@@ -139,178 +141,182 @@ pub enum Replicas {
 
 /// A class of an operator's pods that behave alike.
 #[derive(Clone, Copy, Debug)]
-pub struct Pods {
+pub struct PodClass {
     /// The pods' direct owner.
-    pub maker: Maker,
+    pub direct_owner: DirectOwner,
     /// The custom resources that own the pods, directly or indirectly.
-    pub resources: &'static [Resource],
+    pub resources: &'static [CustomResource],
     /// Labels that identify the pods if their owners are absent or were not read. Empty if only
     /// owners identify them.
-    pub labels: Labels,
+    pub labels: LabelRequirements,
     /// The start of the name of the pods' namespace, for pods whose labels are too common.
     pub namespace_prefix: &'static str,
     /// Additional labels that distinguish these pods from the operator's other pods.
-    pub role: Labels,
+    pub role: LabelRequirements,
     /// The label that holds the name of the resource or release.
-    pub named: &'static str,
+    pub name_label: &'static str,
     /// The user-facing resource that the `named` label refers to, if the operator generates the
     /// pods' owner from it.
-    pub written: Option<Resource>,
+    pub user_facing_resource: Option<CustomResource>,
     /// The label whose value is shared by pods that fail together.
-    pub group: &'static str,
+    pub group_label: &'static str,
     /// How an evicted pod is recreated.
     pub recreation: Recreation,
     /// Labels of the leader, which hands over to another pod.
-    pub leader: Labels,
+    pub leader: LabelRequirements,
     /// How long the pod may take to leave the node, if known.
-    pub takes: &'static str,
+    pub time_to_leave: &'static str,
     /// Extra precondition for a replacement to become Ready, such as unsealing.
-    pub ready_once: &'static str,
+    pub ready_precondition: &'static str,
     /// The impact of losing the pod when it has peers.
-    pub loss: &'static str,
+    pub loss_with_peers: &'static str,
     /// The impact of losing the only pod.
-    pub alone: &'static str,
+    pub loss_without_peers: &'static str,
     /// Whether in-progress work may be lost for good, even though the pod is replaced and its peers
     /// keep running.
     pub loses_work: bool,
     /// Whether losing one pod stops a job that also runs on its peers.
     pub stops_job: bool,
     /// How to scale the pods up.
-    pub replicas: Replicas,
+    pub scaling: ScalingMethod,
     /// Remedies, best first.
     pub advice: &'static [Advice],
 }
 
-impl Pods {
+impl PodClass {
     /// Defaults for pods owned directly by a custom resource.
     pub(super) const OWNED: Self = Self {
-        maker: Maker::Resource,
+        direct_owner: DirectOwner::Resource,
         resources: &[],
         labels: &[],
         namespace_prefix: "",
         role: &[],
-        named: "",
-        written: None,
-        group: "",
+        name_label: "",
+        user_facing_resource: None,
+        group_label: "",
         recreation: Recreation::SameName,
         leader: &[],
-        takes: "",
-        ready_once: "",
-        loss: "it runs with one pod less until this one is back",
-        alone: "it is down until its only pod is back",
+        time_to_leave: "",
+        ready_precondition: "",
+        loss_with_peers: "it runs with one pod less until this one is back",
+        loss_without_peers: "it is down until its only pod is back",
         loses_work: false,
         stops_job: false,
-        replicas: Replicas::Fixed,
+        scaling: ScalingMethod::Fixed,
         advice: &[],
     };
 
     /// Defaults for pods owned through a StatefulSet.
     pub(super) const STATEFUL: Self = Self {
-        maker: Maker::Kubernetes(&[("apps", "StatefulSet")]),
+        direct_owner: DirectOwner::BuiltIn(&[("apps", "StatefulSet")]),
         recreation: Recreation::Kubernetes,
         ..Self::OWNED
     };
 
     /// Defaults for a database, which has a leader or a single instance.
     pub(super) const DATABASE: Self = Self {
-        loss: "the database has one instance less until it is back. If it led, writes wait until \
+        loss_with_peers: "the database has one instance less until it is back. If it led, writes wait until \
             another one does",
-        alone: "the database is down until its only instance is back",
+        loss_without_peers: "the database is down until its only instance is back",
         ..Self::STATEFUL
     };
 
     /// Sets the same loss description whether or not the pod has peers.
-    pub(super) const fn losing(mut self, loss: &'static str) -> Self {
-        (self.loss, self.alone) = (loss, loss);
+    pub(super) const fn with_loss(mut self, loss: &'static str) -> Self {
+        (self.loss_with_peers, self.loss_without_peers) = (loss, loss);
         self
     }
 
     /// Returns whether a pod with this owner chain and these labels matches the entry.
-    pub(super) fn fit(&self, above: &[&OwnerReference], labels: &StringMap) -> bool {
-        let resource =
-            |owner: &&OwnerReference| self.resources.iter().any(|resource| resource.is(owner));
-        let made = match self.maker {
-            Maker::Resource => above.first().is_some_and(resource),
-            Maker::Kubernetes(kinds) => above.first().is_some_and(|owner| {
+    pub(super) fn matches_pod(&self, above: &[&OwnerReference], labels: &StringMap) -> bool {
+        let resource = |owner: &&OwnerReference| {
+            self.resources.iter().any(|resource| resource.matches_owner(owner))
+        };
+        let made = match self.direct_owner {
+            DirectOwner::Resource => above.first().is_some_and(resource),
+            DirectOwner::BuiltIn(kinds) => above.first().is_some_and(|owner| {
                 kinds.iter().any(|(group, kind)| owner.kind == *kind && owner.group() == *group)
             }),
-            Maker::Nobody => above.is_empty(),
+            DirectOwner::Nobody => above.is_empty(),
         };
-        let belongs =
-            above.iter().any(resource) || !self.labels.is_empty() && has(labels, self.labels);
-        made && belongs && has(labels, self.role)
+        let belongs = above.iter().any(resource)
+            || !self.labels.is_empty() && labels_match(labels, self.labels);
+        made && belongs && labels_match(labels, self.role)
     }
 }
 
 /// The reaction of an operator to a cordon, or to an eviction that its own PDB rejects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum During {
+pub enum DrainReaction {
     /// Nothing, so the PDB alone decides.
     Nothing,
     /// It lifts the PDB or moves the pod if it can, so a rejected eviction may succeed later.
-    MakesRoom,
-    /// Like `MakesRoom`, but only if there is another pod to fail over to. If labels are listed,
+    Unblocks,
+    /// Like `Unblocks`, but only if there is another pod to fail over to. If labels are listed,
     /// each must be set to `true` on more than one pod.
-    MakesRoomAmong(&'static [&'static str]),
+    UnblocksWithPeers(&'static [&'static str]),
 }
 
 /// A PDB that an operator creates.
 #[derive(Clone, Copy, Debug)]
-pub struct Budget {
+pub struct BudgetEntry {
     /// The custom resources that own it, or whose pods it selects.
-    pub resources: &'static [Resource],
+    pub resources: &'static [CustomResource],
     /// Name pattern, in which `*` is a wildcard.
     pub name: &'static str,
     /// Labels in its selector.
-    pub selects: Labels,
+    pub selector_labels: LabelRequirements,
     /// The reaction of the operator during a drain.
-    pub during: During,
+    pub reaction: DrainReaction,
     /// Description of `during`, as a verb phrase to follow the operator's name.
-    pub does: &'static str,
+    pub behavior: &'static str,
     /// The condition under which evictions are still rejected.
-    pub unless: &'static str,
+    pub blocking_condition: &'static str,
     /// Whether manual changes to the PDB persist.
-    pub kept: bool,
+    pub keeps_manual_changes: bool,
     /// The work in progress that an eviction would end, if the PDB exists to protect it. Advice
     /// never loosens such a PDB.
-    pub guards: &'static str,
+    pub protected_work: &'static str,
     /// Remedies, best first.
     pub advice: &'static [Advice],
 }
 
-impl Budget {
+impl BudgetEntry {
     /// Defaults for a PDB that its operator does not adjust during a drain.
-    pub(super) const PLAIN: Self = Self {
+    pub(super) const DEFAULTS: Self = Self {
         resources: &[],
         name: "*",
-        selects: &[],
-        during: During::Nothing,
-        does: "does nothing about it during a drain",
-        unless: "not all of its pods are Ready, or it never allows one",
-        kept: false,
-        guards: "",
+        selector_labels: &[],
+        reaction: DrainReaction::Nothing,
+        behavior: "does nothing about it during a drain",
+        blocking_condition: "not all of its pods are Ready, or it never allows one",
+        keeps_manual_changes: false,
+        protected_work: "",
         advice: &[],
     };
 
     /// Returns whether a PDB with this name, selector and owner chain matches the entry.
     /// `only_theirs` is true if the PDB selects only pods of the entry's resources.
-    pub(super) fn fits(
+    pub(super) fn matches_budget(
         &self,
         name: &str,
         selects: &StringMap,
         above: &[&OwnerReference],
         only_theirs: bool,
     ) -> bool {
-        let owned =
-            above.iter().any(|owner| self.resources.iter().any(|resource| resource.is(owner)));
-        let nobodys = !above.iter().any(|owner| owners::custom(owner));
-        let theirs = owned || nobodys && (only_theirs || !self.selects.is_empty());
-        theirs && named(self.name, name) && has(selects, self.selects)
+        let owned = above
+            .iter()
+            .any(|owner| self.resources.iter().any(|resource| resource.matches_owner(owner)));
+        let nobodys = !above.iter().any(|owner| owners::is_custom_resource(owner));
+        let theirs = owned || nobodys && (only_theirs || !self.selector_labels.is_empty());
+        theirs
+            && matches_name_pattern(self.name, name)
+            && labels_match(selects, self.selector_labels)
     }
 }
 
 /// Returns whether a name matches a pattern in which `*` is a wildcard.
-fn named(pattern: &str, name: &str) -> bool {
+fn matches_name_pattern(pattern: &str, name: &str) -> bool {
     let Some((start, rest)) = pattern.split_once('*') else {
         return pattern == name;
     };
@@ -318,7 +324,7 @@ fn named(pattern: &str, name: &str) -> bool {
         name.char_indices()
             .map(|(end, _)| end)
             .chain([name.len()])
-            .any(|end| named(rest, &name[end..]))
+            .any(|end| matches_name_pattern(rest, &name[end..]))
     })
 }
 
@@ -328,44 +334,44 @@ pub struct EvictionWebhook {
     /// The webhook's name in its configuration.
     pub name: &'static str,
     /// Label sets of the pods whose eviction it rejects. Any one set is sufficient.
-    pub pods: &'static [Labels],
+    pub pods: &'static [LabelRequirements],
     /// HTTP status of the rejection. `kubectl drain` retries only on 429 and fails on any other
     /// status (`k8s.io/kubectl/pkg/drain/drain.go`).
     pub status: u16,
     /// The condition under which it allows the eviction.
-    pub unless: &'static str,
+    pub allow_condition: &'static str,
     /// What the operator does after a rejection, as a verb phrase to follow its name.
-    pub does: &'static str,
+    pub behavior: &'static str,
 }
 
 impl EvictionWebhook {
     /// Returns whether the webhook rejects the eviction of a pod with these labels.
-    pub(super) fn refuses(&self, labels: &StringMap) -> bool {
-        self.pods.iter().any(|wanted| has(labels, wanted))
+    pub(super) fn rejects(&self, labels: &StringMap) -> bool {
+        self.pods.iter().any(|wanted| labels_match(labels, wanted))
     }
 
     /// Returns whether kubectl retries the rejected eviction.
-    pub const fn retried(&self) -> bool {
+    pub const fn is_retried(&self) -> bool {
         self.status == 429
     }
 }
 
 /// The condition under which a piece of advice applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum When {
+pub enum AdviceCondition {
     /// Applies unconditionally.
     Always,
     /// Applies if the pod has no peer to fail over to.
-    Alone,
+    WithoutPeers,
     /// Applies if the pod has peers.
-    Among,
+    WithPeers,
 }
 
 /// A remedy that a user can apply through the operator's own resources.
 #[derive(Clone, Copy, Debug)]
 pub struct Advice {
     /// When the advice applies.
-    pub when: When,
+    pub when: AdviceCondition,
     /// Description of the remedy.
     pub text: &'static str,
     /// Space-separated program and arguments, or empty if there is no command.
@@ -375,39 +381,39 @@ pub struct Advice {
 impl Advice {
     /// Creates advice that always applies.
     pub(super) const fn always(text: &'static str, command: &'static str) -> Self {
-        Self { when: When::Always, text, command }
+        Self { when: AdviceCondition::Always, text, command }
     }
 
     /// Creates advice for a pod with no peer to fail over to.
-    pub(super) const fn alone(text: &'static str, command: &'static str) -> Self {
-        Self { when: When::Alone, text, command }
+    pub(super) const fn without_peers(text: &'static str, command: &'static str) -> Self {
+        Self { when: AdviceCondition::WithoutPeers, text, command }
     }
 
     /// Creates advice for a pod that has peers.
-    pub(super) const fn among(text: &'static str, command: &'static str) -> Self {
-        Self { when: When::Among, text, command }
+    pub(super) const fn with_peers(text: &'static str, command: &'static str) -> Self {
+        Self { when: AdviceCondition::WithPeers, text, command }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::named;
+    use super::matches_name_pattern;
 
     #[test]
-    fn names_by_pattern() {
+    fn name_patterns_support_wildcards() {
         assert!(
-            named("postgres-*-pdb", "postgres-orders-pdb")
-                && named("rook-ceph-osd", "rook-ceph-osd")
-                && named("*", "")
+            matches_name_pattern("postgres-*-pdb", "postgres-orders-pdb")
+                && matches_name_pattern("rook-ceph-osd", "rook-ceph-osd")
+                && matches_name_pattern("*", "")
         );
         assert!(
-            named("*-es-default*", "logs-es-default")
-                && named("*-es-default*", "logs-es-default-master")
+            matches_name_pattern("*-es-default*", "logs-es-default")
+                && matches_name_pattern("*-es-default*", "logs-es-default-master")
         );
         assert!(
-            !named("postgres-*-pdb", "postgres-pdb")
-                && !named("*-primary", "orders")
-                && !named("rook-ceph-osd", "rook-ceph-osd-host")
+            !matches_name_pattern("postgres-*-pdb", "postgres-pdb")
+                && !matches_name_pattern("*-primary", "orders")
+                && !matches_name_pattern("rook-ceph-osd", "rook-ceph-osd-host")
         );
     }
 }

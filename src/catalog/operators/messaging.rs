@@ -1,13 +1,19 @@
 //! Message brokers.
 
-use super::entry::{Advice, Budget, EvictionWebhook, Operator, Pods, Replicas, Resource};
+use super::entry::{
+    Advice, BudgetEntry, CustomResource, EvictionWebhook, Operator, PodClass, ScalingMethod,
+};
 
-const POD_SET: Resource =
-    Resource { group: "core.strimzi.io", kind: "StrimziPodSet", argument: "strimzipodset" };
-const KAFKA: Resource = Resource { group: "kafka.strimzi.io", kind: "Kafka", argument: "kafka" };
+const POD_SET: CustomResource = CustomResource {
+    group: "core.strimzi.io",
+    kind: "StrimziPodSet",
+    kubectl_type: "strimzipodset",
+};
+const KAFKA: CustomResource =
+    CustomResource { group: "kafka.strimzi.io", kind: "Kafka", kubectl_type: "kafka" };
 
 /// Advice to restart a broker through Strimzi, which checks the annotation every two minutes.
-const RESTART: Advice = Advice::always(
+const RESTART_BROKER_ADVICE: Advice = Advice::always(
     "let Strimzi restart the broker: the node is cordoned, so elsewhere. It begins within 2 \
         minutes",
     "kubectl annotate pod {pod} -n {namespace} strimzi.io/manual-rolling-update=true",
@@ -22,25 +28,25 @@ const RESTART: Advice = Advice::always(
 pub(super) const STRIMZI: Operator = Operator {
     name: "Strimzi",
     pods: &[
-        Pods {
+        PodClass {
             resources: &[POD_SET],
             role: &[("strimzi.io/kind", "Kafka")],
-            named: "strimzi.io/cluster",
-            written: Some(KAFKA),
-            loss: "partitions are not served whose other replicas are not in sync, until it is \
+            name_label: "strimzi.io/cluster",
+            user_facing_resource: Some(KAFKA),
+            loss_with_peers: "partitions are not served whose other replicas are not in sync, until it is \
                 back",
-            alone: "the Kafka cluster is down until its only broker is back",
-            replicas: Replicas::Field("the replicas of a KafkaNodePool"),
-            advice: &[RESTART],
-            ..Pods::OWNED
+            loss_without_peers: "the Kafka cluster is down until its only broker is back",
+            scaling: ScalingMethod::Field("the replicas of a KafkaNodePool"),
+            advice: &[RESTART_BROKER_ADVICE],
+            ..PodClass::OWNED
         },
-        Pods { resources: &[POD_SET], ..Pods::OWNED },
+        PodClass { resources: &[POD_SET], ..PodClass::OWNED },
     ],
-    budgets: &[Budget {
+    budgets: &[BudgetEntry {
         resources: &[KAFKA],
         name: "*-kafka",
-        advice: &[RESTART],
-        ..Budget::PLAIN
+        advice: &[RESTART_BROKER_ADVICE],
+        ..BudgetEntry::DEFAULTS
     }],
     webhook: Some(EvictionWebhook {
         name: "strimzi-drain-cleaner.strimzi.io",
@@ -49,26 +55,29 @@ pub(super) const STRIMZI: Operator = Operator {
             &[("strimzi.io/cluster", ""), ("strimzi.io/name", "*-zookeeper")],
         ],
         status: 500,
-        unless: "the drain cleaner is older than 1.1, or set to STRIMZI_DENY_EVICTION=false",
-        does: "restarts the broker on another node. The same drain succeeds some minutes later",
+        allow_condition: "the drain cleaner is older than 1.1, or set to STRIMZI_DENY_EVICTION=false",
+        behavior: "restarts the broker on another node. The same drain succeeds some minutes later",
     }),
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
-const RABBITMQ_CLUSTER: Resource =
-    Resource { group: "rabbitmq.com", kind: "RabbitmqCluster", argument: "rabbitmqcluster" };
+const RABBITMQ_CLUSTER: CustomResource = CustomResource {
+    group: "rabbitmq.com",
+    kind: "RabbitmqCluster",
+    kubectl_type: "rabbitmqcluster",
+};
 
 /// rabbitmq/cluster-operator: `internal/resource/statefulset.go`, `internal/metadata/label.go`,
 /// `api/v1beta1/rabbitmqcluster_types.go`. The operator creates no PDB.
 pub(super) const RABBITMQ: Operator = Operator {
     name: "RabbitMQ's operator",
-    pods: &[Pods {
+    pods: &[PodClass {
         resources: &[RABBITMQ_CLUSTER],
         labels: &[("app.kubernetes.io/component", "rabbitmq"), ("app.kubernetes.io/part-of", "")],
-        named: "app.kubernetes.io/name",
-        takes: "up to a week, as the broker does not stop before its queues have a quorum \
+        name_label: "app.kubernetes.io/name",
+        time_to_leave: "up to a week, as the broker does not stop before its queues have a quorum \
             elsewhere",
-        replicas: Replicas::Field("spec.replicas"),
+        scaling: ScalingMethod::Field("spec.replicas"),
         advice: &[
             Advice::always(
                 "see which queues have no quorum without it",
@@ -80,7 +89,7 @@ pub(super) const RABBITMQ: Operator = Operator {
                 "kubectl edit {argument}/{name} -n {namespace}",
             ),
         ],
-        ..Pods::STATEFUL
+        ..PodClass::STATEFUL
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };

@@ -16,23 +16,23 @@
 //! Cilium, Istio, Knative, Kyverno, Gatekeeper, Linkerd, OpenEBS. Pod creation webhooks are
 //! read from the cluster.
 
+mod batch;
 mod budgets;
 mod databases;
 mod entry;
-mod git;
+mod gitops;
 mod messaging;
 mod owners;
 mod platform;
 mod pods;
 mod step;
 mod storage;
-mod work;
 
-pub use budgets::{Guard, of_budget, of_budget_over};
-pub use entry::{EvictionWebhook, Operator, Recreation, Replicas};
-pub use git::{field_manager, writes_back, writes_budget_back};
-pub use pods::{OperatorInfo, of_pod};
-pub use step::{OwningResource, Step};
+pub use budgets::{ManagedBudget, identify_manager, identify_manager_with_pods};
+pub use entry::{EvictionWebhook, Operator, Recreation, ScalingMethod};
+pub use gitops::{budget_reverted_by, override_field_manager, replicas_reverted_by};
+pub use pods::{OperatorInfo, identify_operator};
+pub use step::{OwningResource, RemedyStep};
 
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -67,38 +67,44 @@ pub static OPERATORS: &[&Operator] = &[
     &platform::VCLUSTER,
     &platform::OLM,
     &platform::DEPLOYMENT_CONFIG,
-    &platform::GUARD,
-    &work::ARGO_WORKFLOWS,
-    &work::TEKTON,
-    &work::JOBSET,
-    &work::KUBEFLOW,
-    &work::SPARK,
-    &work::FLINK,
-    &work::VOLCANO,
-    &work::ACTIONS_RUNNERS,
-    &work::JENKINS,
-    &work::GITLAB,
-    &work::AGONES,
+    &platform::OPENSHIFT_GUARD,
+    &batch::ARGO_WORKFLOWS,
+    &batch::TEKTON,
+    &batch::JOBSET,
+    &batch::KUBEFLOW,
+    &batch::SPARK,
+    &batch::FLINK,
+    &batch::VOLCANO,
+    &batch::ACTIONS_RUNNERS,
+    &batch::JENKINS,
+    &batch::GITLAB,
+    &batch::AGONES,
 ];
 
 /// Returns the custom resource that reconciles an object. A workload that has one must not be
 /// scaled or patched directly.
-pub fn of_object<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Option<OwningResource<'a>> {
-    let above = owners::above(snapshot, object);
-    let owner = above.into_iter().rev().find(|owner| owners::custom(owner))?;
-    Some(OwningResource::new(owner, &object.namespace, pods::resource(owner)))
+pub fn owning_resource_of<'a>(
+    snapshot: &'a Snapshot,
+    object: &'a Meta,
+) -> Option<OwningResource<'a>> {
+    let above = owners::owner_chain(snapshot, object);
+    let owner = above.into_iter().rev().find(|owner| owners::is_custom_resource(owner))?;
+    Some(OwningResource::new(owner, &object.namespace, pods::catalog_resource(owner)))
 }
 
 /// Returns the operator and its webhook entry if the named webhook, when available, rejects the
 /// pod's eviction. Returns `None` if it allows the eviction.
-pub fn answer(webhook: &str, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
+pub fn rejecting_webhook(
+    webhook: &str,
+    pod: &Pod,
+) -> Option<(&'static Operator, &'static EvictionWebhook)> {
     let hooks =
         OPERATORS.iter().filter_map(|operator| Some((*operator, operator.webhook.as_ref()?)));
-    hooks.into_iter().find(|(_, hook)| hook.name == webhook && hook.refuses(&pod.metadata.labels))
+    hooks.into_iter().find(|(_, hook)| hook.name == webhook && hook.rejects(&pod.metadata.labels))
 }
 
 /// Returns the operator that removes this finalizer. Its pods stay Terminating while it is down.
-pub fn remover(finalizer: &str) -> Option<&'static Operator> {
+pub fn finalizer_owner(finalizer: &str) -> Option<&'static Operator> {
     OPERATORS.iter().copied().find(|operator| operator.finalizers.contains(&finalizer))
 }
 

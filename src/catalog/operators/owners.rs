@@ -6,33 +6,37 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads;
 
 /// Maximum length of an owner chain. Guards against ownership cycles in input files.
-const MOST: usize = 8;
+const MAX_CHAIN_LENGTH: usize = 8;
 
 /// Returns an object's owner chain, nearest first, as far as the snapshot contains it. Each step
 /// follows the controller reference, or the first owner if there is no controller.
-pub fn above<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
+pub fn owner_chain<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
     let namespace = object.namespace.as_str();
     let mut found = Vec::new();
     let mut next = Some(object);
-    while let Some(owner) = next.and_then(nearest).filter(|_| found.len() < MOST) {
+    while let Some(owner) = next.and_then(direct_owner).filter(|_| found.len() < MAX_CHAIN_LENGTH) {
         found.push(owner);
-        next = read(snapshot, namespace, owner);
+        next = find_owner(snapshot, namespace, owner);
     }
     found
 }
 
-fn nearest(object: &Meta) -> Option<&OwnerReference> {
+fn direct_owner(object: &Meta) -> Option<&OwnerReference> {
     object.controller().or(object.owner_references.first())
 }
 
 /// Looks up an owner in the snapshot. An object with the same name but another UID does not match.
-fn read<'a>(snapshot: &'a Snapshot, namespace: &str, owner: &OwnerReference) -> Option<&'a Meta> {
-    named(snapshot, (owner.group(), &owner.kind), namespace, &owner.name)
+fn find_owner<'a>(
+    snapshot: &'a Snapshot,
+    namespace: &str,
+    owner: &OwnerReference,
+) -> Option<&'a Meta> {
+    find_by_name(snapshot, (owner.group(), &owner.kind), namespace, &owner.name)
         .filter(|object| object.uid.is_empty() || owner.uid.is_empty() || object.uid == owner.uid)
 }
 
 /// Looks up a workload or pod in the snapshot by group, kind and name.
-pub(super) fn named<'a>(
+pub(super) fn find_by_name<'a>(
     snapshot: &'a Snapshot,
     kind: (&str, &str),
     namespace: &str,
@@ -53,13 +57,13 @@ pub(super) fn named<'a>(
 }
 
 /// Returns whether the owner is a custom resource rather than a built-in kind.
-pub fn custom(owner: &OwnerReference) -> bool {
+pub fn is_custom_resource(owner: &OwnerReference) -> bool {
     owner.group().contains('.') && !owner.group().ends_with(".k8s.io")
 }
 
 /// Returns whether the owner is a built-in controller that replaces lost pods, or the node of a
 /// static pod.
-pub fn replaces(owner: &OwnerReference) -> bool {
+pub fn replaces_lost_pods(owner: &OwnerReference) -> bool {
     workloads::is_built_in(owner) || (owner.group(), owner.kind.as_str()) == ("", "Node")
 }
 
@@ -69,7 +73,7 @@ mod tests {
     use crate::kubernetes::testing::snapshot;
 
     #[test]
-    fn from_a_worker_to_the_resource_of_its_group() {
+    fn chain_leads_from_a_worker_pod_to_its_custom_resource() {
         let cluster = snapshot(
             "
 {apiVersion: v1, kind: Pod, metadata: {name: chat-0-1, namespace: n, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: chat-0, controller: true}]}}
@@ -81,21 +85,21 @@ mod tests {
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: chat, namespace: n, uid: u, ownerReferences: [{apiVersion: example.com/v1, kind: Extra, name: other}, {apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: chat, controller: true}]}}",
         );
         let pod = cluster.pods.find("n", "chat-0-1").unwrap();
-        let above = above(&cluster, &pod.metadata);
+        let above = owner_chain(&cluster, &pod.metadata);
         let kinds: Vec<&str> = above.iter().map(|owner| owner.kind.as_str()).collect();
         assert_eq!(kinds, ["StatefulSet", "Pod", "StatefulSet", "LeaderWorkerSet"]);
         assert_eq!(
-            above.iter().map(|owner| custom(owner)).collect::<Vec<_>>(),
+            above.iter().map(|owner| is_custom_resource(owner)).collect::<Vec<_>>(),
             [false, false, false, true]
         );
         assert_eq!(
-            above.iter().map(|owner| replaces(owner)).collect::<Vec<_>>(),
+            above.iter().map(|owner| replaces_lost_pods(owner)).collect::<Vec<_>>(),
             [true, false, true, false]
         );
     }
 
     #[test]
-    fn another_object_of_the_same_name_and_an_object_that_owns_itself() {
+    fn chain_stops_at_uid_mismatches_and_cycles() {
         let cluster = snapshot(
             "
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: new, namespace: n, uid: new, ownerReferences: [{apiVersion: example.com/v1, kind: Ring, name: new}]}}
@@ -105,8 +109,8 @@ mod tests {
 {apiVersion: v1, kind: Pod, metadata: {name: old, namespace: n, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: new, uid: old}]}}",
         );
         let pod = cluster.pods.find("n", "old").unwrap();
-        assert_eq!(above(&cluster, &pod.metadata).len(), 1);
+        assert_eq!(owner_chain(&cluster, &pod.metadata).len(), 1);
         let set = cluster.stateful_sets.find("n", "loop").unwrap();
-        assert_eq!(above(&cluster, &set.metadata).len(), MOST);
+        assert_eq!(owner_chain(&cluster, &set.metadata).len(), MAX_CHAIN_LENGTH);
     }
 }

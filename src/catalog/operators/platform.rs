@@ -1,17 +1,18 @@
 //! Virtual machines, virtual clusters, model servers, secret stores and third-party workload kinds.
 
 use super::entry::{
-    Advice, Budget, During, EvictionWebhook, Maker, Operator, Pods, Recreation, Replicas, Resource,
+    Advice, BudgetEntry, CustomResource, DirectOwner, DrainReaction, EvictionWebhook, Operator,
+    PodClass, Recreation, ScalingMethod,
 };
 
-const MACHINE: Resource = Resource {
+const VIRTUAL_MACHINE: CustomResource = CustomResource {
     group: "kubevirt.io",
     kind: "VirtualMachineInstance",
-    argument: "virtualmachineinstance",
+    kubectl_type: "virtualmachineinstance",
 };
 
 /// Advice for a virtual machine that cannot migrate.
-const STOP: Advice = Advice::always(
+const STOP_MACHINE_ADVICE: Advice = Advice::always(
     "see whether it can migrate (LiveMigratable). If not, stop it with virtctl stop {name}, or set \
         evictionStrategy: LiveMigrateIfPossible in spec.template.spec of VirtualMachine/{name}",
     "kubectl describe virtualmachineinstance {name} -n {namespace}",
@@ -20,9 +21,9 @@ const STOP: Advice = Advice::always(
 /// The pod that keeps a hot-plugged disk attached to the node. The virtual machine's pod owns it.
 /// Newer versions of the webhook block its eviction until the machine has migrated
 /// (`pkg/virt-api/webhooks/validating-webhook/admitters/pod-eviction-admitter.go`).
-const HOTPLUGGED_DISK: Pods = Pods {
-    maker: Maker::Kubernetes(&[("", "Pod")]),
-    resources: &[MACHINE],
+const HOTPLUGGED_DISK: PodClass = PodClass {
+    direct_owner: DirectOwner::BuiltIn(&[("", "Pod")]),
+    resources: &[VIRTUAL_MACHINE],
     labels: &[("kubevirt.io", "hotplug-disk")],
     recreation: Recreation::NewName,
     advice: &[Advice::always(
@@ -30,7 +31,7 @@ const HOTPLUGGED_DISK: Pods = Pods {
         "kubectl drain {node} --ignore-daemonsets --delete-emptydir-data \
             --pod-selector=kubevirt.io!=hotplug-disk",
     )],
-    ..Pods::OWNED.losing(
+    ..PodClass::OWNED.with_loss(
         "older versions of KubeVirt let the hot-plugged disk go before its machine has moved, \
             which then gets I/O errors and pauses",
     )
@@ -45,35 +46,35 @@ pub(super) const KUBEVIRT: Operator = Operator {
     name: "KubeVirt",
     pods: &[
         HOTPLUGGED_DISK,
-        Pods {
-            resources: &[MACHINE],
+        PodClass {
+            resources: &[VIRTUAL_MACHINE],
             recreation: Recreation::Migrates,
-            takes: "as long as copying its memory, and is given up after 150 s for each GiB",
-            advice: &[STOP],
-            ..Pods::OWNED.losing(
+            time_to_leave: "as long as copying its memory, and is given up after 150 s for each GiB",
+            advice: &[STOP_MACHINE_ADVICE],
+            ..PodClass::OWNED.with_loss(
                 "without an eviction strategy the machine stops, and its run strategy decides \
                     whether it starts again",
             )
         },
     ],
-    budgets: &[Budget {
-        resources: &[MACHINE],
+    budgets: &[BudgetEntry {
+        resources: &[VIRTUAL_MACHINE],
         name: "kubevirt-*",
-        during: During::MakesRoom,
-        does: "migrates the machine to another node after the first rejected eviction, and the old \
+        reaction: DrainReaction::Unblocks,
+        behavior: "migrates the machine to another node after the first rejected eviction, and the old \
             pod then ends",
-        unless: "the machine cannot migrate, no other node fits, or the migration takes too long",
-        advice: &[STOP],
-        ..Budget::PLAIN
+        blocking_condition: "the machine cannot migrate, no other node fits, or the migration takes too long",
+        advice: &[STOP_MACHINE_ADVICE],
+        ..BudgetEntry::DEFAULTS
     }],
     webhook: Some(EvictionWebhook {
         name: "virt-launcher-eviction-interceptor.kubevirt.io",
         pods: &[&[("kubevirt.io", "virt-launcher")], &[("kubevirt.io", "hotplug-disk")]],
         status: 429,
-        unless: "the machine has no eviction strategy: then it stops",
-        does: "migrates the machine to another node, and the old pod then ends",
+        allow_condition: "the machine has no eviction strategy: then it stops",
+        behavior: "migrates the machine to another node, and the old pod then ends",
     }),
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// kubernetes-sigs/lws: `pkg/controllers/pod_controller.go`,
@@ -81,29 +82,29 @@ pub(super) const KUBEVIRT: Operator = Operator {
 /// groups. With `restartPolicy: None`, losing a pod does not restart its group.
 pub(super) const LEADER_WORKER_SET: Operator = Operator {
     name: "LeaderWorkerSet",
-    pods: &[Pods {
-        maker: Maker::Kubernetes(&[("apps", "StatefulSet"), ("apps", "ReplicaSet")]),
-        resources: &[Resource {
+    pods: &[PodClass {
+        direct_owner: DirectOwner::BuiltIn(&[("apps", "StatefulSet"), ("apps", "ReplicaSet")]),
+        resources: &[CustomResource {
             group: "leaderworkerset.x-k8s.io",
             kind: "LeaderWorkerSet",
-            argument: "leaderworkerset",
+            kubectl_type: "leaderworkerset",
         }],
         labels: &[("leaderworkerset.sigs.k8s.io/name", "")],
-        named: "leaderworkerset.sigs.k8s.io/name",
-        group: "leaderworkerset.sigs.k8s.io/group-index",
+        name_label: "leaderworkerset.sigs.k8s.io/name",
+        group_label: "leaderworkerset.sigs.k8s.io/group-index",
         recreation: Recreation::WholeGroup,
-        loss: "its whole group stops, on other nodes too, and the other groups serve alone until \
+        loss_with_peers: "its whole group stops, on other nodes too, and the other groups serve alone until \
             all its pods are back",
-        alone: "its whole group stops, on other nodes too, and nothing is served until all its \
+        loss_without_peers: "its whole group stops, on other nodes too, and nothing is served until all its \
             pods are back",
-        replicas: Replicas::Scale,
-        advice: &[Advice::alone(
+        scaling: ScalingMethod::Scale,
+        advice: &[Advice::without_peers(
             "add a second group, which serves until then",
             "kubectl scale {argument}/{name} -n {namespace} --replicas=2",
         )],
-        ..Pods::OWNED
+        ..PodClass::OWNED
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// kserve/kserve: `pkg/apis/serving/v1beta1/component.go`,
@@ -111,31 +112,31 @@ pub(super) const LEADER_WORKER_SET: Operator = Operator {
 /// its own `minReplicas`, which KServe copies to the Deployment and its autoscaler.
 pub(super) const KSERVE: Operator = Operator {
     name: "KServe",
-    pods: &[Pods {
-        maker: Maker::Kubernetes(&[("apps", "ReplicaSet")]),
-        resources: &[Resource {
+    pods: &[PodClass {
+        direct_owner: DirectOwner::BuiltIn(&[("apps", "ReplicaSet")]),
+        resources: &[CustomResource {
             group: "serving.kserve.io",
             kind: "InferenceService",
-            argument: "inferenceservice",
+            kubectl_type: "inferenceservice",
         }],
         labels: &[("serving.kserve.io/inferenceservice", "")],
-        named: "serving.kserve.io/inferenceservice",
-        alone: "the model does not answer until a new pod has loaded it",
-        replicas: Replicas::Field("minReplicas"),
-        ..Pods::STATEFUL
+        name_label: "serving.kserve.io/inferenceservice",
+        loss_without_peers: "the model does not answer until a new pod has loaded it",
+        scaling: ScalingMethod::Field("minReplicas"),
+        ..PodClass::STATEFUL
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
-const RAY_CLUSTER: Resource =
-    Resource { group: "ray.io", kind: "RayCluster", argument: "raycluster" };
+const RAY_CLUSTER: CustomResource =
+    CustomResource { group: "ray.io", kind: "RayCluster", kubectl_type: "raycluster" };
 
 /// ray-project/kuberay: `ray-operator/controllers/ray/raycluster_controller.go`,
 /// `ray-operator/apis/ray/v1/raycluster_types.go` and `rayjob_types.go`.
 pub(super) const KUBERAY: Operator = Operator {
     name: "KubeRay",
     pods: &[
-        Pods {
+        PodClass {
             resources: &[RAY_CLUSTER],
             role: &[("ray.io/node-type", "head")],
             recreation: Recreation::NewName,
@@ -145,14 +146,14 @@ pub(super) const KUBERAY: Operator = Operator {
                     over on a new cluster with spec.backoffLimit",
                 "kubectl edit {argument}/{name} -n {namespace}",
             )],
-            ..Pods::OWNED.losing(
+            ..PodClass::OWNED.with_loss(
                 "running jobs are lost. Without GCS fault tolerance the new head \
                 ends the workers, too",
             )
         },
-        Pods { resources: &[RAY_CLUSTER], recreation: Recreation::NewName, ..Pods::OWNED },
+        PodClass { resources: &[RAY_CLUSTER], recreation: Recreation::NewName, ..PodClass::OWNED },
     ],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// hashicorp/vault-helm: `templates/server-statefulset.yaml`, `templates/_helpers.tpl`.
@@ -161,23 +162,23 @@ pub(super) const KUBERAY: Operator = Operator {
 /// of n servers to be unavailable, and ignores the configured value if there is only one server.
 pub(super) const VAULT: Operator = Operator {
     name: "Vault",
-    pods: &[Pods {
+    pods: &[PodClass {
         labels: &[("app.kubernetes.io/name", "vault"), ("component", "server")],
-        named: "app.kubernetes.io/instance",
-        ready_once: "it is unsealed",
-        loss: "it restarts sealed",
-        alone: "no secrets are served until it is back and unsealed, by hand or by an auto-unseal",
+        name_label: "app.kubernetes.io/instance",
+        ready_precondition: "it is unsealed",
+        loss_with_peers: "it restarts sealed",
+        loss_without_peers: "no secrets are served until it is back and unsealed, by hand or by an auto-unseal",
         advice: &[Advice::always(
             "unseal {pod} when it is back, before the next node",
             "kubectl exec -ti {pod} -n {namespace} -- vault operator unseal",
         )],
-        ..Pods::STATEFUL
+        ..PodClass::STATEFUL
     }],
-    budgets: &[Budget {
-        selects: &[("app.kubernetes.io/name", "vault"), ("component", "server")],
-        does: "has a PDB that allows none with 1 or 2 servers, and none while one is sealed",
-        unless: "there are fewer than 3 servers, or one is sealed",
-        kept: true,
+    budgets: &[BudgetEntry {
+        selector_labels: &[("app.kubernetes.io/name", "vault"), ("component", "server")],
+        behavior: "has a PDB that allows none with 1 or 2 servers, and none while one is sealed",
+        blocking_condition: "there are fewer than 3 servers, or one is sealed",
+        keeps_manual_changes: true,
         advice: &[
             Advice::always(
                 "unseal the servers that are not Ready",
@@ -186,13 +187,13 @@ pub(super) const VAULT: Operator = Operator {
             ),
             Advice::always("run 3 servers: server.ha.replicas: 3 in the values of its chart", ""),
         ],
-        ..Budget::PLAIN
+        ..BudgetEntry::DEFAULTS
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
-const fn kruise(kind: &'static str, argument: &'static str) -> Resource {
-    Resource { group: "apps.kruise.io", kind, argument }
+const fn kruise_resource(kind: &'static str, argument: &'static str) -> CustomResource {
+    CustomResource { group: "apps.kruise.io", kind, kubectl_type: argument }
 }
 
 /// openkruise/kruise: `apis/apps/pub/lifecycle.go`. kubectl before 1.34 refuses to drain a node
@@ -204,57 +205,61 @@ const fn kruise(kind: &'static str, argument: &'static str) -> Resource {
 pub(super) const KRUISE: Operator = Operator {
     name: "OpenKruise",
     pods: &[
-        Pods {
-            resources: &[kruise("CloneSet", "cloneset")],
+        PodClass {
+            resources: &[kruise_resource("CloneSet", "cloneset")],
             recreation: Recreation::NewName,
-            replicas: Replicas::Scale,
-            ..Pods::OWNED
+            scaling: ScalingMethod::Scale,
+            ..PodClass::OWNED
         },
-        Pods {
-            resources: &[kruise("StatefulSet", "statefulsets.apps.kruise.io")],
-            replicas: Replicas::Scale,
-            ..Pods::OWNED
+        PodClass {
+            resources: &[kruise_resource("StatefulSet", "statefulsets.apps.kruise.io")],
+            scaling: ScalingMethod::Scale,
+            ..PodClass::OWNED
         },
-        Pods {
-            resources: &[kruise("DaemonSet", "daemonsets.apps.kruise.io")],
+        PodClass {
+            resources: &[kruise_resource("DaemonSet", "daemonsets.apps.kruise.io")],
             recreation: Recreation::SameNode,
-            ..Pods::OWNED.losing("its node is without it for a moment")
+            ..PodClass::OWNED.with_loss("its node is without it for a moment")
         },
     ],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// argoproj/argo-rollouts: `manifests/crds/rollout-crd.yaml`.
 pub(super) const ROLLOUTS: Operator = Operator {
     name: "Argo Rollouts",
-    pods: &[Pods {
-        maker: Maker::Kubernetes(&[("apps", "ReplicaSet")]),
-        resources: &[Resource { group: "argoproj.io", kind: "Rollout", argument: "rollout" }],
+    pods: &[PodClass {
+        direct_owner: DirectOwner::BuiltIn(&[("apps", "ReplicaSet")]),
+        resources: &[CustomResource {
+            group: "argoproj.io",
+            kind: "Rollout",
+            kubectl_type: "rollout",
+        }],
         recreation: Recreation::Kubernetes,
-        replicas: Replicas::Scale,
-        ..Pods::OWNED
+        scaling: ScalingMethod::Scale,
+        ..PodClass::OWNED
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// loft-sh/vcluster: `pkg/util/translate/translate.go`. Since 0.6, the owning Service is marked as
 /// the pod's controller if the pod has a controller in the virtual cluster.
 pub(super) const VCLUSTER: Operator = Operator {
     name: "vcluster",
-    pods: &[Pods {
-        maker: Maker::Kubernetes(&[("", "Service")]),
+    pods: &[PodClass {
+        direct_owner: DirectOwner::BuiltIn(&[("", "Service")]),
         labels: &[("vcluster.loft.sh/managed-by", "")],
-        named: "vcluster.loft.sh/managed-by",
-        recreation: Recreation::Perhaps,
+        name_label: "vcluster.loft.sh/managed-by",
+        recreation: Recreation::Conditional,
         advice: &[Advice::always(
             "see in the virtual cluster whether it has an owner. Without one it is not recreated",
             "kubectl describe pod {pod} -n {namespace}",
         )],
-        ..Pods::OWNED.losing(
+        ..PodClass::OWNED.with_loss(
             "its owner in the virtual cluster recreates it. Without one it is deleted permanently",
         )
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// operator-framework/operator-lifecycle-manager:
@@ -262,18 +267,18 @@ pub(super) const VCLUSTER: Operator = Operator {
 /// reference since 0.25. With older versions, a drain needs `--force`.
 pub(super) const OLM: Operator = Operator {
     name: "the Operator Lifecycle Manager",
-    pods: &[Pods {
-        resources: &[Resource {
+    pods: &[PodClass {
+        resources: &[CustomResource {
             group: "operators.coreos.com",
             kind: "CatalogSource",
-            argument: "catalogsource",
+            kubectl_type: "catalogsource",
         }],
         recreation: Recreation::NewName,
-        ..Pods::OWNED.losing(
+        ..PodClass::OWNED.with_loss(
             "its catalog is down until the pod is recreated. Running operators keep working",
         )
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// openshift/openshift-controller-manager:
@@ -281,30 +286,30 @@ pub(super) const OLM: Operator = Operator {
 /// the replica count of its ReplicationControllers.
 pub(super) const DEPLOYMENT_CONFIG: Operator = Operator {
     name: "the DeploymentConfig controller",
-    pods: &[Pods {
-        maker: Maker::Kubernetes(&[("", "ReplicationController")]),
-        resources: &[Resource {
+    pods: &[PodClass {
+        direct_owner: DirectOwner::BuiltIn(&[("", "ReplicationController")]),
+        resources: &[CustomResource {
             group: "apps.openshift.io",
             kind: "DeploymentConfig",
-            argument: "deploymentconfig",
+            kubectl_type: "deploymentconfig",
         }],
         recreation: Recreation::Kubernetes,
-        replicas: Replicas::Scale,
-        ..Pods::OWNED
+        scaling: ScalingMethod::Scale,
+        ..PodClass::OWNED
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };
 
 /// openshift/library-go: `pkg/operator/staticpod/controller/guard/guard_controller.go`. The pod has
 /// no owner reference, so a drain needs `--force`.
-pub(super) const GUARD: Operator = Operator {
+pub(super) const OPENSHIFT_GUARD: Operator = Operator {
     name: "the operator of the static pod that it guards",
-    pods: &[Pods {
-        maker: Maker::Nobody,
+    pods: &[PodClass {
+        direct_owner: DirectOwner::Nobody,
         labels: &[("app", "guard")],
         namespace_prefix: "openshift-",
         recreation: Recreation::AfterUncordon,
-        ..Pods::OWNED.losing("nothing runs in it: it stands for a static pod in a PDB")
+        ..PodClass::OWNED.with_loss("nothing runs in it: it stands for a static pod in a PDB")
     }],
-    ..Operator::PLAIN
+    ..Operator::DEFAULTS
 };

@@ -3,8 +3,10 @@
 use crate::cluster::objects::{OwnerReference, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
-use super::entry::{Operator, Pods, Recreation, Replicas, Resource, When, has};
-use super::step::{Names, OwningResource, Step};
+use super::entry::{
+    AdviceCondition, CustomResource, Operator, PodClass, Recreation, ScalingMethod, labels_match,
+};
+use super::step::{OwningResource, Placeholders, RemedyStep};
 use super::{OPERATORS, owners};
 
 /// A pod and its ownership beyond the built-in controllers.
@@ -12,8 +14,8 @@ use super::{OPERATORS, owners};
 pub struct OperatorInfo<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
-    known: Option<(&'static Operator, &'static Pods)>,
-    above: Vec<&'a OwnerReference>,
+    entry: Option<(&'static Operator, &'static PodClass)>,
+    owner_chain: Vec<&'a OwnerReference>,
     /// Name of the resource or release, or empty if unknown.
     name: &'a str,
     /// The custom resource that reverts manual changes, if any.
@@ -24,25 +26,26 @@ pub struct OperatorInfo<'a> {
 /// fully describe the pod, or if nothing owns it.
 ///
 /// Check [`crate::gpustack::tenants`] first, which handles GPUStack's own pods.
-pub fn of_pod<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'a>> {
-    let above = owners::above(snapshot, &pod.metadata);
+pub fn identify_operator<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'a>> {
+    let above = owners::owner_chain(snapshot, &pod.metadata);
     let labels = &pod.metadata.labels;
     let entries = OPERATORS
         .iter()
         .flat_map(|operator| operator.pods.iter().map(move |pods| (*operator, pods)));
     let known = entries.into_iter().find(|(_, pods)| {
-        pod.metadata.namespace.starts_with(pods.namespace_prefix) && pods.fit(&above, labels)
+        pod.metadata.namespace.starts_with(pods.namespace_prefix)
+            && pods.matches_pod(&above, labels)
     });
-    let labelled = known.and_then(|(_, pods)| labels.text(pods.named)).unwrap_or_default();
+    let labelled = known.and_then(|(_, pods)| labels.get_str(pods.name_label)).unwrap_or_default();
     let owning_resource =
         owning_resource(&above, known.map(|(_, pods)| pods), labelled, &pod.metadata.namespace);
-    let strange = above.first().is_some_and(|owner| !owners::replaces(owner));
+    let strange = above.first().is_some_and(|owner| !owners::replaces_lost_pods(owner));
     (known.is_some() || owning_resource.is_some() || strange).then(|| OperatorInfo {
         snapshot,
         pod,
-        known,
+        entry: known,
         name: owning_resource.as_ref().map_or(labelled, |resource| resource.name),
-        above,
+        owner_chain: above,
         owning_resource,
     })
 }
@@ -51,53 +54,57 @@ pub fn of_pod<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'
 /// chain was not read that far.
 fn owning_resource<'a>(
     above: &[&'a OwnerReference],
-    pods: Option<&Pods>,
+    pods: Option<&PodClass>,
     labelled: &'a str,
     namespace: &'a str,
 ) -> Option<OwningResource<'a>> {
-    let named = |resource: Resource| OwningResource {
+    let named = |resource: CustomResource| OwningResource {
         kind: resource.kind,
         name: labelled,
         namespace,
-        argument: resource.argument.to_owned(),
+        kubectl_type: resource.kubectl_type.to_owned(),
     };
-    let written = pods.and_then(|pods| pods.written).filter(|_| !labelled.is_empty());
-    let owner = above.iter().rev().find(|owner| owners::custom(owner));
+    let written = pods.and_then(|pods| pods.user_facing_resource).filter(|_| !labelled.is_empty());
+    let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
     match (written, owner) {
         (Some(written), _) => Some(named(written)),
-        (None, Some(owner)) => Some(OwningResource::new(owner, namespace, resource(owner))),
+        (None, Some(owner)) => Some(OwningResource::new(owner, namespace, catalog_resource(owner))),
         (None, None) if labelled.is_empty() => None,
         (None, None) => pods?.resources.first().copied().map(named),
     }
 }
 
 /// Returns the catalog's resource for an owner reference.
-pub(super) fn resource(owner: &OwnerReference) -> Option<&'static Resource> {
+pub(super) fn catalog_resource(owner: &OwnerReference) -> Option<&'static CustomResource> {
     let of_pods =
         OPERATORS.iter().flat_map(|operator| operator.pods).flat_map(|pods| pods.resources);
     let of_budgets =
         OPERATORS.iter().flat_map(|operator| operator.budgets).flat_map(|budget| budget.resources);
-    of_pods.chain(of_budgets).find(|resource| resource.is(owner))
+    of_pods.chain(of_budgets).find(|resource| resource.matches_owner(owner))
 }
 
 impl<'a> OperatorInfo<'a> {
     /// Returns the operator's name, if known.
-    pub fn operator(&self) -> Option<&'static str> {
-        self.known.map(|(operator, _)| operator.name)
+    pub fn operator_name(&self) -> Option<&'static str> {
+        self.entry.map(|(operator, _)| operator.name)
     }
 
     /// Returns how the pod is recreated.
     pub fn recreation(&self) -> Recreation {
-        match self.known {
+        match self.entry {
             Some((_, pods))
                 if !pods.leader.is_empty()
-                    && has(&self.pod.metadata.labels, pods.leader)
-                    && self.alone() == Some(false) =>
+                    && labels_match(&self.pod.metadata.labels, pods.leader)
+                    && self.has_no_peer() == Some(false) =>
             {
                 Recreation::AfterSwitchover
             }
             Some((_, pods)) => pods.recreation,
-            None if self.above.first().is_some_and(|owner| owners::replaces(owner)) => {
+            None if self
+                .owner_chain
+                .first()
+                .is_some_and(|owner| owners::replaces_lost_pods(owner)) =>
+            {
                 Recreation::Kubernetes
             }
             None => Recreation::Unknown,
@@ -105,58 +112,67 @@ impl<'a> OperatorInfo<'a> {
     }
 
     /// Describes how the pod is recreated and how long that may take, without a final period.
-    pub fn does(&self) -> String {
+    pub fn describe_recreation(&self) -> String {
         let recreation = self.recreation();
-        match (self.known, self.above.first()) {
+        match (self.entry, self.owner_chain.first()) {
             (Some((_, pods)), Some(owner)) if recreation == Recreation::Kubernetes => {
-                format!("its {} {}{}", owner.kind, recreation.told(), taking(pods.takes))
+                format!(
+                    "its {} {}{}",
+                    owner.kind,
+                    recreation.describe(),
+                    duration_sentence(pods.time_to_leave)
+                )
             }
             (Some((operator, pods)), _) => {
                 let takes = if pods.leader.is_empty() || recreation == Recreation::AfterSwitchover {
-                    pods.takes
+                    pods.time_to_leave
                 } else {
                     ""
                 };
-                format!("{} {}{}", operator.name, recreation.told(), taking(takes))
+                format!("{} {}{}", operator.name, recreation.describe(), duration_sentence(takes))
             }
             (None, Some(owner)) if recreation == Recreation::Kubernetes => {
-                format!("its {} {}", owner.kind, recreation.told())
+                format!("its {} {}", owner.kind, recreation.describe())
             }
-            (None, Some(owner)) => format!("{}/{} {}", owner.kind, owner.name, recreation.told()),
+            (None, Some(owner)) => {
+                format!("{}/{} {}", owner.kind, owner.name, recreation.describe())
+            }
             (None, None) => "it has no owner".to_owned(),
         }
     }
 
     /// Returns whether evicting the pod may lose in-progress work that nothing restarts.
     pub fn loses_work(&self) -> bool {
-        self.known.is_some_and(|(_, pods)| pods.loses_work)
+        self.entry.is_some_and(|(_, pods)| pods.loses_work)
     }
 
     /// Returns whether evicting the pod stops a job that also runs on its peers.
     pub fn stops_job(&self) -> bool {
-        self.known.is_some_and(|(_, pods)| pods.stops_job)
+        self.entry.is_some_and(|(_, pods)| pods.stops_job)
     }
 
     /// Returns what must happen before a replacement becomes Ready, if it does not become Ready on
     /// its own.
-    pub fn ready_once(&self) -> Option<&'static str> {
-        let (_, pods) = self.known?;
-        Some(pods.ready_once).filter(|once| !once.is_empty())
+    pub fn ready_precondition(&self) -> Option<&'static str> {
+        let (_, pods) = self.entry?;
+        Some(pods.ready_precondition).filter(|once| !once.is_empty())
     }
 
     /// Describes the impact of losing the pod, without a final period. Scans the namespace's pods
     /// for peers.
-    pub fn loss(&self) -> String {
-        match self.known {
-            Some((_, pods)) if self.alone() == Some(true) => pods.alone.to_owned(),
-            Some((_, pods)) => pods.loss.to_owned(),
-            None => self.strangers_loss(),
+    pub fn describe_loss(&self) -> String {
+        match self.entry {
+            Some((_, pods)) if self.has_no_peer() == Some(true) => {
+                pods.loss_without_peers.to_owned()
+            }
+            Some((_, pods)) => pods.loss_with_peers.to_owned(),
+            None => self.describe_loss_for_unknown_owner(),
         }
     }
 
     /// Describes the impact of losing a pod whose owner is not in the catalog.
-    fn strangers_loss(&self) -> String {
-        let owner = self.above.first();
+    fn describe_loss_for_unknown_owner(&self) -> String {
+        let owner = self.owner_chain.first();
         let policy = self.pod.spec.restart_policy.as_deref().unwrap_or("Always");
         if policy != "Always" && self.recreation() != Recreation::Kubernetes {
             return format!("it is work that runs once (restartPolicy {policy}), and may be lost");
@@ -165,9 +181,9 @@ impl<'a> OperatorInfo<'a> {
         if owner.is_some_and(|owner| owner.name == self.pod.metadata.name) {
             return "it is a single thing with a state of its own, which may be lost".to_owned();
         }
-        let loss = match self.alone() {
-            Some(false) => Pods::OWNED.loss,
-            _ if self.recreation() == Recreation::Kubernetes => Pods::OWNED.alone,
+        let loss = match self.has_no_peer() {
+            Some(false) => PodClass::OWNED.loss_with_peers,
+            _ if self.recreation() == Recreation::Kubernetes => PodClass::OWNED.loss_without_peers,
             _ => "nothing of it runs unless it is recreated",
         };
         loss.to_owned()
@@ -175,60 +191,60 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns whether the pod has no peer outside its own group, or `None` if the namespace's pods
     /// were not all read.
-    pub fn alone(&self) -> Option<bool> {
-        let others = self.others().ok()?;
-        Some(others.iter().all(|other| self.same_group(other)))
+    pub fn has_no_peer(&self) -> Option<bool> {
+        let others = self.peers().ok()?;
+        Some(others.iter().all(|other| self.is_in_same_group(other)))
     }
 
     /// Returns whether the operator restarts all pods of a group when it loses one.
     pub fn restarts_whole_group(&self) -> bool {
-        self.known.is_some_and(|(_, pods)| pods.recreation == Recreation::WholeGroup)
+        self.entry.is_some_and(|(_, pods)| pods.recreation == Recreation::WholeGroup)
     }
 
     /// Returns the other pods of its group that are lost with it, including those on other nodes.
     ///
     /// # Errors
     /// The namespace's pods were not read.
-    pub fn lost_with_it(&self) -> Result<Vec<&'a Pod>, NotRead> {
+    pub fn pods_lost_with_it(&self) -> Result<Vec<&'a Pod>, NotRead> {
         match self.recreation() {
             Recreation::WholeGroup => {
-                Ok(self.others()?.into_iter().filter(|other| self.same_group(other)).collect())
+                Ok(self.peers()?.into_iter().filter(|other| self.is_in_same_group(other)).collect())
             }
             _ => Ok(Vec::new()),
         }
     }
 
-    fn same_group(&self, other: &Pod) -> bool {
+    fn is_in_same_group(&self, other: &Pod) -> bool {
         let group = |pod: &Pod| {
-            let (_, pods) = self.known?;
-            pod.metadata.labels.text(pods.group).map(str::to_owned)
+            let (_, pods) = self.entry?;
+            pod.metadata.labels.get_str(pods.group_label).map(str::to_owned)
         };
         group(self.pod).is_some_and(|own| group(other) == Some(own))
     }
 
     /// Returns the pod's peers: pods with the same owner, or the same catalog entry and resource.
-    pub fn others(&self) -> Result<Vec<&'a Pod>, NotRead> {
+    pub fn peers(&self) -> Result<Vec<&'a Pod>, NotRead> {
         let pods = self.snapshot.pods.in_namespace(&self.pod.metadata.namespace)?;
         let direct = |pod: &Pod| {
             pod.metadata.controller().or(pod.metadata.owner_references.first()).cloned()
         };
         let own = direct(self.pod);
-        let entry = self.known.map(|(_, pods)| std::ptr::from_ref(pods));
+        let entry = self.entry.map(|(_, pods)| std::ptr::from_ref(pods));
         let same = |other: &&Pod| {
             let owner = direct(other);
             let kind =
                 |owner: &Option<OwnerReference>| owner.as_ref().map(|owner| owner.kind.clone());
             if other.metadata.name == self.pod.metadata.name
-                || other.metadata.terminating()
+                || other.metadata.is_terminating()
                 || kind(&owner) != kind(&own)
             {
                 return false;
             }
             // Pods with the same direct owner are peers without a catalog lookup.
             owner == own && own.is_some()
-                || of_pod(self.snapshot, other).is_some_and(|other| {
+                || identify_operator(self.snapshot, other).is_some_and(|other| {
                     other.name == self.name
-                        && other.known.map(|(_, pods)| std::ptr::from_ref(pods)) == entry
+                        && other.entry.map(|(_, pods)| std::ptr::from_ref(pods)) == entry
                 })
         };
         Ok(pods.iter().filter(same).collect())
@@ -240,35 +256,33 @@ impl<'a> OperatorInfo<'a> {
     /// [`OperatorInfo::owning_resource`], in which case the workload is scaled directly. The step
     /// names a replica count only if all pods of the namespace were read, because an undercount
     /// would scale the workload down.
-    pub fn one_more(&self) -> Option<Step> {
+    pub fn add_replica_step(&self) -> Option<RemedyStep> {
         let owning_resource = self.owning_resource.as_ref()?;
-        let (_, pods) = self.known?;
-        match pods.replicas {
-            Replicas::Scale => {
-                Some(self.count().map_or_else(
-                    || owning_resource.edit(),
-                    |count| owning_resource.scaled(count + 1),
-                ))
+        let (_, pods) = self.entry?;
+        match pods.scaling {
+            ScalingMethod::Scale => Some(self.replica_count().map_or_else(
+                || owning_resource.generic_edit_step(),
+                |count| owning_resource.scale_step(count + 1),
+            )),
+            ScalingMethod::Field(field) => {
+                Some(owning_resource.edit_step(format!("raise {field} of {owning_resource}")))
             }
-            Replicas::Field(field) => {
-                Some(owning_resource.edited(format!("raise {field} of {owning_resource}")))
-            }
-            Replicas::Fixed => None,
+            ScalingMethod::Fixed => None,
         }
     }
 
     /// Returns the current replica count, in pods or in groups of pods.
-    fn count(&self) -> Option<usize> {
-        let others = self.others().ok()?;
-        let (_, pods) = self.known?;
-        if pods.group.is_empty() {
+    fn replica_count(&self) -> Option<usize> {
+        let others = self.peers().ok()?;
+        let (_, pods) = self.entry?;
+        if pods.group_label.is_empty() {
             return Some(others.len() + 1);
         }
         let mut groups: Vec<&str> = others
             .iter()
             .copied()
             .chain([self.pod])
-            .filter_map(|pod| pod.metadata.labels.text(pods.group))
+            .filter_map(|pod| pod.metadata.labels.get_str(pods.group_label))
             .collect();
         groups.sort_unstable();
         groups.dedup();
@@ -277,55 +291,55 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns whether the catalog lists the operator without any PDB.
     pub(super) fn creates_no_budgets(&self) -> bool {
-        self.known.is_some_and(|(operator, _)| operator.budgets.is_empty())
+        self.entry.is_some_and(|(operator, _)| operator.budgets.is_empty())
     }
 
     /// Returns whether the operator is in the catalog.
     pub fn is_known(&self) -> bool {
-        self.known.is_some()
+        self.entry.is_some()
     }
 
     /// Returns remedies that use the operator's own resource, best first. For an owner that is not
     /// in the catalog, suggests inspecting it.
-    pub fn steps(&self) -> Vec<Step> {
-        let Some((_, pods)) = self.known else {
-            return self.owning_resource.iter().map(look).collect();
+    pub fn remedy_steps(&self) -> Vec<RemedyStep> {
+        let Some((_, pods)) = self.entry else {
+            return self.owning_resource.iter().map(inspect_owner_step).collect();
         };
-        let alone = self.alone();
-        let names = self.names();
+        let alone = self.has_no_peer();
+        let names = self.placeholders();
         pods.advice
             .iter()
-            .filter(|advice| applies(advice.when, alone))
-            .filter_map(|advice| names.step(advice))
+            .filter(|advice| advice_applies(advice.when, alone))
+            .filter_map(|advice| names.build_step(advice))
             .collect()
     }
 
     /// Returns the placeholder values for texts about this pod.
-    pub(super) fn names(&self) -> Names<'_> {
+    pub(super) fn placeholders(&self) -> Placeholders<'_> {
         let other =
-            self.others().ok().and_then(|others| others.into_iter().find(|other| other.ready()));
-        Names {
+            self.peers().ok().and_then(|others| others.into_iter().find(|other| other.is_ready()));
+        Placeholders {
             name: self.name,
             namespace: &self.pod.metadata.namespace,
             pod: &self.pod.metadata.name,
             node: self.pod.node().unwrap_or_default(),
             other: other.map_or("", |other| &other.metadata.name),
-            ..self.owning_resource.as_ref().map(OwningResource::names).unwrap_or_default()
+            ..self.owning_resource.as_ref().map(OwningResource::placeholders).unwrap_or_default()
         }
     }
 }
 
 /// Returns whether advice applies. If it is unknown whether the pod has peers, assumes that it
 /// does.
-pub(super) fn applies(when: When, alone: Option<bool>) -> bool {
+pub(super) fn advice_applies(when: AdviceCondition, alone: Option<bool>) -> bool {
     match when {
-        When::Always => true,
-        When::Alone => alone == Some(true),
-        When::Among => alone != Some(true),
+        AdviceCondition::Always => true,
+        AdviceCondition::WithoutPeers => alone == Some(true),
+        AdviceCondition::WithPeers => alone != Some(true),
     }
 }
 
-fn taking(time: &str) -> String {
+fn duration_sentence(time: &str) -> String {
     match time {
         "" => String::new(),
         time => format!(". That takes {time}"),
@@ -333,9 +347,9 @@ fn taking(time: &str) -> String {
 }
 
 /// Builds the step that inspects an owner that is not in the catalog.
-fn look(owning_resource: &OwningResource<'_>) -> Step {
-    let resource = format!("{}/{}", owning_resource.argument, owning_resource.name);
-    Step {
+fn inspect_owner_step(owning_resource: &OwningResource<'_>) -> RemedyStep {
+    let resource = format!("{}/{}", owning_resource.kubectl_type, owning_resource.name);
+    RemedyStep {
         text: format!("see whether {owning_resource} replaces its pods"),
         command: ["kubectl", "describe", &resource, "-n", owning_resource.namespace]
             .map(str::to_owned)

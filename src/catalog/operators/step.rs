@@ -2,11 +2,11 @@
 
 use crate::cluster::objects::OwnerReference;
 
-use super::entry::{Advice, Resource};
+use super::entry::{Advice, CustomResource};
 
 /// A suggested action for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct RemedyStep {
     /// Description of the action.
     pub text: String,
     /// The program and its unquoted arguments, or empty if there is no command. The program is
@@ -16,23 +16,23 @@ pub struct Step {
 
 /// Values for placeholders. An empty string means that the value is unknown.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Names<'a> {
+pub(super) struct Placeholders<'a> {
     pub kind: &'a str,
     pub name: &'a str,
-    pub argument: &'a str,
+    pub kubectl_type: &'a str,
     pub namespace: &'a str,
     pub pod: &'a str,
     pub node: &'a str,
     pub other: &'a str,
 }
 
-impl Names<'_> {
+impl Placeholders<'_> {
     /// Fills in the placeholders, or returns `None` if a required value is unknown.
     pub(super) fn fill(&self, text: &str) -> Option<String> {
         let names = [
             ("{kind}", self.kind),
             ("{name}", self.name),
-            ("{argument}", self.argument),
+            ("{argument}", self.kubectl_type),
             ("{namespace}", self.namespace),
             ("{pod}", self.pod),
             ("{node}", self.node),
@@ -47,10 +47,10 @@ impl Names<'_> {
     }
 
     /// Builds a step from advice, or returns `None` if a required value is unknown.
-    pub(super) fn step(&self, advice: &Advice) -> Option<Step> {
+    pub(super) fn build_step(&self, advice: &Advice) -> Option<RemedyStep> {
         let words: Option<Vec<String>> =
             advice.command.split_whitespace().map(|word| self.fill(word)).collect();
-        Some(Step { text: self.fill(advice.text)?, command: words? })
+        Some(RemedyStep { text: self.fill(advice.text)?, command: words? })
     }
 }
 
@@ -61,7 +61,7 @@ pub struct OwningResource<'a> {
     pub name: &'a str,
     pub namespace: &'a str,
     /// The resource type as passed to kubectl.
-    pub argument: String,
+    pub kubectl_type: String,
 }
 
 impl std::fmt::Display for OwningResource<'_> {
@@ -74,33 +74,33 @@ impl<'a> OwningResource<'a> {
     pub(super) fn new(
         owner: &'a OwnerReference,
         namespace: &'a str,
-        known: Option<&Resource>,
+        known: Option<&CustomResource>,
     ) -> Self {
         let argument = match known {
-            Some(resource) => resource.argument.to_owned(),
+            Some(resource) => resource.kubectl_type.to_owned(),
             None => format!("{}.{}", owner.kind.to_lowercase(), owner.group()),
         };
-        Self { kind: &owner.kind, name: &owner.name, namespace, argument }
+        Self { kind: &owner.kind, name: &owner.name, namespace, kubectl_type: argument }
     }
 
-    pub(super) fn names(&self) -> Names<'_> {
-        Names {
+    pub(super) fn placeholders(&self) -> Placeholders<'_> {
+        Placeholders {
             kind: self.kind,
             name: self.name,
-            argument: &self.argument,
+            kubectl_type: &self.kubectl_type,
             namespace: self.namespace,
-            ..Names::default()
+            ..Placeholders::default()
         }
     }
 
     /// Builds the generic step that edits this resource.
-    pub fn edit(&self) -> Step {
-        self.edited(format!("change it in {self}, which writes it back"))
+    pub fn generic_edit_step(&self) -> RemedyStep {
+        self.edit_step(format!("change it in {self}, which writes it back"))
     }
 
-    pub(super) fn edited(&self, text: String) -> Step {
-        let resource = format!("{}/{}", self.argument, self.name);
-        Step {
+    pub(super) fn edit_step(&self, text: String) -> RemedyStep {
+        let resource = format!("{}/{}", self.kubectl_type, self.name);
+        RemedyStep {
             text,
             command: ["kubectl", "edit", &resource, "-n", self.namespace]
                 .map(str::to_owned)
@@ -108,10 +108,10 @@ impl<'a> OwningResource<'a> {
         }
     }
 
-    pub(super) fn scaled(&self, replicas: usize) -> Step {
-        let resource = format!("{}/{}", self.argument, self.name);
+    pub(super) fn scale_step(&self, replicas: usize) -> RemedyStep {
+        let resource = format!("{}/{}", self.kubectl_type, self.name);
         let count = format!("--replicas={replicas}");
-        Step {
+        RemedyStep {
             text: format!(
                 "cordon the node, have {self} run {replicas} replicas, wait until all are \
                     Ready, then drain"

@@ -1,54 +1,60 @@
 //! Reports `pod-awaited` for pods that a drainer other than kubectl waits for.
 
-use crate::checks::{finding, graded, object};
+use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
-use crate::kubernetes::drain::{Exception, Filtered, Kept, Wait};
+use crate::kubernetes::drain::{DrainerRule, FilterResult, KeepReason, WaitReason};
 
-use super::{Check, Context};
+use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[Check] = &[awaited];
+pub(super) const CHECKS: &[DrainCheck] = &[check_awaited_pods];
 
 /// Annotation that allows cluster-autoscaler to evict a pod.
-const MOVABLE: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict=true";
+const SAFE_TO_EVICT_ANNOTATION: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict=true";
 
 /// Reports pods that the drainer does not evict, but that block the drain until they exit.
-fn awaited(context: &Context<'_>) -> Vec<Finding> {
+fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let awaited = trace.model.candidates.iter().filter_map(|candidate| {
-        let Filtered::Keep(Kept::Awaited(why)) = candidate.filtered else { return None };
-        let reached = trace.outcomes(|end| end.ended.len() > candidate.turn);
-        let (severity, certainty) = graded(reached, Severity::Unsafe, Severity::AtRisk)?;
+        let FilterResult::Keep(KeepReason::Awaited(why)) = candidate.filter_result else {
+            return None;
+        };
+        let reached = trace.frequency(|end| end.node_outcomes.len() > candidate.drain_position);
+        let (severity, certainty) =
+            grade_by_frequency(reached, Severity::Unsafe, Severity::AtRisk)?;
         let meta = &candidate.pod.metadata;
         let (name, namespace) = (&meta.name, &meta.namespace);
         let (until, consequence) = match why {
-            Wait::DoNotDisruptUntil(end) => (format!(" before {end}"), "or its protection expires"),
+            WaitReason::DoNotDisruptUntil(end) => {
+                (format!(" before {end}"), "or its protection expires")
+            }
             _ => (String::new(), "by itself"),
         };
-        let item = finding(
+        let item = new_finding(
             Code::PodAwaited,
             severity,
             certainty,
-            object("Pod", namespace, name),
+            object_ref("Pod", namespace, name),
             format!("{name} ({namespace}) is not evicted{until} ({why})"),
         )
-        .on(trace.model.node_of(candidate))
-        .shown_by(vec![why.to_string()])
-        .so(format!("the node is not free before the pod ends {consequence}"));
-        let (text, words) = match trace.model.flags.unlike_kubectl {
-            Some(Exception::Movable) => {
-                ("let cluster-autoscaler evict the pod:", ["annotate", "pod", name, MOVABLE])
-            }
+        .on_node(trace.model.node_of(candidate))
+        .with_evidence(vec![why.to_string()])
+        .with_consequence(format!("the node is not free before the pod ends {consequence}"));
+        let (text, words) = match trace.model.flags.drainer_rule {
+            Some(DrainerRule::Movable) => (
+                "let cluster-autoscaler evict the pod:",
+                ["annotate", "pod", name, SAFE_TO_EVICT_ANNOTATION],
+            ),
             _ => ("once its work may be interrupted, delete the pod:", ["delete", "pod", name, ""]),
         };
         // kubectl refuses to change an existing annotation without this flag.
-        let overwrite = matches!(why, Wait::NotSafeToEvict | Wait::OnCompletion);
+        let overwrite = matches!(why, WaitReason::NotSafeToEvict | WaitReason::OnCompletion);
         let words = words.into_iter().filter(|word| !word.is_empty());
         let words = words.chain(overwrite.then_some("--overwrite"));
         Some(
-            item.fix(
+            item.with_remedy(
                 Remedy::new(text.to_owned())
-                    .command(context.kubectl.line(words.chain(["-n", namespace]))),
+                    .with_command(context.kubectl.command_line(words.chain(["-n", namespace]))),
             ),
         )
     });

@@ -2,14 +2,14 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Remedy, Severity};
-use crate::simulation::trace::Outcomes;
+use crate::simulation::trace::Frequency;
 
 /// An issue found in a workload, before it is decided which issue carries the loss's severity.
-pub(super) struct Applies {
+pub(super) struct WorkloadIssue {
     pub(super) code: Code,
-    pub(super) outcomes: Outcomes,
+    pub(super) frequency: Frequency,
     /// Minimum severity of this issue, regardless of how many pods the workload loses.
-    pub(super) own: Severity,
+    pub(super) min_severity: Severity,
     pub(super) message: String,
     pub(super) evidence: Vec<String>,
     pub(super) remedy: Remedy,

@@ -5,30 +5,34 @@
 //! counts only the replacements that have no other node, and the upper bound counts all that can go
 //! there.
 
-use crate::document::preflight::{NodeLoad, Span};
+use crate::document::preflight::{CountRange, NodeLoad};
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::scheduling::{Incoming, Placement};
-use crate::simulation::state::{Progress, Replacement};
+use crate::kubernetes::scheduling::{IncomingPod, Placement};
+use crate::simulation::state::{ReplacementStage, SimulatedPod};
 use crate::simulation::trace::{FinalState, Trace};
 
 /// Maximum number of nodes for which loads are reported.
 const MAX_NODES: usize = 100;
 
 /// The resources that most often run out.
-const RESOURCES: [&str; 2] = ["cpu", "memory"];
+const COMMON_RESOURCES: [&str; 2] = ["cpu", "memory"];
 
 /// Returns each node's usage of the cluster's scarcest resource, before and after the drain.
 pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
     let before = &trace.model.placement;
     // If nothing is evicted, the pods on other nodes were not read.
-    if before.size() > MAX_NODES || !trace.model.removes_anything() || before.pods_known().is_err()
+    if before.node_count() > MAX_NODES
+        || !trace.model.removes_anything()
+        || before.check_pods_read().is_err()
     {
         return Vec::new();
     }
-    let scarcest = RESOURCES.into_iter().max_by_key(|resource| fullness(before, resource));
+    let scarcest =
+        COMMON_RESOURCES.into_iter().max_by_key(|resource| requested_percent(before, resource));
     let Some(resource) = scarcest else { return Vec::new() };
     let runs = trace.final_states.iter().map(|end| requests_after(trace, end, resource));
-    let all_runs = runs.reduce(|all, run| all.into_iter().zip(run).map(|(a, b)| a.or(b)).collect());
+    let all_runs =
+        runs.reduce(|all, run| all.into_iter().zip(run).map(|(a, b)| a.union(b)).collect());
     let loads = before.nodes().zip(all_runs.unwrap_or_default()).map(|(node, after)| {
         let (requested, allocatable) = node.usage(resource);
         let [least, most] = [after.least, after.most].map(|amount| percent(amount, allocatable));
@@ -37,20 +41,20 @@ pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
             resource,
             before: percent(requested, allocatable),
             after: most,
-            after_range: Span { least, most },
+            after_range: CountRange { least, most },
         }
     });
     loads.collect()
 }
 
 /// Returns the bounds of each node's requests in the runs that `end` stands for.
-fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Vec<Span> {
+fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Vec<CountRange> {
     let usages = Vec::from_iter(end.placement.nodes().map(|node| node.usage(resource)));
     let mut spans =
-        Vec::from_iter(usages.iter().map(|(used, _)| Span { least: *used, most: *used }));
+        Vec::from_iter(usages.iter().map(|(used, _)| CountRange { least: *used, most: *used }));
     for replacement in end.replacements.iter().filter(|it| it.nodes.len() > 1) {
-        let Progress::Placed { node: picked, .. } = replacement.progress else { continue };
-        let amount = request(trace, replacement, resource);
+        let ReplacementStage::Placed { node: picked, .. } = replacement.progress else { continue };
+        let amount = replacement_request(trace, replacement, resource);
         for node in replacement.nodes.iter() {
             let Some(span) = spans.get_mut(usize::from(node)) else { continue };
             match node == picked {
@@ -66,9 +70,11 @@ fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Ve
     spans
 }
 
-fn request(trace: &Trace<'_>, replacement: &Replacement, resource: &str) -> i64 {
+fn replacement_request(trace: &Trace<'_>, replacement: &SimulatedPod, resource: &str) -> i64 {
     match replacement.waiting {
-        Some(id) => Load::of(&Incoming::of(trace.model.waiting[id].pod)).requested(resource),
+        Some(id) => {
+            Load::for_pod(&IncomingPod::from_pod(trace.model.waiting[id].pod)).requested(resource)
+        }
         None => trace.model.controllers[replacement.controller].load.requested(resource),
     }
 }
@@ -78,7 +84,7 @@ fn percent(used: i64, all: i64) -> i64 {
 }
 
 /// Returns the percentage of a resource that is requested across all nodes.
-fn fullness(placement: &Placement<'_>, resource: &str) -> i64 {
+fn requested_percent(placement: &Placement<'_>, resource: &str) -> i64 {
     let usages = placement.nodes().map(|node| node.usage(resource));
     let (used, all) = usages.fold((0, 0), |sum: (i64, i64), (used, all)| {
         (sum.0.saturating_add(used), sum.1.saturating_add(all))

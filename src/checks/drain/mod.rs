@@ -2,38 +2,38 @@
 //!
 //! `preflight` is the entry point. It simulates the drain once for each set of assumptions about
 //! unknown data, runs the checks on each trace, and keeps the findings that all traces share.
-//! `one_by_one` repeats that for each node, and `in_turn` builds the matching command line.
+//! `one_by_one` repeats that for each node, and `one_by_one_command` builds the matching command line.
 //!
-//! A check is a function from [`Context`] to findings, listed in its file's `CHECKS`. A trace has
+//! A check is a function from [`CheckContext`] to findings, listed in its file's `CHECKS`. A trace has
 //! several final states, because the order of events and the scheduler's choices can vary. A
 //! problem that occurs in all of them is certain, and one that occurs in some is possible.
 //!
 //! Most files check one subject, such as `budgets`, `serving` or `volumes`. `workloads` grades each
 //! workload's loss of pods, using the reasons from `causes`, `replacements` and `preemption`.
-//! `ending`, `rows`, `losses` and `after` fill in the other sections of the document.
+//! `outcome`, `rows`, `losses` and `aftermath` fill in the other sections of the document.
 
-mod after;
-mod answers;
+mod aftermath;
 mod awaited;
 pub mod budgets;
 mod causes;
-pub mod ending;
-mod held;
-pub mod in_turn;
+mod dry_run_denials;
+mod eviction_webhooks;
 mod issue;
 mod jobs;
-mod judged;
 pub mod leaders;
 mod loads;
 mod local_data;
 mod local_traffic;
 pub mod losses;
+mod missed_mutations;
 pub mod models;
 mod more_replicas;
 pub mod nodes;
 pub mod one_by_one;
+pub mod one_by_one_command;
 pub mod operators;
 mod outages;
+pub mod outcome;
 pub mod pods;
 pub mod preemption;
 pub mod preflight;
@@ -43,8 +43,8 @@ mod replacements;
 mod rows;
 pub mod sequence;
 pub mod serving;
-mod unanswered;
-mod unmutated;
+mod terminating;
+mod unavailable_webhooks;
 mod unschedulable;
 pub mod volumes;
 mod worker_label;
@@ -55,18 +55,18 @@ use std::time::Duration;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::ids::CandidateId;
-use crate::simulation::state::State;
+use crate::simulation::state::RunState;
 use crate::simulation::trace::Trace;
 
 /// The input of every check.
 #[derive(Debug)]
-pub struct Context<'a> {
+pub struct CheckContext<'a> {
     /// The cluster before the drain.
     pub snapshot: &'a Snapshot,
     /// The simulated drain.
@@ -74,25 +74,25 @@ pub struct Context<'a> {
     /// The GPUStack installation, if exactly one was found.
     pub install: Option<&'a Install<'a>>,
     /// Builder for kubectl commands with the user's connection flags.
-    pub kubectl: &'a Kubectl,
+    pub kubectl: &'a CommandBuilder,
     /// The drain's flags as command-line arguments.
-    pub flag_words: &'a [String],
-    pub by: DrainedBy,
+    pub flag_args: &'a [String],
+    pub drained_by: DrainedBy,
     after_uncordon: unschedulable::ReasonsAfterUncordon,
 }
 
 /// A function that inspects a simulated drain and returns findings.
-pub type Check = for<'a> fn(&Context<'a>) -> Vec<Finding>;
+pub type DrainCheck = for<'a> fn(&CheckContext<'a>) -> Vec<Finding>;
 
 /// All drain checks, grouped by file.
-const CHECKS: &[&[Check]] = &[
-    answers::CHECKS,
+const CHECKS: &[&[DrainCheck]] = &[
+    dry_run_denials::CHECKS,
     budgets::CHECKS,
     leaders::CHECKS,
     models::CHECKS,
     nodes::CHECKS,
     operators::CHECKS,
-    held::CHECKS,
+    terminating::CHECKS,
     awaited::CHECKS,
     pods::CHECKS,
     local_data::CHECKS,
@@ -100,12 +100,12 @@ const CHECKS: &[&[Check]] = &[
     quorum::CHECKS,
     jobs::CHECKS,
     serving::CHECKS,
-    judged::CHECKS,
+    eviction_webhooks::CHECKS,
     volumes::CHECKS,
     workloads::CHECKS,
 ];
 
-impl Context<'_> {
+impl CheckContext<'_> {
     /// Returns the installation's component that this workload implements, if any.
     pub fn component(&self, kind: &str, namespace: &str, name: &str) -> Option<ComponentId> {
         if kind != "Deployment" {
@@ -115,34 +115,38 @@ impl Context<'_> {
     }
 
     /// Returns the names of the drained nodes, in drain order.
-    fn drained(&self) -> Vec<&str> {
+    fn drained_nodes(&self) -> Vec<&str> {
         let model = &self.trace.model;
         (0..model.nodes.len()).map(|turn| model.node_name(turn)).collect()
     }
 
     /// Builds the `kubectl drain` command line.
-    pub fn drain_line(&self) -> String {
-        let words = std::iter::once("drain").chain(self.drained());
-        self.kubectl.line(words.chain(self.flag_words.iter().map(String::as_str)))
+    pub fn drain_command(&self) -> String {
+        let words = std::iter::once("drain").chain(self.drained_nodes());
+        self.kubectl.command_line(words.chain(self.flag_args.iter().map(String::as_str)))
     }
 
     /// Describes what the drainer does when the drain is blocked.
-    fn waits(&self) -> String {
+    fn describe_blocked_behavior(&self) -> String {
         match self.trace.model.flags.timeout {
-            None if self.by.skips => format!("{} leaves the node out", self.by.title),
-            None => format!("{} retries until you stop it", self.by.title),
-            Some(timeout) => format!("{} stops after {}", self.by.title, rounded(timeout)),
+            None if self.drained_by.skips_blocked_nodes => {
+                format!("{} leaves the node out", self.drained_by.title)
+            }
+            None => format!("{} retries until you stop it", self.drained_by.title),
+            Some(timeout) => {
+                format!("{} stops after {}", self.drained_by.title, format_flag_duration(timeout))
+            }
         }
     }
 
     /// Returns whether the pod is removed in at least one final state.
-    fn leaves(&self, candidate: CandidateId) -> bool {
-        self.trace.final_states.iter().any(|end| left(end, candidate))
+    fn may_be_removed(&self, candidate: CandidateId) -> bool {
+        self.trace.final_states.iter().any(|end| is_terminating_or_gone(end, candidate))
     }
 
     /// Advises repairing the existing fault that keeps replacements from becoming Ready.
-    fn repair(&self, why: &NeverReady) -> Remedy {
-        Remedy::first(format!("repair {}", why.broken)).command(self.kubectl.line([
+    fn repair_remedy(&self, why: &NeverReady) -> Remedy {
+        Remedy::repair(format!("repair {}", why.broken)).with_command(self.kubectl.command_line([
             "get",
             "pods",
             "-n",
@@ -153,19 +157,19 @@ impl Context<'_> {
     }
 
     /// Returns the remedy for a node whose kubelet is unresponsive.
-    fn machine_gone(&self, node: &str) -> Remedy {
+    fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
         Remedy::new("restart its kubelet. If the machine is lost, delete the node instead:")
-            .command(self.kubectl.line(["delete", "node", node]))
+            .with_command(self.kubectl.command_line(["delete", "node", node]))
     }
 
     /// Returns the remedy for problems that only arise from draining several nodes at once.
-    fn one_node_at_a_time(&self) -> Remedy {
+    fn one_by_one_remedy(&self) -> Remedy {
         let first = self.trace.model.node_name(0);
         Remedy::new(format!(
             "drain one node at a time, {first} first, and uncordon it before the next. To \
                 check that plan, add --one-by-one"
         ))
-        .command(self.kubectl.line([
+        .with_command(self.kubectl.command_line([
             "drain",
             first,
             "--ignore-daemonsets",
@@ -175,7 +179,7 @@ impl Context<'_> {
 }
 
 /// Formats a duration like a kubectl flag value, in the largest unit that is exact.
-fn rounded(duration: Duration) -> String {
+fn format_flag_duration(duration: Duration) -> String {
     match duration.as_secs() {
         seconds if duration.subsec_nanos() > 0 || seconds % 60 > 0 => {
             format!("{}s", duration.as_secs_f64())
@@ -186,12 +190,12 @@ fn rounded(duration: Duration) -> String {
 }
 
 /// Returns whether the pod is terminating or gone in this state.
-fn left(end: &State<'_>, candidate: CandidateId) -> bool {
-    !end.fates[candidate].stands()
+fn is_terminating_or_gone(end: &RunState<'_>, candidate: CandidateId) -> bool {
+    !end.fates[candidate].is_in_place()
 }
 
 /// Returns whether `kubectl scale` supports the workload's kind.
-fn scalable(key: &WorkloadKey) -> bool {
+fn is_scalable(key: &WorkloadKey) -> bool {
     matches!(
         key.kind.as_str(),
         "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController"
@@ -199,7 +203,7 @@ fn scalable(key: &WorkloadKey) -> bool {
 }
 
 /// Returns the sentence to append to advice that a GitOps controller would revert.
-pub(super) fn git_reminder(program: Option<&str>) -> String {
+pub(super) fn gitops_reminder(program: Option<&str>) -> String {
     program.map_or_else(String::new, |program| {
         format!(". Set that in git, too, or {program} undoes it")
     })

@@ -4,65 +4,77 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalog::operators::{self, Recreation};
-use crate::checks::{finding, graded, listed, object};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::words::some_in_words;
-use crate::kubernetes::drain::{Filtered, Refusal};
+use crate::document::phrasing::abbreviated_sentence_list;
+use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 
 use super::pods::pod_name;
-use super::{Check, Context, models};
+use super::{CheckContext, DrainCheck, models};
 
-pub(super) const CHECKS: &[Check] = &[refused, cordoned, not_cordoned];
+pub(super) const CHECKS: &[DrainCheck] =
+    &[check_refused_nodes, check_already_cordoned, check_rejected_cordons];
 
 /// Reports nodes that kubectl refuses to drain because of its pod filters.
-fn refused(context: &Context<'_>) -> Vec<Finding> {
-    (0..context.trace.model.nodes.len()).flat_map(|turn| refused_node(context, turn)).collect()
+fn check_refused_nodes(context: &CheckContext<'_>) -> Vec<Finding> {
+    (0..context.trace.model.nodes.len())
+        .flat_map(|turn| refused_node_findings(context, turn))
+        .collect()
 }
 
 /// Builds the findings for one refused node. Orphaned DaemonSet pods get a separate finding.
-fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
+fn refused_node_findings(context: &CheckContext<'_>, turn: usize) -> Vec<Finding> {
     let trace = context.trace;
-    let mut reasons: BTreeMap<Refusal, Vec<String>> = BTreeMap::new();
+    let mut reasons: BTreeMap<DrainRefusal, Vec<String>> = BTreeMap::new();
     let mut made_by_gpustack = false;
-    for candidate in trace.model.candidates.iter().filter(|candidate| candidate.turn == turn) {
-        if let Filtered::Refuse(reason) = candidate.filtered {
+    for candidate in
+        trace.model.candidates.iter().filter(|candidate| candidate.drain_position == turn)
+    {
+        if let FilterResult::Refuse(reason) = candidate.filter_result {
             reasons.entry(reason).or_default().push(pod_name(candidate));
-            made_by_gpustack |= models::made_by_gpustack(candidate);
+            made_by_gpustack |= models::is_created_by_gpustack(candidate);
         }
     }
-    let reached = trace.outcomes(|end| end.ended.len() > turn);
-    let graded = graded(reached, Severity::Unsafe, Severity::AtRisk);
+    let reached = trace.frequency(|end| end.node_outcomes.len() > turn);
+    let graded = grade_by_frequency(reached, Severity::Unsafe, Severity::AtRisk);
     let Some((severity, certainty)) = graded.filter(|_| !reasons.is_empty()) else {
         return Vec::new();
     };
     let node = trace.model.node_name(turn);
     let says = reasons.iter().map(|(reason, pods)| {
-        let (one, several) = reason.clauses();
-        format!("{} {}", some_in_words(pods, 2), if pods.len() == 1 { one } else { several })
+        let (one, several) = reason.verb_phrases();
+        format!(
+            "{} {}",
+            abbreviated_sentence_list(pods, 2),
+            if pods.len() == 1 { one } else { several }
+        )
     });
     let evidence =
-        reasons.iter().map(|(reason, pods)| format!("{}: {}", reason.words(), pods.join(", ")));
-    let who = if context.by.is_kubectl() { "kubectl" } else { "The drain" };
-    let item = finding(
+        reasons.iter().map(|(reason, pods)| format!("{}: {}", reason.message(), pods.join(", ")));
+    let who = if context.drained_by.is_kubectl() { "kubectl" } else { "The drain" };
+    let item = new_finding(
         Code::DrainRefused,
         severity,
         certainty,
-        object("Node", "", node),
+        object_ref("Node", "", node),
         format!("{}. {who} evicts nothing from {node}", says.collect::<Vec<_>>().join(". ")),
     )
-    .on(node)
-    .shown_by(evidence.collect())
-    .so(format!("{} leaves {node} cordoned, with all its pods", context.by.name()))
-    .fix(match made_by_gpustack {
-        true => models::leave_alone(context, node),
-        false => add_flags(context, turn, reasons.keys()),
+    .on_node(node)
+    .with_evidence(evidence.collect())
+    .with_consequence(format!(
+        "{} leaves {node} cordoned, with all its pods",
+        context.drained_by.name()
+    ))
+    .with_remedy(match made_by_gpustack {
+        true => models::skip_models_remedy(context, node),
+        false => add_flags_remedy(context, turn, reasons.keys()),
     });
-    let orphans = reasons.get(&Refusal::OrphanedDaemonSet).map(|pods| Finding {
+    let orphans = reasons.get(&DrainRefusal::OrphanedDaemonSet).map(|pods| Finding {
         code: Code::OrphanedDaemonSetPod,
         message: format!(
             "the DaemonSet of {} no longer exists, so kubectl removes {} only with --force",
-            listed(pods),
+            join_names(pods),
             if pods.len() == 1 { "it" } else { "them" }
         ),
         ..item.clone()
@@ -71,44 +83,45 @@ fn refused_node(context: &Context<'_>, turn: usize) -> Vec<Finding> {
 }
 
 /// Advises the flags that let the drain proceed, and names the pods that would be lost.
-fn add_flags<'r>(
-    context: &Context<'_>,
+fn add_flags_remedy<'r>(
+    context: &CheckContext<'_>,
     turn: usize,
-    reasons: impl Iterator<Item = &'r Refusal>,
+    reasons: impl Iterator<Item = &'r DrainRefusal>,
 ) -> Remedy {
-    let flags: BTreeSet<&str> = reasons.map(|reason| reason.flag()).collect();
+    let flags: BTreeSet<&str> = reasons.map(|reason| reason.override_flag()).collect();
     let flags = Vec::from_iter(flags).join(" ");
-    let add = match context.by.is_kubectl() {
+    let add = match context.drained_by.is_kubectl() {
         true => format!("add {flags}"),
-        false => format!("configure {} to drain with {flags}", context.by.title),
+        false => format!("configure {} to drain with {flags}", context.drained_by.title),
     };
-    let lost = match lost_for_good(context, turn).as_slice() {
+    let lost = match permanently_lost_pods(context, turn).as_slice() {
         [] => String::new(),
-        lost => format!(". Nothing recreates {}", listed(lost)),
+        lost => format!(". Nothing recreates {}", join_names(lost)),
     };
-    Remedy::new(match super::operators::needs_no_controller(context, turn) {
+    Remedy::new(match super::operators::explain_harmless_force(context, turn) {
         Some(why) => format!("{add}: {why}"),
         None => format!("{add} if you can lose these pods{lost}"),
     })
 }
 
 /// Returns the unmanaged pods that no known operator recreates.
-fn lost_for_good(context: &Context<'_>, turn: usize) -> Vec<String> {
+fn permanently_lost_pods(context: &CheckContext<'_>, turn: usize) -> Vec<String> {
     let unmanaged = context.trace.model.candidates.iter().filter(|candidate| {
-        candidate.turn == turn && candidate.filtered == Filtered::Refuse(Refusal::Unmanaged)
+        candidate.drain_position == turn
+            && candidate.filter_result == FilterResult::Refuse(DrainRefusal::Unmanaged)
     });
     let lost = unmanaged.filter(|candidate| {
-        let info = operators::of_pod(context.snapshot, candidate.pod);
+        let info = operators::identify_operator(context.snapshot, candidate.pod);
         info.is_none_or(|info| info.recreation() == Recreation::Never)
     });
     lost.map(|candidate| pod_name(candidate)).collect()
 }
 
 /// Reports nodes that were cordoned before the drain.
-fn cordoned(context: &Context<'_>) -> Vec<Finding> {
+fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
-    for index in trace.model.placement.cordoned_before().iter() {
+    for index in trace.model.placement.initially_cordoned().iter() {
         let name = &trace.model.placement.node(index).node().metadata.name;
         let drained = trace.model.nodes.contains(&index);
         let (code, message) = if drained {
@@ -119,25 +132,25 @@ fn cordoned(context: &Context<'_>) -> Vec<Finding> {
                 format!("{name} is cordoned, too, so no replacement is scheduled there"),
             )
         };
-        let item = finding(
+        let item = new_finding(
             code,
             Severity::Info,
             Certainty::Certain,
-            object("Node", "", name),
+            object_ref("Node", "", name),
             message,
         )
-        .on(name.clone())
-        .shown_by(vec!["spec.unschedulable is true".to_owned()])
-        .so(if drained {
+        .on_node(name.clone())
+        .with_evidence(vec!["spec.unschedulable is true".to_owned()])
+        .with_consequence(if drained {
             "it may be under maintenance".to_owned()
         } else {
             "replacements have one node less. Topology spread constraints may still count it \
                 as an empty domain"
                 .to_owned()
         })
-        .fix(
+        .with_remedy(
             Remedy::new("if its maintenance is over, uncordon it")
-                .command(context.kubectl.line(["uncordon", name])),
+                .with_command(context.kubectl.command_line(["uncordon", name])),
         );
         found.push(item);
     }
@@ -145,35 +158,35 @@ fn cordoned(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Reports nodes whose cordon a webhook rejects. kubectl prints the error and drains them anyway.
-fn not_cordoned(context: &Context<'_>) -> Vec<Finding> {
-    let turns = context.trace.model.uncordoned().into_iter();
-    turns.map(|turn| not_cordoned_node(context, turn)).collect()
+fn check_rejected_cordons(context: &CheckContext<'_>) -> Vec<Finding> {
+    let turns = context.trace.model.failed_cordons().into_iter();
+    turns.map(|turn| rejected_cordon_finding(context, turn)).collect()
 }
 
-fn not_cordoned_node(context: &Context<'_>, turn: usize) -> Finding {
+fn rejected_cordon_finding(context: &CheckContext<'_>, turn: usize) -> Finding {
     let model = &context.trace.model;
     let node = model.node_name(turn);
     let hooks: Vec<String> = model.cordons[turn]
         .webhooks
         .iter()
-        .map(|(hook, _)| model.hooks[*hook].configured.webhook.name.clone())
+        .map(|(hook, _)| model.webhooks[*hook].configured.webhook.name.clone())
         .collect();
-    finding(
+    new_finding(
         Code::WebhookBlocksEviction,
         Severity::AtRisk,
         Certainty::Certain,
-        object("Node", "", node),
+        object_ref("Node", "", node),
         format!(
             "{node} is not cordoned: webhook {} has to admit that, and has no ready \
                     endpoint",
-            listed(&hooks)
+            join_names(&hooks)
         ),
     )
-    .on(node)
-    .shown_by(vec![format!("kubectl says: error: unable to cordon node {node:?}")])
-    .so(format!(
+    .on_node(node)
+    .with_evidence(vec![format!("kubectl says: error: unable to cordon node {node:?}")])
+    .with_consequence(format!(
         "{} evicts the pods all the same, and new ones may be scheduled on the node",
-        context.by.name()
+        context.drained_by.name()
     ))
-    .fix(Remedy::new("get the webhook running first, or remove nodes from its rules"))
+    .with_remedy(Remedy::new("get the webhook running first, or remove nodes from its rules"))
 }

@@ -5,47 +5,54 @@
 use typed_arena::Arena;
 
 use crate::cluster::snapshot::Snapshot;
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainPreflight, NodeResult, WorkloadLoss};
-use crate::document::provided::Provided;
 use crate::gpustack::install;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
-use super::in_turn;
-use super::preflight::{self, Request, Wanted};
-use super::sequence::{Sequence, Tally};
+use super::one_by_one_command;
+use super::preflight::{self, DrainRequest, EvaluationOptions};
+use super::sequence::{DrainSequence, FindingCollector};
 
 /// Maximum number of cluster states carried over from one drain to the next.
-const FUTURES: usize = 4;
+const MAX_SUCCESSOR_STATES: usize = 4;
 
 /// Assesses the drains in order, and stops after one that is certain not to finish. With `quick`,
 /// only one cluster state is carried over between drains.
-pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPreflight {
-    let futures = if wanted.quick { 1 } else { FUTURES };
+pub fn assess(
+    snapshot: &Snapshot,
+    request: &DrainRequest,
+    wanted: EvaluationOptions,
+) -> DrainPreflight {
+    let futures = if wanted.quick { 1 } else { MAX_SUCCESSOR_STATES };
     let all = Arena::new();
     let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
-    let start = Before::new(snapshot);
-    let mut sequence = Sequence::new(start.clone(), &all);
-    let mut tally = Tally::default();
+    let start = Baseline::new(snapshot);
+    let mut sequence = DrainSequence::new(start.clone(), &all);
+    let mut tally = FindingCollector::default();
     let mut whole: Option<DrainPreflight> = None;
     let mut sure = true;
     for (index, node) in request.nodes.iter().enumerate() {
-        let alone = Request {
+        let alone = DrainRequest {
             nodes: vec![node.clone()],
-            later: request.nodes[index + 1..].to_vec(),
+            later_nodes: request.nodes[index + 1..].to_vec(),
             ..request.clone()
         };
 
-        let wanted = Wanted { futures: if alone.later.is_empty() { 0 } else { futures }, ..wanted };
-        let (first, others, successors) = sequence.drain(&found, &alone, wanted);
-        let mut turn = merged(first, others, sure);
+        let wanted = EvaluationOptions {
+            max_successors: if alone.later_nodes.is_empty() { 0 } else { futures },
+            ..wanted
+        };
+        let (first, others, successors) = sequence.simulate_drain(&found, &alone, wanted);
+        let mut turn = merge_alternatives(first, others, sure);
         tally.add_unknowns(&turn);
         tally.add_findings(std::mem::take(&mut turn.findings));
         sure &= turn.drain.outcome == DrainOutcome::Finishes;
         whole = Some(match whole {
             None => turn,
-            Some(before) => appended(before, turn),
+            Some(before) => append_drain(before, turn),
         });
         if successors.is_empty() {
             break;
@@ -53,7 +60,13 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
         sequence = sequence.advance(successors);
     }
     let mut document = whole.unwrap_or_else(|| {
-        preflight::judge(&start, &install::Found::None, request, Wanted::default()).0
+        preflight::evaluate_drain(
+            &start,
+            &install::Installations::None,
+            request,
+            EvaluationOptions::default(),
+        )
+        .0
     });
     for node in &request.nodes[document.drain.per_node.len()..] {
         document.drain.per_node.push(NodeResult {
@@ -64,17 +77,17 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
         });
     }
     document.findings.extend(tally.take_findings());
-    document.verdict = Verdict::of(&document.findings);
-    document.header.provided = tally.provided(document.verdict);
+    document.verdict = Verdict::from_findings(&document.findings);
+    document.header.provided = tally.conditional_result(document.verdict);
     document.not_assessed = tally.not_assessed();
     document.nodes.clone_from(&request.nodes);
-    let (cordoned, schedulable) = request.by_cordon(snapshot);
+    let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
     (document.uncordon, document.cordoned) = (None, cordoned);
-    document.undo_cordons = request.uncordon(&schedulable);
-    let (unattended, with_pauses) = in_turn::command(
+    document.undo_cordons = request.uncordon_command(&schedulable);
+    let (unattended, with_pauses) = one_by_one_command::command_line_for_nodes(
         &request.kubectl,
         &request.nodes,
-        &request.flag_words,
+        &request.flag_args,
         &document.evictions,
         &document.losses,
         &start,
@@ -87,7 +100,11 @@ pub fn assess(snapshot: &Snapshot, request: &Request, wanted: Wanted) -> DrainPr
 ///
 /// A finding keeps its certainty only if all documents agree on it and the earlier drains finish
 /// (`sure`). Otherwise it is downgraded to possible.
-fn merged(mut first: DrainPreflight, others: Vec<DrainPreflight>, sure: bool) -> DrainPreflight {
+fn merge_alternatives(
+    mut first: DrainPreflight,
+    others: Vec<DrainPreflight>,
+    sure: bool,
+) -> DrainPreflight {
     let count = others.len() + 1;
     let same = |a: &Finding, b: &Finding| a.code == b.code && a.object == b.object;
     let mut findings: Vec<Finding> = Vec::new();
@@ -107,7 +124,7 @@ fn merged(mut first: DrainPreflight, others: Vec<DrainPreflight>, sure: bool) ->
             .clone();
         let everywhere =
             alike.len() == count && alike.iter().all(|finding| finding.severity == worst.severity);
-        findings.push(if everywhere && sure { worst } else { possible(worst) });
+        findings.push(if everywhere && sure { worst } else { downgrade_to_possible(worst) });
     }
     first.findings = findings;
     for other in others {
@@ -136,10 +153,10 @@ fn merged(mut first: DrainPreflight, others: Vec<DrainPreflight>, sure: bool) ->
             }
         }
         first.header.provided =
-            Provided::all(first.header.provided.iter().chain(&other.header.provided));
+            ConditionalResult::combine(first.header.provided.iter().chain(&other.header.provided));
         first.not_assessed.extend(other.not_assessed);
-        WorkloadLoss::add(&mut first.losses, other.losses);
-        first.after.pending_pods = first.after.pending_pods.or(other.after.pending_pods);
+        WorkloadLoss::merge_into(&mut first.losses, other.losses);
+        first.after.pending_pods = first.after.pending_pods.union(other.after.pending_pods);
         first.unserved.extend(
             other
                 .unserved
@@ -159,7 +176,7 @@ fn merged(mut first: DrainPreflight, others: Vec<DrainPreflight>, sure: bool) ->
 }
 
 /// Downgrades a finding to possible, and its severity from unsafe to at-risk.
-fn possible(finding: Finding) -> Finding {
+fn downgrade_to_possible(finding: Finding) -> Finding {
     let severity = match finding.severity {
         Severity::Unsafe => Severity::AtRisk,
         other => other,
@@ -168,7 +185,7 @@ fn possible(finding: Finding) -> Finding {
 }
 
 /// Appends the rows and the outcome of the next drain.
-fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight {
+fn append_drain(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight {
     if turn.drain.outcome > before.drain.outcome {
         before.drain.outcome = turn.drain.outcome;
         before.drain.certainty = turn.drain.certainty;
@@ -182,7 +199,7 @@ fn appended(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight 
         turn.unserved.into_iter().filter(|row| !before.unserved.contains(row)).collect::<Vec<_>>(),
     );
     before.leaders.extend(turn.leaders);
-    WorkloadLoss::add(&mut before.losses, turn.losses);
+    WorkloadLoss::merge_into(&mut before.losses, turn.losses);
     before.preempted.extend(turn.preempted);
     before.models.extend(turn.models);
     if before.moving.is_empty() {

@@ -5,49 +5,57 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::catalog::operators::{self, OperatorInfo, Step};
-use crate::checks::budgets::{about, demand};
-use crate::checks::{finding, graded, listed, object};
+use crate::catalog::operators::{self, OperatorInfo, RemedyStep};
+use crate::checks::budgets::{budget_finding, format_threshold};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::kubectl::Kubectl;
-use crate::kubernetes::drain::{Filtered, Refusal};
+use crate::document::kubectl::CommandBuilder;
+use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::model::Budget;
 use crate::simulation::state::PodFate;
 use crate::simulation::trace::Trace;
 
-use super::{Check, Context};
+use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[Check] = &[lifted_budgets, refusing_webhooks, back_by_hand, lost_work];
+pub(super) const CHECKS: &[DrainCheck] =
+    &[check_lifted_budgets, check_operator_webhooks, check_manual_readiness, check_lost_work];
 
 /// Converts an operator's step into a remedy.
-pub fn remedy(kubectl: &Kubectl, step: Step) -> Remedy {
-    let command = kubectl.program(&step.command);
-    Remedy::new(step.text + if command.is_some() { ":" } else { "" }).command(command)
+pub fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
+    let command = kubectl.program_line(&step.command);
+    Remedy::new(step.text + if command.is_some() { ":" } else { "" }).with_command(command)
 }
 
 /// Returns the first step recommended for the operator's pods as a remedy.
-pub fn first_step(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Remedy {
-    info.steps().into_iter().next().map(|step| remedy(kubectl, step)).unwrap_or_default()
+pub fn first_step_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> Remedy {
+    info.remedy_steps()
+        .into_iter()
+        .next()
+        .map(|step| remedy_from_step(kubectl, step))
+        .unwrap_or_default()
 }
 
 /// Returns the operator that manages a workload, based on its first candidate pod.
-pub fn of_workload<'a>(context: &Context<'a>, workload: WorkloadId) -> Option<OperatorInfo<'a>> {
+pub fn workload_operator<'a>(
+    context: &CheckContext<'a>,
+    workload: WorkloadId,
+) -> Option<OperatorInfo<'a>> {
     let mut candidates = context.trace.model.candidates.iter();
     let candidate = candidates.find(|candidate| candidate.workload == Some(workload))?;
-    operators::of_pod(context.snapshot, candidate.pod)
+    operators::identify_operator(context.snapshot, candidate.pod)
 }
 
 /// Advises adding a replica through the custom resource that owns the workload. Returns `None` if
 /// the workload can be scaled directly.
-pub fn one_more(kubectl: &Kubectl, info: &OperatorInfo<'_>) -> Option<Remedy> {
+pub fn add_replica_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> Option<Remedy> {
     info.owning_resource.as_ref()?;
-    let advised = || info.steps().into_iter().next().filter(|_| info.is_known());
-    Some(match info.one_more().or_else(advised) {
-        Some(step) => remedy(kubectl, step),
-        None => Remedy::none("drain when a short outage is acceptable"),
+    let advised = || info.remedy_steps().into_iter().next().filter(|_| info.is_known());
+    Some(match info.add_replica_step().or_else(advised) {
+        Some(step) => remedy_from_step(kubectl, step),
+        None => Remedy::no_fix("drain when a short outage is acceptable"),
     })
 }
 
@@ -57,12 +65,12 @@ fn unblocked_by_operator(trace: &Trace<'_>, index: CandidateId) -> bool {
 }
 
 /// Reports PDBs that block an eviction until their operator has moved the pod.
-fn lifted_budgets(context: &Context<'_>) -> Vec<Finding> {
+fn check_lifted_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
     let budgets = context.trace.model.budgets.iter().filter(|entry| entry.operator_unblocks);
-    budgets.filter_map(|entry| lifted_budget(context, entry)).collect()
+    budgets.filter_map(|entry| lifted_budget_finding(context, entry)).collect()
 }
 
-fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
+fn lifted_budget_finding(context: &CheckContext<'_>, entry: &Budget<'_>) -> Option<Finding> {
     let trace = context.trace;
     let held: Vec<CandidateId> = entry
         .candidates
@@ -71,10 +79,10 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
         .filter(|index| unblocked_by_operator(trace, *index))
         .collect();
     let first = &trace.model.candidates[*held.first()?];
-    let guard = operators::of_budget(context.snapshot, entry.budget)?;
+    let guard = operators::identify_manager(context.snapshot, entry.budget)?;
     let names = trace.model.names_of(&held);
     let node = trace.model.node_of(first);
-    let mut item = about(
+    let mut item = budget_finding(
         entry.budget,
         Code::PdbBlocksDrain,
         Severity::AtRisk,
@@ -82,115 +90,121 @@ fn lifted_budget(context: &Context<'_>, entry: &Budget<'_>) -> Option<Finding> {
         format!(
             "PDB {} ({}) allows no eviction of {} until {} has moved it",
             entry.budget.metadata.name,
-            demand(entry.budget),
-            listed(&names),
-            guard.operator().unwrap_or("its operator")
+            format_threshold(entry.budget),
+            join_names(&names),
+            guard.operator_name().unwrap_or("its operator")
         ),
     )
-    .on(node)
-    .fact(guard.does());
-    item.evidence
-        .extend(guard.unless().map(|unless| format!("evictions stay blocked if {unless}")));
-    item.consequence =
-        format!("if nothing moves the pod, {}, and {}", context.waits(), context.by.left(node));
-    let step = guard.steps(first.pod).into_iter().next();
-    Some(item.fix(match step {
+    .on_node(node)
+    .with_fact(guard.describe_behavior());
+    item.evidence.extend(
+        guard.blocking_condition().map(|unless| format!("evictions stay blocked if {unless}")),
+    );
+    item.consequence = format!(
+        "if nothing moves the pod, {}, and {}",
+        context.describe_blocked_behavior(),
+        context.drained_by.describe_blocked_node(node)
+    );
+    let step = guard.remedy_steps(first.pod).into_iter().next();
+    Some(item.with_remedy(match step {
         // No operator setting restores what the drains of earlier nodes have used up.
-        _ if first.turn > 0 => context.one_node_at_a_time(),
-        Some(step) => remedy(context.kubectl, step),
+        _ if first.drain_position > 0 => context.one_by_one_remedy(),
+        Some(step) => remedy_from_step(context.kubectl, step),
         None => Remedy::default(),
     }))
 }
 
 /// Reports operator webhooks that reject an eviction, either permanently or until the pod has
 /// moved. Each operator gets one finding.
-fn refusing_webhooks(context: &Context<'_>) -> Vec<Finding> {
+fn check_operator_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut groups: BTreeMap<&str, Vec<CandidateId>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
-        if let Some((operator, _)) = candidate.removal.moved_by
-            && trace.model.removed(candidate)
+        if let Some((operator, _)) = candidate.removal.operator_webhook
+            && trace.model.is_removal_requested(candidate)
         {
             groups.entry(operator.name).or_default().push(index);
         }
     }
-    groups.values().filter_map(|pods| refusing_webhook(context, pods)).collect()
+    groups.values().filter_map(|pods| operator_webhook_finding(context, pods)).collect()
 }
 
-fn refusing_webhook(context: &Context<'_>, pods: &[CandidateId]) -> Option<Finding> {
+fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) -> Option<Finding> {
     let trace = context.trace;
     let first = &trace.model.candidates[pods[0]];
-    let (operator, webhook) = first.removal.moved_by?;
+    let (operator, webhook) = first.removal.operator_webhook?;
     let denied =
-        trace.outcomes(|end| pods.iter().any(|pod| matches!(end.fates[*pod], PodFate::Failed(_))));
-    let (severity, certainty) = match webhook.retried() {
+        trace.frequency(|end| pods.iter().any(|pod| matches!(end.fates[*pod], PodFate::Failed(_))));
+    let (severity, certainty) = match webhook.is_retried() {
         true => (Severity::AtRisk, Certainty::Possible),
-        false => graded(denied, Severity::Unsafe, Severity::AtRisk)?,
+        false => grade_by_frequency(denied, Severity::Unsafe, Severity::AtRisk)?,
     };
     let names = trace.model.names_of(pods);
     let node = trace.model.node_of(first);
-    let mut item = finding(
+    let mut item = new_finding(
         Code::WebhookBlocksEviction,
         severity,
         certainty,
-        object("Pod", &first.pod.metadata.namespace, &first.pod.metadata.name),
+        object_ref("Pod", &first.pod.metadata.namespace, &first.pod.metadata.name),
         format!(
             "{}'s webhook rejects the eviction of {} with {}",
             operator.name,
-            listed(&names),
+            join_names(&names),
             webhook.status
         ),
     )
-    .on(node)
-    .shown_by(vec![format!("{} {}", operator.name, webhook.does)])
-    .fact(match first.removal.denied {
+    .on_node(node)
+    .with_evidence(vec![format!("{} {}", operator.name, webhook.behavior)])
+    .with_fact(match first.removal.denied {
         Some(denied) => format!("asked to try it, the API server says: {}", denied.message),
-        None => format!("it lets the eviction pass if {}", webhook.unless),
+        None => format!("it lets the eviction pass if {}", webhook.allow_condition),
     });
-    let steps = operators::of_pod(context.snapshot, first.pod).map(|info| info.steps());
+    let steps =
+        operators::identify_operator(context.snapshot, first.pod).map(|info| info.remedy_steps());
     let step = steps.and_then(|steps| steps.into_iter().next());
-    if webhook.retried() {
+    if webhook.is_retried() {
         item.consequence = format!(
             "if the pod cannot be moved, {}, and {}",
-            context.waits(),
-            context.by.left(node)
+            context.describe_blocked_behavior(),
+            context.drained_by.describe_blocked_node(node)
         );
-        item.remedy = step.map(|step| remedy(context.kubectl, step)).unwrap_or_default();
+        item.remedy = step.map(|step| remedy_from_step(context.kubectl, step)).unwrap_or_default();
     } else {
         item.consequence = format!(
             "{} fails immediately, and {} with these pods",
-            context.by.title,
-            context.by.left(node)
+            context.drained_by.title,
+            context.drained_by.describe_blocked_node(node)
         );
         item.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
-        item.remedy.command = Some(context.drain_line());
+        item.remedy.command = Some(context.drain_command());
     }
     Some(item)
 }
 
 /// Explains that `--force` is harmless because operators recreate all pods that require it. Returns
 /// `None` unless that is known for every refused pod.
-pub fn needs_no_controller(context: &Context<'_>, turn: usize) -> Option<String> {
+pub fn explain_harmless_force(context: &CheckContext<'_>, turn: usize) -> Option<String> {
     let candidates = context.trace.model.candidates.iter();
     let refused = candidates.filter(|candidate| {
-        candidate.turn == turn && matches!(candidate.filtered, Filtered::Refuse(_))
+        candidate.drain_position == turn
+            && matches!(candidate.filter_result, FilterResult::Refuse(_))
     });
     let mut operators = BTreeSet::new();
     for candidate in refused {
-        let info = operators::of_pod(context.snapshot, candidate.pod)
+        let info = operators::identify_operator(context.snapshot, candidate.pod)
             .filter(|info| info.recreation().is_certain())
-            .filter(|_| candidate.filtered == Filtered::Refuse(Refusal::Unmanaged))?;
-        operators.insert(info.operator()?.to_owned());
+            .filter(|_| candidate.filter_result == FilterResult::Refuse(DrainRefusal::Unmanaged))?;
+        operators.insert(info.operator_name()?.to_owned());
     }
     let names = Vec::from_iter(operators);
     let make = if names.len() == 1 { "makes" } else { "make" };
-    (!names.is_empty()).then(|| format!("{} {make} others in their place", listed(&names)))
+    (!names.is_empty()).then(|| format!("{} {make} others in their place", join_names(&names)))
 }
 
 /// Reports `job-interrupted` for pods that lose in-progress work when they are recreated, in
 /// workloads that otherwise stay available.
-fn lost_work(context: &Context<'_>) -> Vec<Finding> {
+fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
@@ -199,10 +213,15 @@ fn lost_work(context: &Context<'_>) -> Vec<Finding> {
             trace.model.workloads[workload].role.is_none()
                 && trace.final_states.iter().any(|end| end.workload_lows[workload].possible == 0)
         };
-        if !candidate.pod.ready() || !context.leaves(index) || candidate.workload.is_none_or(down) {
+        if !candidate.pod.is_ready()
+            || !context.may_be_removed(index)
+            || candidate.workload.is_none_or(down)
+        {
             continue;
         }
-        let Some(info) = operators::of_pod(context.snapshot, candidate.pod) else { continue };
+        let Some(info) = operators::identify_operator(context.snapshot, candidate.pod) else {
+            continue;
+        };
         let meta = &candidate.pod.metadata;
         let message = if info.loses_work() {
             format!("{} may have work under way, which nothing starts again", meta.name)
@@ -211,69 +230,73 @@ fn lost_work(context: &Context<'_>) -> Vec<Finding> {
         } else {
             continue;
         };
-        let item = finding(
+        let item = new_finding(
             Code::JobInterrupted,
             Severity::AtRisk,
             Certainty::Possible,
-            object("Pod", &meta.namespace, &meta.name),
+            object_ref("Pod", &meta.namespace, &meta.name),
             message,
         )
-        .on(trace.model.node_of(candidate))
-        .shown_by(vec![info.does()])
-        .so(info.loss())
-        .fix(first_step(context.kubectl, &info));
+        .on_node(trace.model.node_of(candidate))
+        .with_evidence(vec![info.describe_recreation()])
+        .with_consequence(info.describe_loss())
+        .with_remedy(first_step_remedy(context.kubectl, &info));
         found.push(item);
     }
     found
 }
 
 /// Returns the pods whose replacement needs manual action to become Ready, with that condition.
-pub fn ready_by_hand<'a>(context: &Context<'a>) -> Vec<(&'a Pod, &'static str)> {
+pub fn pods_needing_manual_action<'a>(context: &CheckContext<'a>) -> Vec<(&'a Pod, &'static str)> {
     let candidates = context.trace.model.candidates.with_ids();
     let candidates = candidates.filter(|(id, _)| is_replaced(context, *id));
     candidates
         .filter_map(|(_, candidate)| {
-            let once = operators::of_pod(context.snapshot, candidate.pod)?.ready_once()?;
+            let once = operators::identify_operator(context.snapshot, candidate.pod)?
+                .ready_precondition()?;
             Some((candidate.pod, once))
         })
         .collect()
 }
 
 /// Whether a Ready pod of a drained node is evicted and gets a replacement.
-fn is_replaced(context: &Context<'_>, id: CandidateId) -> bool {
+fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
     let trace = context.trace;
     let candidate = &trace.model.candidates[id];
-    candidate.pod.ready()
-        && context.leaves(id)
-        && !candidate.victim
+    candidate.pod.is_ready()
+        && context.may_be_removed(id)
+        && !candidate.is_victim
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
 }
 
-/// Reports `replica-never-ready` for the pods from `ready_by_hand`.
-fn back_by_hand(context: &Context<'_>) -> Vec<Finding> {
-    ready_by_hand(context)
+/// Reports `replica-never-ready` for the pods from `pods_needing_manual_action`.
+fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
+    pods_needing_manual_action(context)
         .into_iter()
         .filter_map(|(pod, once)| {
-            let info = operators::of_pod(context.snapshot, pod)?;
-            let others = info.others().unwrap_or_default();
-            let others = match others.iter().filter(|other| other.ready()).count() {
+            let info = operators::identify_operator(context.snapshot, pod)?;
+            let others = info.peers().unwrap_or_default();
+            let others = match others.iter().filter(|other| other.is_ready()).count() {
                 0 => String::new(),
                 1 => ". The other one stays Ready".to_owned(),
                 several => format!(". The other {several} stay Ready"),
             };
-            let mut item = finding(
+            let mut item = new_finding(
                 Code::ReplicaNeverReady,
                 Severity::AtRisk,
                 Certainty::Possible,
-                object("Pod", &pod.metadata.namespace, &pod.metadata.name),
+                object_ref("Pod", &pod.metadata.namespace, &pod.metadata.name),
                 format!(
                     "pod {} restarts, and is not Ready until {once}{others}",
                     pod.metadata.name
                 ),
             )
-            .shown_by(vec![info.does()])
-            .so(format!("{}. Until then its PDB blocks the next drain", info.loss()))
-            .fix(first_step(context.kubectl, &info).later());
+            .with_evidence(vec![info.describe_recreation()])
+            .with_consequence(format!(
+                "{}. Until then its PDB blocks the next drain",
+                info.describe_loss()
+            ))
+            .with_remedy(first_step_remedy(context.kubectl, &info).after_drain());
             item.node = pod.node().map(str::to_owned);
             Some(item)
         })

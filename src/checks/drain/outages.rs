@@ -3,30 +3,30 @@
 use std::time::Duration;
 
 use crate::catalog::operators;
-use crate::checks::object;
+use crate::checks::object_ref;
 use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::{Harm, HarmClass};
-use crate::document::preflight::{Impact, WorkloadLoss};
-use crate::document::seconds::Seconds;
+use crate::document::preflight::{OutageImpact, WorkloadLoss};
+use crate::document::seconds::DurationRange;
 use crate::kubernetes::{scheduling, startup};
 use crate::simulation::ids::{BackendId, WorkloadId};
 
-use super::ending::CAUSES;
-use super::leaders::Leader;
-use super::{Context, serving};
+use super::leaders::DrainedLeader;
+use super::outcome::BLOCKING_CODES;
+use super::{CheckContext, serving};
 
 /// The wait until a volume is detached from a healthy node. The cluster keeps no record of it. The
 /// time to attach it is already part of a pod's start.
-const DETACH: Seconds = Seconds::new(0, 30);
+const DETACH_DURATION: DurationRange = DurationRange::new(0, 30);
 
 /// Values of the label `k8s-app` on cluster DNS pods
 /// (`cmd/kubeadm/app/phases/addons/dns/manifests.go`, and CoreDNS's chart).
-const DNS: [&str; 2] = ["kube-dns", "coredns"];
+const DNS_APP_LABELS: [&str; 2] = ["kube-dns", "coredns"];
 
 /// Codes of the findings that report a workload's loss of Ready pods.
-const OF_A_LOSS: [Code; 9] = [
+const POD_LOSS_CODES: [Code; 9] = [
     Code::SingleReplica,
     Code::LeaderWithoutStandby,
     Code::ReplacementPending,
@@ -39,88 +39,96 @@ const OF_A_LOSS: [Code; 9] = [
 ];
 
 /// Returns the pods of a workload that the drain may remove.
-fn evicted<'a>(context: &Context<'a>, workload: WorkloadId) -> impl Iterator<Item = &'a Pod> {
+fn evicted_pods<'a>(
+    context: &CheckContext<'a>,
+    workload: WorkloadId,
+) -> impl Iterator<Item = &'a Pod> {
     let model = &context.trace.model;
     let members = model.workloads[workload].members.iter();
-    members.filter(|id| context.leaves(**id)).map(|id| model.candidates[*id].pod)
+    members.filter(|id| context.may_be_removed(**id)).map(|id| model.candidates[*id].pod)
 }
 
 /// Collects what makes the outage of a workload worse than its duration says.
-pub(super) fn impact(context: &Context<'_>, workload: WorkloadId) -> Impact {
+pub(super) fn outage_impact(context: &CheckContext<'_>, workload: WorkloadId) -> OutageImpact {
     let model = &context.trace.model;
     let members = &model.workloads[workload].members;
     let backends = Vec::from_iter(
         model.backends.ids_where(|it| it.candidates.iter().any(|pod| members.contains(pod))),
     );
     let is_called = |id: &BackendId| {
-        model.hooks.iter().any(|hook| hook.backend == Some(*id))
+        model.webhooks.iter().any(|hook| hook.backend == Some(*id))
             || model.apis.iter().any(|(_, backend)| backend == id)
             || model.conversions.iter().any(|(_, backend)| backend == id)
     };
-    let is_dns =
-        |pod: &Pod| pod.metadata.labels.text("k8s-app").is_some_and(|it| DNS.contains(&it));
+    let is_dns = |pod: &Pod| {
+        pod.metadata.labels.get_str("k8s-app").is_some_and(|it| DNS_APP_LABELS.contains(&it))
+    };
     let services = backends.iter().map(|id| &model.backends[*id]);
-    Impact {
-        is_dependency: backends.iter().any(is_called) || evicted(context, workload).any(is_dns),
-        services: services.map(|it| object("Service", &it.namespace, &it.name)).collect(),
-        ready_once: evicted(context, workload)
-            .find_map(|pod| operators::of_pod(context.snapshot, pod)?.ready_once()),
+    OutageImpact {
+        is_dependency: backends.iter().any(is_called)
+            || evicted_pods(context, workload).any(is_dns),
+        services: services.map(|it| object_ref("Service", &it.namespace, &it.name)).collect(),
+        ready_precondition: evicted_pods(context, workload).find_map(|pod| {
+            operators::identify_operator(context.snapshot, pod)?.ready_precondition()
+        }),
         loses_data: false,
     }
 }
 
 /// Estimates how long the workload has no Ready pod. Returns `None` if it stays up, if the outage
 /// may not end by itself, or if the cluster has no evidence.
-pub(super) fn downtime(
-    context: &Context<'_>,
+pub(super) fn estimate_downtime(
+    context: &CheckContext<'_>,
     workload: WorkloadId,
     loss: &WorkloadLoss,
-    leaders: &[Leader],
-) -> Option<Seconds> {
+    leaders: &[DrainedLeader],
+) -> Option<DurationRange> {
     if !loss.recovers_by_itself() || waits_for_a_webhook(context, workload) {
         return None;
     }
     let model = &context.trace.model;
     let entry = &model.workloads[workload];
     let members = entry.members.iter().map(|id| model.candidates[*id].pod);
-    let start = Seconds::from(startup::estimate(members.chain(entry.staying.iter().copied()))?);
-    let detaches = evicted(context, workload).any(|pod| has_attached_volume(context, pod));
+    let start =
+        DurationRange::from(startup::estimate(members.chain(entry.staying.iter().copied()))?);
+    let detaches = evicted_pods(context, workload).any(|pod| has_attached_volume(context, pod));
     // A ReplicaSet replaces a pod as soon as it is terminating, but that pod still holds its volume
     // and counts against quotas.
     let overlaps = matches!(loss.kind.as_str(), "Deployment" | "ReplicaSet")
         && !detaches
-        && context.snapshot.quotas.seen_in(&loss.namespace).is_empty();
-    let own = evicted(context, workload).filter(|_| !overlaps);
+        && context.snapshot.quotas.loaded_in_namespace(&loss.namespace).is_empty();
+    let own = evicted_pods(context, workload).filter(|_| !overlaps);
     // A replacement that preempts other pods waits until they have ended.
-    let victims = model.candidates.with_ids().filter(|(id, it)| it.victim && context.leaves(*id));
+    let victims =
+        model.candidates.with_ids().filter(|(id, it)| it.is_victim && context.may_be_removed(*id));
     let ending = own.chain(victims.map(|(_, victim)| victim.pod));
-    let shutdown = ending.map(|pod| startup::shutdown(&pod.spec)).max().unwrap_or(0);
+    let shutdown = ending.map(|pod| startup::shutdown_seconds(&pod.spec)).max().unwrap_or(0);
     // Unless the old leader releases its lease, a new pod waits a whole lease duration from when it
     // first sees it (`k8s.io/client-go/tools/leaderelection/leaderelection.go`, tryAcquireOrRenew).
     let led = leaders.iter().filter(|it| model.candidates[it.candidate].workload == Some(workload));
     let lease = led.map(|leader| leader.row.gap_seconds[1]).max().unwrap_or(0);
-    let waits = Seconds::new(0, shutdown.saturating_add(lease));
-    let total = start + waits + if detaches { DETACH } else { Seconds::default() };
-    Some(if loss.always_down { total } else { Seconds::new(0, total.most) })
+    let waits = DurationRange::new(0, shutdown.saturating_add(lease));
+    let total = start + waits + if detaches { DETACH_DURATION } else { DurationRange::default() };
+    Some(if loss.always_down { total } else { DurationRange::new(0, total.most) })
 }
 
 /// Returns whether a webhook that the replacement must pass goes down too. Controllers then retry
 /// with an exponential backoff, so the delay cannot be estimated.
-fn waits_for_a_webhook(context: &Context<'_>, workload: WorkloadId) -> bool {
+fn waits_for_a_webhook(context: &CheckContext<'_>, workload: WorkloadId) -> bool {
     let model = &context.trace.model;
-    let starts = model.controllers_of(workload).map(|controller| &controller.start);
+    let starts = model.controllers_of(workload).map(|controller| &controller.start_requests);
     let calls = starts.flat_map(|start| [&start.creation, &start.binding, &start.status]);
     let hooks = calls.flat_map(|call| &call.webhooks);
-    let mut backends = hooks.filter_map(|(hook, _)| model.hooks[*hook].backend);
-    backends.any(|backend| serving::loss(context.trace, backend).is_some())
+    let mut backends = hooks.filter_map(|(hook, _)| model.webhooks[*hook].backend);
+    backends.any(|backend| serving::backend_outage(context.trace, backend).is_some())
 }
 
-fn has_attached_volume(context: &Context<'_>, pod: &Pod) -> bool {
+fn has_attached_volume(context: &CheckContext<'_>, pod: &Pod) -> bool {
     let snapshot = context.snapshot;
     let sources = pod.spec.volumes.iter().filter_map(|it| it.persistent_volume_claim.as_ref());
     let claims =
         sources.filter_map(|it| snapshot.claims.find(&pod.metadata.namespace, &it.claim_name));
-    claims.filter_map(|claim| scheduling::single_node(snapshot, claim)).any(|single| {
+    claims.filter_map(|claim| scheduling::single_attach_volume(snapshot, claim)).any(|single| {
         let name = Some(single.volume.metadata.name.as_str());
         snapshot.volume_attachments.all().map_or(true, |attachments| {
             attachments.iter().any(|it| it.spec.source.persistent_volume_name.as_deref() == name)
@@ -130,11 +138,16 @@ fn has_attached_volume(context: &Context<'_>, pod: &Pod) -> bool {
 
 /// Gives each finding its harm and its duration, and lowers the outages within `max_downtime` to
 /// `info`.
-pub(super) fn rate(findings: &mut [Finding], losses: &[WorkloadLoss], limit: Option<Duration>) {
+pub(super) fn rate_findings(
+    findings: &mut [Finding],
+    losses: &[WorkloadLoss],
+    limit: Option<Duration>,
+) {
     for finding in findings {
-        let concerned = Vec::from_iter(losses.iter().filter(|loss| concerns(finding, loss)));
+        let concerned =
+            Vec::from_iter(losses.iter().filter(|loss| finding_reports_loss(finding, loss)));
         let worst = concerned.iter().copied().max_by_key(|loss| loss.outage_harm());
-        finding.harm = harm(finding, worst);
+        finding.harm = finding_harm(finding, worst);
         let Some(worst) = worst.filter(|loss| loss.is_down()) else { continue };
         add_duration(finding, worst);
         if matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby)
@@ -148,16 +161,16 @@ pub(super) fn rate(findings: &mut [Finding], losses: &[WorkloadLoss], limit: Opt
 }
 
 /// Returns whether the finding reports the loss, or the outage of a Service that it causes.
-fn concerns(finding: &Finding, loss: &WorkloadLoss) -> bool {
-    OF_A_LOSS.contains(&finding.code) && loss.is(finding)
+fn finding_reports_loss(finding: &Finding, loss: &WorkloadLoss) -> bool {
+    POD_LOSS_CODES.contains(&finding.code) && loss.matches_finding(finding)
         || loss.impact.services.contains(&finding.object)
 }
 
-fn harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
+fn finding_harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
     let is_certain = finding.certainty == Certainty::Certain;
     let class = match (finding.code, loss) {
         (Code::LocalData | Code::UnmanagedPod | Code::OrphanedPod, _) => HarmClass::DataLoss,
-        (code, _) if CAUSES.contains(&code) => HarmClass::NeedsAction,
+        (code, _) if BLOCKING_CODES.contains(&code) => HarmClass::NeedsAction,
         (Code::JobInterrupted, _) if is_certain => HarmClass::NeedsAction,
         // If the pod was its workload's last, the finding about the workload reports that.
         (Code::ReplicaNeverReady, None) if finding.object.kind == "Pod" => HarmClass::Degraded,
@@ -171,9 +184,9 @@ fn harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
 fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
     let of_workload = matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby);
     let of_service = finding.object.kind == "Service";
-    match (loss.downtime_seconds, loss.impact.ready_once) {
+    match (loss.downtime_seconds, loss.impact.ready_precondition) {
         (Some(seconds), _) if of_workload || of_service => {
-            finding.message.push_str(&format!(" ({})", seconds.about()));
+            finding.message.push_str(&format!(" ({})", seconds.format_long()));
         }
         (_, Some(once)) if of_workload && loss.after.least > 0 => {
             finding.message.push_str(&format!(", which is only once {once}"));
@@ -187,8 +200,8 @@ fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
 
 /// Returns whether a short outage is all that happens to the workload.
 fn is_tolerable(loss: &WorkloadLoss, limit: Option<Duration>) -> bool {
-    let may_have_a_quorum = loss.kind == "StatefulSet" && loss.wanted >= 3;
-    loss.downtime_seconds.is_some_and(|seconds| seconds.within(limit))
+    let may_have_a_quorum = loss.kind == "StatefulSet" && loss.desired >= 3;
+    loss.downtime_seconds.is_some_and(|seconds| seconds.is_within(limit))
         && loss.after.least >= loss.before.min(2)
         && !may_have_a_quorum
         // GPUStack's components serve models again only some time after they are Ready.
@@ -200,7 +213,7 @@ pub(super) fn mark_lost_data(losses: &mut [WorkloadLoss], findings: &[Finding]) 
     let lost =
         findings.iter().filter(|it| it.code == Code::LocalData && it.severity > Severity::Info);
     for finding in lost {
-        for loss in losses.iter_mut().filter(|loss| loss.is(finding)) {
+        for loss in losses.iter_mut().filter(|loss| loss.matches_finding(finding)) {
             loss.impact.loses_data = true;
         }
     }

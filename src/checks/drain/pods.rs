@@ -1,23 +1,28 @@
 //! Checks on individual pods: those that nothing recreates, or that are slow to stop.
 
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
-use crate::checks::{finding, graded, object};
+use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::gpustack::models;
-use crate::kubernetes::drain::{Filtered, Kept};
+use crate::kubernetes::drain::{FilterResult, KeepReason};
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::Candidate;
 use crate::simulation::state::PodFate;
 
-use super::{Check, Context};
+use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[Check] = &[late, unmanaged, marked, daemon_sets];
+pub(super) const CHECKS: &[DrainCheck] = &[
+    check_slow_termination,
+    check_unmanaged_pods,
+    check_do_not_evict_marks,
+    check_daemon_set_pods,
+];
 
 pub(super) fn pod_ref(candidate: &Candidate<'_>) -> ObjectRef {
-    object("Pod", &candidate.pod.metadata.namespace, &candidate.pod.metadata.name)
+    object_ref("Pod", &candidate.pod.metadata.namespace, &candidate.pod.metadata.name)
 }
 
 pub(super) fn pod_name(candidate: &Candidate<'_>) -> String {
@@ -25,48 +30,54 @@ pub(super) fn pod_name(candidate: &Candidate<'_>) -> String {
 }
 
 /// Builds the `kubectl get` command for the pod.
-pub(super) fn get(context: &Context<'_>, candidate: &Candidate<'_>, output: &str) -> String {
+pub(super) fn get_pod_command(
+    context: &CheckContext<'_>,
+    candidate: &Candidate<'_>,
+    output: &str,
+) -> String {
     let meta = &candidate.pod.metadata;
-    context.kubectl.line(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
+    context.kubectl.command_line(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
 }
 
 /// Reports `unmanaged-pod` and `orphaned-pod` for pods that no controller recreates.
-fn unmanaged(context: &Context<'_>) -> Vec<Finding> {
+fn check_unmanaged_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let candidates = context.trace.model.candidates.with_ids();
-    candidates.filter_map(|(index, candidate)| unmanaged_pod(context, index, candidate)).collect()
+    candidates
+        .filter_map(|(index, candidate)| unmanaged_pod_finding(context, index, candidate))
+        .collect()
 }
 
-fn unmanaged_pod(
-    context: &Context<'_>,
+fn unmanaged_pod_finding(
+    context: &CheckContext<'_>,
     index: CandidateId,
     candidate: &Candidate<'_>,
 ) -> Option<Finding> {
     let trace = context.trace;
-    if !trace.model.removed(candidate)
-        || candidate.pod.finished()
-        || candidate.pod.metadata.terminating()
-        || models::returns(context.snapshot, candidate.pod)
+    if !trace.model.is_removal_requested(candidate)
+        || candidate.pod.is_finished()
+        || candidate.pod.metadata.is_terminating()
+        || models::is_recreated_in_place(context.snapshot, candidate.pod)
     {
         return None;
     }
-    let gone = trace.outcomes(|end| !end.fates[index].stands());
-    let (severity, certainty) = graded(gone, Severity::AtRisk, Severity::AtRisk)?;
+    let gone = trace.frequency(|end| !end.fates[index].is_in_place());
+    let (severity, certainty) = grade_by_frequency(gone, Severity::AtRisk, Severity::AtRisk)?;
     let (code, message, evidence) = why_not_recreated(candidate)?;
-    let item = finding(code, severity, certainty, pod_ref(candidate), message)
-        .on(trace.model.node_of(candidate))
-        .shown_by(vec![evidence]);
-    let info =
-        operators::of_pod(context.snapshot, candidate.pod).filter(|_| code == Code::UnmanagedPod);
+    let item = new_finding(code, severity, certainty, pod_ref(candidate), message)
+        .on_node(trace.model.node_of(candidate))
+        .with_evidence(vec![evidence]);
+    let info = operators::identify_operator(context.snapshot, candidate.pod)
+        .filter(|_| code == Code::UnmanagedPod);
     Some(match info {
         // The pod belongs to its node, like that of a DaemonSet, and returns with it.
         Some(info) if info.recreation() == Recreation::AfterUncordon => return None,
-        Some(info) => left_to_operator(context, item, &pod_name(candidate), &info),
-        None if super::models::made_by_gpustack(candidate) => {
-            left_to_gpustack(context, item, candidate)
+        Some(info) => adjust_for_operator(context, item, &pod_name(candidate), &info),
+        None if super::models::is_created_by_gpustack(candidate) => {
+            adjust_for_gpustack(context, item, candidate)
         }
-        None => item.so("nothing recreates it").fix(
+        None => item.with_consequence("nothing recreates it").with_remedy(
             Remedy::new("save its manifest if you still need the pod, then drain:")
-                .command(get(context, candidate, "yaml")),
+                .with_command(get_pod_command(context, candidate, "yaml")),
         ),
     })
 }
@@ -90,7 +101,7 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
             format!("pod {name} is deleted permanently: its {} no longer exists", owner.kind),
             format!("{} {} does not exist", owner.kind, owner.name),
         ),
-        owner if owner.terminating() => {
+        owner if owner.is_terminating() => {
             let owner = candidate.pod.metadata.controller()?;
             (
                 Code::OrphanedPod,
@@ -103,27 +114,32 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
 }
 
 /// Adjusts an `unmanaged-pod` finding for a pod that an operator created.
-fn left_to_operator(
-    context: &Context<'_>,
+fn adjust_for_operator(
+    context: &CheckContext<'_>,
     mut item: Finding,
     name: &str,
     info: &OperatorInfo<'_>,
 ) -> Finding {
-    if info.recreation().elsewhere() {
+    if info.recreation().can_run_elsewhere() {
         item.severity = Severity::Info;
         item.message = format!("{name} has no controller, and needs none");
     } else if info.recreation() != Recreation::Never {
         item.certainty = Certainty::Possible;
         item.message = format!("pod {name} may not be recreated: it has no controller");
     }
-    item.evidence.push(info.does());
-    item.so(info.loss()).fix(super::operators::first_step(context.kubectl, info))
+    item.evidence.push(info.describe_recreation());
+    item.with_consequence(info.describe_loss())
+        .with_remedy(super::operators::first_step_remedy(context.kubectl, info))
 }
 
 /// Adjusts an `unmanaged-pod` finding for a pod that GPUStack created.
-fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<'_>) -> Finding {
+fn adjust_for_gpustack(
+    context: &CheckContext<'_>,
+    item: Finding,
+    candidate: &Candidate<'_>,
+) -> Finding {
     let node = context.trace.model.node_of(candidate);
-    let evidence = match models::of(candidate.pod) {
+    let evidence = match models::parse_model_pod(candidate.pod) {
         Some(_) => format!(
             "no GPUStack worker runs on {node}. Its server moves models to another node \
                 with a worker after 5 minutes, if there is room"
@@ -135,29 +151,29 @@ fn left_to_gpustack(context: &Context<'_>, item: Finding, candidate: &Candidate<
         message: format!("GPUStack may not restart pod {}", pod_name(candidate)),
         ..item
     }
-    .shown_by(vec![evidence])
-    .so("it is down until GPUStack starts it on another node")
-    .fix(super::models::leave_alone(context, node))
+    .with_evidence(vec![evidence])
+    .with_consequence("it is down until GPUStack starts it on another node")
+    .with_remedy(super::models::skip_models_remedy(context, node))
 }
 
 /// Reports `autoscaler-mark-ignored` for evicted pods that opted out of autoscaler disruption.
-fn marked(context: &Context<'_>) -> Vec<Finding> {
-    const MARKS: [&str; 2] =
+fn check_do_not_evict_marks(context: &CheckContext<'_>) -> Vec<Finding> {
+    const DO_NOT_EVICT_ANNOTATIONS: [&str; 2] =
         ["cluster-autoscaler.kubernetes.io/safe-to-evict", "karpenter.sh/do-not-disrupt"];
     let candidates = context.trace.model.candidates.with_ids();
-    let leaving =
-        candidates.filter(|(index, candidate)| !candidate.victim && context.leaves(*index));
+    let leaving = candidates
+        .filter(|(index, candidate)| !candidate.is_victim && context.may_be_removed(*index));
     leaving
         .filter_map(|(_, candidate)| {
             let annotations = &candidate.pod.metadata.annotations;
             // `safe-to-evict` permits eviction with "true", and `do-not-disrupt` with "false".
             let forbids = |(mark, allows): &(&&str, &str)| {
-                annotations.text(mark).is_some_and(|value| value != *allows)
+                annotations.get_str(mark).is_some_and(|value| value != *allows)
             };
-            let (mark, _) = MARKS.iter().zip(["true", "false"]).find(forbids)?;
+            let (mark, _) = DO_NOT_EVICT_ANNOTATIONS.iter().zip(["true", "false"]).find(forbids)?;
             let name = &candidate.pod.metadata.name;
             Some(
-                finding(
+                new_finding(
                     Code::AutoscalerMarkIgnored,
                     Severity::Info,
                     Certainty::Certain,
@@ -166,20 +182,20 @@ fn marked(context: &Context<'_>) -> Vec<Finding> {
                         "{name} is evicted, though it is marked to be left alone by autoscalers"
                     ),
                 )
-                .on(context.trace.model.node_of(candidate))
-                .shown_by(vec![format!(
+                .on_node(context.trace.model.node_of(candidate))
+                .with_evidence(vec![format!(
                     "annotation {mark}: {}",
-                    annotations.text(mark).unwrap_or_default()
+                    annotations.get_str(mark).unwrap_or_default()
                 )])
-                .so("its owner asked not to interrupt it")
-                .fix(Remedy::new("ask its owner, or wait until it has ended")),
+                .with_consequence("its owner asked not to interrupt it")
+                .with_remedy(Remedy::new("ask its owner, or wait until it has ended")),
             )
         })
         .collect()
 }
 
 /// Reports `daemonset-pods`, which lists the DaemonSet pods that stay on each node.
-fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
+fn check_daemon_set_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found = Vec::new();
     for turn in 0..trace.model.nodes.len() {
@@ -188,7 +204,8 @@ fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
             .candidates
             .iter()
             .filter(|candidate| {
-                candidate.turn == turn && candidate.filtered == Filtered::Keep(Kept::DaemonSet)
+                candidate.drain_position == turn
+                    && candidate.filter_result == FilterResult::Keep(KeepReason::DaemonSet)
             })
             .map(pod_name)
             .collect();
@@ -196,53 +213,54 @@ fn daemon_sets(context: &Context<'_>) -> Vec<Finding> {
             continue;
         }
         let node = trace.model.node_name(turn);
-        let item = finding(
+        let item = new_finding(
             Code::DaemonSetPods,
             Severity::Info,
             Certainty::Certain,
-            object("Node", "", node),
+            object_ref("Node", "", node),
             format!(
                 "{} DaemonSet {} on {node}",
                 pods.len(),
                 if pods.len() == 1 { "pod stays" } else { "pods stay" }
             ),
         )
-        .on(node)
-        .shown_by(pods)
-        .so("they keep running, and keep their host ports")
-        .fix(Remedy::none("nothing: a drain never evicts them"));
+        .on_node(node)
+        .with_evidence(pods)
+        .with_consequence("they keep running, and keep their host ports")
+        .with_remedy(Remedy::no_fix("nothing: a drain never evicts them"));
         found.push(item);
     }
     found
 }
 
 /// Reports pods that may take longer to terminate than `--timeout` allows.
-fn late(context: &Context<'_>) -> Vec<Finding> {
+fn check_slow_termination(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let Some(timeout) = trace.model.flags.timeout else {
         return Vec::new();
     };
     let mut found = Vec::new();
     for turn in 0..trace.model.nodes.len() {
-        let mine: Vec<CandidateId> = trace
-            .model
-            .candidates
-            .ids_where(|candidate| candidate.turn == turn && trace.model.removed(candidate));
-        let late = trace.outcomes(|end| {
-            end.ended.get(turn) == Some(&DrainOutcome::Fails)
+        let mine: Vec<CandidateId> = trace.model.candidates.ids_where(|candidate| {
+            candidate.drain_position == turn && trace.model.is_removal_requested(candidate)
+        });
+        let late = trace.frequency(|end| {
+            end.node_outcomes.get(turn) == Some(&DrainOutcome::Fails)
                 && mine.iter().all(|index| matches!(end.fates[*index], PodFate::Gone(_)))
         });
-        let grace = |index: CandidateId| trace.model.flags.grace(trace.model.candidates[index].pod);
+        let grace = |index: CandidateId| {
+            trace.model.flags.effective_grace_period(trace.model.candidates[index].pod)
+        };
         let slowest = mine.iter().copied().max_by_key(|index| grace(*index));
         let (Some((severity, certainty)), Some(slowest)) =
-            (graded(late, Severity::AtRisk, Severity::AtRisk), slowest)
+            (grade_by_frequency(late, Severity::AtRisk, Severity::AtRisk), slowest)
         else {
             continue;
         };
         let seconds = grace(slowest).as_secs();
         let node = trace.model.node_name(turn);
         let slow = format!("pods may take up to {seconds} s to stop");
-        let (message, remedy) = match context.by.is_kubectl() {
+        let (message, remedy) = match context.drained_by.is_kubectl() {
             true => (
                 format!("{slow}, and --timeout ends the drain after {} s", timeout.as_secs_f64()),
                 format!(
@@ -254,19 +272,24 @@ fn late(context: &Context<'_>) -> Vec<Finding> {
                 (slow, format!("drain {node} with kubectl first, or shorten that grace period"))
             }
         };
-        let item =
-            finding(Code::StuckTerminating, severity, certainty, object("Node", "", node), message)
-                .on(node)
-                .shown_by(vec![format!(
-                    "{} has a grace period of {seconds} s",
-                    pod_name(&trace.model.candidates[slowest])
-                )])
-                .so(format!(
-                    "{} fails, though its pods are evicted. {}",
-                    context.by.title,
-                    context.by.left(node)
-                ))
-                .fix(Remedy::new(remedy));
+        let item = new_finding(
+            Code::StuckTerminating,
+            severity,
+            certainty,
+            object_ref("Node", "", node),
+            message,
+        )
+        .on_node(node)
+        .with_evidence(vec![format!(
+            "{} has a grace period of {seconds} s",
+            pod_name(&trace.model.candidates[slowest])
+        )])
+        .with_consequence(format!(
+            "{} fails, though its pods are evicted. {}",
+            context.drained_by.title,
+            context.drained_by.describe_blocked_node(node)
+        ))
+        .with_remedy(Remedy::new(remedy));
         found.push(item);
     }
     found

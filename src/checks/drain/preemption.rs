@@ -2,24 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::listed;
+use crate::checks::join_names;
 use crate::document::codes::Code;
-use crate::document::downtime::{Downtime, Fate};
+use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::finding::{Remedy, Severity};
-use crate::kubernetes::preemption::priority;
+use crate::kubernetes::preemption::pod_priority;
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::Workload;
-use crate::simulation::state::{Preempted, Progress, State};
-use crate::simulation::trace::{FinalState, Outcomes, Trace};
+use crate::simulation::state::{Preempted, ReplacementStage, RunState};
+use crate::simulation::trace::{FinalState, Frequency, Trace};
 
-use super::Context;
-use super::issue::Applies;
+use super::CheckContext;
+use super::issue::WorkloadIssue;
 
 /// Returns the pods that the workload's replacements have preempted in this final state.
-fn preempted<'b>(
+fn preempted_pods<'b>(
     trace: &'b Trace<'_>,
-    end: &'b State<'_>,
+    end: &'b RunState<'_>,
     workload: WorkloadId,
 ) -> impl Iterator<Item = Preempted> + 'b {
     let by =
@@ -27,7 +27,7 @@ fn preempted<'b>(
     end.preempted.iter().filter(move |(controller, _)| by(*controller)).map(|(_, victim)| *victim)
 }
 
-fn name(trace: &Trace<'_>, victim: Preempted) -> String {
+fn victim_name(trace: &Trace<'_>, victim: Preempted) -> String {
     match victim {
         Preempted::Candidate(index) => {
             let pod = trace.model.candidates[index].pod;
@@ -40,47 +40,49 @@ fn name(trace: &Trace<'_>, victim: Preempted) -> String {
 }
 
 /// Returns each preemption victim and how often it is preempted.
-fn victims(trace: &Trace<'_>, workload: WorkloadId) -> BTreeMap<Preempted, Outcomes> {
+fn victim_frequencies(trace: &Trace<'_>, workload: WorkloadId) -> BTreeMap<Preempted, Frequency> {
     let all: BTreeSet<Preempted> =
-        trace.final_states.iter().flat_map(|end| preempted(trace, end, workload)).collect();
+        trace.final_states.iter().flat_map(|end| preempted_pods(trace, end, workload)).collect();
     all.into_iter()
         .map(|victim| {
             (
                 victim,
-                trace.outcomes(|end| preempted(trace, end, workload).any(|other| other == victim)),
+                trace.frequency(|end| {
+                    preempted_pods(trace, end, workload).any(|other| other == victim)
+                }),
             )
         })
         .collect()
 }
 
 /// Returns the issue for a workload whose replacements preempt other pods.
-pub(super) fn applies(
-    context: &Context<'_>,
+pub(super) fn preemption_issue(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-) -> Option<Applies> {
+) -> Option<WorkloadIssue> {
     let trace = context.trace;
-    let victims = victims(trace, index);
-    let outcomes = trace.outcomes(|end| preempted(trace, end, index).next().is_some());
+    let victims = victim_frequencies(trace, index);
+    let outcomes = trace.frequency(|end| preempted_pods(trace, end, index).next().is_some());
     let (first, _) = victims.first_key_value()?;
-    let sure = |outcomes: &Outcomes| *outcomes == Outcomes::Always;
+    let sure = |outcomes: &Frequency| *outcomes == Frequency::Always;
     let certain: Vec<String> = victims
         .iter()
         .filter(|(_, outcomes)| sure(outcomes))
-        .map(|(victim, _)| name(trace, *victim))
+        .map(|(victim, _)| victim_name(trace, *victim))
         .collect();
     let possible: Vec<String> = victims
         .iter()
         .filter(|(_, outcomes)| !sure(outcomes))
-        .map(|(victim, _)| name(trace, *victim))
+        .map(|(victim, _)| victim_name(trace, *victim))
         .collect();
     let by = format!("preempted by the replacement of {}", entry.key.name);
     let are = if certain.len() == 1 { "is" } else { "are" };
     let message = match (certain.is_empty(), possible.is_empty()) {
-        (false, true) => format!("{} {are} {by}", listed(&certain)),
-        (true, _) => format!("{} may be {by}", listed(&possible)),
+        (false, true) => format!("{} {are} {by}", join_names(&certain)),
+        (true, _) => format!("{} may be {by}", join_names(&possible)),
         (false, false) => {
-            format!("{} {are}, and {} may be, {by}", listed(&certain), listed(&possible))
+            format!("{} {are}, and {} may be, {by}", join_names(&certain), join_names(&possible))
         }
     };
     let own = trace.model.controllers_of(index).map(|it| it.priority).max().unwrap_or(0);
@@ -88,7 +90,7 @@ pub(super) fn applies(
         Preempted::Candidate(index) => {
             let node = trace.model.node_of(&trace.model.candidates[index]);
             let selector = format!("spec.nodeName={node}");
-            Some(context.kubectl.line([
+            Some(context.kubectl.command_line([
                 "get",
                 "pods",
                 "-A",
@@ -100,22 +102,22 @@ pub(super) fn applies(
         }
         Preempted::Replacement(_) => None,
     };
-    Some(Applies {
+    Some(WorkloadIssue {
         code: Code::ReplacementPreempts,
-        outcomes,
-        own: Severity::AtRisk,
+        frequency: outcomes,
+        min_severity: Severity::AtRisk,
         message,
-        evidence: victims.keys().map(|victim| told(trace, *victim, own)).collect(),
+        evidence: victims.keys().map(|victim| priority_evidence(trace, *victim, own)).collect(),
         remedy: Remedy::new(
             "free room on another node before the drain, or raise the priority of the \
                 pods that must keep running",
         )
-        .command(command),
+        .with_command(command),
     })
 }
 
 /// Formats evidence that compares a victim's priority with `own`, the replacement's priority.
-fn told(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
+fn priority_evidence(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
     let (place, priority, budgets) = match victim {
         Preempted::Candidate(index) => {
             let candidate = &trace.model.candidates[index];
@@ -125,7 +127,7 @@ fn told(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
                 .map(|budget| trace.model.budgets[*budget].budget.metadata.name.as_str());
             (
                 format!(" on {}", trace.model.node_of(candidate)),
-                priority(&candidate.pod.spec),
+                pod_priority(&candidate.pod.spec),
                 budgets.collect(),
             )
         }
@@ -137,20 +139,23 @@ fn told(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
         [] => String::new(),
         _ => format!("; the scheduler may violate PDB {}", budgets.join(", ")),
     };
-    format!("{}{place} has priority {priority}, the replacement {own}{kept}", name(trace, victim))
+    format!(
+        "{}{place} has priority {priority}, the replacement {own}{kept}",
+        victim_name(trace, victim)
+    )
 }
 
 /// Describes what happens to all victims of the workload's replacements.
-pub(super) fn consequence(context: &Context<'_>, index: WorkloadId) -> String {
-    let victims = victims(context.trace, index).into_keys();
+pub(super) fn describe_victims(context: &CheckContext<'_>, index: WorkloadId) -> String {
+    let victims = victim_frequencies(context.trace, index).into_keys();
     let fates: BTreeSet<String> =
-        victims.map(|victim| fate(context.trace, index, victim)).collect();
+        victims.map(|victim| describe_victim(context.trace, index, victim)).collect();
     Vec::from_iter(fates).join("; ")
 }
 
 /// Describes what happens to one victim of the workload's replacements.
-fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
-    let name = name(trace, victim);
+fn describe_victim(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
+    let name = victim_name(trace, victim);
     let Preempted::Candidate(candidate) = victim else {
         return format!("{name} waits for another node");
     };
@@ -159,12 +164,12 @@ fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
     };
     let key = &trace.model.workload_of(controller).key;
     let controller = &trace.model.controllers[controller];
-    if let Some(why) = &controller.why_none {
+    if let Some(why) = &controller.why_not_replaced {
         return format!("{name} of {key} is deleted: {why}");
     }
     let preempted =
-        |end: &&FinalState<'_>| preempted(trace, end, index).any(|other| other == victim);
-    let replacements: Vec<Progress> = trace
+        |end: &&FinalState<'_>| preempted_pods(trace, end, index).any(|other| other == victim);
+    let replacements: Vec<ReplacementStage> = trace
         .final_states
         .iter()
         .filter(preempted)
@@ -173,7 +178,10 @@ fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
         .collect();
     let fate = if matches!(controller.owner, Owner::DaemonSet(_)) {
         "creates another one for the same node, where it stays Pending"
-    } else if replacements.iter().any(|progress| !matches!(progress, Progress::Placed { .. })) {
+    } else if replacements
+        .iter()
+        .any(|progress| !matches!(progress, ReplacementStage::Placed { .. }))
+    {
         "creates another one, which stays Pending"
     } else if replacements.is_empty() {
         "creates no other"
@@ -184,11 +192,11 @@ fn fate(trace: &Trace<'_>, index: WorkloadId, victim: Preempted) -> String {
 }
 
 /// Returns the preempted pods that have no controller to recreate them.
-pub(super) fn lost(trace: &Trace<'_>) -> Vec<Downtime> {
+pub(super) fn unmanaged_victims(trace: &Trace<'_>) -> Vec<Downtime> {
     let bare = trace.model.candidates.with_ids().filter(|(id, candidate)| {
-        candidate.victim
+        candidate.is_victim
             && candidate.controller.is_none()
-            && trace.final_states.iter().any(|end| !end.fates[*id].stands())
+            && trace.final_states.iter().any(|end| !end.fates[*id].is_in_place())
     });
-    bare.map(|(_, candidate)| Downtime::of_pod(candidate.pod.key(), Fate::Lost)).collect()
+    bare.map(|(_, candidate)| Downtime::lost_pod(candidate.pod.key(), OutageKind::Lost)).collect()
 }

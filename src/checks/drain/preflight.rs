@@ -4,90 +4,96 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::checks::assessed::{Told, header, sort, unknowns};
-use crate::checks::{acceptance, control_plane, object};
+use crate::checks::results::{GapGroup, build_header, not_assessed_findings, sort_findings};
+use crate::checks::{acceptance, control_plane, object_ref};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
+use crate::document::conditional::ConditionalResult;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{DrainPreflight, DrainResult, EvictionRow, Span, WorkloadLoss};
-use crate::document::provided::Provided;
-use crate::document::words::NAMED;
-use crate::gpustack::install::Found;
+use crate::document::phrasing::MAX_LISTED_NAMES;
+use crate::document::preflight::{
+    CountRange, DrainPreflight, DrainResult, EvictionRow, WorkloadLoss,
+};
+use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
-use crate::simulation::assume::Assume;
-use crate::simulation::before::Before;
+use crate::simulation::assumptions::Assumptions;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::{Effort, PodTemplates};
-use crate::simulation::successor::{Changes, successors};
+use crate::simulation::successor::{SnapshotChanges, successors};
 use crate::simulation::trace::{self, Trace};
 
-use super::ending::{blame_for_the_drain, drain_result};
-use super::rows::{merged_rows, rows, worst_action};
-use super::{CHECKS, Context, after, leaders, losses, models, outages, serving};
+use super::outcome::{drain_result, escalate_joint_causes};
+use super::rows::{merge_rows, rows, worst_action};
+use super::{CHECKS, CheckContext, aftermath, leaders, losses, models, outages, serving};
 
 /// The drain to assess.
 #[derive(Clone, Debug)]
-pub struct Request {
+pub struct DrainRequest {
     /// Nodes to drain, in order.
     pub nodes: Vec<String>,
     pub flags: DrainFlags,
     /// The flags as command-line arguments, for the document and the printed command.
-    pub flag_words: Vec<String>,
+    pub flag_args: Vec<String>,
     /// Whether to drain and uncordon each node in turn instead of draining all with one command.
     pub one_by_one: bool,
     /// Nodes that will be drained afterwards, in order.
-    pub later: Vec<String>,
-    pub by: DrainedBy,
+    pub later_nodes: Vec<String>,
+    pub drained_by: DrainedBy,
     /// Findings that the user has accepted.
-    pub accept: Vec<Accepted>,
+    pub accept: Vec<AcceptRule>,
     /// The longest outage that the user tolerates.
     pub max_downtime: Option<Duration>,
     /// Builder for kubectl commands with the user's connection flags.
-    pub kubectl: Kubectl,
+    pub kubectl: CommandBuilder,
     /// Release name of the installation to look for.
     pub release: Option<String>,
     /// Namespace in which to look for the installation.
     pub namespace: Option<String>,
 }
 
-impl Request {
+impl DrainRequest {
     /// Returns whether several nodes are drained, each uncordoned before the next.
-    pub fn in_turn(&self) -> bool {
+    pub fn is_one_by_one(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
     }
 
     /// Splits the nodes into those that are already cordoned and the rest.
-    pub(super) fn by_cordon(&self, snapshot: &Snapshot) -> (Vec<String>, Vec<String>) {
+    pub(super) fn partition_by_cordon(&self, snapshot: &Snapshot) -> (Vec<String>, Vec<String>) {
         let cordoned =
             |name: &String| snapshot.nodes.find("", name).is_some_and(|it| it.spec.unschedulable);
         self.nodes.iter().cloned().partition(cordoned)
     }
 
     /// Builds the uncordon command, or returns `None` if `nodes` is empty.
-    pub(super) fn uncordon(&self, nodes: &[String]) -> Option<String> {
+    pub(super) fn uncordon_command(&self, nodes: &[String]) -> Option<String> {
         let words = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
-        (!nodes.is_empty()).then(|| self.kubectl.line(words))
+        (!nodes.is_empty()).then(|| self.kubectl.command_line(words))
     }
 }
 
 /// Simulates the request, as one drain or node by node, and returns the document.
-pub fn assess(snapshot: &Snapshot, found: &Found<'_>, request: &Request) -> DrainPreflight {
-    if request.in_turn() {
-        return super::one_by_one::assess(snapshot, request, Wanted::default());
+pub fn assess(
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> DrainPreflight {
+    if request.is_one_by_one() {
+        return super::one_by_one::assess(snapshot, request, EvaluationOptions::default());
     }
-    judge(&Before::new(snapshot), found, request, Wanted::default()).0
+    evaluate_drain(&Baseline::new(snapshot), found, request, EvaluationOptions::default()).0
 }
 
 /// Options that control the detail and cost of an assessment.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Wanted {
+pub struct EvaluationOptions {
     /// Maximum number of post-uncordon cluster states to return for each trace.
-    pub futures: usize,
+    pub max_successors: usize,
     /// Whether to omit each replacement's possible nodes, of which there can be thousands.
     pub brief: bool,
     /// Whether to run only a few simulations, at the risk of missing rare outcomes.
@@ -96,55 +102,59 @@ pub struct Wanted {
 
 /// Simulates one drain. Returns its document, and the changes that lead to each possible cluster
 /// state after the uncordon.
-pub fn judge(
-    before: &Before<'_>,
-    found: &Found<'_>,
-    request: &Request,
-    wanted: Wanted,
-) -> (DrainPreflight, Vec<Changes>) {
-    let effort = Effort { followed: wanted.futures > 0, quick: wanted.quick };
-    play_out(before, request, effort, |traces| {
+pub fn evaluate_drain(
+    before: &Baseline<'_>,
+    found: &Installations<'_>,
+    request: &DrainRequest,
+    wanted: EvaluationOptions,
+) -> (DrainPreflight, Vec<SnapshotChanges>) {
+    let effort = Effort { has_next_drain: wanted.max_successors > 0, quick: wanted.quick };
+    with_traces(before, request, effort, |traces| {
         let snapshot = before.snapshot();
-        let judged = Judged::new(traces, found, request);
+        let judged = DrainSummary::new(traces, found, request);
         // The next drain must be checked under every assumption about unknown data.
-        let after = traces.iter().flat_map(|trace| successors(trace, wanted.futures)).collect();
-        let context = context(&traces[traces.len() - 1], found, request);
-        let unserved = serving::rows(&context);
-        let served = models::rows(&context);
-        let reboot = control_plane::reboot(
+        let after =
+            traces.iter().flat_map(|trace| successors(trace, wanted.max_successors)).collect();
+        let context = check_context(&traces[traces.len() - 1], found, request);
+        let unserved = serving::outage_rows(&context);
+        let served = models::model_rows(&context);
+        let reboot = control_plane::evaluate_reboot(
             snapshot,
             (*before.control_plane).as_ref(),
             &request.nodes,
             &request.kubectl,
         );
-        let (cordoned, schedulable) = request.by_cordon(snapshot);
+        let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
         let document = DrainPreflight {
             header: Header {
                 provided: judged.provided,
-                ..header("DrainPreflight", snapshot, context.install)
+                ..build_header("DrainPreflight", snapshot, context.install)
             },
             nodes: request.nodes.clone(),
-            flags: request.flag_words.clone(),
-            verdict: Verdict::of(&judged.findings),
+            flags: request.flag_args.clone(),
+            verdict: Verdict::from_findings(&judged.findings),
             drain: judged.drain,
             findings: judged.findings,
-            evictions: merged_rows(traces.iter().map(|trace| rows(trace, !wanted.brief)).collect()),
+            evictions: merge_rows(traces.iter().map(|trace| rows(trace, !wanted.brief)).collect()),
             losses: judged.losses,
-            preempted: super::preemption::lost(context.trace),
+            preempted: super::preemption::unmanaged_victims(context.trace),
             node_loads: match wanted.brief {
                 true => Vec::new(),
                 false => super::loads::node_loads(context.trace),
             },
-            reboot: models::rebooted(&context, reboot),
-            moving: models::moving(&context, &served),
+            reboot: models::add_reboot_findings(&context, reboot),
+            moving: models::migration_steps(&context, &served),
             models: served,
-            after: after::after(&context, &unserved),
+            after: aftermath::summarize_aftermath(&context, &unserved),
             unserved,
-            leaders: leaders::leaders(&context).into_iter().map(|leader| leader.row).collect(),
-            drain_command: context.drain_line(),
+            leaders: leaders::drained_leaders(&context)
+                .into_iter()
+                .map(|leader| leader.row)
+                .collect(),
+            drain_command: context.drain_command(),
             drain_with_pauses: None,
-            uncordon: request.uncordon(&request.nodes),
-            undo_cordons: request.uncordon(&schedulable),
+            uncordon: request.uncordon_command(&request.nodes),
+            undo_cordons: request.uncordon_command(&schedulable),
             cordoned,
             not_assessed: judged.not_assessed,
             ways: Vec::new(),
@@ -156,61 +166,67 @@ pub fn judge(
 }
 
 /// The summary of a drain, without the per-pod rows.
-pub struct Judged {
+pub struct DrainSummary {
     /// Findings, most severe first.
     pub findings: Vec<Finding>,
     pub not_assessed: Vec<NotAssessed>,
     /// The verdict that would replace `unknown` if the unknown data turned out to be harmless.
-    pub provided: Option<Provided>,
+    pub provided: Option<ConditionalResult>,
     /// The outcome of the drain.
     pub drain: DrainResult,
     /// Number of pods removed.
-    pub gone: usize,
+    pub removed_pods: usize,
     /// Workloads that lose Ready pods.
     pub losses: Vec<WorkloadLoss>,
     /// Number of replacements that cannot be scheduled.
-    pub pending: Span,
+    pub pending_pods: CountRange,
 }
 
 /// Simulates the drain and returns only the per-pod rows.
-pub fn evictions(before: &Before<'_>, request: &Request) -> Vec<EvictionRow> {
-    play_out(before, request, Effort::default(), |traces| {
-        merged_rows(traces.iter().map(|trace| rows(trace, true)).collect())
+pub fn evictions(before: &Baseline<'_>, request: &DrainRequest) -> Vec<EvictionRow> {
+    with_traces(before, request, Effort::default(), |traces| {
+        merge_rows(traces.iter().map(|trace| rows(trace, true)).collect())
     })
 }
 
 /// Simulates the drain and returns only the summary.
-pub fn judge_in_short(before: &Before<'_>, found: &Found<'_>, request: &Request) -> Judged {
-    play_out(before, request, Effort::default(), |traces| Judged::new(traces, found, request))
+pub fn summarize_drain(
+    before: &Baseline<'_>,
+    found: &Installations<'_>,
+    request: &DrainRequest,
+) -> DrainSummary {
+    with_traces(before, request, Effort::default(), |traces| {
+        DrainSummary::new(traces, found, request)
+    })
 }
 
-impl Judged {
+impl DrainSummary {
     /// Runs the checks on each trace, one per set of assumptions, and combines the results.
-    fn new(traces: &[Trace<'_>], found: &Found<'_>, request: &Request) -> Self {
+    fn new(traces: &[Trace<'_>], found: &Installations<'_>, request: &DrainRequest) -> Self {
         // The last trace assumes the worst about what is unknown.
         let last = &traces[traces.len() - 1];
-        let mut losses = losses::workloads(&context(last, found, request));
+        let mut losses = losses::workload_losses(&check_context(last, found, request));
         let parts: Vec<Vec<Finding>> = traces
             .iter()
             .map(|trace| {
-                let context = context(trace, found, request);
+                let context = check_context(trace, found, request);
                 let mut findings: Vec<Finding> =
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
-                blame_for_the_drain(trace, &mut findings);
-                outages::rate(&mut findings, &losses, request.max_downtime);
-                acceptance::mark(&request.accept, &mut findings);
+                escalate_joint_causes(trace, &mut findings);
+                outages::rate_findings(&mut findings, &losses, request.max_downtime);
+                acceptance::mark_accepted(&request.accept, &mut findings);
                 findings
             })
             .collect();
-        let mut gaps = gaps(traces);
-        let mut findings = common(&parts);
+        let mut gaps = collect_gaps(traces);
+        let mut findings = common_findings(&parts);
         // Two traces can be equally bad for different reasons and share no finding. The result is
         // unknown in that case too.
-        let verdict = Verdict::of(&findings);
+        let verdict = Verdict::from_findings(&findings);
         let drain = |findings: &[Finding]| drain_result(traces, findings);
-        let differ = parts.iter().any(|findings| Verdict::of(findings) != verdict)
+        let differ = parts.iter().any(|findings| Verdict::from_findings(findings) != verdict)
             || drain(&findings).outcome == DrainOutcome::Unknown;
-        gaps.extend(behind_an_accepted_hang(&findings, &drain(&findings)));
+        gaps.extend(unreached_node_gap(&findings, &drain(&findings)));
         // A refused drain evicts nothing, so missing data cannot change the result.
         if drain(&findings).per_node.iter().all(|node| {
             node.outcome == DrainOutcome::Refused && node.certainty == Certainty::Certain
@@ -221,68 +237,78 @@ impl Judged {
             // The drain is unsafe whatever the missing data contains.
             gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
         }
-        let told = Told::of(&gaps, differ);
-        let about = object("Node", "", request.nodes.first().map_or("", String::as_str));
-        findings.extend(unknowns(&told, &about, &request.kubectl));
+        let told = GapGroup::group_by_cause(&gaps, differ);
+        let about = object_ref("Node", "", request.nodes.first().map_or("", String::as_str));
+        findings.extend(not_assessed_findings(&told, &about, &request.kubectl));
         if let [best, _, ..] = traces {
-            include_best_case(&mut losses, &losses::workloads(&context(best, found, request)));
+            include_best_case(
+                &mut losses,
+                &losses::workload_losses(&check_context(best, found, request)),
+            );
         }
         outages::mark_lost_data(&mut losses, &findings);
-        WorkloadLoss::sort(&mut losses);
-        acceptance::mark(&request.accept, &mut findings);
-        sort(&mut findings);
+        WorkloadLoss::sort_by_harm(&mut losses);
+        acceptance::mark_accepted(&request.accept, &mut findings);
+        sort_findings(&mut findings);
         // The first trace assumes that everything unknown is harmless.
-        let provided = Provided::new(Told::conditions(&told, &evicted(last)), &parts[0])
-            .filter(|_| Verdict::of(&findings) == Verdict::Unknown)
-            .map(|provided| {
-                let DrainResult { outcome, certainty, .. } = drain_result(&traces[..1], &parts[0]);
-                Provided { outcome: Some(outcome), certainty, ..provided }
-            });
+        let provided = ConditionalResult::new(
+            GapGroup::conditions(&told, &describe_evicted_workloads(last)),
+            &parts[0],
+        )
+        .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown)
+        .map(|provided| {
+            let DrainResult { outcome, certainty, .. } = drain_result(&traces[..1], &parts[0]);
+            ConditionalResult { outcome: Some(outcome), certainty, ..provided }
+        });
         let goes = |index: &CandidateId| {
-            !last.model.candidates[*index].victim && worst_action(last, *index).goes()
+            !last.model.candidates[*index].is_victim && worst_action(last, *index).removes_pod()
         };
         Self {
             drain: drain_result(traces, &findings),
             findings,
-            not_assessed: Told::entries(&told),
+            not_assessed: GapGroup::entries(&told),
             provided,
-            gone: last.model.candidates.ids().filter(goes).count(),
+            removed_pods: last.model.candidates.ids().filter(goes).count(),
             losses,
-            pending: losses::pending_pods(last),
+            pending_pods: losses::pending_pod_count(last),
         }
     }
 }
 
-fn context<'a>(trace: &'a Trace<'a>, found: &'a Found<'a>, request: &'a Request) -> Context<'a> {
-    Context {
+fn check_context<'a>(
+    trace: &'a Trace<'a>,
+    found: &'a Installations<'a>,
+    request: &'a DrainRequest,
+) -> CheckContext<'a> {
+    CheckContext {
         snapshot: trace.model.snapshot,
         trace,
         install: match found {
-            Found::One(install) => Some(install),
+            Installations::One(install) => Some(install),
             _ => None,
         },
         kubectl: &request.kubectl,
-        flag_words: &request.flag_words,
-        by: request.by,
+        flag_args: &request.flag_args,
+        drained_by: request.drained_by,
         after_uncordon: Default::default(),
     }
 }
 
 /// Simulates the drain under all relevant assumptions and passes the traces to `judge`. If
 /// preemption is possible, simulates it again with the victims included.
-fn play_out<T>(
-    before: &Before<'_>,
-    request: &Request,
+fn with_traces<T>(
+    before: &Baseline<'_>,
+    request: &DrainRequest,
     effort: Effort,
     judge: impl FnOnce(&[Trace<'_>]) -> T,
 ) -> T {
     let plain = PodTemplates::new(before.snapshot(), &request.nodes, &BTreeSet::new())
-        .before(&request.later, effort);
+        .with_later_drains(&request.later_nodes, effort);
     let preempting;
-    let mut traces = played(before, &plain, request);
+    let mut traces = simulate_all_assumptions(before, &plain, request);
     if traces.iter().any(|trace| !trace.victims.is_empty()) {
-        preempting = with_victims(before, &traces, request, effort);
-        traces = played(before, &preempting, request);
+        preempting = templates_with_victims(before, &traces, request, effort);
+        traces = simulate_all_assumptions(before, &preempting, request);
     }
     judge(&traces)
 }
@@ -290,17 +316,17 @@ fn play_out<T>(
 /// Returns one trace per set of assumptions about unknown data.
 ///
 /// A simulation can reveal new classes of unknowns, so this repeats until it reaches a fixpoint.
-fn played<'a>(
-    before: &Before<'a>,
+fn simulate_all_assumptions<'a>(
+    before: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
-    request: &Request,
+    request: &DrainRequest,
 ) -> Vec<Trace<'a>> {
     let mut classes = BTreeSet::new();
     loop {
-        let traces: Vec<Trace<'_>> = Assume::ways(&classes)
+        let traces: Vec<Trace<'_>> = Assumptions::combinations(&classes)
             .into_iter()
             .map(|assume| {
-                trace::play(before, pod_templates, &request.nodes, &request.flags, assume)
+                trace::simulate(before, pod_templates, &request.nodes, &request.flags, assume)
             })
             .collect();
         let found: BTreeSet<_> = traces
@@ -318,10 +344,10 @@ fn played<'a>(
 
 /// Builds the pod templates including all possible preemption victims, and transitively the victims
 /// of their replacements, up to `MAX_VICTIMS`.
-fn with_victims(
-    before: &Before<'_>,
+fn templates_with_victims(
+    before: &Baseline<'_>,
     traces: &[Trace<'_>],
-    request: &Request,
+    request: &DrainRequest,
     effort: Effort,
 ) -> PodTemplates {
     let more = |traces: &[Trace<'_>]| -> BTreeSet<_> {
@@ -330,8 +356,8 @@ fn with_victims(
     let mut victims = more(traces);
     loop {
         let pod_templates = PodTemplates::new(before.snapshot(), &request.nodes, &victims)
-            .before(&request.later, effort);
-        let next = more(&played(before, &pod_templates, request));
+            .with_later_drains(&request.later_nodes, effort);
+        let next = more(&simulate_all_assumptions(before, &pod_templates, request));
         if next.is_empty() || victims.len() + next.len() > trace::MAX_VICTIMS {
             return pod_templates;
         }
@@ -341,7 +367,7 @@ fn with_victims(
 
 /// Returns the findings that occur under every assumption, each in its mildest form. A certain
 /// finding is worded as in the best case, because the other forms may state an unknown as fact.
-pub(in crate::checks) fn common(all: &[Vec<Finding>]) -> Vec<Finding> {
+pub(in crate::checks) fn common_findings(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
         .filter_map(|finding| {
@@ -372,14 +398,14 @@ fn include_best_case(losses: &mut [WorkloadLoss], best: &[WorkloadLoss]) {
     }
 }
 
-fn gaps(traces: &[Trace<'_>]) -> BTreeSet<Gap> {
+fn collect_gaps(traces: &[Trace<'_>]) -> BTreeSet<Gap> {
     traces.iter().flat_map(|trace| trace.gaps.iter().cloned()).collect()
 }
 
 /// Returns a gap for the first node that is never reached because of a hang that the user accepted.
-fn behind_an_accepted_hang(findings: &[Finding], drain: &DrainResult) -> Option<Gap> {
-    let accepted =
-        findings.iter().any(|finding| finding.accepted) && Verdict::of(findings) != Verdict::Unsafe;
+fn unreached_node_gap(findings: &[Finding], drain: &DrainResult) -> Option<Gap> {
+    let accepted = findings.iter().any(|finding| finding.accepted)
+        && Verdict::from_findings(findings) != Verdict::Unsafe;
     let mut nodes = drain.per_node.iter();
     let next = nodes.find(|node| accepted && node.outcome == DrainOutcome::NotReached)?;
     let why =
@@ -388,8 +414,9 @@ fn behind_an_accepted_hang(findings: &[Finding], drain: &DrainResult) -> Option<
 }
 
 /// Names the workloads that have evicted pods, for use in a message.
-fn evicted(trace: &Trace<'_>) -> String {
-    let evicted = |member: &CandidateId| trace.model.removed(&trace.model.candidates[*member]);
+fn describe_evicted_workloads(trace: &Trace<'_>) -> String {
+    let evicted =
+        |member: &CandidateId| trace.model.is_removal_requested(&trace.model.candidates[*member]);
     let workloads = trace.model.workloads.iter();
     let names: Vec<&str> = workloads
         .filter(|workload| workload.members.iter().any(evicted))
@@ -397,7 +424,7 @@ fn evicted(trace: &Trace<'_>) -> String {
         .collect();
     match names.as_slice() {
         [] => "the evicted pods".to_owned(),
-        names if names.len() <= NAMED => names.join(" or "),
+        names if names.len() <= MAX_LISTED_NAMES => names.join(" or "),
         names => format!("any of the {} evicted workloads", names.len()),
     }
 }

@@ -4,70 +4,70 @@
 //! most replicated databases do, and they run as StatefulSets of three or more replicas.
 
 use crate::catalog::operators;
-use crate::checks::{finding, listed, object, one_at_a_time};
+use crate::checks::{create_pdb_command, join_names, new_finding, object_ref};
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::drained_by::THE_NODE;
+use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;
-use crate::simulation::trace::{Outcomes, Trace};
+use crate::simulation::trace::{Frequency, Trace};
 
-use super::remaining::left_ready;
-use super::{Check, Context};
+use super::remaining::ready_after_drain;
+use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[Check] = &[lost_quorums];
+pub(super) const CHECKS: &[DrainCheck] = &[check_lost_quorums];
 
 /// The smallest number of members whose majority survives the loss of one.
 const MIN_MEMBERS: i64 = 3;
 
 /// Returns the number of members, if the workload may need a quorum.
-pub(in crate::checks) fn members(trace: &Trace<'_>, entry: &Workload<'_>) -> Option<i64> {
+pub(in crate::checks) fn member_count(trace: &Trace<'_>, entry: &Workload<'_>) -> Option<i64> {
     // Strimzi runs Kafka's brokers and controllers in its own kind of StatefulSet.
     let stateful = matches!(entry.key.kind.as_str(), "StatefulSet" | "StrimziPodSet");
-    let members = entry.wanted.unwrap_or(entry.pods_before);
-    if !stateful || !entry.counted || members < MIN_MEMBERS {
+    let members = entry.desired.unwrap_or(entry.pods_before);
+    if !stateful || !entry.fully_read || members < MIN_MEMBERS {
         return None;
     }
     // The StatefulSets of a LeaderWorkerSet hold the shards of a model, which do not vote.
     let pod = trace.model.candidates[*entry.members.first()?].pod;
-    let info = operators::of_pod(trace.model.snapshot, pod);
+    let info = operators::identify_operator(trace.model.snapshot, pod);
     (!info.is_some_and(|info| info.restarts_whole_group())).then_some(members)
 }
 
 /// Returns how certain it is that the drain takes the workload's majority, or `None` if it keeps
 /// the majority or had none.
-pub(super) fn loss(trace: &Trace<'_>, id: WorkloadId) -> Option<Certainty> {
+pub(super) fn quorum_loss_certainty(trace: &Trace<'_>, id: WorkloadId) -> Option<Certainty> {
     let entry = &trace.model.workloads[id];
-    let half = members(trace, entry)? / 2;
+    let half = member_count(trace, entry)? / 2;
     if entry.ready_before <= half {
         return None;
     }
-    if trace.outcomes(|end| end.workload_lows[id].certain <= half) == Outcomes::Always {
+    if trace.frequency(|end| end.workload_lows[id].certain <= half) == Frequency::Always {
         return Some(Certainty::Certain);
     }
     let mut ends = trace.final_states.iter();
     ends.any(|end| end.workload_lows[id].possible <= half).then_some(Certainty::Possible)
 }
 
-fn lost_quorums(context: &Context<'_>) -> Vec<Finding> {
-    context.trace.model.workloads.ids().filter_map(|id| lost_quorum(context, id)).collect()
+fn check_lost_quorums(context: &CheckContext<'_>) -> Vec<Finding> {
+    context.trace.model.workloads.ids().filter_map(|id| lost_quorum_finding(context, id)).collect()
 }
 
-fn lost_quorum(context: &Context<'_>, id: WorkloadId) -> Option<Finding> {
+fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Finding> {
     let (trace, model) = (context.trace, &context.trace.model);
-    let (certainty, entry) = (loss(trace, id)?, &model.workloads[id]);
-    let (key, members) = (&entry.key, members(trace, entry)?);
+    let (certainty, entry) = (quorum_loss_certainty(trace, id)?, &model.workloads[id]);
+    let (key, members) = (&entry.key, member_count(trace, entry)?);
     let majority = members / 2 + 1;
     let lowest = trace.final_states.iter().map(|end| end.workload_lows[id].possible).min()?;
-    let until = match left_ready(trace, id).least >= majority {
+    let until = match ready_after_drain(trace, id).least >= majority {
         true => "until a replacement is Ready".to_owned(),
-        false if super::losses::after_uncordon(trace, id).least >= majority => {
-            context.by.until_back(THE_NODE)
+        false if super::losses::ready_range_after_uncordon(trace, id).least >= majority => {
+            context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
         }
         false => "until you fix it".to_owned(),
     };
@@ -79,18 +79,21 @@ fn lost_quorum(context: &Context<'_>, id: WorkloadId) -> Option<Finding> {
         "{} may lose its quorum: it {has} {lowest} of {members} pods Ready {until}",
         key.name
     );
-    let evicted = Vec::from_iter(entry.members.iter().copied().filter(|pod| context.leaves(*pod)));
-    let about = object(&key.kind, &key.namespace, &key.name);
-    let item = finding(Code::QuorumLost, severity, certainty, about, message)
-        .on(model.node_of(&model.candidates[*evicted.first()?]))
-        .fact(format!(
+    let evicted =
+        Vec::from_iter(entry.members.iter().copied().filter(|pod| context.may_be_removed(*pod)));
+    let about = object_ref(&key.kind, &key.namespace, &key.name);
+    let item = new_finding(Code::QuorumLost, severity, certainty, about, message)
+        .on_node(model.node_of(&model.candidates[*evicted.first()?]))
+        .with_fact(format!(
             "{} of {members} pods are Ready, and the drain removes {}",
             entry.ready_before,
-            listed(&model.names_of(&evicted))
+            join_names(&model.names_of(&evicted))
         ))
-        .so(format!("if it needs a majority, it accepts no writes with fewer than {majority} pods"))
-        .fix(remedy(context, entry, members, left_ready(trace, id).least));
-    let class = match (lowest, left_ready(trace, id).least >= majority) {
+        .with_consequence(format!(
+            "if it needs a majority, it accepts no writes with fewer than {majority} pods"
+        ))
+        .with_remedy(quorum_remedy(context, entry, members, ready_after_drain(trace, id).least));
+    let class = match (lowest, ready_after_drain(trace, id).least >= majority) {
         // The finding about the workload's outage is the worse news.
         (0, _) => HarmClass::Degraded,
         (_, true) => HarmClass::Outage,
@@ -99,31 +102,44 @@ fn lost_quorum(context: &Context<'_>, id: WorkloadId) -> Option<Finding> {
     Some(Finding { harm: Harm { class, downtime: None }, ..item })
 }
 
-fn remedy(context: &Context<'_>, entry: &Workload<'_>, members: i64, after: i64) -> Remedy {
+fn quorum_remedy(
+    context: &CheckContext<'_>,
+    entry: &Workload<'_>,
+    members: i64,
+    after: i64,
+) -> Remedy {
     let (key, kubectl) = (&entry.key, context.kubectl);
     let name = &key.name;
     if entry.ready_before < members {
         let text = format!("get all pods of {name} Ready, then check again");
         // If the replacement is missing too, the finding that explains why has the better fix.
         let remedy =
-            if after < entry.ready_before { Remedy::none(text) } else { Remedy::first(text) };
-        return remedy.command(kubectl.line(["get", "pods", "-n", &key.namespace, "-o", "wide"]));
+            if after < entry.ready_before { Remedy::no_fix(text) } else { Remedy::repair(text) };
+        return remedy.with_command(kubectl.command_line([
+            "get",
+            "pods",
+            "-n",
+            &key.namespace,
+            "-o",
+            "wide",
+        ]));
     }
     if context.trace.model.flags.disable_eviction {
         return Remedy::new(format!("evict the pods of {name} under a PDB with maxUnavailable 1"));
     }
     if after < members && context.trace.model.nodes.len() > 1 {
-        return context.one_node_at_a_time();
+        return context.one_by_one_remedy();
     }
     if after < members {
-        return Remedy::none("drain when a pause is acceptable")
-            .instead(format!("move a pod of {name} to another node"));
+        return Remedy::no_fix("drain when a pause is acceptable")
+            .with_alternative(format!("move a pod of {name} to another node"));
     }
-    let command = pacing_selector(context.snapshot, key)
-        .and_then(|labels| one_at_a_time(kubectl, &key.namespace, &budget_name(key), &labels));
+    let command = pacing_selector(context.snapshot, key).and_then(|labels| {
+        create_pdb_command(kubectl, &key.namespace, &pacing_budget_name(key), &labels)
+    });
     match command {
         Some(command) => Remedy::new(format!("let the drain evict one pod of {name} at a time:"))
-            .command(command),
+            .with_command(command),
         None => Remedy::new(format!(
             "evict one pod of {name} at a time, with maxUnavailable 1 in its PDB"
         )),
@@ -131,7 +147,7 @@ fn remedy(context: &Context<'_>, entry: &Workload<'_>, members: i64, after: i64)
 }
 
 /// Returns the name of the PDB that makes a drain evict one pod of the workload at a time.
-pub fn budget_name(workload: &WorkloadKey) -> String {
+pub fn pacing_budget_name(workload: &WorkloadKey) -> String {
     format!("{}-one-at-a-time", workload.name)
 }
 
@@ -143,7 +159,7 @@ pub fn pacing_selector(snapshot: &Snapshot, key: &WorkloadKey) -> Option<StringM
     let budgets = snapshot.budgets.in_namespace(&key.namespace).ok()?;
     let pods = snapshot.pods.in_namespace(&key.namespace).ok()?;
     let (own, others): (Vec<&Pod>, Vec<&Pod>) =
-        pods.iter().partition(|pod| workloads::key(snapshot, pod).as_ref() == Some(key));
+        pods.iter().partition(|pod| workloads::workload_key(snapshot, pod).as_ref() == Some(key));
     let mut labels = StringMap::new();
     for (label, value) in set.spec.template.metadata.labels.iter() {
         if own.iter().all(|pod| pod.metadata.labels.get(label) == Some(value)) {
@@ -154,7 +170,7 @@ pub fn pacing_selector(snapshot: &Snapshot, key: &WorkloadKey) -> Option<StringM
         labels.iter().all(|(label, value)| pod.metadata.labels.get(label) == Some(value))
     });
     let taken = budgets.iter().any(|budget| {
-        budget.metadata.name == budget_name(key)
+        budget.metadata.name == pacing_budget_name(key)
             || own.iter().any(|pod| eviction::selects(budget, pod))
     });
     (!labels.is_empty() && !own.is_empty() && !too_wide && !taken).then_some(labels)

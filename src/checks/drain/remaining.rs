@@ -1,26 +1,28 @@
 //! Counts the pods that a workload has left after the drain, and phrases the count for messages.
 
-use crate::checks::count;
-use crate::document::preflight::Span;
+use crate::checks::saturating_i64;
+use crate::document::preflight::CountRange;
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;
-use crate::simulation::trace::{FinalState, Outcomes, Trace};
+use crate::simulation::trace::{FinalState, Frequency, Trace};
 
 /// Counts the workload's pods that are still or again running in this final state.
-pub fn left<'a>(
+pub fn count_running<'a>(
     trace: &Trace<'a>,
     end: &FinalState<'a>,
     workload: WorkloadId,
     ready_only: bool,
 ) -> i64 {
-    let back =
-        end.replacements_of(workload).filter(|(_, replacement)| trace.lands(end, replacement));
+    let back = end
+        .replacements_of(workload)
+        .filter(|(_, replacement)| trace.is_ready_elsewhere(end, replacement));
     let idle = end.ready_in_broken_groups(&trace.model, workload, false);
-    (untouched(trace, end, workload, ready_only) + count(back.count()) - idle).max(0)
+    (count_not_evicted(trace, end, workload, ready_only) + saturating_i64(back.count()) - idle)
+        .max(0)
 }
 
 /// Counts the workload's pods that the drain does not evict.
-pub(super) fn untouched(
+pub(super) fn count_not_evicted(
     trace: &Trace<'_>,
     end: &FinalState<'_>,
     workload: WorkloadId,
@@ -30,49 +32,52 @@ pub(super) fn untouched(
     let staying = if ready_only {
         entry.ready_staying
     } else {
-        count(entry.staying.iter().filter(|pod| pod.status.phase == "Running").count())
+        saturating_i64(entry.staying.iter().filter(|pod| pod.status.phase == "Running").count())
     };
     let here = entry.members.iter().filter(|index| {
-        end.fates[**index].stands() && (trace.model.candidates[**index].pod.ready() || !ready_only)
+        end.fates[**index].is_in_place()
+            && (trace.model.candidates[**index].pod.is_ready() || !ready_only)
     });
-    staying + count(here.count())
+    staying + saturating_i64(here.count())
 }
 
 /// Returns the range of the workload's Ready pods after the drain.
-pub(super) fn left_ready(trace: &Trace<'_>, workload: WorkloadId) -> Span {
-    Span::of(trace.final_states.iter().map(|end| left(trace, end, workload, true)))
+pub(super) fn ready_after_drain(trace: &Trace<'_>, workload: WorkloadId) -> CountRange {
+    CountRange::from_values(
+        trace.final_states.iter().map(|end| count_running(trace, end, workload, true)),
+    )
 }
 
 /// Returns whether every run has a moment in which the workload has no Ready pod.
-fn always_down(trace: &Trace<'_>, workload: WorkloadId) -> bool {
+fn is_down_in_every_run(trace: &Trace<'_>, workload: WorkloadId) -> bool {
     trace.final_states.iter().all(|end| end.workload_lows[workload].certain == 0)
 }
 
 /// Formats a clause that says how many pods the workload has left. Returns `None` for a Job, or if
 /// no replica is lost.
-fn short_of(
+fn describe_pods_left(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
+    outcomes: Frequency,
 ) -> Option<String> {
     let name = entry.name();
-    let Span { least, most } = left_ready(trace, index);
-    let certain = outcomes == Outcomes::Always && least == most;
+    let CountRange { least, most } = ready_after_drain(trace, index);
+    let certain = outcomes == Frequency::Always && least == most;
     let word = |is: &'static str, may: &'static str| if certain { is } else { may };
     if entry.key.kind == "Job" || least >= entry.ready_before {
         return None;
     }
     let before = entry.ready_before;
     // The full outage comes first, even if fewer replicas last longer.
-    let name = match least > 0 && always_down(trace, index) {
+    let name = match least > 0 && is_down_in_every_run(trace, index) {
         true => format!("{name} has no Ready pod until a replacement is Ready. Then it"),
         false => name,
     };
     Some(match least {
         0 => format!("{name} {} no Ready pod", word("has", "may have")),
         // The workload was already short of replicas before the drain.
-        _ if entry.wanted.is_some_and(|wanted| wanted > before) => {
+        _ if entry.desired.is_some_and(|wanted| wanted > before) => {
             format!("{name} {} {least} instead of {before} Ready pods", word("has", "may have"))
         }
         _ => format!("{name} {} {least} of {before} replicas", word("runs", "may run")),
@@ -80,38 +85,41 @@ fn short_of(
 }
 
 /// Formats the message for a workload whose replacement stays Pending. `until` says for how long.
-pub(super) fn left_with(
+pub(super) fn describe_pending_loss(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
+    outcomes: Frequency,
     until: &str,
 ) -> String {
-    match short_of(trace, index, entry, outcomes) {
+    match describe_pods_left(trace, index, entry, outcomes) {
         // The outage is certain, but its length is not.
         Some(_)
-            if always_down(trace, index)
-                && matches!(left_ready(trace, index), Span { least: 0, most: 1.. }) =>
+            if is_down_in_every_run(trace, index)
+                && matches!(
+                    ready_after_drain(trace, index),
+                    CountRange { least: 0, most: 1.. }
+                ) =>
         {
             format!("{} has no Ready pod until it is replaced, at worst {until}", entry.name())
         }
         Some(short) => format!("{short} {until}"),
         None => {
-            let stays = if outcomes == Outcomes::Always { "stays" } else { "may stay" };
+            let stays = if outcomes == Frequency::Always { "stays" } else { "may stay" };
             format!("a replacement of {} {stays} Pending {until}", entry.name())
         }
     }
 }
 
 /// Formats how many pods the workload has left, followed by what happens to its replacement.
-pub(super) fn left_as(
+pub(super) fn describe_loss(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
+    outcomes: Frequency,
     replacement: &str,
 ) -> String {
-    match short_of(trace, index, entry, outcomes) {
+    match describe_pods_left(trace, index, entry, outcomes) {
         Some(short) => format!("{short}. Its replacement {replacement}"),
         None if entry.key.kind == "Job" => {
             format!("Job {} stops. Its replacement {replacement}", entry.key.name)

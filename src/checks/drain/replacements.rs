@@ -3,49 +3,52 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::listed;
+use crate::checks::join_names;
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
-use crate::document::drained_by::THE_NODE;
+use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Remedy, Severity};
-use crate::document::words::{capital, some_in_words};
+use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::gpustack::accelerators::is_accelerator;
-use crate::kubernetes::scheduling::{NodeSet, Refusal};
+use crate::kubernetes::scheduling::{NodeSet, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
 use crate::simulation::ids::{ControllerId, WorkloadId};
 use crate::simulation::model::{Controller, Workload};
-use crate::simulation::state::{Progress, Replacement, Retry, State, TerminationGrace};
-use crate::simulation::trace::{FinalState, Outcomes, Trace};
-use crate::simulation::uncordoned::AfterUncordon;
+use crate::simulation::state::{
+    ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
+};
+use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::uncordoned::PodAfterUncordon;
 
-use super::issue::Applies;
-use super::unanswered::Unanswered;
-use super::unschedulable::{reasons, refusals};
-use super::{Context, losses, remaining, volumes, worker_label};
+use super::issue::WorkloadIssue;
+use super::unavailable_webhooks::UnavailableWebhooks;
+use super::unschedulable::{filter_rejections, pending_reasons};
+use super::{CheckContext, losses, remaining, volumes, worker_label};
 
-pub(super) fn collision(
-    context: &Context<'_>,
+pub(super) fn port_collision_issue(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
-) -> Applies {
+    outcomes: Frequency,
+) -> WorkloadIssue {
     let trace = context.trace;
     let mut evidence = Vec::new();
     let (mut taken_ports, mut nodes) = (BTreeSet::new(), BTreeSet::new());
     for end in &trace.final_states {
         for (_, replacement) in end.replacements_of(index) {
-            let Progress::Placed { node, crashes: true } = replacement.progress else {
+            let ReplacementStage::Placed { node, crashes: true } = replacement.progress else {
                 continue;
             };
             let ports = &trace.model.controllers[replacement.controller].ports;
             let state = &end.placement.node(node);
             for occupant in state.occupants().filter(|occupant| {
-                !occupant.terminating && !trace.model.names.iter().any(|name| name == occupant.name)
+                !occupant.terminating
+                    && !trace.model.replacement_names.iter().any(|name| name == occupant.name)
             }) {
-                for taken in crate::kubernetes::host_ports::bound(occupant.spec) {
+                for taken in crate::kubernetes::host_ports::bound_ports(occupant.spec) {
                     if let Some(port) = ports
                         .iter()
-                        .find(|port| crate::kubernetes::host_ports::collide(port, &taken))
+                        .find(|port| crate::kubernetes::host_ports::ports_conflict(port, &taken))
                     {
                         taken_ports.insert(port.port.to_string());
                         nodes.insert(state.name().to_owned());
@@ -56,7 +59,7 @@ pub(super) fn collision(
                             occupant.name,
                             port.protocol,
                             port.port,
-                            taken.from
+                            taken.source
                         ));
                     }
                 }
@@ -65,14 +68,18 @@ pub(super) fn collision(
     }
     evidence.sort();
     evidence.dedup();
-    let list = |names: BTreeSet<String>| listed(&names.into_iter().collect::<Vec<_>>());
+    let list = |names: BTreeSet<String>| join_names(&names.into_iter().collect::<Vec<_>>());
     let (name, ports, nodes) = (&entry.key.name, list(taken_ports), list(nodes));
-    let crashes = if outcomes == Outcomes::Always { "crash-loops" } else { "may crash-loop" };
-    Applies {
+    let crashes = if outcomes == Frequency::Always { "crash-loops" } else { "may crash-loop" };
+    WorkloadIssue {
         code: Code::HostPortCollision,
-        outcomes,
-        own: if outcomes == Outcomes::Always { Severity::Unsafe } else { Severity::AtRisk },
-        message: remaining::left_as(
+        frequency: outcomes,
+        min_severity: if outcomes == Frequency::Always {
+            Severity::Unsafe
+        } else {
+            Severity::AtRisk
+        },
+        message: remaining::describe_loss(
             trace,
             index,
             entry,
@@ -88,16 +95,20 @@ pub(super) fn collision(
             0 => Remedy::new(format!("find out why no pod of {name} is Ready")),
             _ => Remedy::new(format!(
                 "after you uncordon {}, delete the pods of {name} that crash-loop",
-                uncordoned(trace)
+                drained_nodes_label(trace)
             )),
         }
-        .later()
-        .instead(format!("add a node that can run {name} and has that port free"))
-        .values_key(
+        .after_drain()
+        .with_alternative(format!("add a node that can run {name} and has that port free"))
+        .with_values_key(
             context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name).and_then(
                 |id| {
                     let install = context.install?;
-                    crate::gpustack::values::spread(install.home()?, id, install.component(id)?)
+                    crate::gpustack::values::spread_advice(
+                        install.values_location()?,
+                        id,
+                        install.component(id)?,
+                    )
                 },
             ),
         ),
@@ -105,44 +116,45 @@ pub(super) fn collision(
 }
 
 /// Describes a replacement that is scheduled on a node where it cannot run, or not for long.
-pub(super) fn not_running(
-    context: &Context<'_>,
+pub(super) fn not_running_issue(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
-) -> Applies {
+    outcomes: Frequency,
+) -> WorkloadIssue {
     let model = &context.trace.model;
     let mut reasons: BTreeMap<&str, NodeSet> = BTreeMap::new();
     for (_, replacement) in
         context.trace.final_states.iter().flat_map(|end| end.replacements_of(index))
     {
         let controller = &model.controllers[replacement.controller];
-        if matches!(replacement.progress, Progress::Placed { crashes: true, .. }) {
+        if matches!(replacement.progress, ReplacementStage::Placed { crashes: true, .. }) {
             for obstacle in &controller.obstacles {
                 reasons
                     .entry(&obstacle.why)
                     .or_default()
-                    .add(&replacement.nodes.split(&obstacle.nodes).1);
+                    .union_with(&replacement.nodes.split(&obstacle.nodes).1);
             }
         }
     }
     reasons.retain(|_, nodes| !nodes.is_empty());
     let name = |node| model.placement.node(node).name().to_owned();
-    let names = |nodes: &NodeSet| some_in_words(&Vec::from_iter(nodes.iter().map(name)), 2);
+    let names =
+        |nodes: &NodeSet| abbreviated_sentence_list(&Vec::from_iter(nodes.iter().map(name)), 2);
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
-    let runs = if outcomes == Outcomes::Always { "does not run" } else { "may not run" };
+    let runs = if outcomes == Frequency::Always { "does not run" } else { "may not run" };
     let where_and_why = match reasons.as_slice() {
-        [(nodes, why)] => format!("{runs} on {nodes}. {}", capital(why)),
+        [(nodes, why)] => format!("{runs} on {nodes}. {}", capitalize(why)),
         _ => format!("{runs} on {all}"),
     };
 
-    Applies {
+    WorkloadIssue {
         code: Code::ReplacementNotRunning,
-        outcomes,
-        own: Severity::AtRisk,
-        message: remaining::left_as(context.trace, index, entry, outcomes, &where_and_why),
+        frequency: outcomes,
+        min_severity: Severity::AtRisk,
+        message: remaining::describe_loss(context.trace, index, entry, outcomes, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
         remedy: Remedy::new(format!(
             "fix that on {all}, or keep {} away from there. Then check again",
@@ -151,7 +163,7 @@ pub(super) fn not_running(
     }
 }
 
-const OUT_OF_ORDER: &str =
+const ORDINAL_WAIT_REASON: &str =
     "the StatefulSet waits for a pod with a lower ordinal to be Ready (OrderedReady)";
 
 /// Lists the reasons why the workload's replacements are not created.
@@ -160,21 +172,21 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
     for end in &trace.final_states {
         for (_, replacement) in end
             .replacements_of(workload)
-            .filter(|(_, replacement)| replacement.progress == Progress::NotCreated)
+            .filter(|(_, replacement)| replacement.progress == ReplacementStage::NotCreated)
         {
             let controller = &trace.model.controllers[replacement.controller];
             if controller.ordered
                 && replacement.replaces.is_some_and(|candidate| {
-                    !end.in_order(&trace.model, replacement.controller, candidate)
+                    !end.lower_ordinals_ready(&trace.model, replacement.controller, candidate)
                 })
             {
-                why.push(OUT_OF_ORDER.to_owned());
+                why.push(ORDINAL_WAIT_REASON.to_owned());
             }
-            let creation = &controller.start.creation;
-            why.extend(creation.refused.clone());
-            why.extend(creation.unclear.as_ref().map(|gap| format!("{}: {}", gap.what, gap.why)));
-            why.extend(end.over_quota(&trace.model, replacement.controller));
-            why.extend(end.unanswered(&trace.model, creation).map(|hook| {
+            let creation = &controller.start_requests.creation;
+            why.extend(creation.rejection.clone());
+            why.extend(creation.gap.as_ref().map(|gap| format!("{}: {}", gap.what, gap.why)));
+            why.extend(end.quota_rejection(&trace.model, replacement.controller));
+            why.extend(end.unavailable_webhooks(&trace.model, creation).map(|hook| {
                 format!(
                     "webhook {} has no ready endpoint, and its failurePolicy is Fail",
                     hook.configured.webhook.name
@@ -188,68 +200,77 @@ pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<Strin
 }
 
 /// Describes a replacement that is not created, typically because the API server rejects it.
-pub(super) fn not_created(
-    context: &Context<'_>,
+pub(super) fn not_created_issue(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
-) -> Applies {
+    outcomes: Frequency,
+) -> WorkloadIssue {
     let trace = context.trace;
     let refused = trace.final_states.iter().flat_map(|end| {
         let missing = end
             .replacements_of(index)
-            .filter(|(_, replacement)| replacement.progress == Progress::NotCreated);
+            .filter(|(_, replacement)| replacement.progress == ReplacementStage::NotCreated);
         missing.map(move |(id, replacement)| (end, id, replacement.controller))
     });
     let refused: Vec<_> = refused.collect();
-    let (back, _) = back_after_uncordon(
+    let (back, _) = recovery_after_uncordon(
         trace,
         index,
-        |replacement| replacement.progress == Progress::NotCreated,
+        |replacement| replacement.progress == ReplacementStage::NotCreated,
         |after| after.created,
     );
-    let for_good = back != Back::All;
+    let for_good = back != UncordonRecovery::All;
     let repaired = refused.iter().find_map(|(end, _, controller)| {
-        let unanswered =
-            Unanswered::new(trace, end, &trace.model.controllers[*controller].start.creation);
+        let unanswered = UnavailableWebhooks::new(
+            trace,
+            end,
+            &trace.model.controllers[*controller].start_requests.creation,
+        );
         // A webhook that is only down because of the drain needs no repair.
         unanswered
-            .repair(context)
-            .or_else(|| (!unanswered.hooks.is_empty()).then(|| unanswered.keep()))
+            .repair_remedy(context)
+            .or_else(|| (!unanswered.hooks.is_empty()).then(|| unanswered.keep_available_remedy()))
     });
     let reasons = not_created_reasons(trace, index);
-    let cause = reasons.first().map(|why| format!(". {}", capital(why))).unwrap_or_default();
-    let raised = refused.iter().find_map(|(end, _, controller)| raised(context, end, *controller));
-    Applies {
+    let cause = reasons.first().map(|why| format!(". {}", capitalize(why))).unwrap_or_default();
+    let raised = refused
+        .iter()
+        .find_map(|(end, _, controller)| raise_quota_command(context, end, *controller));
+    WorkloadIssue {
         code: Code::ReplacementNotCreated,
-        outcomes,
+        frequency: outcomes,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
-        own: if entry.ready_before == 0 || for_good { Severity::AtRisk } else { Severity::Info },
-        message: remaining::left_as(
+        min_severity: if entry.ready_before == 0 || for_good {
+            Severity::AtRisk
+        } else {
+            Severity::Info
+        },
+        message: remaining::describe_loss(
             trace,
             index,
             entry,
             outcomes,
             &format!(
                 "{} created {}{cause}",
-                if outcomes == Outcomes::Always { "is not" } else { "may not be" },
+                if outcomes == Frequency::Always { "is not" } else { "may not be" },
                 if for_good {
                     "until you fix the cause".to_owned()
                 } else {
-                    context.by.until_back(THE_NODE)
+                    context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
                 }
             ),
         ),
         remedy: match (repaired, raised) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
-                Remedy::first(format!("raise quota {name}:")).command(command)
+                Remedy::repair(format!("raise quota {name}:")).with_command(command)
             }
-            (None, None) if reasons == [OUT_OF_ORDER] => Remedy::new(format!(
+            (None, None) if reasons == [ORDINAL_WAIT_REASON] => Remedy::new(format!(
                 "get all pods of {} Ready before you drain, then check again",
                 entry.key.name
             ))
-            .command(context.kubectl.line([
+            .with_command(context.kubectl.command_line([
                 "get",
                 "pods",
                 "-n",
@@ -258,8 +279,8 @@ pub(super) fn not_created(
                 "wide",
             ])),
             (None, None) => {
-                Remedy::first(format!("repair what rejects new pods of {}", entry.key.name))
-                    .command(context.kubectl.line([
+                Remedy::repair(format!("repair what rejects new pods of {}", entry.key.name))
+                    .with_command(context.kubectl.command_line([
                         "get",
                         "events",
                         "-n",
@@ -275,58 +296,63 @@ pub(super) fn not_created(
 
 /// Returns whether the workload is a StatefulSet in mid-rollout, whose pods may be recreated from
 /// the new template.
-fn rolls_out(context: &Context<'_>, workload: WorkloadId) -> bool {
+fn is_rolling_out(context: &CheckContext<'_>, workload: WorkloadId) -> bool {
     let mut owners = context.trace.model.controllers_of(workload).map(|it| &it.owner);
-    owners.any(|owner| matches!(owner, Owner::StatefulSet(set) if stateful_set::rolls(set)))
+    owners
+        .any(|owner| matches!(owner, Owner::StatefulSet(set) if stateful_set::is_rolling_out(set)))
 }
 
 /// Advises rolling back a StatefulSet. Unready pods from the new template must also be deleted,
 /// because an ordered controller keeps waiting for them.
-fn undo_rollout(context: &Context<'_>, key: &WorkloadKey) -> Remedy {
+fn undo_rollout_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
     let set = context.snapshot.stateful_sets.find(&key.namespace, &key.name);
-    let ordered = set.filter(|set| stateful_set::ordered(set));
-    let pods = ordered.into_iter().flat_map(|set| stuck_pods(context, set));
+    let ordered = set.filter(|set| stateful_set::is_ordered(set));
+    let pods = ordered.into_iter().flat_map(|set| unready_updated_pods(context, set));
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
     let set = format!("statefulset/{}", key.name);
-    let mut command = context.kubectl.line(["rollout", "undo", &set, "-n", &key.namespace]);
+    let mut command = context.kubectl.command_line(["rollout", "undo", &set, "-n", &key.namespace]);
     let mut text = format!("undo the rollout of {}", key.name);
     if !pods.is_empty() {
         let words = ["delete", "pod"].into_iter().chain(pods.iter().copied());
-        let delete = context.kubectl.line(words.chain(["-n", &key.namespace]));
+        let delete = context.kubectl.command_line(words.chain(["-n", &key.namespace]));
         command = format!("{command} && {delete}");
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
-    Remedy::new(format!("{text}. Then check again:")).command(command)
+    Remedy::new(format!("{text}. Then check again:")).with_command(command)
 }
 
 /// Returns the unready pods that the StatefulSet created from its new template.
-fn stuck_pods<'a>(context: &Context<'a>, set: &'a StatefulSet) -> impl Iterator<Item = &'a Pod> {
-    context.snapshot.pods.seen_in(&set.metadata.namespace).iter().filter(|pod| {
+fn unready_updated_pods<'a>(
+    context: &CheckContext<'a>,
+    set: &'a StatefulSet,
+) -> impl Iterator<Item = &'a Pod> {
+    context.snapshot.pods.loaded_in_namespace(&set.metadata.namespace).iter().filter(|pod| {
         pod.metadata.controller().is_some_and(|owner| owner.name == set.metadata.name)
-            && stateful_set::shows(set, stateful_set::Made::ByTemplate, pod)
-            && !pod.ready()
+            && stateful_set::has_revision(set, stateful_set::Revision::Update, pod)
+            && !pod.is_ready()
     })
 }
 
 /// Returns the name of a ResourceQuota that has no room for another pod of the controller, and the
 /// command that raises it.
-fn raised(
-    context: &Context<'_>,
-    state: &State<'_>,
+fn raise_quota_command(
+    context: &CheckContext<'_>,
+    state: &RunState<'_>,
     controller: ControllerId,
 ) -> Option<(String, String)> {
     let model = &context.trace.model;
     let mut quotas = model.quotas.iter();
     quotas.find_map(|rationed| {
-        let charge = &model.controllers[controller].start.charge;
-        let bounds = rationed.quota.with_room(&state.charged(model, rationed), charge);
+        let charge = &model.controllers[controller].start_requests.quota_usage;
+        let bounds =
+            rationed.quota.limits_needed(&state.quota_usage_change(model, rationed), charge);
         if bounds.is_empty() || !rationed.controllers.contains(&controller) {
             return None;
         }
         let bounds: Vec<String> =
             bounds.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
         let name = rationed.quota.name();
-        let command = context.kubectl.line([
+        let command = context.kubectl.command_line([
             "patch",
             "resourcequota",
             name,
@@ -340,39 +366,39 @@ fn raised(
     })
 }
 
-/// Like `raised`, but for any of the workload's controllers in the state before the drain.
-pub(super) fn quota_without_room(
-    context: &Context<'_>,
+/// Like `raise_quota_command`, but for any of the workload's controllers in the state before the drain.
+pub(super) fn full_quota(
+    context: &CheckContext<'_>,
     key: &WorkloadKey,
 ) -> Option<(String, String)> {
     let model = &context.trace.model;
     if model.quotas.is_empty() {
         return None;
     }
-    let before = State::new(model, false, TerminationGrace::No);
+    let before = RunState::new(model, false, TerminationGrace::No);
     let its = |controller: &Controller<'_>| model.workloads[controller.workload].key == *key;
     model
         .controllers
         .ids_where(its)
         .into_iter()
-        .find_map(|controller| raised(context, &before, controller))
+        .find_map(|controller| raise_quota_command(context, &before, controller))
 }
 
 /// The share of a workload's missing pods that recover after the uncordon.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Back {
+enum UncordonRecovery {
     No,
     Partly,
     All,
 }
 
 /// Returns the worst-case and best-case recovery of the replacements that match `lacks`.
-fn back_after_uncordon(
+fn recovery_after_uncordon(
     trace: &Trace<'_>,
     workload: WorkloadId,
-    lacks: impl Fn(&Replacement) -> bool,
-    returned: impl Fn(AfterUncordon) -> bool,
-) -> (Back, Back) {
+    lacks: impl Fn(&SimulatedPod) -> bool,
+    returned: impl Fn(PodAfterUncordon) -> bool,
+) -> (UncordonRecovery, UncordonRecovery) {
     let mut found = Vec::new();
     for end in &trace.final_states {
         let lacking = || end.replacements_of(workload).filter(|(_, one)| lacks(one));
@@ -383,18 +409,21 @@ fn back_after_uncordon(
         found.extend(trace.after_uncordon(end).iter().map(|way| {
             // A pod that was Pending before the drain may take the place of an evicted one.
             match lacking().filter(|(id, _)| returned(way.replacements[*id])).count() {
-                back if back >= lost => Back::All,
-                0 => Back::No,
-                _ => Back::Partly,
+                back if back >= lost => UncordonRecovery::All,
+                0 => UncordonRecovery::No,
+                _ => UncordonRecovery::Partly,
             }
         }));
     }
     let worst = found.iter().copied().min();
-    (worst.unwrap_or(Back::All), found.into_iter().max().unwrap_or(Back::All))
+    (
+        worst.unwrap_or(UncordonRecovery::All),
+        found.into_iter().max().unwrap_or(UncordonRecovery::All),
+    )
 }
 
 /// Returns the drained node's name, or "the nodes" if there are several.
-fn uncordoned(trace: &Trace<'_>) -> String {
+fn drained_nodes_label(trace: &Trace<'_>) -> String {
     match trace.model.nodes.len() {
         1 => trace.model.node_name(0).to_owned(),
         _ => "the nodes".to_owned(),
@@ -402,71 +431,79 @@ fn uncordoned(trace: &Trace<'_>) -> String {
 }
 
 /// Explains why a replacement may stay Pending after the uncordon.
-fn doubt<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
+fn why_may_stay_pending<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
     let first = trace.after_uncordon(end).iter().flat_map(|way| &way.first);
     let names: Vec<String> = first.cloned().collect();
     let (verb, them) = if names.len() == 1 { ("is", "it") } else { ("are", "they") };
     match names.is_empty() {
         true => "it depends on the node that the scheduler chooses".to_owned(),
-        false => format!("{} {verb} Pending, and {them} may take its place", listed(&names)),
+        false => format!("{} {verb} Pending, and {them} may take its place", join_names(&names)),
     }
 }
 
-pub(super) fn pending_replacement(
-    context: &Context<'_>,
+pub(super) fn pending_issue(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Outcomes,
-) -> Applies {
+    outcomes: Frequency,
+) -> WorkloadIssue {
     let trace = context.trace;
     let found = trace.first_pending(index);
     // The workload may be unable to become Ready only because it is down itself.
     let unready = trace.model.controllers_of(index).any(|controller| !controller.becomes_ready);
-    let (back, best) = back_after_uncordon(
+    let (back, best) = recovery_after_uncordon(
         trace,
         index,
-        |replacement| replacement.progress.waits() && replacement.retry != Retry::Waits,
+        |replacement| {
+            replacement.progress.is_waiting() && replacement.retry != RetryState::Periodic
+        },
         |after| after.ready || after.placed && unready,
     );
-    let uncordon = back == Back::All;
+    let uncordon = back == UncordonRecovery::All;
     let flush = uncordon
-        && found.is_some_and(|(end, position)| end.replacements[position].retry == Retry::Waits);
+        && found.is_some_and(|(end, position)| {
+            end.replacements[position].retry == RetryState::Periodic
+        });
     let reasons = found.map(|(end, position)| match uncordon {
-        true => reasons(trace, end, position),
+        true => pending_reasons(trace, end, position),
         // The uncordon does not help, so report the reasons that the cordon would hide.
-        false => context.after_uncordon.of(trace, end, position),
+        false => context.after_uncordon.get_or_compute(trace, end, position),
     });
     let mut reasons = reasons.unwrap_or_default();
     // Omit the obvious reason that the drained nodes are cordoned.
     let drained = |node: &String| {
-        trace.model.placement.index(node).is_some_and(|node| trace.model.nodes.contains(&node))
+        trace.model.placement.node_id(node).is_some_and(|node| trace.model.nodes.contains(&node))
     };
     if uncordon && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
         reasons.retain(|reason| !reason.nodes.iter().all(drained));
     }
-    let refusals = found.map(|(end, position)| refusals(trace, end, position)).unwrap_or_default();
-    let mut lacks = refusals.iter().flat_map(|refusal| &refusal.lacks);
+    let refusals =
+        found.map(|(end, position)| filter_rejections(trace, end, position)).unwrap_or_default();
+    let mut lacks = refusals.iter().flat_map(|refusal| &refusal.insufficient);
     let accelerator = lacks.any(|resource| is_accelerator(resource));
-    let pinned = !accelerator && refusals.iter().any(Refusal::for_volume);
-    let nodes = uncordoned(trace);
-    let after = losses::after_uncordon(trace, index).least;
-    let until_back = context.by.until_back(&context.drained());
+    let pinned = !accelerator && refusals.iter().any(Rejection::is_from_volume_plugin);
+    let nodes = drained_nodes_label(trace);
+    let after = losses::ready_range_after_uncordon(trace, index).least;
+    let until_back = context.drained_by.describe_wait_for_nodes(&context.drained_nodes());
     let until = match back {
         _ if flush => "for up to 5 minutes".to_owned(),
         // Other Pending pods may take its place.
-        _ if best == Back::All && back < best => {
+        _ if best == UncordonRecovery::All && back < best => {
             format!("{until_back}, or even longer")
         }
-        Back::All => until_back,
-        Back::Partly
-            if entry.key.kind != "Job" && remaining::left_ready(trace, index).least < after =>
+        UncordonRecovery::All => until_back,
+        UncordonRecovery::Partly
+            if entry.key.kind != "Job"
+                && remaining::ready_after_drain(trace, index).least < after =>
         {
             format!("{until_back}, and {after} after that")
         }
-        Back::Partly | Back::No => context.by.even_when_back(&context.drained()),
+        UncordonRecovery::Partly | UncordonRecovery::No => {
+            context.drained_by.describe_lasting_wait(&context.drained_nodes())
+        }
     };
     let another_node = format!("add or free a node that can run {}", entry.key.name);
-    let mut applies = Applies {
+    let mut applies = WorkloadIssue {
         code: if accelerator {
             Code::GpuCapacityShort
         } else if pinned {
@@ -474,38 +511,39 @@ pub(super) fn pending_replacement(
         } else {
             Code::ReplacementPending
         },
-        outcomes,
+        frequency: outcomes,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
-        own: if uncordon { Severity::Info } else { Severity::AtRisk },
-        message: remaining::left_with(trace, index, entry, outcomes, &until),
+        min_severity: if uncordon { Severity::Info } else { Severity::AtRisk },
+        message: remaining::describe_pending_loss(trace, index, entry, outcomes, &until),
         evidence: reasons
             .iter()
-            .map(|reason| format!("{}: {}", listed(&reason.nodes), reason.reason))
+            .map(|reason| format!("{}: {}", join_names(&reason.nodes), reason.reason))
             .chain(found.filter(|_| pinned).into_iter().flat_map(|(end, position)| {
-                let occupant = end.occupant(&trace.model, position);
-                occupant
-                    .map_or_else(Vec::new, |occupant| volumes::facts(context.snapshot, &occupant))
+                let occupant = end.as_occupant(&trace.model, position);
+                occupant.map_or_else(Vec::new, |occupant| {
+                    volumes::volume_evidence(context.snapshot, &occupant)
+                })
             }))
-            .chain(found.filter(|_| back < best).map(|(end, _)| doubt(trace, end)))
+            .chain(found.filter(|_| back < best).map(|(end, _)| why_may_stay_pending(trace, end)))
             .collect(),
         remedy: if pinned {
-            volumes::remedy(context, entry, uncordon)
-        } else if !uncordon && rolls_out(context, index) {
-            undo_rollout(context, &entry.key)
+            volumes::volume_remedy(context, entry, uncordon)
+        } else if !uncordon && is_rolling_out(context, index) {
+            undo_rollout_remedy(context, &entry.key)
         } else if uncordon {
-            let words = std::iter::once("uncordon").chain(context.drained());
+            let words = std::iter::once("uncordon").chain(context.drained_nodes());
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
-                .command(context.kubectl.line(words))
-                .later()
-                .instead((!flush).then_some(another_node))
+                .with_command(context.kubectl.command_line(words))
+                .after_drain()
+                .with_alternative((!flush).then_some(another_node))
         } else {
             let now =
                 reasons.first().map(|first| format!(". The scheduler says: {}", first.reason));
             Remedy::new(format!("{another_node}, then check again{}", now.unwrap_or_default()))
         },
     };
-    if refusals.iter().any(Refusal::by_pods_there) {
-        worker_label::explain(context, index, entry, &mut applies);
+    if refusals.iter().any(Rejection::is_existing_anti_affinity) {
+        worker_label::explain_worker_anti_affinity(context, index, entry, &mut applies);
     }
     applies
 }

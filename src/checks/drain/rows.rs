@@ -6,39 +6,41 @@ use crate::cluster::shared::Shared;
 use crate::document::finding::Certainty;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{
-    self, Action, EvictionRow, NodeReason, OwnerInfo, ReplacementOutcome,
+    self, EvictionRow, NodeReason, OwnerInfo, PodAction, ReplacementOutcome,
 };
-use crate::kubernetes::drain::{Filtered, Kept};
+use crate::kubernetes::drain::{FilterResult, KeepReason};
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::Owner;
 use crate::simulation::ids::{CandidateId, ReplacementId};
 use crate::simulation::model::Candidate;
-use crate::simulation::state::{PodFate, Progress, Replacement, State};
-use crate::simulation::successor::stands_for;
+use crate::simulation::state::{PodFate, ReplacementStage, RunState, SimulatedPod};
+use crate::simulation::successor::replaced_pod_name;
 use crate::simulation::trace::{FinalState, Trace};
 
 use super::replacements;
 use super::unschedulable;
 
 /// Cache of node name lists, since most replacements have the same possible nodes.
-type Names = HashMap<NodeSet, Shared<Vec<String>>>;
+type NodeNameCache = HashMap<NodeSet, Shared<Vec<String>>>;
 
 /// Builds one row per pod on the drained nodes. With `named`, each row lists the nodes on which the
 /// replacement may be scheduled.
 pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
-    let mut names = named.then(Names::new);
+    let mut names = named.then(NodeNameCache::new);
     trace
         .model
         .candidates
         .with_ids()
-        .filter(|(_, candidate)| !candidate.victim)
+        .filter(|(_, candidate)| !candidate.is_victim)
         .map(|(index, candidate)| {
             let pod = candidate.pod;
-            let rounds: Option<Option<u32>> =
-                fates(trace, index).iter().map(|(end, index)| end.fates[*index].round()).min();
+            let rounds: Option<Option<u32>> = pod_per_final_state(trace, index)
+                .iter()
+                .map(|(end, index)| end.fates[*index].round())
+                .min();
             EvictionRow {
                 pod: pod.metadata.name.clone(),
-                stands_for: stands_for(pod).map(str::to_owned),
+                original_pod: replaced_pod_name(pod).map(str::to_owned),
                 namespace: pod.metadata.namespace.to_string(),
                 node: trace.model.node_of(candidate).to_owned(),
                 owner: pod
@@ -47,7 +49,7 @@ pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
                     .map(|owner| OwnerInfo { kind: owner.kind.clone(), name: owner.name.clone() }),
                 action: worst_action(trace, index),
                 certainty: action_certainty(trace, index),
-                budgets: if trace.model.removed(candidate)
+                budgets: if trace.model.is_removal_requested(candidate)
                     && !trace.model.ignores_budgets(candidate)
                 {
                     candidate
@@ -60,8 +62,8 @@ pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
                     Vec::new()
                 },
                 round: rounds.flatten(),
-                replacement: replacement(trace, index, &mut names),
-                left_terminating: left_terminating(trace, index),
+                replacement: summarize_replacement(trace, index, &mut names),
+                left_terminating: may_be_left_terminating(trace, index),
             }
         })
         .collect()
@@ -69,7 +71,7 @@ pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
 
 /// Returns whether kubectl may skip the pod and leave it Terminating, while the pod is gone in all
 /// other final states.
-fn left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
+fn may_be_left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
     let fates = || trace.final_states.iter().map(|end| end.fates[index]);
     trace.model.flags.skip_wait_for_delete_timeout > 0
         && fates().any(|fate| matches!(fate, PodFate::Terminating(_)))
@@ -79,12 +81,12 @@ fn left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
 /// Returns `Certain` if the controller's pods on this node get the same actions in every final
 /// state, regardless of which pod gets which.
 fn action_certainty(trace: &Trace<'_>, index: CandidateId) -> Certainty {
-    let turn = |index: CandidateId| trace.model.candidates[index].turn;
+    let turn = |index: CandidateId| trace.model.candidates[index].drain_position;
     let alike: Vec<CandidateId> =
-        of_its_controller(trace, index).filter(|other| turn(*other) == turn(index)).collect();
+        sibling_candidates(trace, index).filter(|other| turn(*other) == turn(index)).collect();
     let mut counts = trace.final_states.iter().map(|end| {
-        let mut actions: Vec<Action> =
-            alike.iter().map(|other| action(trace, end, *other)).collect();
+        let mut actions: Vec<PodAction> =
+            alike.iter().map(|other| pod_action(trace, end, *other)).collect();
         actions.sort_unstable();
         actions
     });
@@ -93,7 +95,7 @@ fn action_certainty(trace: &Trace<'_>, index: CandidateId) -> Certainty {
 }
 
 /// Returns the candidates that share the pod's controller, including the pod itself.
-fn of_its_controller(trace: &Trace<'_>, index: CandidateId) -> impl Iterator<Item = CandidateId> {
+fn sibling_candidates(trace: &Trace<'_>, index: CandidateId) -> impl Iterator<Item = CandidateId> {
     let controller = trace.model.candidates[index].controller;
     let members =
         controller.map(|controller| trace.model.controllers[controller].members.iter().copied());
@@ -105,19 +107,19 @@ fn of_its_controller(trace: &Trace<'_>, index: CandidateId) -> impl Iterator<Ite
 /// If a PDB allows only some of several interchangeable pods to be evicted, any of them may be
 /// chosen, including the leader. The rows therefore show how many are evicted, and the first rows
 /// represent those pods.
-fn fates<'b, 'a>(
+fn pod_per_final_state<'b, 'a>(
     trace: &'b Trace<'a>,
     index: CandidateId,
 ) -> Vec<(&'b FinalState<'a>, CandidateId)> {
     let candidates = &trace.model.candidates;
-    let alike = of_its_controller(trace, index);
-    let alike = alike.filter(|other| go_alike(&candidates[*other], &candidates[index]));
+    let alike = sibling_candidates(trace, index);
+    let alike = alike.filter(|other| are_interchangeable(&candidates[*other], &candidates[index]));
     let alike: Vec<CandidateId> = alike.collect();
     let position = alike.iter().take_while(|other| **other != index).count();
     let mut fates = Vec::new();
     for end in &trace.final_states {
         let mut alike = alike.clone();
-        alike.sort_by_key(|other| (action(trace, end, *other), end.fates[*other].round()));
+        alike.sort_by_key(|other| (pod_action(trace, end, *other), end.fates[*other].round()));
         fates.push((end, alike[position]));
     }
     fates
@@ -125,92 +127,100 @@ fn fates<'b, 'a>(
 
 /// Returns whether two pods are interchangeable for eviction. Replicas with different labels may
 /// match different PDBs and webhooks.
-fn go_alike(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
-    one.turn == other.turn
-        && one.pod.ready() == other.pod.ready()
-        && one.pod.metadata.terminating() == other.pod.metadata.terminating()
+fn are_interchangeable(one: &Candidate<'_>, other: &Candidate<'_>) -> bool {
+    one.drain_position == other.drain_position
+        && one.pod.is_ready() == other.pod.is_ready()
+        && one.pod.metadata.is_terminating() == other.pod.metadata.is_terminating()
         && one.deletion_blockers.len() == other.deletion_blockers.len()
         && one.budgets == other.budgets
-        && (&one.removal.eviction, &one.removal.update, &one.removal.end)
-            == (&other.removal.eviction, &other.removal.update, &other.removal.end)
+        && (&one.removal.eviction, &one.removal.update, &one.removal.termination)
+            == (&other.removal.eviction, &other.removal.update, &other.removal.termination)
 }
 
 /// Returns the pod's worst action across all final states.
-pub(super) fn worst_action(trace: &Trace<'_>, index: CandidateId) -> Action {
-    let actions = fates(trace, index).into_iter().map(|(end, index)| action(trace, end, index));
-    actions.max().unwrap_or(Action::Keep)
+pub(super) fn worst_action(trace: &Trace<'_>, index: CandidateId) -> PodAction {
+    let actions = pod_per_final_state(trace, index)
+        .into_iter()
+        .map(|(end, index)| pod_action(trace, end, index));
+    actions.max().unwrap_or(PodAction::Keep)
 }
 
-fn action(trace: &Trace<'_>, end: &State<'_>, index: CandidateId) -> Action {
+fn pod_action(trace: &Trace<'_>, end: &RunState<'_>, index: CandidateId) -> PodAction {
     let candidate = &trace.model.candidates[index];
-    match (&candidate.filtered, end.ended.get(candidate.turn)) {
-        (Filtered::Refuse(_), _) => Action::Refuse,
-        (Filtered::Keep(Kept::Awaited(_)), _) => Action::Stuck,
-        (Filtered::Remove, Some(outcome)) if *outcome != DrainOutcome::Refused => {
+    match (&candidate.filter_result, end.node_outcomes.get(candidate.drain_position)) {
+        (FilterResult::Refuse(_), _) => PodAction::Refuse,
+        (FilterResult::Keep(KeepReason::Awaited(_)), _) => PodAction::Stuck,
+        (FilterResult::Remove, Some(outcome)) if *outcome != DrainOutcome::Refused => {
             match end.fates[index] {
-                PodFate::Gone(_) if trace.model.flags.disable_eviction => Action::Delete,
-                PodFate::Gone(_) => Action::Evict,
-                PodFate::Failed(_) => Action::Fail,
+                PodFate::Gone(_) if trace.model.flags.disable_eviction => PodAction::Delete,
+                PodFate::Gone(_) => PodAction::Evict,
+                PodFate::Failed(_) => PodAction::Fail,
                 // The drain timed out before the eviction was retried.
-                PodFate::Here if *outcome == DrainOutcome::Fails => Action::Fail,
-                PodFate::Here | PodFate::Terminating(_) => Action::Stuck,
+                PodFate::InPlace if *outcome == DrainOutcome::Fails => PodAction::Fail,
+                PodFate::InPlace | PodFate::Terminating(_) => PodAction::Stuck,
             }
         }
-        _ => Action::Keep,
+        _ => PodAction::Keep,
     }
 }
 
-fn outcome(trace: &Trace<'_>, replacement: &Replacement) -> ReplacementOutcome {
+fn replacement_outcome(trace: &Trace<'_>, replacement: &SimulatedPod) -> ReplacementOutcome {
     match replacement.progress {
-        Progress::NotCreated => ReplacementOutcome::NotCreated,
-        Progress::Gated => ReplacementOutcome::Gated,
-        Progress::Pending | Progress::Nominated { .. } => ReplacementOutcome::Pending,
-        Progress::Placed { crashes: true, node }
-            if trace.model.controllers[replacement.controller].obstacle(node).is_some() =>
+        ReplacementStage::NotCreated => ReplacementOutcome::NotCreated,
+        ReplacementStage::Gated => ReplacementOutcome::Gated,
+        ReplacementStage::Pending | ReplacementStage::Nominated { .. } => {
+            ReplacementOutcome::Pending
+        }
+        ReplacementStage::Placed { crashes: true, node }
+            if trace.model.controllers[replacement.controller].obstacle_on(node).is_some() =>
         {
             ReplacementOutcome::NotRunning
         }
-        Progress::Placed { crashes: true, .. } => ReplacementOutcome::CrashLoops,
-        Progress::Placed { .. } => ReplacementOutcome::Lands,
+        ReplacementStage::Placed { crashes: true, .. } => ReplacementOutcome::CrashLoops,
+        ReplacementStage::Placed { .. } => ReplacementOutcome::Lands,
     }
 }
 
-fn replacement(
+fn summarize_replacement(
     trace: &Trace<'_>,
     index: CandidateId,
-    names: &mut Option<Names>,
-) -> preflight::Replacement {
+    names: &mut Option<NodeNameCache>,
+) -> preflight::ReplacementInfo {
     if let Some(reason) = why_unknown(trace, index) {
-        return preflight::Replacement {
+        return preflight::ReplacementInfo {
             outcome: ReplacementOutcome::Unknown,
             certainty: Certainty::Possible,
             nodes: Shared::default(),
             reasons: vec![NodeReason { reason, count: 0, nodes: Vec::new() }],
         };
     }
-    let ends = fates(trace, index);
-    let replacing: Vec<_> = ends.iter().map(|(end, pod)| replacing(trace, end, *pod)).collect();
-    let worst =
-        replacing.iter().map(|found| worst_of(found)).max().unwrap_or(ReplacementOutcome::None);
+    let ends = pod_per_final_state(trace, index);
+    let replacing: Vec<_> =
+        ends.iter().map(|(end, pod)| possible_replacements(trace, end, *pod)).collect();
+    let worst = replacing
+        .iter()
+        .map(|found| worst_outcome(found))
+        .max()
+        .unwrap_or(ReplacementOutcome::None);
     let always = replacing.iter().all(|found| {
-        worst_of(found) == worst && found.iter().all(|(_, outcome)| *outcome == worst)
+        worst_outcome(found) == worst && found.iter().all(|(_, outcome)| *outcome == worst)
     });
     let reasons = ends.iter().zip(&replacing).find_map(|((end, _), found)| {
         let (worst, _) = found.iter().find(|(_, outcome)| *outcome == worst)?;
-        Some(reasons(trace, end, *worst))
+        Some(not_running_reasons(trace, end, *worst))
     });
     // The set iterates in node order, which is sorted by name.
     let mut nodes = NodeSet::default();
     for replacement in ends.iter().filter_map(|(end, pod)| trace.replacement(end, *pod)) {
-        nodes.add(&replacement.nodes);
+        nodes.union_with(&replacement.nodes);
     }
     let placement = &trace.model.placement;
-    preflight::Replacement {
+    preflight::ReplacementInfo {
         outcome: worst,
         certainty: if always { Certainty::Certain } else { Certainty::Possible },
         nodes: names.as_mut().map_or_else(Shared::default, |names| {
             let all = || nodes.iter().map(|node| placement.node(node).name().to_owned()).collect();
-            names.entry(nodes.clone()).or_insert_with(|| Shared::alone(all())).clone()
+            names.entry(nodes.clone()).or_insert_with(|| Shared::unpooled(all())).clone()
         }),
         reasons: reasons.unwrap_or_default(),
     }
@@ -221,12 +231,12 @@ fn why_unknown(trace: &Trace<'_>, index: CandidateId) -> Option<String> {
     let candidate = &trace.model.candidates[index];
     let controller = candidate.controller.map(|controller| &trace.model.controllers[controller]);
     match (&candidate.owner, controller) {
-        (Owner::Custom(_), Some(controller)) if controller.unknown => {
-            Some(controller.why_none.clone().unwrap_or_default())
+        (Owner::Custom(_), Some(controller)) if controller.replacement_unknown => {
+            Some(controller.why_not_replaced.clone().unwrap_or_default())
         }
         (Owner::Bare, _)
             if !candidate.pod.metadata.owner_references.is_empty()
-                && worst_action(trace, index).goes() =>
+                && worst_action(trace, index).removes_pod() =>
         {
             Some("it has an owner that is not its controller, and may recreate it".to_owned())
         }
@@ -236,45 +246,51 @@ fn why_unknown(trace: &Trace<'_>, index: CandidateId) -> Option<String> {
 
 /// Returns the pod's possible replacements in this final state. These include the replacements of
 /// preempted siblings, because identical pods cannot be told apart.
-fn replacing(
+fn possible_replacements(
     trace: &Trace<'_>,
     end: &FinalState<'_>,
     index: CandidateId,
 ) -> Vec<(ReplacementId, ReplacementOutcome)> {
     let model = &trace.model;
     let Some(controller) = model.candidates[index].controller else { return Vec::new() };
-    let preempted = |there: &Candidate<'_>| there.victim && there.controller == Some(controller);
+    let preempted = |there: &Candidate<'_>| there.is_victim && there.controller == Some(controller);
     let stands_for = |other: CandidateId| other == index || preempted(&model.candidates[other]);
     let replacements = end.replacements_of(model.controllers[controller].workload);
     replacements
         .filter(|(_, replacement)| replacement.replaces.is_some_and(stands_for))
-        .map(|(id, replacement)| (id, outcome(trace, replacement)))
+        .map(|(id, replacement)| (id, replacement_outcome(trace, replacement)))
         .collect()
 }
 
-fn worst_of(replacing: &[(ReplacementId, ReplacementOutcome)]) -> ReplacementOutcome {
+fn worst_outcome(replacing: &[(ReplacementId, ReplacementOutcome)]) -> ReplacementOutcome {
     replacing.iter().map(|(_, outcome)| *outcome).max().unwrap_or(ReplacementOutcome::None)
 }
 
 /// Returns the reasons why a replacement is not running in this final state.
-fn reasons(trace: &Trace<'_>, end: &State<'_>, id: ReplacementId) -> Vec<NodeReason> {
+fn not_running_reasons(
+    trace: &Trace<'_>,
+    end: &RunState<'_>,
+    id: ReplacementId,
+) -> Vec<NodeReason> {
     let replacement = &end.replacements[id];
     match replacement.progress {
-        Progress::Pending | Progress::Nominated { .. } => unschedulable::reasons(trace, end, id),
-        Progress::NotCreated => replacements::not_created_reasons(
+        ReplacementStage::Pending | ReplacementStage::Nominated { .. } => {
+            unschedulable::pending_reasons(trace, end, id)
+        }
+        ReplacementStage::NotCreated => replacements::not_created_reasons(
             trace,
             trace.model.controllers[replacement.controller].workload,
         )
         .into_iter()
         .map(|reason| NodeReason { reason, count: 0, nodes: Vec::new() })
         .collect(),
-        Progress::Placed { crashes: true, node } => {
+        ReplacementStage::Placed { crashes: true, node } => {
             let nodes: Vec<String> = replacement
                 .nodes
                 .iter()
                 .map(|node| end.placement.node(node).name().to_owned())
                 .collect();
-            let obstacle = trace.model.controllers[replacement.controller].obstacle(node);
+            let obstacle = trace.model.controllers[replacement.controller].obstacle_on(node);
             vec![NodeReason {
                 reason: obstacle.map_or_else(
                     || "a host port that it binds is taken".to_owned(),
@@ -290,7 +306,7 @@ fn reasons(trace: &Trace<'_>, end: &State<'_>, id: ReplacementId) -> Vec<NodeRea
 
 /// Merges the rows from all assumptions about unknown data. A replacement becomes unknown if they
 /// disagree on its outcome.
-pub(super) fn merged_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
+pub(super) fn merge_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
     let rows = ways.pop().unwrap_or_default();
     rows.into_iter()
         .enumerate()
@@ -300,7 +316,7 @@ pub(super) fn merged_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
                     row.certainty = Certainty::Possible;
                 }
                 if other.replacement.outcome != row.replacement.outcome {
-                    row.replacement = preflight::Replacement {
+                    row.replacement = preflight::ReplacementInfo {
                         outcome: ReplacementOutcome::Unknown,
                         certainty: Certainty::Possible,
                         nodes: other

@@ -1,36 +1,36 @@
 //! Simulates consecutive drains, each on the cluster that the previous one leaves.
 //!
-//! `--one-by-one`, `drain-plan` and `--by` all step through nodes with a [`Sequence`], and collect
-//! the results in a [`Tally`].
+//! `--one-by-one`, `drain-plan` and `--by` all step through nodes with a [`DrainSequence`], and collect
+//! the results in a [`FindingCollector`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
-use crate::checks::assessed;
+use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::preflight::DrainPreflight;
-use crate::document::provided::Provided;
-use crate::gpustack::install::Found;
-use crate::simulation::before::Before;
-use crate::simulation::successor::Changes;
+use crate::gpustack::install::Installations;
+use crate::simulation::baseline::Baseline;
+use crate::simulation::successor::SnapshotChanges;
 
-use super::preflight::{self, Request, Wanted};
+use super::preflight::{self, DrainRequest, EvaluationOptions};
 
 /// The possible states of a cluster after the drains so far.
-pub struct Sequence<'a> {
+pub struct DrainSequence<'a> {
     arena: &'a Arena<Snapshot>,
     /// The most likely state.
-    first: Before<'a>,
-    others: Vec<Before<'a>>,
+    most_likely: Baseline<'a>,
+    others: Vec<Baseline<'a>>,
 }
 
 /// The ways in which a drain may leave the cluster, each with the index of its starting state.
 /// Empty if the drain does not finish.
 #[derive(Debug, Default)]
-pub struct Successors(Vec<(usize, Changes)>);
+pub struct Successors(Vec<(usize, SnapshotChanges)>);
 
 impl Successors {
     pub fn is_empty(&self) -> bool {
@@ -38,35 +38,39 @@ impl Successors {
     }
 }
 
-impl<'a> Sequence<'a> {
+impl<'a> DrainSequence<'a> {
     /// Starts a sequence. Later states are allocated in `arena`.
-    pub fn new(start: Before<'a>, arena: &'a Arena<Snapshot>) -> Self {
-        Self { arena, first: start, others: Vec::new() }
+    pub fn new(start: Baseline<'a>, arena: &'a Arena<Snapshot>) -> Self {
+        Self { arena, most_likely: start, others: Vec::new() }
     }
 
     /// Returns the most likely current state.
-    pub fn current(&self) -> &Before<'a> {
-        &self.first
+    pub fn current_state(&self) -> &Baseline<'a> {
+        &self.most_likely
     }
 
     /// Simulates a drain in every current state. Returns the result for the most likely state, the
     /// results for the others, and up to `wanted.futures` successors.
-    pub fn drain(
+    pub fn simulate_drain(
         &self,
-        found: &Found<'_>,
-        request: &Request,
-        wanted: Wanted,
+        found: &Installations<'_>,
+        request: &DrainRequest,
+        wanted: EvaluationOptions,
     ) -> (DrainPreflight, Vec<DrainPreflight>, Successors) {
-        let (document, changes) = preflight::judge(&self.first, found, request, wanted);
-        let (others, more): (Vec<_>, Vec<_>) =
-            self.others.iter().map(|state| preflight::judge(state, found, request, wanted)).unzip();
+        let (document, changes) =
+            preflight::evaluate_drain(&self.most_likely, found, request, wanted);
+        let (others, more): (Vec<_>, Vec<_>) = self
+            .others
+            .iter()
+            .map(|state| preflight::evaluate_drain(state, found, request, wanted))
+            .unzip();
         let lists = std::iter::once(changes).chain(more).enumerate();
         let mut ranked = Vec::from_iter(lists.flat_map(|(state, list)| {
             list.into_iter().enumerate().map(move |(rank, changes)| (rank, state, changes))
         }));
         // Take the likeliest successor of every state before the second of any.
         ranked.sort_by_key(|(rank, state, _)| (*rank, *state));
-        let kept = ranked.into_iter().take(wanted.futures);
+        let kept = ranked.into_iter().take(wanted.max_successors);
         (document, others, Successors(kept.map(|(_, state, changes)| (state, changes)).collect()))
     }
 
@@ -77,26 +81,26 @@ impl<'a> Sequence<'a> {
         }
         let (origin, changes) = successors.remove(0);
         let arena = self.arena;
-        let mut states = vec![self.first];
+        let mut states = vec![self.most_likely];
         states.extend(self.others);
         let others = successors.into_iter();
-        let others = others.map(|(origin, it)| it.make(states[origin].clone(), arena)).collect();
+        let others = others.map(|(origin, it)| it.apply(states[origin].clone(), arena)).collect();
         // The indexes of a large cluster are expensive to copy, so the last user takes them over.
-        Self { arena, first: changes.make(states.swap_remove(origin), arena), others }
+        Self { arena, most_likely: changes.apply(states.swap_remove(origin), arena), others }
     }
 }
 
 /// The findings and unknowns of several drains.
 #[derive(Debug, Default)]
-pub struct Tally {
+pub struct FindingCollector {
     findings: Vec<Finding>,
     /// Position of each finding in `findings`.
     positions: BTreeMap<(Code, ObjectRef), usize>,
     not_assessed: BTreeSet<NotAssessed>,
-    provided: Vec<Provided>,
+    conditional_results: Vec<ConditionalResult>,
 }
 
-impl Tally {
+impl FindingCollector {
     /// Adds findings. Of two with the same code and object, the more severe one is kept.
     pub fn add_findings(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
@@ -113,12 +117,13 @@ impl Tally {
     /// Adds what a drain could not assess.
     pub fn add_unknowns(&mut self, document: &DrainPreflight) {
         self.not_assessed.extend(document.not_assessed.iter().cloned());
-        self.provided.extend(document.header.provided.clone());
+        self.conditional_results.extend(document.header.provided.clone());
     }
 
     /// Returns the conditions of all drains, if they are what makes the verdict `unknown`.
-    pub fn provided(&self, verdict: Verdict) -> Option<Provided> {
-        Provided::all(self.provided.iter()).filter(|_| verdict == Verdict::Unknown)
+    pub fn conditional_result(&self, verdict: Verdict) -> Option<ConditionalResult> {
+        ConditionalResult::combine(self.conditional_results.iter())
+            .filter(|_| verdict == Verdict::Unknown)
     }
 
     /// Returns what was not assessed, sorted.
@@ -130,7 +135,7 @@ impl Tally {
     pub fn take_findings(&mut self) -> Vec<Finding> {
         self.positions.clear();
         let mut findings = std::mem::take(&mut self.findings);
-        assessed::sort(&mut findings);
+        results::sort_findings(&mut findings);
         findings
     }
 }

@@ -3,23 +3,30 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use crate::checks::listed;
+use crate::checks::join_names;
 use crate::document::preflight::NodeReason;
-use crate::kubernetes::scheduling::{self, Decision, Refusal};
+use crate::kubernetes::scheduling::{self, Decision, Rejection};
 use crate::simulation::ids::ReplacementId;
-use crate::simulation::state::{Progress, Retry, State};
+use crate::simulation::state::{ReplacementStage, RetryState, RunState};
 use crate::simulation::trace::{FinalState, Trace};
 
 /// Returns the scheduler filters' rejections of a Pending replacement. The list is empty if
 /// something other than the filters keeps it Pending.
-pub fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<Refusal> {
+pub fn filter_rejections(
+    trace: &Trace<'_>,
+    end: &RunState<'_>,
+    index: ReplacementId,
+) -> Vec<Rejection> {
     let replacement = &end.replacements[index];
-    let Some(incoming) = end.incoming(&trace.model, index) else {
+    let Some(incoming) = end.as_incoming(&trace.model, index) else {
         return Vec::new();
     };
-    if replacement.progress != Progress::Pending
-        || replacement.retry == Retry::Waits
-        || !end.admits(&trace.model, &trace.model.controllers[replacement.controller].start.binding)
+    if replacement.progress != ReplacementStage::Pending
+        || replacement.retry == RetryState::Periodic
+        || !end.admits(
+            &trace.model,
+            &trace.model.controllers[replacement.controller].start_requests.binding,
+        )
     {
         return Vec::new();
     }
@@ -38,7 +45,7 @@ pub fn refusals(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec
 pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
 
 impl ReasonsAfterUncordon {
-    pub fn of<'a>(
+    pub fn get_or_compute<'a>(
         &self,
         trace: &Trace<'a>,
         end: &FinalState<'a>,
@@ -47,37 +54,42 @@ impl ReasonsAfterUncordon {
         let address = std::ptr::from_ref(end).addr();
         let mut known = self.0.borrow_mut();
         if !known.contains_key(&(address, id)) {
-            let settled = trace.uncordoned(end);
+            let settled = trace.first_after_uncordon(end);
             let pending =
-                end.replacements.ids().filter(|id| end.replacements[*id].progress.waits());
-            known.extend(pending.map(|id| ((address, id), reasons(trace, &settled, id))));
+                end.replacements.ids().filter(|id| end.replacements[*id].progress.is_waiting());
+            known.extend(pending.map(|id| ((address, id), pending_reasons(trace, &settled, id))));
         }
         known.get(&(address, id)).cloned().unwrap_or_default()
     }
 }
 
 /// Returns the reasons why a replacement is Pending in this final state, most common first.
-pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<NodeReason> {
-    let Some(incoming) = end.incoming(&trace.model, index) else {
+pub fn pending_reasons(
+    trace: &Trace<'_>,
+    end: &RunState<'_>,
+    index: ReplacementId,
+) -> Vec<NodeReason> {
+    let Some(incoming) = end.as_incoming(&trace.model, index) else {
         return Vec::new();
     };
-    let binding = &trace.model.controllers[end.replacements[index].controller].start.binding;
+    let binding =
+        &trace.model.controllers[end.replacements[index].controller].start_requests.binding;
     if !end.admits(&trace.model, binding) {
         let down: Vec<String> = end
-            .unanswered(&trace.model, binding)
+            .unavailable_webhooks(&trace.model, binding)
             .map(|hook| hook.configured.webhook.name.clone())
             .collect();
         let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
         return vec![NodeReason {
             reason: format!(
                 "webhook {} rejects its binding while it has no ready endpoint",
-                listed(&down)
+                join_names(&down)
             ),
             count: nodes.len(),
             nodes,
         }];
     }
-    if end.replacements[index].retry == Retry::Waits {
+    if end.replacements[index].retry == RetryState::Periodic {
         let nodes: Vec<String> = end.placement.nodes().map(|node| node.name().to_owned()).collect();
         return vec![NodeReason {
             reason: "its affinity matched only Terminating pods, and the scheduler retries \
@@ -87,7 +99,7 @@ pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<
             nodes,
         }];
     }
-    if let Progress::Nominated { node } = end.replacements[index].progress {
+    if let ReplacementStage::Nominated { node } = end.replacements[index].progress {
         return vec![NodeReason {
             reason: "the pods that it preempts do not end".to_owned(),
             count: 1,
@@ -99,7 +111,7 @@ pub fn reasons(trace: &Trace<'_>, end: &State<'_>, index: ReplacementId) -> Vec<
         .filter_map(|(decision, nodes)| {
             let reason = match decision {
                 Decision::Fits => return None,
-                Decision::Refused(refusal) => refusal.words,
+                Decision::Refused(refusal) => refusal.message,
                 Decision::Unknown(why) => format!("not known: {why}"),
             };
             Some(NodeReason {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::{finding, listed, object};
+use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -12,18 +12,20 @@ use crate::kubernetes::host_paths;
 use crate::kubernetes::scheduling::{self, Occupant};
 use crate::simulation::ids::{CandidateId, WorkloadId};
 use crate::simulation::model::{Candidate, Workload};
-use crate::simulation::state::Progress;
-use crate::simulation::trace::Outcomes;
+use crate::simulation::state::ReplacementStage;
+use crate::simulation::trace::Frequency;
 
-use super::{Check, Context};
+use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[Check] = &[detaching, left_behind, directories];
+pub(super) const CHECKS: &[DrainCheck] =
+    &[check_volume_detach, check_host_path_claims, check_host_path_volumes];
 
 /// Labels that give a volume's zone.
-const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+const ZONE_LABELS: [&str; 2] =
+    ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 
 /// Describes the pod's PVCs and their bound volumes, as evidence.
-pub fn facts(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
+pub fn volume_evidence(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
     let sources =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
     sources
@@ -34,14 +36,14 @@ pub fn facts(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
                 "claim {} is bound to volume {}{}",
                 source.claim_name,
                 volume.metadata.name,
-                place(volume)
+                describe_topology(volume)
             ))
         })
         .collect()
 }
 
 /// Describes where a volume can be used, according to its labels and node affinity.
-fn place(volume: &PersistentVolume) -> String {
+fn describe_topology(volume: &PersistentVolume) -> String {
     let terms = volume
         .spec
         .node_affinity
@@ -49,8 +51,8 @@ fn place(volume: &PersistentVolume) -> String {
         .iter()
         .flat_map(|required| &required.node_selector_terms);
     let required = terms.flat_map(|term| term.match_expressions.iter().chain(&term.match_fields));
-    let labels = ZONES.iter().filter_map(|label| {
-        Some(((*label).to_owned(), volume.metadata.labels.text(label)?.to_owned()))
+    let labels = ZONE_LABELS.iter().filter_map(|label| {
+        Some(((*label).to_owned(), volume.metadata.labels.get_str(label)?.to_owned()))
     });
     let places: Vec<String> = required
         .map(|requirement| (requirement.key.clone(), requirement.values.join(" or ")))
@@ -59,12 +61,12 @@ fn place(volume: &PersistentVolume) -> String {
         .collect();
     match places.is_empty() {
         true => String::new(),
-        false => format!(", which only some nodes reach: {}", listed(&places)),
+        false => format!(", which only some nodes reach: {}", join_names(&places)),
     }
 }
 
 /// Returns the remedy for a volume that keeps a replacement Pending.
-pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Remedy {
+pub fn volume_remedy(context: &CheckContext<'_>, entry: &Workload<'_>, uncordon: bool) -> Remedy {
     let model = &context.trace.model;
     let namespace = &entry.key.namespace;
     if uncordon {
@@ -72,11 +74,13 @@ pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Re
         return Remedy::new(
             "uncordon the node as soon as you can, as the pod runs only where its volume is",
         )
-        .instead("move its volume, or add a node that can use it".to_owned())
-        .command(context.kubectl.line(["uncordon".to_owned()].into_iter().chain(nodes)))
-        .later();
+        .with_alternative("move its volume, or add a node that can use it".to_owned())
+        .with_command(
+            context.kubectl.command_line(["uncordon".to_owned()].into_iter().chain(nodes)),
+        )
+        .after_drain();
     }
-    if let Some((claim, other)) = for_one_pod(context, entry) {
+    if let Some((claim, other)) = read_write_once_pod_conflict(context, entry) {
         let name = &entry.key.name;
         return Remedy::new(format!(
             "give {name} a claim of its own, or stop {other}. Both use claim {claim}, which is \
@@ -84,20 +88,28 @@ pub fn remedy(context: &Context<'_>, entry: &Workload<'_>, uncordon: bool) -> Re
         ));
     }
     Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
-        .command(context.kubectl.line(["describe", "persistentvolumeclaims", "-n", namespace]))
+        .with_command(context.kubectl.command_line([
+            "describe",
+            "persistentvolumeclaims",
+            "-n",
+            namespace,
+        ]))
 }
 
 /// Returns the names of a `ReadWriteOncePod` PVC of the workload and of another pod that uses it.
-fn for_one_pod<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<(&'a str, &'a str)> {
+fn read_write_once_pod_conflict<'a>(
+    context: &CheckContext<'a>,
+    entry: &Workload<'_>,
+) -> Option<(&'a str, &'a str)> {
     let (snapshot, model) = (context.snapshot, &context.trace.model);
     let members: Vec<&Pod> = entry.members.iter().map(|id| model.candidates[*id].pod).collect();
-    members.iter().flat_map(|pod| claims(pod)).find_map(|name| {
+    members.iter().flat_map(|pod| claim_names(pod)).find_map(|name| {
         let claim = snapshot.claims.find(&entry.key.namespace, name)?;
         let alone = claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod");
-        let mut others = snapshot.pods.seen_in(&entry.key.namespace).filter(|other| {
+        let mut others = snapshot.pods.loaded_in_namespace(&entry.key.namespace).filter(|other| {
             !members.iter().any(|pod| pod.key() == other.key())
-                && !other.finished()
-                && claims(other).any(|other| other == name)
+                && !other.is_finished()
+                && claim_names(other).any(|other| other == name)
         });
         let other = others.next().filter(|_| alone)?;
         Some((claim.metadata.name.as_str(), other.metadata.name.as_str()))
@@ -105,17 +117,20 @@ fn for_one_pod<'a>(context: &Context<'a>, entry: &Workload<'_>) -> Option<(&'a s
 }
 
 /// Reports volumes that must detach from the drained node before a replacement can start elsewhere.
-fn detaching(context: &Context<'_>) -> Vec<Finding> {
+fn check_volume_detach(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         let pod = candidate.pod;
-        let elsewhere = moves(context, index);
-        if !trace.model.removed(candidate) || pod.finished() || elsewhere == Outcomes::Never {
+        let elsewhere = move_frequency(context, index);
+        if !trace.model.is_removal_requested(candidate)
+            || pod.is_finished()
+            || elsewhere == Frequency::Never
+        {
             continue;
         }
-        for name in claims(pod) {
-            if let Some(item) = detached(context, candidate, name, elsewhere) {
+        for name in claim_names(pod) {
+            if let Some(item) = detach_finding(context, candidate, name, elsewhere) {
                 found.entry((pod.metadata.namespace.as_str(), name)).or_insert(item);
             }
         }
@@ -124,30 +139,30 @@ fn detaching(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Returns the names of the pod's PVCs.
-fn claims(pod: &Pod) -> impl Iterator<Item = &str> {
+fn claim_names(pod: &Pod) -> impl Iterator<Item = &str> {
     let sources =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
     sources.map(|source| source.claim_name.as_str())
 }
 
 /// Builds the finding for a PVC whose single-node volume is, or may be, attached to the pod's node.
-fn detached(
-    context: &Context<'_>,
+fn detach_finding(
+    context: &CheckContext<'_>,
     candidate: &Candidate<'_>,
     name: &str,
-    elsewhere: Outcomes,
+    elsewhere: Frequency,
 ) -> Option<Finding> {
     let (snapshot, pod) = (context.snapshot, candidate.pod);
     let namespace = pod.metadata.namespace.as_str();
     let node = context.trace.model.node_of(candidate);
     let claim = snapshot.claims.find(namespace, name)?;
-    let single = scheduling::single_node(snapshot, claim)?;
+    let single = scheduling::single_attach_volume(snapshot, claim)?;
     let volume = &single.volume.metadata.name;
     let bound = format!(
         "claim {name} ({}) is bound to volume {volume} of driver {}{}",
         claim.spec.access_modes.join(", "),
         single.driver,
-        place(single.volume)
+        describe_topology(single.volume)
     );
     let (known, attached) = match snapshot.volume_attachments.all() {
         Ok(attachments) => {
@@ -161,47 +176,47 @@ fn detached(
         }
         Err(missing) => (false, format!("whether it is attached was not read: {missing}")),
     };
-    let sharing = sharing(snapshot, pod, node, name);
+    let sharing = pods_sharing_claim(snapshot, pod, node, name);
     let until = match sharing.is_empty() {
         true => String::new(),
-        false => format!(" and until {} has left {node}", listed(&sharing)),
+        false => format!(" and until {} has left {node}", join_names(&sharing)),
     };
     Some(
-        finding(
+        new_finding(
             Code::VolumeDetachWait,
             Severity::Info,
-            match known && elsewhere == Outcomes::Always {
+            match known && elsewhere == Frequency::Always {
                 true => Certainty::Certain,
                 false => Certainty::Possible,
             },
-            object("PersistentVolumeClaim", namespace, name),
+            object_ref("PersistentVolumeClaim", namespace, name),
             format!(
                 "volume {volume} has to be detached from {node} before the replacement of \
                         {} can start on another node",
                 pod.metadata.name
             ),
         )
-        .on(node)
-        .shown_by(vec![bound, attached])
-        .so(format!(
+        .on_node(node)
+        .with_evidence(vec![bound, attached])
+        .with_consequence(format!(
             "the replacement stays in ContainerCreating until {node} unmounts it (up to 6 \
                 minutes){until}"
         ))
-        .fix(
+        .with_remedy(
             Remedy::new("wait until it is Ready before you drain the next node")
-                .command(context.kubectl.line(["get", "volumeattachments"])),
+                .with_command(context.kubectl.command_line(["get", "volumeattachments"])),
         ),
     )
 }
 
 /// Returns the names of the other pods on `node` that use the PVC.
-fn sharing(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<String> {
-    let others = snapshot.pods.seen().iter().filter(|other| {
+fn pods_sharing_claim(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<String> {
+    let others = snapshot.pods.loaded().iter().filter(|other| {
         !std::ptr::eq(*other, pod)
             && other.metadata.namespace == pod.metadata.namespace
             && other.node() == Some(node)
-            && !other.finished()
-            && claims(other).any(|other| other == claim)
+            && !other.is_finished()
+            && claim_names(other).any(|other| other == claim)
     });
     others.map(|other| other.metadata.name.clone()).collect()
 }
@@ -209,13 +224,16 @@ fn sharing(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -> Vec<Strin
 /// Reports PVCs backed by a hostPath volume, whose data stays behind when the pod moves.
 ///
 /// The directory might be on a shared file system, but no API object says so.
-fn left_behind(context: &Context<'_>) -> Vec<Finding> {
+fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
     let (snapshot, trace) = (context.snapshot, context.trace);
     let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         let pod = candidate.pod;
-        let mut claims = claims(pod).peekable();
-        if claims.peek().is_none() || pod.finished() || moves(context, index) == Outcomes::Never {
+        let mut claims = claim_names(pod).peekable();
+        if claims.peek().is_none()
+            || pod.is_finished()
+            || move_frequency(context, index) == Frequency::Never
+        {
             continue;
         }
         let namespace = pod.metadata.namespace.as_str();
@@ -226,29 +244,29 @@ fn left_behind(context: &Context<'_>) -> Vec<Finding> {
             let Some(volume) = volume.filter(|volume| volume.spec.host_path.is_some()) else {
                 continue;
             };
-            let item = finding(
+            let item = new_finding(
                 Code::LocalData,
                 Severity::AtRisk,
                 Certainty::Possible,
-                object("PersistentVolumeClaim", namespace, name),
+                object_ref("PersistentVolumeClaim", namespace, name),
                 format!(
                     "the replacement of {} may start without the data of claim {}, which stays on \
                         {node}",
                     pod.metadata.name, name
                 ),
             )
-            .on(node)
-            .shown_by(vec![format!(
+            .on_node(node)
+            .with_evidence(vec![format!(
                 "volume {} is a hostPath, and nothing keeps its pods on {node}",
                 volume.metadata.name
             )])
-            .so("it uses the directory of its new node, which is usually empty")
-            .fix(
+            .with_consequence("it uses the directory of its new node, which is usually empty")
+            .with_remedy(
                 Remedy::new(
                     "drain if all nodes share that directory. Otherwise move the data to a \
                         network volume first",
                 )
-                .command(context.kubectl.line([
+                .with_command(context.kubectl.command_line([
                     "get",
                     "persistentvolume",
                     &volume.metadata.name,
@@ -263,7 +281,7 @@ fn left_behind(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Reports workloads that keep data directly in a hostPath volume, with one finding per workload.
-fn directories(context: &Context<'_>) -> Vec<Finding> {
+fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
     for (index, candidate) in model.candidates.with_ids() {
@@ -272,23 +290,23 @@ fn directories(context: &Context<'_>) -> Vec<Finding> {
         else {
             continue;
         };
-        if moves(context, index) == Outcomes::Never {
+        if move_frequency(context, index) == Frequency::Never {
             continue;
         }
         let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
         // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
         let severity = if key.kind == "StatefulSet" { Severity::AtRisk } else { Severity::Info };
-        let item = finding(
+        let item = new_finding(
             Code::LocalData,
             severity,
             Certainty::Possible,
-            object(&key.kind, &key.namespace, &key.name),
+            object_ref(&key.kind, &key.namespace, &key.name),
             format!("the replacement of {} may start without its data in {path} of {node}", pod.metadata.name),
         )
-        .on(node)
-        .fact(format!("{path} is a hostPath, and the pod has no claim"))
-        .so("it uses the directory of its new node, which is usually empty")
-        .fix(Remedy::new(
+        .on_node(node)
+        .with_fact(format!("{path} is a hostPath, and the pod has no claim"))
+        .with_consequence("it uses the directory of its new node, which is usually empty")
+        .with_remedy(Remedy::new(
             "drain if all nodes share that directory, or if its data is replicated. Otherwise move the data \
                 to a volume first",
         ));
@@ -298,12 +316,12 @@ fn directories(context: &Context<'_>) -> Vec<Finding> {
 }
 
 /// Returns how often the pod's replacement is scheduled on another node.
-fn moves(context: &Context<'_>, index: CandidateId) -> Outcomes {
+fn move_frequency(context: &CheckContext<'_>, index: CandidateId) -> Frequency {
     let trace = context.trace;
     let from = trace.model.candidates[index].node;
-    trace.outcomes(|end| {
+    trace.frequency(|end| {
         trace.replacement(end, index).is_some_and(
-            |replacement| matches!(replacement.progress, Progress::Placed { node, .. } if node != from),
+            |replacement| matches!(replacement.progress, ReplacementStage::Placed { node, .. } if node != from),
         )
     })
 }

@@ -5,32 +5,32 @@
 //! label, and the scheduler also enforces the rule against incoming pods.
 
 use crate::cluster::objects::{DaemonSet, StringMap};
-use crate::document::drained_by::THE_NODE;
+use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Remedy;
-use crate::gpustack::components::COMPONENT;
+use crate::gpustack::components::COMPONENT_LABEL;
 use crate::gpustack::models;
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;
 
-use super::Context;
-use super::issue::Applies;
+use super::CheckContext;
+use super::issue::WorkloadIssue;
 
 /// Updates a Pending replacement's message, evidence and remedy if GPUStack's workers repel it.
-pub(super) fn explain(
-    context: &Context<'_>,
+pub(super) fn explain_worker_anti_affinity(
+    context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    applies: &mut Applies,
+    applies: &mut WorkloadIssue,
 ) {
     let model = &context.trace.model;
     let mut controllers = model.controllers.iter().filter(|found| found.workload == index);
     let labelled = controllers.any(|controller| {
         controller
             .template
-            .is_some_and(|template| template.labels.text(COMPONENT) == Some("worker"))
+            .is_some_and(|template| template.labels.get_str(COMPONENT_LABEL) == Some("worker"))
     });
-    let selects_worker = |terms: &StringMap| terms.text(COMPONENT) == Some("worker");
-    let mut workers = context.snapshot.pods.seen().iter().filter(|pod| models::is_worker(pod));
+    let selects_worker = |terms: &StringMap| terms.get_str(COMPONENT_LABEL) == Some("worker");
+    let mut workers = context.snapshot.pods.loaded().iter().filter(|pod| models::is_worker(pod));
     let repelling = workers.any(|pod| {
         let terms = &pod.spec.affinity.pod_anti_affinity;
         terms
@@ -44,59 +44,68 @@ pub(super) fn explain(
     }
     let name = &entry.key.name;
     let taken = (0..model.nodes.len()).map(|turn| model.node_name(turn)).find(|node| {
-        let sets = context.snapshot.daemon_sets.seen().iter();
-        sets.filter(|set| is_workers(set)).any(|set| fits(context, set, node))
+        let sets = context.snapshot.daemon_sets.loaded().iter();
+        sets.filter(|set| is_worker_daemon_set(set)).any(|set| selects_node(context, set, node))
     });
     let until = match taken {
         Some(node) => {
             format!(
                 "{}: GPUStack's worker takes {node} before it",
-                context.by.even_when_back(THE_NODE)
+                context.drained_by.describe_lasting_wait(NODE_PLACEHOLDER)
             )
         }
         None => {
             format!(
                 "{}, as GPUStack's workers keep it off their nodes",
-                context.by.until_back(THE_NODE)
+                context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
             )
         }
     };
     applies.message = format!("a replacement of {name} stays Pending {until}");
     applies.evidence.push(format!(
-        "GPUStack's workers keep pods with the label {COMPONENT}: worker off their nodes, in every \
+        "GPUStack's workers keep pods with the label {COMPONENT_LABEL}: worker off their nodes, in every \
             namespace"
     ));
     let deployment = context.snapshot.deployments.find(&entry.key.namespace, name);
     let free = deployment.is_some_and(|deployment| {
         entry.key.kind == "Deployment"
-            && !deployment.spec.selector.match_labels.contains_key(COMPONENT)
+            && !deployment.spec.selector.match_labels.contains_key(COMPONENT_LABEL)
     });
     let change = format!(
-        r#"{{"spec":{{"template":{{"metadata":{{"labels":{{"{COMPONENT}":"{name}"}}}}}}}}}}"#
+        r#"{{"spec":{{"template":{{"metadata":{{"labels":{{"{COMPONENT_LABEL}":"{name}"}}}}}}}}}}"#
     );
     applies.remedy = Remedy::new(format!(
         "give the pods of {name} another value of that label. Or keep GPUStack's workers \
             off a node with worker.nodeSelector{}",
         if free { ":" } else { ". The label is in its selector, so recreate it" }
     ))
-    .command(free.then(|| {
+    .with_command(free.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
-        context.kubectl.line(["patch", kind, name, "-n", namespace, "--type=merge", "-p", &change])
+        context.kubectl.command_line([
+            "patch",
+            kind,
+            name,
+            "-n",
+            namespace,
+            "--type=merge",
+            "-p",
+            &change,
+        ])
     }));
 }
 
-fn is_workers(set: &DaemonSet) -> bool {
+fn is_worker_daemon_set(set: &DaemonSet) -> bool {
     let template = &set.spec.template;
     template.metadata.labels.contains_key("gpustack.io/runtime")
         || template.spec.containers.iter().any(|container| container.name == "gpustack-worker")
 }
 
 /// Returns whether the DaemonSet's `nodeSelector` matches the node.
-fn fits(context: &Context<'_>, set: &DaemonSet, node: &str) -> bool {
+fn selects_node(context: &CheckContext<'_>, set: &DaemonSet, node: &str) -> bool {
     let wanted = &set.spec.template.spec.node_selector;
     context.snapshot.nodes.find("", node).is_some_and(|node| {
         wanted
             .iter()
-            .all(|(key, value)| node.metadata.labels.text(key.as_str()) == Some(value.as_str()))
+            .all(|(key, value)| node.metadata.labels.get_str(key.as_str()) == Some(value.as_str()))
     })
 }

@@ -1,31 +1,31 @@
 //! Suggests what to change before a failure. The command simulates each suggested command, and falls
 //! back to the words alone if it does not help.
 
-use crate::catalog::operators::writes_back;
-use crate::checks::{at_least, autoscaler};
-use crate::document::action::{Action, Command};
+use crate::catalog::operators::replicas_reverted_by;
+use crate::checks::{find_autoscaler, raise_min_replicas_remedy};
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
-use crate::gpustack::serving::{self, Part};
+use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::extra_pod::{self, Method, can_add_pod};
+use crate::simulation::extra_pod::{self, ExtraPodMethod, can_add_pod};
 
-use super::Context;
-use super::unreplaced::MODEL;
+use super::FailureContext;
+use super::unreplaced::MODEL_KIND;
 
 /// Returns the best remedy for a workload's loss, and the alternatives in the order to try them.
 pub(super) fn remedies(
-    context: &Context<'_>,
+    context: &FailureContext<'_>,
     key: &WorkloadKey,
     row: &WorkloadRecovery,
 ) -> (Remedy, Vec<Remedy>) {
-    let in_words = Remedy::new(in_words(row));
+    let in_words = Remedy::new(describe_fix(row));
     let command = match row.cause {
         // The rollout that a patch of the constraint starts may end with the replicas on one node.
         Cause::Spread => None,
         Cause::ControlPlane | Cause::DaemonSet | Cause::JobFails => None,
-        _ => extra_replica(context, key, row),
+        _ => extra_replica_remedy(context, key, row),
     };
     match command {
         Some(command) => (command, vec![in_words]),
@@ -33,10 +33,10 @@ pub(super) fn remedies(
     }
 }
 
-fn in_words(row: &WorkloadRecovery) -> String {
+fn describe_fix(row: &WorkloadRecovery) -> String {
     let name = &row.name;
     match row.cause {
-        _ if row.kind == MODEL => {
+        _ if row.kind == MODEL_KIND => {
             format!("in GPUStack, run another replica of {name} on another worker")
         }
         Cause::Toleration if row.before > 1 => {
@@ -77,16 +77,16 @@ fn in_words(row: &WorkloadRecovery) -> String {
 }
 
 /// Advises one more replica, if the workload is known to tolerate it.
-fn extra_replica(
-    context: &Context<'_>,
+fn extra_replica_remedy(
+    context: &FailureContext<'_>,
     key: &WorkloadKey,
     row: &WorkloadRecovery,
 ) -> Option<Remedy> {
     let snapshot = context.snapshot;
-    can_add_pod(snapshot, key, Method::Scale).ok()?;
+    can_add_pod(snapshot, key, ExtraPodMethod::Scale).ok()?;
     let replicas = extra_pod::desired_replicas(snapshot, key)?.checked_add(1)?;
-    if let Some(scaler) = autoscaler(snapshot, key) {
-        return Some(at_least(context.kubectl, scaler, replicas));
+    if let Some(scaler) = find_autoscaler(snapshot, key) {
+        return Some(raise_min_replicas_remedy(context.kubectl, scaler, replicas));
     }
     let deployment = snapshot.deployments.find(&key.namespace, &key.name)?;
     if deployment.metadata.controller().is_some() {
@@ -94,15 +94,17 @@ fn extra_replica(
     }
     let component_key = context.install.and_then(|install| {
         let id = install.component_of(&key.namespace, &key.name)?;
-        values::replicas(install.home()?, id, u32::try_from(replicas).ok()?)
+        values::replicas_advice(install.values_location()?, id, u32::try_from(replicas).ok()?)
     });
-    let part_key = serving::part(snapshot, key).and_then(Part::replicas_key);
-    let text = format!("run {replicas} replicas of {}{}:", row.name, git_reminder(context, key));
-    let scale = Command::new(context.kubectl, Action::Scale { targets: key.into(), replicas });
+    let part_key =
+        serving::identify_component(snapshot, key).and_then(ServingComponent::replicas_key);
+    let text = format!("run {replicas} replicas of {}{}:", row.name, gitops_reminder(context, key));
+    let scale =
+        PlanCommand::new(context.kubectl, PlanAction::Scale { targets: key.into(), replicas });
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
-    Some(Remedy::new(text).command(scale.to_string()).values_key(values_key))
+    Some(Remedy::new(text).with_command(scale.to_string()).with_values_key(values_key))
 }
 
-fn git_reminder(context: &Context<'_>, key: &WorkloadKey) -> String {
-    crate::checks::drain::git_reminder(writes_back(context.snapshot, key))
+fn gitops_reminder(context: &FailureContext<'_>, key: &WorkloadKey) -> String {
+    crate::checks::drain::gitops_reminder(replicas_reverted_by(context.snapshot, key))
 }

@@ -1,37 +1,37 @@
 //! Explains when a workload recovers from a failure, or what it waits for.
 
-use crate::checks::count;
+use crate::checks::saturating_i64;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
 use crate::document::node_failure::RecoveryCause as Cause;
-use crate::document::words::{NAMED, some_in_words};
-use crate::kubernetes::node_lifecycle::Tainting;
-use crate::kubernetes::scheduling::{self, Decision, Refusal};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
+use crate::kubernetes::node_lifecycle::TaintTiming;
+use crate::kubernetes::scheduling::{self, Decision, Rejection};
 use crate::kubernetes::workloads::{Owner, job, replica_set};
 use crate::simulation::api_call::ApiCall;
 use crate::simulation::failure::{Arrival, Delay};
 use crate::simulation::ids::{CandidateId, ControllerId, ReplacementId, WorkloadId};
 use crate::simulation::model::Controller;
-use crate::simulation::state::{Progress, State};
+use crate::simulation::state::{ReplacementStage, RunState};
 
-use super::Context;
+use super::FailureContext;
 
 /// A cause, and the same in words.
-type Explanation = (Cause, String);
+type ExplainedCause = (Cause, String);
 
-fn explain(cause: Cause, why: impl Into<String>) -> Explanation {
+fn explain(cause: Cause, why: impl Into<String>) -> ExplainedCause {
     (cause, why.into())
 }
 
 /// Explains the time of an automatic recovery, given the last replacement that it needs.
-pub(super) fn of_delay(
-    context: &Context<'_>,
+pub(super) fn explain_delay(
+    context: &FailureContext<'_>,
     id: WorkloadId,
     last: Option<&Arrival>,
-) -> Explanation {
+) -> ExplainedCause {
     let (model, failure) = (context.model, context.failure);
     let Some(last) = last else { return explain(Cause::NotReady, "its pod there is not Ready") };
-    let lost = model.workloads[id].members.iter().filter(|it| !model.candidates[**it].victim);
+    let lost = model.workloads[id].members.iter().filter(|it| !model.candidates[**it].is_victim);
     let Some(toleration) = lost.filter_map(|pod| failure.tolerations[*pod]).max() else {
         return explain(Cause::Preempted, "a replacement of higher priority preempts its pod");
     };
@@ -48,7 +48,7 @@ pub(super) fn of_delay(
             let notice = failure.detection.most.saturating_sub(failure.timers.monitor_period);
             let startup = failure.startup[id].filter(|startup| startup.most > 30);
             let startup =
-                startup.map(|it| format!(", {} to start", it.about())).unwrap_or_default();
+                startup.map(|it| format!(", {} to start", it.format_long())).unwrap_or_default();
             explain(
                 Cause::Toleration,
                 format!("{notice} s to notice, {toleration} s tolerated{startup}"),
@@ -58,25 +58,29 @@ pub(super) fn of_delay(
 }
 
 /// Explains why a workload lacks a Ready pod in `state`.
-pub(super) fn of_waiting<'a>(
-    context: &Context<'a>,
-    state: &State<'a>,
+pub(super) fn explain_waiting<'a>(
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
     id: WorkloadId,
-) -> Explanation {
+) -> ExplainedCause {
     if context.failure.stops_control_plane {
         return explain(Cause::ControlPlane, "the control plane is down");
     }
     let model = context.model;
-    let mut found: Vec<Explanation> = Vec::new();
+    let mut found: Vec<ExplainedCause> = Vec::new();
     for pod in model.workloads[id].members.iter().copied() {
         let candidate = &model.candidates[pod];
-        if !replica_set::active(candidate.pod) || candidate.victim && state.fates[pod].stands() {
+        if !replica_set::is_active(candidate.pod)
+            || candidate.is_victim && state.fates[pod].is_in_place()
+        {
             continue;
         }
         match state.replacements.find(|replacement| replacement.replaces == Some(pod)) {
-            Some(new) if state.ready(model, &state.replacements[new]) => {}
-            Some(new) => found.push(of_replacement(context, state, new)),
-            None if state.fates[pod].stands() => found.push(of_undeleted_pod(context, state, pod)),
+            Some(new) if state.is_ready(model, &state.replacements[new]) => {}
+            Some(new) => found.push(explain_replacement(context, state, new)),
+            None if state.fates[pod].is_in_place() => {
+                found.push(of_undeleted_pod(context, state, pod))
+            }
             None => found.extend(
                 model.controller_of(pod).map(|it| of_missing_replacement(it, candidate.pod, state)),
             ),
@@ -87,10 +91,14 @@ pub(super) fn of_waiting<'a>(
     first.unwrap_or_else(|| explain(Cause::NotRunning, "its replacement does not become Ready"))
 }
 
-fn of_undeleted_pod<'a>(context: &Context<'a>, state: &State<'a>, pod: CandidateId) -> Explanation {
+fn of_undeleted_pod<'a>(
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
+    pod: CandidateId,
+) -> ExplainedCause {
     let candidate = &context.model.candidates[pod];
     if let Some(rejected) =
-        of_rejected_request(context, state, &candidate.removal.end, "its deletion")
+        of_rejected_request(context, state, &candidate.removal.termination, "its deletion")
     {
         return rejected;
     }
@@ -100,11 +108,11 @@ fn of_undeleted_pod<'a>(context: &Context<'a>, state: &State<'a>, pod: Candidate
     let node = context.model.node_of(candidate);
     let zone = context.failure.zones.iter().find(|zone| zone.failed.contains(&node));
     match zone.map(|zone| (zone, zone.tainting)) {
-        Some((zone, Tainting::Paused)) => explain(
+        Some((zone, TaintTiming::Paused)) => explain(
             Cause::EvictionsPaused,
             format!("evictions pause with {} of {} nodes down", zone.not_ready, zone.size),
         ),
-        Some((_, Tainting::Never)) => {
+        Some((_, TaintTiming::Never)) => {
             explain(Cause::EvictionsPaused, "the node controller evicts no pod")
         }
         _ => explain(Cause::Webhook, "a webhook without an endpoint rejects the node's taint"),
@@ -114,17 +122,20 @@ fn of_undeleted_pod<'a>(context: &Context<'a>, state: &State<'a>, pod: Candidate
 fn of_missing_replacement(
     controller: &Controller<'_>,
     pod: &Pod,
-    state: &State<'_>,
-) -> Explanation {
+    state: &RunState<'_>,
+) -> ExplainedCause {
     if let Owner::Job(owner) = controller.owner {
-        let lost = controller.members.iter().filter(|pod| !state.fates[**pod].stands()).count();
-        let (judgement, _) = job::judgements(owner, true);
-        if job::fails(owner, judgement, count(lost)) || job::gives_up_index(owner, pod, judgement) {
+        let lost =
+            controller.members.iter().filter(|pod| !state.fates[**pod].is_in_place()).count();
+        let (judgement, _) = job::failure_effects(owner, true);
+        if job::loss_fails_job(owner, judgement, saturating_i64(lost))
+            || job::loss_fails_index(owner, pod, judgement)
+        {
             return explain(Cause::JobFails, "the Job fails");
         }
     }
-    match &controller.why_none {
-        Some(why) if controller.unknown => explain(Cause::Operator, why),
+    match &controller.why_not_replaced {
+        Some(why) if controller.replacement_unknown => explain(Cause::Operator, why),
         Some(why) => explain(Cause::NotRecreated, why),
         None if controller.members.iter().any(|pod| state.fates[*pod].is_terminating()) => {
             explain(Cause::Terminating, "its pod stays Terminating")
@@ -133,14 +144,18 @@ fn of_missing_replacement(
     }
 }
 
-fn of_replacement<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementId) -> Explanation {
+fn explain_replacement<'a>(
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
+    id: ReplacementId,
+) -> ExplainedCause {
     let (model, replacement) = (context.model, &state.replacements[id]);
     let controller = &model.controllers[replacement.controller];
     match replacement.progress {
-        Progress::NotCreated => {
-            let creation = &controller.start.creation;
-            let deadlock = of_deadlock(context, state, replacement.controller);
-            let quota = state.over_quota(model, replacement.controller);
+        ReplacementStage::NotCreated => {
+            let creation = &controller.start_requests.creation;
+            let deadlock = explain_deadlock(context, state, replacement.controller);
+            let quota = state.quota_rejection(model, replacement.controller);
             deadlock
                 .or_else(|| of_rejected_request(context, state, creation, "its replacement"))
                 .or(quota.map(|why| (Cause::Quota, why)))
@@ -148,26 +163,31 @@ fn of_replacement<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementI
                     explain(Cause::Terminating, "a pod with a lower ordinal is not Ready")
                 })
         }
-        Progress::Gated => explain(Cause::Operator, "a scheduling gate holds its replacement"),
-        Progress::Pending | Progress::Nominated { .. } => {
-            of_rejected_request(context, state, &controller.start.binding, "its binding")
+        ReplacementStage::Gated => {
+            explain(Cause::Operator, "a scheduling gate holds its replacement")
+        }
+        ReplacementStage::Pending | ReplacementStage::Nominated { .. } => {
+            of_rejected_request(context, state, &controller.start_requests.binding, "its binding")
                 .unwrap_or_else(|| of_pending_pod(context, state, id))
         }
-        Progress::Placed { node, crashes } => of_scheduled_pod(context, controller, node, crashes),
+        ReplacementStage::Placed { node, crashes } => {
+            of_scheduled_pod(context, controller, node, crashes)
+        }
     }
 }
 
 /// Follows the webhooks that reject a controller's pods, and then those that reject the pods of each
 /// such webhook. If that leads back to a controller, nothing on the way ever starts.
-fn of_deadlock<'a>(
-    context: &Context<'a>,
-    state: &State<'a>,
+fn explain_deadlock<'a>(
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
     start: ControllerId,
-) -> Option<Explanation> {
+) -> Option<ExplainedCause> {
     let model = context.model;
     let (mut path, mut names) = (vec![start], Vec::new());
     loop {
-        let mut down = state.unanswered(model, &model.controllers[*path.last()?].start.creation);
+        let mut down = state
+            .unavailable_webhooks(model, &model.controllers[*path.last()?].start_requests.creation);
         let hook = down.next()?;
         let next = *model.backends[hook.backend?].controllers.first()?;
         names.push(hook.configured.webhook.name.clone());
@@ -178,7 +198,10 @@ fn of_deadlock<'a>(
                 }
                 [name] => format!("it waits for webhook {name}, which rejects its own pods"),
                 cycle => {
-                    format!("webhooks {} reject each other's pods", some_in_words(cycle, NAMED))
+                    format!(
+                        "webhooks {} reject each other's pods",
+                        abbreviated_sentence_list(cycle, MAX_LISTED_NAMES)
+                    )
                 }
             };
             return Some((Cause::WebhookDeadlock, why));
@@ -188,15 +211,15 @@ fn of_deadlock<'a>(
 }
 
 fn of_rejected_request<'a>(
-    context: &Context<'a>,
-    state: &State<'a>,
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
     request: &ApiCall,
     what: &str,
-) -> Option<Explanation> {
+) -> Option<ExplainedCause> {
     if state.admits(context.model, request) {
         return None;
     }
-    Some(match (state.unanswered(context.model, request).next(), &request.refused) {
+    Some(match (state.unavailable_webhooks(context.model, request).next(), &request.rejection) {
         (Some(hook), _) => {
             let name = &hook.configured.webhook.name;
             explain(Cause::Webhook, format!("webhook {name} is down and rejects {what}"))
@@ -207,18 +230,22 @@ fn of_rejected_request<'a>(
 }
 
 fn of_scheduled_pod(
-    context: &Context<'_>,
+    context: &FailureContext<'_>,
     controller: &Controller<'_>,
     node: NodeId,
     crashes: bool,
-) -> Explanation {
+) -> ExplainedCause {
     if context.failure.nodes.contains(node) {
         return explain(
             Cause::ToleratesFailure,
             "its replacement can be scheduled on the failed node",
         );
     }
-    match (controller.obstacle(node), &controller.never_ready, controller.single_node.first()) {
+    match (
+        controller.obstacle_on(node),
+        &controller.never_ready,
+        controller.single_attach_claims.first(),
+    ) {
         (Some(obstacle), ..) if crashes => explain(Cause::NotRunning, &obstacle.why),
         _ if crashes => explain(Cause::NotRunning, "its host port is in use on the other node"),
         (_, Some(never), _) => explain(Cause::NotRunning, &never.reason),
@@ -230,10 +257,14 @@ fn of_scheduled_pod(
 }
 
 /// Explains a Pending replacement by the nodes that come closest to fitting it.
-fn of_pending_pod<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementId) -> Explanation {
-    let incoming = state.incoming(context.model, id);
+fn of_pending_pod<'a>(
+    context: &FailureContext<'a>,
+    state: &RunState<'a>,
+    id: ReplacementId,
+) -> ExplainedCause {
+    let incoming = state.as_incoming(context.model, id);
     let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
-    let mut refusals: Vec<(Refusal, usize)> = Vec::new();
+    let mut refusals: Vec<(Rejection, usize)> = Vec::new();
     for (decision, nodes) in decisions.into_iter().flatten() {
         let healthy = nodes.split(&context.failure.nodes).0.len();
         match decision {
@@ -245,25 +276,25 @@ fn of_pending_pod<'a>(context: &Context<'a>, state: &State<'a>, id: ReplacementI
         }
     }
     let closest = refusals.into_iter().max_by_key(|(refusal, nodes)| {
-        (refusal.for_spread(), refusal.resolvable, refusal.for_volume(), *nodes)
+        (refusal.is_spread_skew(), refusal.resolvable, refusal.is_from_volume_plugin(), *nodes)
     });
     match closest.map(|(refusal, _)| refusal) {
         None => explain(Cause::Unschedulable, "no other node can take its replacement"),
-        Some(refusal) if refusal.for_spread() => {
+        Some(refusal) if refusal.is_spread_skew() => {
             explain(Cause::Spread, "its spread constraint still counts the failed node")
         }
-        Some(refusal) if !refusal.lacks.is_empty() => {
-            let lacks = refusal.lacks.join(" and ");
+        Some(refusal) if !refusal.insufficient.is_empty() => {
+            let lacks = refusal.insufficient.join(" and ");
             explain(Cause::Unschedulable, format!("no other node has enough free {lacks}"))
         }
-        Some(refusal) if refusal.for_volume() && refusal.resolvable => {
-            explain(Cause::VolumeAttached, refusal.words)
+        Some(refusal) if refusal.is_from_volume_plugin() && refusal.resolvable => {
+            explain(Cause::VolumeAttached, refusal.message)
         }
-        Some(refusal) if refusal.for_volume() => {
+        Some(refusal) if refusal.is_from_volume_plugin() => {
             explain(Cause::VolumePinned, "no other node can use its volume")
         }
         Some(refusal) => {
-            explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.words))
+            explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.message))
         }
     }
 }

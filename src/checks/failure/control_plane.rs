@@ -1,15 +1,15 @@
 //! Reports what a node failure does to etcd, the API servers and the API's address.
 
-use crate::checks::{control_plane, finding, object};
+use crate::checks::{control_plane, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
-use crate::kubernetes::control_plane::Store;
+use crate::kubernetes::control_plane::Datastore;
 
-use super::Context;
+use super::FailureContext;
 
 /// The Lease of the kube-vip instance that announces the API's address. Its holder is a node name
 /// (kube-vip/kube-vip: `pkg/cluster/clusterLeaderElection.go`).
@@ -25,14 +25,15 @@ const CLOUD_POOLS: [&str; 3] = [
 ];
 
 /// Returns the findings of a reboot of the same nodes, worded for a failure.
-pub(super) fn findings(context: &Context<'_>) -> Vec<Finding> {
-    let Ok(plane) = context.model.before.control_plane.as_ref() else { return Vec::new() };
-    let reboot = control_plane::reboot(context.snapshot, Ok(plane), context.nodes, context.kubectl);
-    reboot.findings.into_iter().map(for_failure).collect()
+pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
+    let Ok(plane) = context.model.baseline.control_plane.as_ref() else { return Vec::new() };
+    let reboot =
+        control_plane::evaluate_reboot(context.snapshot, Ok(plane), context.nodes, context.kubectl);
+    reboot.findings.into_iter().map(reword_for_failure).collect()
 }
 
-fn for_failure(mut item: Finding) -> Finding {
-    const GROW: &str = "run three control-plane nodes that do not fail together";
+fn reword_for_failure(mut item: Finding) -> Finding {
+    const GROW_ADVICE: &str = "run three control-plane nodes that do not fail together";
     let node = &item.object.name;
     if item.severity == Severity::Unsafe {
         item.harm.class = HarmClass::NeedsAction;
@@ -40,15 +41,15 @@ fn for_failure(mut item: Finding) -> Finding {
     match item.code {
         Code::LastControlPlaneNode => {
             item.message = "no API server is left".to_owned();
-            item.remedy = Remedy::new(GROW);
+            item.remedy = Remedy::new(GROW_ADVICE);
         }
         Code::EtcdQuorumLost => {
             item.consequence = "running pods continue, but no lost pod is replaced".to_owned();
-            item.remedy = Remedy::new(GROW);
+            item.remedy = Remedy::new(GROW_ADVICE);
         }
         Code::EtcdQuorumAtEdge => {
             item.consequence = "one more failed member stops the API".to_owned();
-            item.remedy = Remedy::none("repair or replace the failed member soon");
+            item.remedy = Remedy::no_fix("repair or replace the failed member soon");
         }
         Code::ApiEndpointOnNode => {
             item.message = format!("the API's address belongs to {node}, and stops working");
@@ -61,13 +62,13 @@ fn for_failure(mut item: Finding) -> Finding {
 }
 
 /// Returns a gap if a failed node belongs to a control plane whose members are unknown.
-pub(super) fn gap(context: &Context<'_>) -> Option<Gap> {
-    const WHAT: &str = "whether the control plane survives";
-    let gap = match context.model.before.control_plane.as_ref() {
+pub(super) fn unknown_members_gap(context: &FailureContext<'_>) -> Option<Gap> {
+    const CHECK_NAME: &str = "whether the control plane survives";
+    let gap = match context.model.baseline.control_plane.as_ref() {
         _ if !context.failure.hits_control_plane => return None,
-        Err(missing) => Gap::unread(WHAT, missing),
+        Err(missing) => Gap::unread(CHECK_NAME, missing),
         Ok(plane) => match plane.store {
-            Store::Unknown(why) => Gap::undecided(WHAT, why),
+            Datastore::Unknown(why) => Gap::undecided(CHECK_NAME, why),
             _ => return None,
         },
     };
@@ -75,9 +76,10 @@ pub(super) fn gap(context: &Context<'_>) -> Option<Gap> {
 }
 
 /// Reports that kube-vip moves the API's address when `nodes` stop. The move needs a working API.
-pub fn virtual_ip(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
-    let pods = snapshot.pods.seen_in("kube-system").iter();
-    let running = pods.filter(|pod| is_kube_vip(pod) && snapshot.runs(pod)).filter_map(Pod::node);
+pub fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
+    let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
+    let running =
+        pods.filter(|pod| is_kube_vip(pod) && snapshot.is_pod_running(pod)).filter_map(Pod::node);
     let (stopped, left): (Vec<&str>, Vec<&str>) =
         running.partition(|node| nodes.iter().any(|other| other == node));
     let (node, certainty) = match snapshot.leases.get("kube-system", KUBE_VIP_LEASE) {
@@ -87,20 +89,22 @@ pub fn virtual_ip(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
         }
         Err(_) => (*stopped.first()?, Certainty::Possible),
     };
-    let about = object("Node", "", node);
+    let about = object_ref("Node", "", node);
     let item = if left.is_empty() {
         let message = format!("no other kube-vip takes over the API's virtual IP from {node}");
-        finding(Code::ApiEndpointOnNode, Severity::AtRisk, certainty, about, message)
-            .so("that address reaches no API server")
-            .fix(Remedy::new("run kube-vip on every control-plane node"))
+        new_finding(Code::ApiEndpointOnNode, Severity::AtRisk, certainty, about, message)
+            .with_consequence("that address reaches no API server")
+            .with_remedy(Remedy::new("run kube-vip on every control-plane node"))
     } else {
         let moves = if certainty == Certainty::Certain { "moves" } else { "may move" };
         let message = format!("the API's virtual IP {moves} from {node} to another node");
-        finding(Code::ApiAddressMoves, Severity::Info, certainty, about, message)
-            .so("open connections to the API break, and new ones work after some seconds")
-            .fix(Remedy::none("nothing, if the clients reconnect"))
+        new_finding(Code::ApiAddressMoves, Severity::Info, certainty, about, message)
+            .with_consequence(
+                "open connections to the API break, and new ones work after some seconds",
+            )
+            .with_remedy(Remedy::no_fix("nothing, if the clients reconnect"))
     };
-    Some(item.on(node).fact(format!("kube-vip runs on {node}")))
+    Some(item.on_node(node).with_fact(format!("kube-vip runs on {node}")))
 }
 
 fn is_kube_vip(pod: &Pod) -> bool {
@@ -108,7 +112,7 @@ fn is_kube_vip(pod: &Pod) -> bool {
 }
 
 /// Returns the controller that manages a failed node's machine, and so may delete its Node.
-pub(super) fn node_deleted_by(context: &Context<'_>) -> Option<&'static str> {
+pub(super) fn node_deleted_by(context: &FailureContext<'_>) -> Option<&'static str> {
     context.failure.nodes.iter().find_map(|node| {
         let meta = &context.model.placement.node(node).node().metadata;
         if meta.annotations.contains_key(CLUSTER_API) {

@@ -1,20 +1,20 @@
 //! Reports what waits for a node that has already failed, and what releases it.
 
-use crate::checks::{finding, object};
+use crate::checks::{new_finding, object_ref};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Node;
-use crate::document::action::{Action, Command};
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::stuck::{FailedNode, WaitingPod};
-use crate::document::words::{agreeing, counted};
-use crate::kubernetes::node_lifecycle::{Tainting, UNREACHABLE};
-use crate::kubernetes::workloads::When;
-use crate::simulation::assume::Assume;
-use crate::simulation::before::Before;
+use crate::kubernetes::node_lifecycle::{TaintTiming, UNREACHABLE_TAINTS};
+use crate::kubernetes::workloads::ReplacementTiming;
+use crate::simulation::assumptions::Assumptions;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::ids::CandidateId;
-use crate::simulation::model::{DeletionBlocker, Failure, Model, PodTemplates};
+use crate::simulation::model::{DeletionBlocker, FailureModel, Model, PodTemplates};
 
 use super::emergency;
 
@@ -25,59 +25,83 @@ pub fn has_failed(node: &Node) -> bool {
 
 /// Returns the pods of a failed node that are still to be replaced, with the steps that release
 /// them. Returns `None` if there are none.
-pub fn failed_node(before: &Before<'_>, node: &str, kubectl: &Kubectl) -> Option<FailedNode> {
+pub fn failed_node(
+    before: &Baseline<'_>,
+    node: &str,
+    kubectl: &CommandBuilder,
+) -> Option<FailedNode> {
     let nodes = [node.to_owned()];
     let templates = PodTemplates::new(before.snapshot(), &nodes, &Default::default());
-    let (model, failure) = Model::for_failure(before, &templates, &nodes, Assume::default());
+    let (model, failure) = Model::for_failure(before, &templates, &nodes, Assumptions::default());
     let waiting = waiting_pods(&model, &failure, *model.nodes.first()?);
     (!waiting.is_empty()).then(|| FailedNode {
         node: node.to_owned(),
         waiting,
-        emergency_steps: Command::all(kubectl, emergency::release(&model, &nodes)),
-        after_repair: Command::all(kubectl, [Action::ReturnToService(nodes.to_vec())]),
+        emergency_steps: PlanCommand::from_actions(
+            kubectl,
+            emergency::release_steps(&model, &nodes),
+        ),
+        after_repair: PlanCommand::from_actions(
+            kubectl,
+            [PlanAction::ReturnToService(nodes.to_vec())],
+        ),
     })
 }
 
 /// Returns the pods of a failed node whose replacements are not Ready yet because of them.
 pub(super) fn waiting_pods(
     model: &Model<'_>,
-    failure: &Failure<'_>,
+    failure: &FailureModel<'_>,
     node: NodeId,
 ) -> Vec<WaitingPod> {
-    let pods = model.candidates.ids_where(|it| it.node == node && model.removed(it));
+    let pods = model.candidates.ids_where(|it| it.node == node && model.is_removal_requested(it));
     let mut waiting =
         Vec::from_iter(pods.into_iter().filter_map(|id| waiting_pod(model, failure, id)));
     waiting.sort_by_key(|pod| !pod.needs_action);
     waiting
 }
 
-fn waiting_pod(model: &Model<'_>, failure: &Failure<'_>, id: CandidateId) -> Option<WaitingPod> {
+fn waiting_pod(
+    model: &Model<'_>,
+    failure: &FailureModel<'_>,
+    id: CandidateId,
+) -> Option<WaitingPod> {
     let candidate = &model.candidates[id];
-    let controller = model.controller_of(id).filter(|it| it.when.is_some() || it.unknown)?;
+    let controller = model
+        .controller_of(id)
+        .filter(|it| it.replacement_timing.is_some() || it.replacement_unknown)?;
     let (pod, node) = (candidate.pod, model.placement.node(candidate.node).node());
-    let terminating = pod.metadata.terminating();
-    let stays = terminating || candidate.deletion_blockers.contains(&DeletionBlocker::Node);
-    let is_tainted =
-        node.spec.taints.iter().any(|it| it.key == UNREACHABLE[1].key && it.effect == "NoExecute");
-    let is_paused = failure.zones.iter().any(|zone| !matches!(zone.tainting, Tainting::Within(_)));
-    let (needs_action, why) = match (failure.tolerations[id], controller.single_node.first()) {
-        (None, _) if !terminating => {
-            (true, "tolerates an unreachable node with no limit".to_owned())
-        }
-        _ if !terminating && !is_tainted && is_paused => {
-            (true, "is not evicted while so many nodes are down".to_owned())
-        }
-        _ if stays && controller.when != Some(When::AtOnce) => {
-            (true, "gets no replacement until it is removed".to_owned())
-        }
-        (_, Some((claim, _))) if stays => {
-            (true, format!("keeps the volume of claim {claim} attached"))
-        }
-        (Some(seconds), _) if !terminating => {
-            (false, format!("is replaced {seconds} s after the node became unreachable"))
-        }
-        _ => return None,
-    };
+    let terminating = pod.metadata.is_terminating();
+    let stays =
+        terminating || candidate.deletion_blockers.contains(&DeletionBlocker::UnreachableNode);
+    let is_tainted = node
+        .spec
+        .taints
+        .iter()
+        .any(|it| it.key == UNREACHABLE_TAINTS[1].key && it.effect == "NoExecute");
+    let is_paused =
+        failure.zones.iter().any(|zone| !matches!(zone.tainting, TaintTiming::Within(_)));
+    let (needs_action, why) =
+        match (failure.tolerations[id], controller.single_attach_claims.first()) {
+            (None, _) if !terminating => {
+                (true, "tolerates an unreachable node with no limit".to_owned())
+            }
+            _ if !terminating && !is_tainted && is_paused => {
+                (true, "is not evicted while so many nodes are down".to_owned())
+            }
+            _ if stays
+                && controller.replacement_timing != Some(ReplacementTiming::OnTerminating) =>
+            {
+                (true, "gets no replacement until it is removed".to_owned())
+            }
+            (_, Some((claim, _))) if stays => {
+                (true, format!("keeps the volume of claim {claim} attached"))
+            }
+            (Some(seconds), _) if !terminating => {
+                (false, format!("is replaced {seconds} s after the node became unreachable"))
+            }
+            _ => return None,
+        };
     let (namespace, name) = pod.key();
     Some(WaitingPod {
         namespace: namespace.to_owned(),
@@ -89,25 +113,27 @@ fn waiting_pod(model: &Model<'_>, failure: &Failure<'_>, id: CandidateId) -> Opt
 }
 
 /// Returns a finding if any of the pods is not replaced without help.
-pub fn blocked(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
+pub fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
     let blocked = waiting.iter().filter(|pod| pod.needs_action);
     let facts =
         Vec::from_iter(blocked.map(|pod| format!("{}/{} {}", pod.namespace, pod.pod, pod.why)));
     let message = format!(
         "{node} does not respond, and {} there {} not replaced until you act",
-        counted(facts.len(), "pod"),
-        agreeing(facts.len(), "is", "are")
+        pluralize(facts.len(), "pod"),
+        singular_or_plural(facts.len(), "is", "are")
     );
-    let item = finding(
+    let item = new_finding(
         Code::NodeNotResponding,
         Severity::Unsafe,
         Certainty::Certain,
-        object("Node", "", node),
+        object_ref("Node", "", node),
         message,
     )
-    .on(node)
-    .shown_by(facts)
-    .so("no kubelet confirms that its pods have stopped")
-    .fix(Remedy::new("restart it, or make sure that it is off and taint it out-of-service"));
+    .on_node(node)
+    .with_evidence(facts)
+    .with_consequence("no kubelet confirms that its pods have stopped")
+    .with_remedy(Remedy::new(
+        "restart it, or make sure that it is off and taint it out-of-service",
+    ));
     Some(item).filter(|item| !item.evidence.is_empty())
 }

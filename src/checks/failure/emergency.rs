@@ -1,27 +1,27 @@
 //! Lists the steps that release the pods and volumes of failed nodes.
 
-use crate::document::action::{Action, Command, Object};
+use crate::document::action::{ActionObject, PlanAction, PlanCommand};
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
-use crate::document::words::{self, agreeing};
+use crate::document::phrasing::{self, singular_or_plural};
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
 use crate::kubernetes::workloads::replica_set;
 use crate::simulation::model::{Candidate, Model};
-use crate::simulation::state::State;
+use crate::simulation::state::RunState;
 use crate::simulation::trace::Trace;
 
-use super::Context;
-use super::workloads::ready_pods;
+use super::FailureContext;
+use super::workloads::count_ready;
 
 /// How far the emergency steps go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stage {
+pub(super) enum EmergencyStage {
     /// The nodes get the out-of-service taint.
     Taint,
     /// The Node objects are then deleted too.
     Deletion,
 }
 
-impl Stage {
+impl EmergencyStage {
     /// Returns the deletion only if some workload needs it to recover, and then certainly does.
     pub(super) fn needed(trace: &Trace<'_>) -> Self {
         let helps = trace.model.workloads.ids().any(|id| {
@@ -29,14 +29,14 @@ impl Stage {
             let mut ends = trace.final_states.iter();
             ends.clone().any(|end| {
                 end.timeline.after_deletion.is_some()
-                    && ready_pods(&trace.model, Self::Taint.state(end), id) < before
-            }) && ends.all(|end| ready_pods(&trace.model, Self::Deletion.state(end), id) >= before)
+                    && count_ready(&trace.model, Self::Taint.state(end), id) < before
+            }) && ends.all(|end| count_ready(&trace.model, Self::Deletion.state(end), id) >= before)
         });
         if helps { Self::Deletion } else { Self::Taint }
     }
 
     /// Returns the state of a run after these steps.
-    pub(super) fn state<'s, 'a>(self, end: &'s State<'a>) -> &'s State<'a> {
+    pub(super) fn state<'s, 'a>(self, end: &'s RunState<'a>) -> &'s RunState<'a> {
         let deleted = end.timeline.after_deletion.as_ref().filter(|_| self == Self::Deletion);
         deleted.or(end.timeline.after_taint.as_ref()).map_or(end, |state| state)
     }
@@ -44,10 +44,10 @@ impl Stage {
 
 /// Returns the emergency steps, and the steps for after the repair. Both are empty if they would
 /// neither restore a workload nor shorten an outage.
-pub(super) fn steps(
-    context: &Context<'_>,
+pub(super) fn emergency_steps(
+    context: &FailureContext<'_>,
     rows: &[WorkloadRecovery],
-) -> (Vec<Command>, Vec<Command>) {
+) -> (Vec<PlanCommand>, Vec<PlanCommand>) {
     let helps = rows.iter().any(|row| {
         row.recovery == Recovery::Manual
             || row.goes_down() && row.cause == RecoveryCause::Toleration
@@ -55,44 +55,49 @@ pub(super) fn steps(
     let restores_some = context.trace.final_states.iter().any(|end| {
         let mut workloads = context.model.workloads.ids();
         let released = context.stage.state(end);
-        workloads
-            .any(|id| ready_pods(context.model, released, id) > ready_pods(context.model, end, id))
+        workloads.any(|id| {
+            count_ready(context.model, released, id) > count_ready(context.model, end, id)
+        })
     });
     if !helps && !restores_some {
         return (Vec::new(), Vec::new());
     }
     let nodes = context.nodes.to_vec();
-    let mut steps = release(context.model, &nodes);
+    let mut steps = release_steps(context.model, &nodes);
     let after_repair = match context.stage {
-        Stage::Taint => Action::ReturnToService(nodes),
-        Stage::Deletion => {
+        EmergencyStage::Taint => PlanAction::ReturnToService(nodes),
+        EmergencyStage::Deletion => {
             // The taint ends with its Node, and a volume would then wait for the forced detach.
-            let attachments = attachments(context);
-            steps.extend((!attachments.is_empty()).then_some(Action::WaitDetached(attachments)));
-            let names = words::nodes(&nodes);
-            steps.push(Action::DeleteNodes(nodes));
-            Action::Manual(format!(
+            let attachments = attachment_names(context);
+            steps
+                .extend((!attachments.is_empty()).then_some(PlanAction::WaitDetached(attachments)));
+            let names = phrasing::describe_nodes(&nodes);
+            steps.push(PlanAction::DeleteNodes(nodes));
+            PlanAction::Manual(format!(
                 "join {names} to the cluster again, and restore the labels and taints"
             ))
         }
     };
-    (Command::all(context.kubectl, steps), Command::all(context.kubectl, [after_repair]))
+    (
+        PlanCommand::from_actions(context.kubectl, steps),
+        PlanCommand::from_actions(context.kubectl, [after_repair]),
+    )
 }
 
 /// Returns the steps that remove the pods of the failed nodes, but keep the Node objects.
-pub(super) fn release(model: &Model<'_>, nodes: &[String]) -> Vec<Action> {
-    let is = agreeing(nodes.len(), "is", "are");
+pub(super) fn release_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanAction> {
+    let is = singular_or_plural(nodes.len(), "is", "are");
     let mut steps = vec![
-        Action::Manual(format!(
+        PlanAction::Manual(format!(
             "first make sure that {} {is} powered off, or two pods may write to one disk",
-            words::nodes(nodes)
+            phrasing::describe_nodes(nodes)
         )),
-        Action::MarkOutOfService(nodes.to_vec()),
+        PlanAction::MarkOutOfService(nodes.to_vec()),
     ];
     for candidate in model.candidates.iter().filter(|candidate| outlasts_taint(model, candidate)) {
         let (namespace, name) = candidate.pod.key();
         let (namespace, name) = (namespace.to_owned(), name.to_owned());
-        steps.push(Action::StartDeletion(Object { resource: "pod", namespace, name }));
+        steps.push(PlanAction::StartDeletion(ActionObject { resource: "pod", namespace, name }));
     }
     steps
 }
@@ -100,22 +105,28 @@ pub(super) fn release(model: &Model<'_>, nodes: &[String]) -> Vec<Action> {
 /// Returns whether a pod that would be replaced tolerates the out-of-service taint.
 fn outlasts_taint(model: &Model<'_>, candidate: &Candidate<'_>) -> bool {
     let controller = candidate.controller.map(|id| &model.controllers[id]);
-    model.removed(candidate)
-        && replica_set::active(candidate.pod)
-        && controller.is_some_and(|controller| controller.when.is_some() || controller.unknown)
-        && model.placement.tolerating(&candidate.pod.spec.tolerations, &OUT_OF_SERVICE).is_some()
+    model.is_removal_requested(candidate)
+        && replica_set::is_active(candidate.pod)
+        && controller.is_some_and(|controller| {
+            controller.replacement_timing.is_some() || controller.replacement_unknown
+        })
+        && model
+            .placement
+            .first_matching_toleration(&candidate.pod.spec.tolerations, &OUT_OF_SERVICE)
+            .is_some()
 }
 
 /// Returns the names of the VolumeAttachments on the failed nodes that replacements wait for.
-fn attachments(context: &Context<'_>) -> Vec<String> {
+fn attachment_names(context: &FailureContext<'_>) -> Vec<String> {
     let mut volumes = Vec::new();
-    for controller in context.model.controllers.iter().filter(|it| it.when.is_some()) {
+    for controller in context.model.controllers.iter().filter(|it| it.replacement_timing.is_some())
+    {
         let namespace = &context.model.workloads[controller.workload].key.namespace;
-        let claims = controller.single_node.iter();
+        let claims = controller.single_attach_claims.iter();
         let claims = claims.filter_map(|(claim, _)| context.snapshot.claims.find(namespace, claim));
         volumes.extend(claims.map(|claim| claim.spec.volume_name.as_str()));
     }
-    let attachments = context.snapshot.volume_attachments.seen().iter().filter(|attachment| {
+    let attachments = context.snapshot.volume_attachments.loaded().iter().filter(|attachment| {
         let volume = attachment.spec.source.persistent_volume_name.as_deref();
         context.nodes.contains(&attachment.spec.node_name)
             && volume.is_some_and(|volume| volumes.contains(&volume))

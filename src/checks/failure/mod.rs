@@ -21,27 +21,27 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::cluster::snapshot::Snapshot;
+use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Certainty, Finding, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::node_failure::{FailureTimers, NodeFailure, RecoveryCause, WorkloadRecovery};
-use crate::document::provided::Provided;
 use crate::gpustack::install::Install;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::failure::{FailureTrace, simulate};
-use crate::simulation::model::{Effort, Failure, Model};
+use crate::simulation::model::{Effort, FailureModel, Model};
 use crate::simulation::trace::Trace;
 
-use self::emergency::Stage;
-use super::assessed::{self, Told, header, sort, unknowns};
-use super::drain::preflight::common;
-use super::{acceptance, object};
+use self::emergency::EmergencyStage;
+use super::drain::preflight::common_findings;
+use super::results::{self, GapGroup, build_header, not_assessed_findings, sort_findings};
+use super::{acceptance, object_ref};
 
 /// The options of `node-failure`.
 #[derive(Clone, Copy, Debug)]
-pub struct Request<'a> {
-    pub options: &'a assessed::Request,
+pub struct FailureOptions<'a> {
+    pub options: &'a results::ViewOptions,
     pub install: Option<&'a Install<'a>>,
     /// The longest outage that is only an `info`.
     pub max_downtime: Option<Duration>,
@@ -49,21 +49,25 @@ pub struct Request<'a> {
 }
 
 /// The input of every check: one simulated failure, under one set of assumptions.
-struct Context<'a> {
+struct FailureContext<'a> {
     snapshot: &'a Snapshot,
     trace: &'a Trace<'a>,
     model: &'a Model<'a>,
-    failure: &'a Failure<'a>,
+    failure: &'a FailureModel<'a>,
     nodes: &'a [String],
     install: Option<&'a Install<'a>>,
-    kubectl: &'a Kubectl,
+    kubectl: &'a CommandBuilder,
     max_downtime: Option<Duration>,
     /// How far the printed emergency steps go.
-    stage: Stage,
+    stage: EmergencyStage,
 }
 
-impl<'a> Context<'a> {
-    fn new(simulated: &'a FailureTrace<'a>, nodes: &'a [String], request: &Request<'a>) -> Self {
+impl<'a> FailureContext<'a> {
+    fn new(
+        simulated: &'a FailureTrace<'a>,
+        nodes: &'a [String],
+        request: &FailureOptions<'a>,
+    ) -> Self {
         let FailureTrace { trace, failure } = simulated;
         Self {
             snapshot: trace.model.snapshot,
@@ -74,12 +78,12 @@ impl<'a> Context<'a> {
             install: request.install,
             kubectl: &request.options.kubectl,
             max_downtime: request.max_downtime,
-            stage: Stage::needed(trace),
+            stage: EmergencyStage::needed(trace),
         }
     }
 
     /// Returns the rows of all workloads and all findings.
-    fn evaluate(&self, request: &Request<'_>) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
+    fn evaluate(&self, request: &FailureOptions<'_>) -> (Vec<WorkloadRecovery>, Vec<Finding>) {
         let mut rows = workloads::rows(self);
         rows.extend(unreplaced::rows(self));
         let mut findings = severity::findings(self, &rows);
@@ -89,26 +93,30 @@ impl<'a> Context<'a> {
             let node = self.model.placement.node(id);
             if current::has_failed(node.node()) {
                 let waiting = current::waiting_pods(self.model, self.failure, id);
-                findings.extend(current::blocked(node.name(), &waiting));
+                findings.extend(current::blocked_pods_finding(node.name(), &waiting));
             }
         }
-        acceptance::mark(&request.options.accept, &mut findings);
+        acceptance::mark_accepted(&request.options.accept, &mut findings);
         (rows.into_iter().map(|row| row.recovery).collect(), findings)
     }
 }
 
 /// Predicts what happens if `nodes` fail at the same moment.
-pub fn assess(before: &Before<'_>, nodes: &[String], request: &Request<'_>) -> NodeFailure {
+pub fn assess(
+    before: &Baseline<'_>,
+    nodes: &[String],
+    request: &FailureOptions<'_>,
+) -> NodeFailure {
     simulate(before, nodes, request.effort, |others, worst| {
         let (mut results, mut gaps) = (Vec::new(), BTreeSet::new());
         for simulated in others.iter().chain([worst]) {
-            results.push(Context::new(simulated, nodes, request).evaluate(request));
+            results.push(FailureContext::new(simulated, nodes, request).evaluate(request));
             gaps.extend(simulated.trace.gaps.iter().cloned());
         }
-        let context = Context::new(worst, nodes, request);
-        gaps.extend(control_plane::gap(&context));
+        let context = FailureContext::new(worst, nodes, request);
+        gaps.extend(control_plane::unknown_members_gap(&context));
         let (rows, findings): (Vec<_>, Vec<_>) = results.into_iter().unzip();
-        document(&context, request, merge_rows(rows), &findings, gaps)
+        build_document(&context, request, merge_rows(rows), &findings, gaps)
     })
 }
 
@@ -117,11 +125,11 @@ pub fn assess(before: &Before<'_>, nodes: &[String], request: &Request<'_>) -> N
 fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
     let mut rows = all.pop().unwrap_or_default();
     for other in all.into_iter().flatten() {
-        let Some(row) = rows.iter_mut().find(|row| identity(row) == identity(&other)) else {
+        let Some(row) = rows.iter_mut().find(|row| row_key(row) == row_key(&other)) else {
             rows.push(WorkloadRecovery { certainty: Certainty::Possible, ..other });
             continue;
         };
-        let after = row.after.or(other.after);
+        let after = row.after.union(other.after);
         if other.recovery != row.recovery {
             if other.recovery > row.recovery {
                 *row = other;
@@ -138,29 +146,29 @@ fn merge_rows(mut all: Vec<Vec<WorkloadRecovery>>) -> Vec<WorkloadRecovery> {
     rows
 }
 
-fn identity(row: &WorkloadRecovery) -> (&str, &str, &str, Option<&str>) {
+fn row_key(row: &WorkloadRecovery) -> (&str, &str, &str, Option<&str>) {
     (&row.name, &row.namespace, &row.kind, row.role.as_deref())
 }
 
 /// Assembles the document. `alternatives` has the findings under each set of assumptions, and only
 /// those that they share are reported.
-fn document(
-    context: &Context<'_>,
-    request: &Request<'_>,
+fn build_document(
+    context: &FailureContext<'_>,
+    request: &FailureOptions<'_>,
     workloads: Vec<WorkloadRecovery>,
     alternatives: &[Vec<Finding>],
     mut gaps: BTreeSet<Gap>,
 ) -> NodeFailure {
-    let mut findings = common(alternatives);
-    let proven = Verdict::of(&findings);
-    let differ = alternatives.iter().any(|findings| Verdict::of(findings) != proven);
+    let mut findings = common_findings(alternatives);
+    let proven = Verdict::from_findings(&findings);
+    let differ = alternatives.iter().any(|findings| Verdict::from_findings(findings) != proven);
     if proven == Verdict::Unsafe && !differ {
         gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
     }
-    let gaps = Told::of(&gaps, differ);
-    let about = object("Node", "", context.nodes.first().map_or("", String::as_str));
-    findings.extend(unknowns(&gaps, &about, context.kubectl));
-    sort(&mut findings);
+    let gaps = GapGroup::group_by_cause(&gaps, differ);
+    let about = object_ref("Node", "", context.nodes.first().map_or("", String::as_str));
+    findings.extend(not_assessed_findings(&gaps, &about, context.kubectl));
+    sort_findings(&mut findings);
     // Within a severity, the findings about workloads come first, in the order of their harm.
     findings.sort_by_cached_key(|finding| {
         let object = &finding.object;
@@ -170,14 +178,17 @@ fn document(
         let is_control_plane = object.kind == "Node" && context.failure.stops_control_plane;
         (Reverse(finding.severity), !is_control_plane, row.unwrap_or(usize::MAX))
     });
-    let verdict = Verdict::of(&findings);
+    let verdict = Verdict::from_findings(&findings);
     let best = alternatives.first().map_or(&[][..], Vec::as_slice);
-    let provided = Provided::new(Told::conditions(&gaps, "a workload"), best)
+    let provided = ConditionalResult::new(GapGroup::conditions(&gaps, "a workload"), best)
         .filter(|_| verdict == Verdict::Unknown);
-    let (emergency_steps, after_repair) = emergency::steps(context, &workloads);
-    let Failure { timers, detection, .. } = context.failure;
+    let (emergency_steps, after_repair) = emergency::emergency_steps(context, &workloads);
+    let FailureModel { timers, detection, .. } = context.failure;
     NodeFailure {
-        header: Header { provided, ..header("NodeFailure", context.snapshot, request.install) },
+        header: Header {
+            provided,
+            ..build_header("NodeFailure", context.snapshot, request.install)
+        },
         nodes: context.nodes.to_vec(),
         verdict,
         timers: FailureTimers {
@@ -190,6 +201,6 @@ fn document(
         emergency_steps,
         after_repair,
         findings,
-        not_assessed: Told::entries(&gaps),
+        not_assessed: GapGroup::entries(&gaps),
     }
 }

@@ -2,35 +2,36 @@
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
 use crate::checks::drain::quorum;
-use crate::checks::{finding, object};
+use crate::checks::{new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
-use crate::document::words;
-use crate::gpustack::components::Loss;
+use crate::document::phrasing;
+use crate::gpustack::components::LossImpact;
 use crate::gpustack::serving;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::model::POD;
+use crate::simulation::model::BARE_POD_KIND;
 
-use super::workloads::Row;
-use super::{Context, advice};
+use super::workloads::RecoveryRow;
+use super::{FailureContext, advice};
 
 /// A finding's code, severity, certainty and message.
 type Grade = (Code, Severity, Certainty, String);
 
-pub(super) fn findings(context: &Context<'_>, rows: &[Row]) -> Vec<Finding> {
+pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Vec<Finding> {
     // If some workload stays down in every run, the failure is unsafe whichever one it is.
-    let serving: Vec<&Row> = rows.iter().filter(|row| is_service(context, row)).collect();
+    let serving: Vec<&RecoveryRow> =
+        rows.iter().filter(|row| is_user_visible_outage(context, row)).collect();
     let mut runs = 0..context.trace.final_states.len();
-    let one_stays_down = runs.all(|run| serving.iter().any(|row| row.ends[run] == 0));
+    let one_stays_down = runs.all(|run| serving.iter().any(|row| row.final_ready_counts[run] == 0));
     let mut findings: Vec<Finding> = Vec::new();
     for row in rows.iter().filter(|row| row.recovery.lowest < row.recovery.before) {
         let recovery = &row.recovery;
         let grade = match recovery.kind.as_str() {
             _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
             "Job" => Some(grade_job(recovery)),
-            POD => Some(grade_bare_pod(recovery)),
+            BARE_POD_KIND => Some(grade_bare_pod(recovery)),
             _ if recovery.stays_down() => Some(grade_lasting(context, row, one_stays_down)),
             _ if recovery.goes_down() => Some(grade_outage(context, row)),
             _ => grade_fewer_replicas(context, recovery),
@@ -42,39 +43,44 @@ pub(super) fn findings(context: &Context<'_>, rows: &[Row]) -> Vec<Finding> {
 }
 
 /// Returns whether the workload goes down, and its users certainly notice that.
-fn is_service(context: &Context<'_>, row: &Row) -> bool {
+fn is_user_visible_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     row.recovery.goes_down()
         && !row.may_be_restored
-        && !matches!(row.recovery.kind.as_str(), "Job" | POD)
-        && component_loss(context, &row.recovery) == Loss::Served
+        && !matches!(row.recovery.kind.as_str(), "Job" | BARE_POD_KIND)
+        && component_loss(context, &row.recovery) == LossImpact::ApiRequests
 }
 
 /// Returns what the loss of a GPUStack component means. Any other workload is assumed to serve.
-fn component_loss(context: &Context<'_>, row: &WorkloadRecovery) -> Loss {
+fn component_loss(context: &FailureContext<'_>, row: &WorkloadRecovery) -> LossImpact {
     let install = context.install.filter(|_| row.kind == "Deployment");
     let component = install.and_then(|install| install.component_of(&row.namespace, &row.name));
-    component.map_or(Loss::Served, |id| id.info().loss)
+    component.map_or(LossImpact::ApiRequests, |id| id.info().loss)
 }
 
 fn certain_if(is_certain: bool) -> Certainty {
     if is_certain { Certainty::Certain } else { Certainty::Possible }
 }
 
-fn grade_lasting(context: &Context<'_>, row: &Row, one_stays_down: bool) -> Grade {
+fn grade_lasting(context: &FailureContext<'_>, row: &RecoveryRow, one_stays_down: bool) -> Grade {
     let recovery = &row.recovery;
     let is_certain = recovery.after.most == 0 && !row.may_be_restored;
     let severity = match component_loss(context, recovery) {
-        Loss::Served if is_certain || one_stays_down && !row.may_be_restored => Severity::Unsafe,
-        Loss::Served | Loss::FeatureLabels | Loss::Storage => Severity::AtRisk,
-        Loss::Housekeeping => Severity::Info,
+        LossImpact::ApiRequests if is_certain || one_stays_down && !row.may_be_restored => {
+            Severity::Unsafe
+        }
+        LossImpact::ApiRequests | LossImpact::FeatureLabels | LossImpact::Storage => {
+            Severity::AtRisk
+        }
+        LossImpact::Housekeeping => Severity::Info,
     };
     let stays = if is_certain { "stays" } else { "may stay" };
-    let message = format!("{} {stays} down{}", recovery.title(), until(context, recovery));
+    let message =
+        format!("{} {stays} down{}", recovery.title(), describe_outage_end(context, recovery));
     (Code::FailureStaysDown, severity, certain_if(is_certain), message)
 }
 
 /// Returns what ends a loss that does not end by itself, to follow a verb.
-fn until(context: &Context<'_>, row: &WorkloadRecovery) -> String {
+fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> String {
     match row.recovery {
         Recovery::Automatic => String::new(),
         Recovery::Manual => " until you act".to_owned(),
@@ -84,34 +90,35 @@ fn until(context: &Context<'_>, row: &WorkloadRecovery) -> String {
             String::new()
         }
         Recovery::NodeReturns => {
-            let returns = words::agreeing(context.nodes.len(), "returns", "return");
-            format!(" until {} {returns}", words::nodes(context.nodes))
+            let returns = phrasing::singular_or_plural(context.nodes.len(), "returns", "return");
+            format!(" until {} {returns}", phrasing::describe_nodes(context.nodes))
         }
     }
 }
 
-fn grade_outage(context: &Context<'_>, row: &Row) -> Grade {
+fn grade_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> Grade {
     let recovery = &row.recovery;
     let downtime = recovery.downtime_seconds.unwrap_or_default();
     let is_timed = recovery.includes_startup || starts_ready(context, row);
     // GPUStack's components serve models again only some time after they are Ready.
     let is_tolerated = is_timed
-        && downtime.within(context.max_downtime)
+        && downtime.is_within(context.max_downtime)
         && recovery.after.least >= recovery.before.min(2)
         && (recovery.recovery != Recovery::Automatic || recovery.certainty == Certainty::Certain)
-        && serving::part(context.snapshot, &key_of(recovery)).is_none();
-    let is_certain = recovery.cause != RecoveryCause::Preempted || row.ends.len() == 1;
+        && serving::identify_component(context.snapshot, &key_of(recovery)).is_none();
+    let is_certain =
+        recovery.cause != RecoveryCause::Preempted || row.final_ready_counts.len() == 1;
     let severity = match component_loss(context, recovery) {
-        Loss::Served | Loss::FeatureLabels if !is_tolerated => Severity::AtRisk,
+        LossImpact::ApiRequests | LossImpact::FeatureLabels if !is_tolerated => Severity::AtRisk,
         _ => Severity::Info,
     };
     let is = if is_certain { "is" } else { "may be" };
-    let mut message = format!("{} {is} down for {}", recovery.title(), downtime.about());
+    let mut message = format!("{} {is} down for {}", recovery.title(), downtime.format_long());
     if !is_timed {
         message.push_str(" plus its start-up");
     }
     if recovery.recovery != Recovery::Automatic {
-        let (left, until) = (recovery.after.least, until(context, recovery));
+        let (left, until) = (recovery.after.least, describe_outage_end(context, recovery));
         message.push_str(&format!(", then may run {left} of {} replicas{until}", recovery.before));
     }
     (Code::FailureOutage, severity, certain_if(is_certain), message)
@@ -119,7 +126,7 @@ fn grade_outage(context: &Context<'_>, row: &Row) -> Grade {
 
 /// Returns whether a new pod is Ready as soon as its containers run, so that little is missing from
 /// a time without its start-up.
-fn starts_ready(context: &Context<'_>, row: &Row) -> bool {
+fn starts_ready(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     let controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
     controllers.filter_map(|controller| controller.template).all(|template| {
         let mut containers = template.spec.containers.iter();
@@ -129,27 +136,27 @@ fn starts_ready(context: &Context<'_>, row: &Row) -> bool {
     })
 }
 
-fn grade_fewer_replicas(context: &Context<'_>, row: &WorkloadRecovery) -> Option<Grade> {
+fn grade_fewer_replicas(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Option<Grade> {
     if row.recovery == Recovery::Automatic {
         return None;
     }
     let is_certain = row.after.most < row.before;
-    let one_left = row.after.most == 1 && component_loss(context, row) == Loss::Served;
+    let one_left = row.after.most == 1 && component_loss(context, row) == LossImpact::ApiRequests;
     let message = format!(
         "{} {} {} of {} replicas{}",
         row.title(),
         if is_certain { "runs" } else { "may run" },
         row.after.least,
         row.before,
-        until(context, row)
+        describe_outage_end(context, row)
     );
     let severity = if one_left { Severity::AtRisk } else { Severity::Info };
     Some((Code::FailureFewerReplicas, severity, certain_if(is_certain), message))
 }
 
 /// Reports a StatefulSet that is left without a majority of its replicas.
-fn grade_quorum(context: &Context<'_>, row: &Row) -> Option<Grade> {
-    let members = quorum::members(context.trace, &context.model.workloads[row.id?])?;
+fn grade_quorum(context: &FailureContext<'_>, row: &RecoveryRow) -> Option<Grade> {
+    let members = quorum::member_count(context.trace, &context.model.workloads[row.id?])?;
     let WorkloadRecovery { name, before, lowest, .. } = &row.recovery;
     let is_lost = *before > members / 2 && *lowest <= members / 2;
     let is_reported = row.recovery.stays_down();
@@ -167,7 +174,7 @@ fn key_of(row: &WorkloadRecovery) -> WorkloadKey {
 }
 
 /// Reports a DaemonSet only if a Service loses its last pod, as with an ingress controller.
-fn grade_daemon_set(context: &Context<'_>, row: &WorkloadRecovery) -> Option<Grade> {
+fn grade_daemon_set(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Option<Grade> {
     if row.lowest > 0 {
         return None;
     }
@@ -175,16 +182,18 @@ fn grade_daemon_set(context: &Context<'_>, row: &WorkloadRecovery) -> Option<Gra
         pod.metadata.namespace == row.namespace
             && pod.metadata.controller().is_some_and(|owner| owner.name == row.name)
     })?;
-    let mut services = context.snapshot.services.seen_in(&row.namespace).iter();
-    services.find(|service| PodRoute::of(service).any(|route| route.answers(pod)))?;
-    let message = format!("{} has no Ready pod{}", row.name, until(context, row));
+    let mut services = context.snapshot.services.loaded_in_namespace(&row.namespace).iter();
+    services.find(|service| PodRoute::for_service(service).any(|route| route.is_serving(pod)))?;
+    let message = format!("{} has no Ready pod{}", row.name, describe_outage_end(context, row));
     Some((Code::FailureStaysDown, Severity::AtRisk, Certainty::Certain, message))
 }
 
 fn grade_job(row: &WorkloadRecovery) -> Grade {
     let is_certain = row.certainty == Certainty::Certain;
     let (severity, message) = match (row.recovery_seconds, row.cause, is_certain) {
-        (Some(seconds), ..) => (Severity::Info, format!("starts over after {}", seconds.about())),
+        (Some(seconds), ..) => {
+            (Severity::Info, format!("starts over after {}", seconds.format_long()))
+        }
         (_, RecoveryCause::JobFails, true) => (Severity::AtRisk, "fails".to_owned()),
         (_, RecoveryCause::JobFails, false) => (Severity::AtRisk, "may fail".to_owned()),
         _ => (Severity::AtRisk, format!("waits for a new pod, because {}", row.why)),
@@ -210,25 +219,28 @@ fn grade_bare_pod(row: &WorkloadRecovery) -> Grade {
 }
 
 fn to_finding(
-    context: &Context<'_>,
-    row: &Row,
+    context: &FailureContext<'_>,
+    row: &RecoveryRow,
     (code, severity, certainty, message): Grade,
 ) -> Finding {
     let WorkloadRecovery { kind, namespace, name, before, lowest, after, why, .. } = &row.recovery;
     let key = key_of(&row.recovery);
     let counts =
         format!("Ready pods: {before} before, {lowest} at the worst moment, {after} in the end");
-    let part = serving::part(context.snapshot, &key).filter(|_| *lowest == 0);
-    let mut item = finding(code, severity, certainty, object(kind, namespace, name), message)
-        .fact(why)
-        .so(part.map_or(counts, |part| part.stops().to_owned()));
+    let part = serving::identify_component(context.snapshot, &key).filter(|_| *lowest == 0);
+    let mut item =
+        new_finding(code, severity, certainty, object_ref(kind, namespace, name), message)
+            .with_fact(why)
+            .with_consequence(part.map_or(counts, |part| part.describe_outage().to_owned()));
     item.stays_up = *lowest > 0;
     item.harm = row.recovery.harm();
     if code == Code::QuorumLost {
         // The finding about the workload's loss has the other advice.
         let text = format!("spread the pods of {name} so that no majority of them fails together");
-        return item.so("if it needs a majority, it accepts no writes").fix(Remedy::new(text));
+        return item
+            .with_consequence("if it needs a majority, it accepts no writes")
+            .with_remedy(Remedy::new(text));
     }
-    (item.remedy, item.otherwise) = advice::remedies(context, &key, &row.recovery);
+    (item.remedy, item.fallback_remedies) = advice::remedies(context, &key, &row.recovery);
     item
 }

@@ -3,73 +3,83 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::checks::count;
+use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
-use crate::document::preflight::Span;
+use crate::document::preflight::CountRange;
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
-use crate::simulation::model::POD;
+use crate::simulation::model::BARE_POD_KIND;
 
-use super::Context;
-use super::workloads::Row;
+use super::FailureContext;
+use super::workloads::RecoveryRow;
 
 /// The kind of a model that GPUStack runs in pods without a controller.
-pub(super) const MODEL: &str = "Model";
+pub(super) const MODEL_KIND: &str = "Model";
 
-pub(super) fn rows(context: &Context<'_>) -> Vec<Row> {
+pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     let mut rows = Vec::new();
     let mut daemon_sets: BTreeMap<WorkloadKey, i64> = BTreeMap::new();
     let mut models: BTreeMap<WorkloadKey, (&Pod, BTreeSet<&str>)> = BTreeMap::new();
-    for candidate in context.model.candidates.iter().filter(|candidate| !candidate.victim) {
+    for candidate in context.model.candidates.iter().filter(|candidate| !candidate.is_victim) {
         let pod = candidate.pod;
-        if !replica_set::active(pod) || pod.mirror() {
+        if !replica_set::is_active(pod) || pod.is_mirror() {
             continue;
         }
-        match (pod.metadata.controller(), models::of(pod)) {
+        match (pod.metadata.controller(), models::parse_model_pod(pod)) {
             (Some(owner), _) if owner.kind == "DaemonSet" && owner.group() == "apps" => {
-                *daemon_sets.entry(key(&owner.kind, pod, &owner.name)).or_default() +=
-                    i64::from(pod.ready());
+                *daemon_sets.entry(workload_key(&owner.kind, pod, &owner.name)).or_default() +=
+                    i64::from(pod.is_ready());
             }
             (Some(_), _) => {}
             (None, Some(model)) => {
-                let entry = models.entry(key(MODEL, pod, model.model));
+                let entry = models.entry(workload_key(MODEL_KIND, pod, model.model));
                 let (_, instances) = entry.or_insert((pod, BTreeSet::new()));
                 instances.extend((pod.status.phase == "Running").then_some(model.instance));
             }
             (None, None) => {
-                let (key, before) = (key(POD, pod, &pod.metadata.name), i64::from(pod.ready()));
+                let (key, before) = (
+                    workload_key(BARE_POD_KIND, pod, &pod.metadata.name),
+                    i64::from(pod.is_ready()),
+                );
                 rows.push(row(context, key, [before, 0], RecoveryCause::NotRecreated));
             }
         }
     }
     for (key, lost) in daemon_sets {
-        let pods = context.model.before.of_workload(&key);
+        let pods = context.model.baseline.workload_pods(&key);
         let ready = pods.iter().flat_map(|made| &made.pods).filter(|pod| pod.ready);
-        let before = count(ready.count()).max(lost);
+        let before = saturating_i64(ready.count()).max(lost);
         rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));
     }
     let failed: Vec<&str> = context.nodes.iter().map(String::as_str).collect();
     for (key, (pod, lost)) in models {
-        let left =
-            count(models::elsewhere(context.snapshot, pod, &failed).map_or(0, |it| it.len()));
-        rows.push(row(context, key, [left + count(lost.len()), left], RecoveryCause::Operator));
+        let left = saturating_i64(
+            models::nodes_with_other_instances(context.snapshot, pod, &failed)
+                .map_or(0, |it| it.len()),
+        );
+        rows.push(row(
+            context,
+            key,
+            [left + saturating_i64(lost.len()), left],
+            RecoveryCause::Operator,
+        ));
     }
     rows
 }
 
-fn key(kind: &str, pod: &Pod, name: &str) -> WorkloadKey {
+fn workload_key(kind: &str, pod: &Pod, name: &str) -> WorkloadKey {
     let namespace = pod.metadata.namespace.to_string();
     WorkloadKey { kind: kind.to_owned(), namespace, name: name.to_owned() }
 }
 
 fn row(
-    context: &Context<'_>,
+    context: &FailureContext<'_>,
     key: WorkloadKey,
     [before, left]: [i64; 2],
     cause: RecoveryCause,
-) -> Row {
+) -> RecoveryRow {
     // GPUStack's server moves the instances of a silent worker after 300 s, by its own scheduler
     // (`GPUSTACK_MODEL_INSTANCE_RESCHEDULE_GRACE_PERIOD`).
     let may_be_restored = cause == RecoveryCause::Operator;
@@ -85,7 +95,7 @@ fn row(
         role: None,
         before,
         lowest: left,
-        after: Span { least: left, most: if may_be_restored { before } else { left } },
+        after: CountRange { least: left, most: if may_be_restored { before } else { left } },
         recovery: Recovery::NodeReturns,
         certainty: if may_be_restored { Certainty::Possible } else { Certainty::Certain },
         recovery_seconds: None,
@@ -95,5 +105,10 @@ fn row(
         why: why.to_owned(),
         is_dependency: false,
     };
-    Row { recovery, id: None, ends: vec![left; context.trace.final_states.len()], may_be_restored }
+    RecoveryRow {
+        recovery,
+        id: None,
+        final_ready_counts: vec![left; context.trace.final_states.len()],
+        may_be_restored,
+    }
 }

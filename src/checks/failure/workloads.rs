@@ -1,146 +1,158 @@
 //! Counts each workload's Ready pods over the course of a failure, and classifies its recovery.
 
 use crate::catalog::operators;
-use crate::checks::count;
+use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, WorkloadRecovery};
-use crate::document::preflight::Span;
-use crate::document::seconds::Seconds;
+use crate::document::preflight::CountRange;
+use crate::document::seconds::DurationRange;
 use crate::gpustack::tenants;
 use crate::kubernetes::workloads::{Owner, replica_set};
-use crate::simulation::failure::{Arrival, key};
+use crate::simulation::failure::{Arrival, replacement_key};
 use crate::simulation::ids::{BackendId, WorkloadId};
 use crate::simulation::model::{Model, Workload};
-use crate::simulation::state::State;
+use crate::simulation::state::RunState;
 
-use super::{Context, causes};
+use super::{FailureContext, causes};
 
 /// A workload's row in the document, with what is needed to grade it.
-pub(super) struct Row {
+pub(super) struct RecoveryRow {
     pub recovery: WorkloadRecovery,
     /// The workload in the model, unless no controller replaces its pods on another node.
     pub id: Option<WorkloadId>,
     /// The number of Ready pods at the end of each run.
-    pub ends: Vec<i64>,
+    pub final_ready_counts: Vec<i64>,
     /// Whether something that is not simulated may restore the workload.
     pub may_be_restored: bool,
 }
 
 /// Returns a row for each workload of the model that loses a pod.
-pub(super) fn rows(context: &Context<'_>) -> Vec<Row> {
+pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     let ids = context.model.workloads.ids();
     ids.filter(|id| loses_pod(context, *id)).filter_map(|id| row(context, id)).collect()
 }
 
-fn loses_pod(context: &Context<'_>, id: WorkloadId) -> bool {
+fn loses_pod(context: &FailureContext<'_>, id: WorkloadId) -> bool {
     let workload = &context.model.workloads[id];
     workload.members.iter().any(|member| {
         let candidate = &context.model.candidates[*member];
         let mut ends = context.trace.final_states.iter();
         match candidate.owner {
-            _ if candidate.victim => ends.any(|end| !end.fates[*member].stands()),
+            _ if candidate.is_victim => ends.any(|end| !end.fates[*member].is_in_place()),
             Owner::DaemonSet(_) | Owner::Bare => false,
-            _ => replica_set::active(candidate.pod),
+            _ => replica_set::is_active(candidate.pod),
         }
     })
 }
 
 /// Returns the number of a workload's original pods that are Ready in `state`.
-fn survivors(model: &Model<'_>, state: &State<'_>, workload: &Workload<'_>) -> i64 {
+fn count_survivors(model: &Model<'_>, state: &RunState<'_>, workload: &Workload<'_>) -> i64 {
     let spared = workload.members.iter().filter(|member| {
         let candidate = &model.candidates[**member];
-        candidate.victim && state.fates[**member].stands() && candidate.pod.ready()
+        candidate.is_victim && state.fates[**member].is_in_place() && candidate.pod.is_ready()
     });
-    workload.ready_staying + count(spared.count())
+    workload.ready_staying + saturating_i64(spared.count())
 }
 
 /// Returns the number of a workload's Ready pods in `state`.
-pub(super) fn ready_pods<'a>(model: &Model<'a>, state: &State<'a>, id: WorkloadId) -> i64 {
+pub(super) fn count_ready<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
     let new = state.replacements.iter().filter(|replacement| {
-        model.controllers[replacement.controller].workload == id && state.ready(model, replacement)
+        model.controllers[replacement.controller].workload == id
+            && state.is_ready(model, replacement)
     });
-    survivors(model, state, &model.workloads[id]) + count(new.count())
+    count_survivors(model, state, &model.workloads[id]) + saturating_i64(new.count())
 }
 
 /// Returns when each of a workload's replacements is Ready, earliest first.
-fn arrivals(model: &Model<'_>, state: &State<'_>, id: WorkloadId) -> Vec<Arrival> {
+fn ready_times(model: &Model<'_>, state: &RunState<'_>, id: WorkloadId) -> Vec<Arrival> {
     let own =
         state.replacements.iter().filter(|it| model.controllers[it.controller].workload == id);
-    let mut arrivals =
-        Vec::from_iter(own.filter_map(|it| state.timeline.arrivals.get(&key(it)).copied()));
+    let mut arrivals = Vec::from_iter(
+        own.filter_map(|it| state.timeline.arrivals.get(&replacement_key(it)).copied()),
+    );
     arrivals.sort_by_key(|arrival| arrival.at);
     arrivals
 }
 
 /// Returns the number of Ready pods on other nodes that stop working, because they form one replica
 /// together with a lost pod.
-fn lost_group_members(context: &Context<'_>, workload: &Workload<'_>) -> i64 {
+fn lost_group_members(context: &FailureContext<'_>, workload: &Workload<'_>) -> i64 {
     let mut group: Vec<&Pod> = Vec::new();
     for candidate in workload.members.iter().map(|member| &context.model.candidates[*member]) {
-        if matches!(candidate.owner, Owner::Custom(_) | Owner::StatefulSet(_)) && !candidate.victim
+        if matches!(candidate.owner, Owner::Custom(_) | Owner::StatefulSet(_))
+            && !candidate.is_victim
         {
-            group.extend(tenants::members(context.snapshot, candidate.pod).unwrap_or_default());
-            let operator = operators::of_pod(context.snapshot, candidate.pod);
-            group.extend(operator.and_then(|it| it.lost_with_it().ok()).unwrap_or_default());
+            group.extend(
+                tenants::replica_peers(context.snapshot, candidate.pod).unwrap_or_default(),
+            );
+            let operator = operators::identify_operator(context.snapshot, candidate.pod);
+            group.extend(operator.and_then(|it| it.pods_lost_with_it().ok()).unwrap_or_default());
         }
     }
-    let staying = workload.staying.iter().filter(|pod| pod.ready());
-    count(staying.filter(|pod| group.iter().any(|other| other.key() == pod.key())).count())
+    let staying = workload.staying.iter().filter(|pod| pod.is_ready());
+    saturating_i64(staying.filter(|pod| group.iter().any(|other| other.key() == pod.key())).count())
 }
 
-fn row(context: &Context<'_>, id: WorkloadId) -> Option<Row> {
+fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let (model, runs) = (context.model, &context.trace.final_states);
     let workload = &model.workloads[id];
-    if !workload.counted {
+    if !workload.fully_read {
         return None;
     }
     let (before, stopped) = (workload.ready_before, lost_group_members(context, workload));
-    let ends = runs.iter().map(|end| ready_pods(model, end, id));
+    let ends = runs.iter().map(|end| count_ready(model, end, id));
     let ends =
         Vec::from_iter(ends.map(|ready| if ready < before { ready - stopped } else { ready }));
     let kinds = runs.iter().zip(&ends).map(|(end, ready)| match context.stage.state(end) {
         _ if *ready >= before => Recovery::Automatic,
-        released if ready_pods(model, released, id) >= before => Recovery::Manual,
+        released if count_ready(model, released, id) >= before => Recovery::Manual,
         _ => Recovery::NodeReturns,
     });
     // Such a pod runs, but a person has to make it Ready, for example by unsealing Vault.
     let mut lost = workload.members.iter().map(|member| model.candidates[*member].pod);
-    let ready_once = lost.find_map(|pod| operators::of_pod(context.snapshot, pod)?.ready_once());
+    let ready_once = lost
+        .find_map(|pod| operators::identify_operator(context.snapshot, pod)?.ready_precondition());
     let best = if ready_once.is_some() { Recovery::Manual } else { Recovery::Automatic };
     let kinds = Vec::from_iter(kinds.map(|kind| kind.max(best)));
     let worst =
         (0..runs.len()).max_by_key(|run| (kinds[*run], -ends[*run], std::cmp::Reverse(*run)))?;
-    let lowest = runs.iter().map(|end| survivors(model, end, workload)).min()? - stopped;
+    let lowest = runs.iter().map(|end| count_survivors(model, end, workload)).min()? - stopped;
 
     let (mut first, mut last) = (Vec::new(), Vec::new());
     for end in runs {
-        let missing = usize::try_from(before - survivors(model, end, workload)).unwrap_or(0);
-        let arrivals = arrivals(model, end, id);
+        let missing = usize::try_from(before - count_survivors(model, end, workload)).unwrap_or(0);
+        let arrivals = ready_times(model, end, id);
         let needed = &arrivals[..missing.min(arrivals.len())];
         // The workload has recovered with its last pod, which may be any of them.
-        let at = needed.iter().map(|arrival| arrival.at).reduce(Seconds::later);
+        let at = needed.iter().map(|arrival| arrival.at).reduce(DurationRange::later_of);
         last.extend(needed.last().zip(at).map(|(arrival, at)| Arrival { at, ..*arrival }));
         first.extend(if stopped > 0 { at } else { needed.first().map(|arrival| arrival.at) });
     }
     let recovery = kinds[worst];
     let (cause, why) = match recovery {
-        Recovery::Automatic => causes::of_delay(context, id, last.iter().max_by_key(|it| it.at)),
-        Recovery::Manual => causes::of_waiting(context, &runs[worst], id),
-        Recovery::NodeReturns => causes::of_waiting(context, context.stage.state(&runs[worst]), id),
+        Recovery::Automatic => {
+            causes::explain_delay(context, id, last.iter().max_by_key(|it| it.at))
+        }
+        Recovery::Manual => causes::explain_waiting(context, &runs[worst], id),
+        Recovery::NodeReturns => {
+            causes::explain_waiting(context, context.stage.state(&runs[worst]), id)
+        }
     };
     let why = match ready_once.filter(|_| recovery == Recovery::Manual) {
         Some(once) => format!("{why}, and a new one is not Ready until {once}"),
         None => why,
     };
-    let has_operator =
-        model.controllers_of(id).any(|it| it.unknown || matches!(it.owner, Owner::Custom(_)));
+    let has_operator = model
+        .controllers_of(id)
+        .any(|it| it.replacement_unknown || matches!(it.owner, Owner::Custom(_)));
     let needs_kueue =
-        workload.members.iter().any(|it| tenants::held_by_kueue(model.candidates[*it].pod));
+        workload.members.iter().any(|it| tenants::has_kueue_finalizer(model.candidates[*it].pod));
     let is_certain = kinds.iter().all(|kind| *kind == recovery) && !has_operator && !needs_kueue;
     let ends = if ready_once.is_some() { vec![lowest; runs.len()] } else { ends };
-    let after = Span::of(ends.iter().copied());
-    let all_ready = last.iter().map(|arrival| arrival.at).reduce(Seconds::or).unwrap_or_default();
+    let after = CountRange::from_values(ends.iter().copied());
+    let all_ready =
+        last.iter().map(|arrival| arrival.at).reduce(DurationRange::union).unwrap_or_default();
     let recovery = WorkloadRecovery {
         kind: workload.key.kind.clone(),
         namespace: workload.key.namespace.clone(),
@@ -154,26 +166,26 @@ fn row(context: &Context<'_>, id: WorkloadId) -> Option<Row> {
         recovery_seconds: (recovery == Recovery::Automatic).then_some(all_ready),
         downtime_seconds: first
             .into_iter()
-            .reduce(Seconds::or)
+            .reduce(DurationRange::union)
             .filter(|_| lowest == 0 && after.least > 0),
         includes_startup: context.failure.startup[id].is_some(),
         cause,
         why,
         is_dependency: is_dependency(model, id),
     };
-    let may_be_restored = model.controllers_of(id).any(|controller| controller.unknown);
-    Some(Row { recovery, id: Some(id), ends, may_be_restored })
+    let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
+    Some(RecoveryRow { recovery, id: Some(id), final_ready_counts: ends, may_be_restored })
 }
 
 /// Returns whether the workload serves a webhook or an aggregated API.
 fn is_dependency(model: &Model<'_>, id: WorkloadId) -> bool {
-    let hooks = model.hooks.iter().filter_map(|hook| hook.backend);
+    let hooks = model.webhooks.iter().filter_map(|hook| hook.backend);
     let mut backends = hooks.chain(model.apis.iter().map(|(_, backend)| *backend));
-    backends.any(|backend| serves(model, backend, id))
+    backends.any(|backend| serves_backend(model, backend, id))
 }
 
 /// Returns whether the workload's replacements become endpoints of the backend.
-fn serves(model: &Model<'_>, backend: BackendId, id: WorkloadId) -> bool {
+fn serves_backend(model: &Model<'_>, backend: BackendId, id: WorkloadId) -> bool {
     let mut controllers = model.backends[backend].controllers.iter();
     controllers.any(|controller| model.controllers[*controller].workload == id)
 }

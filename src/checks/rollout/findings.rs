@@ -1,63 +1,73 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread`, and the outages that it shares with drains.
 
-use crate::checks::{finding, graded, listed, object};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Webhook;
-use crate::document::action::Command;
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::seconds::Seconds;
-use crate::document::words::counted;
+use crate::document::phrasing::pluralize;
+use crate::document::seconds::DurationRange;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::is_kueue_or_worker_service;
-use crate::gpustack::setting::Home;
+use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values;
 use crate::kubernetes::admission;
-use crate::kubernetes::called::CalledKind;
+use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Stall, Strategy};
-use crate::simulation::trace::Outcomes;
+use crate::simulation::trace::Frequency;
 
 use super::fixes::{self, Fix, Patch};
 use super::{Assessment, reference};
 
 pub(super) fn rejected(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("the API server rejects the change: {why}");
-    finding(Code::RolloutRejected, Severity::Unsafe, Certainty::Certain, reference(key), message)
-        .shown_by(vec![why.to_owned()])
-        .so("the object stays as it is, and the upgrade fails after it has changed others")
-        .fix(Remedy::new(
-            "correct the change. An immutable field can change only if you create the object again",
-        ))
+    new_finding(
+        Code::RolloutRejected,
+        Severity::Unsafe,
+        Certainty::Certain,
+        reference(key),
+        message,
+    )
+    .with_evidence(vec![why.to_owned()])
+    .with_consequence(
+        "the object stays as it is, and the upgrade fails after it has changed others",
+    )
+    .with_remedy(Remedy::new(
+        "correct the change. An immutable field can change only if you create the object again",
+    ))
 }
 
 pub(super) fn not_created(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("{} does not get its replicas: {why}", key.name);
-    finding(
+    new_finding(
         Code::ReplacementNotCreated,
         Severity::AtRisk,
         Certainty::Certain,
         reference(key),
         message,
     )
-    .shown_by(vec![why.to_owned()])
-    .so("an upgrade that waits for them fails")
-    .fix(Remedy::new("remove the cause, or keep the number of replicas"))
+    .with_evidence(vec![why.to_owned()])
+    .with_consequence("an upgrade that waits for them fails")
+    .with_remedy(Remedy::new("remove the cause, or keep the number of replicas"))
 }
 
 pub(super) fn preemption(rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
     let (outcomes, victims) = predicted.preempts.as_ref()?;
-    let (severity, certainty) = graded(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
+    let (severity, certainty) = grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
     let victims =
         Vec::from_iter(victims.iter().map(|(namespace, name)| format!("{namespace}/{name}")));
     let (key, verb) = (rollout.key(), verb(certainty, "preempts", "may preempt"));
     let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
     Some(
-        finding(Code::ReplacementPreempts, severity, certainty, reference(&key), message)
-            .fact(format!("possible victims: {}", listed(&victims)))
-            .so("the scheduler deletes them, even against their PDBs")
-            .fix(Remedy::new("free room on a node first, or use --accept replacement-preempts")),
+        new_finding(Code::ReplacementPreempts, severity, certainty, reference(&key), message)
+            .with_fact(format!("possible victims: {}", join_names(&victims)))
+            .with_consequence("the scheduler deletes them, even against their PDBs")
+            .with_remedy(Remedy::new(
+                "free room on a node first, or use --accept replacement-preempts",
+            )),
     )
 }
 
@@ -77,16 +87,16 @@ pub fn crowding(
 ) -> String {
     let most = counts.domains.values().max().copied().unwrap_or(0);
     let place = match counts.topology_key.as_str() {
-        values::HOST_NAME => "on one node".to_owned(),
+        values::HOSTNAME_LABEL => "on one node".to_owned(),
         key => format!("in one {}", key.rsplit('/').next().unwrap_or(key)),
     };
     format!("{most} of the {replicas} pods of {name} {} {place}", verb(certainty, "end", "may end"))
 }
 
-fn duration(downtime: Option<Seconds>, lasts: bool) -> String {
+fn duration(downtime: Option<DurationRange>, lasts: bool) -> String {
     match downtime {
         _ if lasts => "until you fix the rollout".to_owned(),
-        Some(seconds) => format!("for {}", seconds.about()),
+        Some(seconds) => format!("for {}", seconds.format_long()),
         None => "until a new pod has started".to_owned(),
     }
 }
@@ -121,11 +131,11 @@ fn manual_remedy(stall: &Stall) -> String {
 
 impl Assessment<'_> {
     /// Returns the place of a GPUStack component in its chart's values.
-    fn component(&self, key: &WorkloadKey) -> Option<(Home, ComponentId)> {
+    fn component(&self, key: &WorkloadKey) -> Option<(ValuesLocation, ComponentId)> {
         self.installs.iter().find_map(|install| {
             let mut components = install.components.iter();
-            let (id, _) = components.find(|(_, it)| WorkloadKey::of(it) == *key)?;
-            Some((install.home()?, *id))
+            let (id, _) = components.find(|(_, it)| WorkloadKey::from_deployment(it) == *key)?;
+            Some((install.values_location()?, *id))
         })
     }
 
@@ -135,7 +145,8 @@ impl Assessment<'_> {
         predicted: &Predicted,
         fix: Option<&Fix>,
     ) -> Option<Finding> {
-        let (severity, certainty) = graded(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
+        let (severity, certainty) =
+            grade_by_frequency(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
         let (key, stall) = (rollout.key(), predicted.worst.stall.as_ref()?);
         let what = if rollout.replaces_pods { "rollout" } else { "scale-up" };
         let message = format!(
@@ -143,9 +154,9 @@ impl Assessment<'_> {
             key.name,
             verb(certainty, "stalls", "may stall")
         );
-        let mut item = finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
-            .shown_by(stall.evidence())
-            .so(format!(
+        let mut item = new_finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
+            .with_evidence(stall.evidence())
+            .with_consequence(format!(
                 "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",
                 predicted.after.start(),
                 predicted.replicas
@@ -153,9 +164,9 @@ impl Assessment<'_> {
         if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
             && predicted.before > 0
         {
-            item = item.fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+            item = item.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        Some(item.fix(
+        Some(item.with_remedy(
             fix.map_or_else(|| Remedy::new(manual_remedy(stall)), |fix| self.remedy(rollout, fix)),
         ))
     }
@@ -174,7 +185,9 @@ impl Assessment<'_> {
             Patch::Recreate => "stop all old pods before the new ones start".to_owned(),
         };
         let cost = match result.goes_down {
-            Outcomes::Never => format!("keeps {} of {} pods Ready", result.lowest, result.replicas),
+            Frequency::Never => {
+                format!("keeps {} of {} pods Ready", result.lowest, result.replicas)
+            }
             _ => format!("is down {}", duration(self.downtime(rollout), false)),
         };
         let key = rollout.key();
@@ -183,22 +196,23 @@ impl Assessment<'_> {
                 values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))
             }
             // The charts set only the type of the strategy.
-            Patch::Recreate => values::strategy(home, id, "Recreate"),
-            Patch::SurgeFirst => values::strategy(home, id, "RollingUpdate"),
+            Patch::Recreate => values::strategy_advice(home, id, "Recreate"),
+            Patch::SurgeFirst => values::strategy_advice(home, id, "RollingUpdate"),
             Patch::Resume | Patch::StopFirst(_) => None,
         });
-        let command = Command::new(&self.options.request.kubectl, action.clone());
+        let command = PlanCommand::new(&self.options.request.kubectl, action.clone());
         Remedy::new(format!("{change}, also in its manifest. Then it finishes, and {cost}:"))
-            .command(command.to_string())
-            .values_key(values_key)
+            .with_command(command.to_string())
+            .with_values_key(values_key)
     }
 
     pub(super) fn outage(&self, rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
-        let lasting = graded(predicted.stays_down, Severity::Unsafe, Severity::AtRisk);
-        let (mut severity, certainty) =
-            lasting.or_else(|| graded(predicted.goes_down, Severity::AtRisk, Severity::Info))?;
+        let lasting = grade_by_frequency(predicted.stays_down, Severity::Unsafe, Severity::AtRisk);
+        let (mut severity, certainty) = lasting.or_else(|| {
+            grade_by_frequency(predicted.goes_down, Severity::AtRisk, Severity::Info)
+        })?;
         let (key, downtime) = (rollout.key(), self.downtime(rollout));
-        if lasting.is_none() && downtime.is_some_and(|it| it.within(self.options.max_downtime)) {
+        if lasting.is_none() && downtime.is_some_and(|it| it.is_within(self.options.max_downtime)) {
             severity = Severity::Info;
         }
         let verb = verb(certainty, "has", "may have");
@@ -213,7 +227,7 @@ impl Assessment<'_> {
             }
             _ => format!(
                 "its strategy lets all of its {} be unavailable",
-                counted(predicted.before, "Ready pod")
+                pluralize(predicted.before, "Ready pod")
             ),
         };
         let remedy = match lasting {
@@ -223,10 +237,12 @@ impl Assessment<'_> {
             None => self.outage_remedy(&key, Code::SingleReplica),
         };
         Some(
-            finding(Code::SingleReplica, severity, certainty, reference(&key), message)
-                .fact(cause)
-                .so("it serves nothing during that time. PDBs do not hold back a rollout")
-                .fix(remedy),
+            new_finding(Code::SingleReplica, severity, certainty, reference(&key), message)
+                .with_fact(cause)
+                .with_consequence(
+                    "it serves nothing during that time. PDBs do not hold back a rollout",
+                )
+                .with_remedy(remedy),
         )
     }
 
@@ -244,7 +260,8 @@ impl Assessment<'_> {
         predicted: &Predicted,
     ) -> Option<Finding> {
         let (outcomes, counts) = predicted.breaks_spread.as_ref()?;
-        let (severity, certainty) = graded(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
+        let (severity, certainty) =
+            grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
         let rollout = &rollouts[index];
         let key = rollout.key();
         let message = crowding(&key.name, predicted.replicas, counts, certainty);
@@ -252,21 +269,23 @@ impl Assessment<'_> {
             true => {
                 let action = Patch::SpreadByRevision.action(&rollout.workload);
                 Remedy::new("add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:")
-                    .command(Command::new(&self.options.request.kubectl, action).to_string())
-                    .values_key(self.component(&key).and_then(|(home, id)| values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))))
+                    .with_command(PlanCommand::new(&self.options.request.kubectl, action).to_string())
+                    .with_values_key(self.component(&key).and_then(|(home, id)| values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))))
             }
             false => Remedy::new(
                 "check the placement afterwards, and delete a pod where there are too many",
             ),
         };
         Some(
-            finding(Code::RolloutBreaksSpread, severity, certainty, reference(&key), message)
-                .fact(format!(
+            new_finding(Code::RolloutBreaksSpread, severity, certainty, reference(&key), message)
+                .with_fact(format!(
                     "maxSkew {} over {}, which counts old and new pods together",
                     counts.max_skew, counts.topology_key
                 ))
-                .so("the scheduler moves no running pod, so they stay there and fail together")
-                .fix(remedy),
+                .with_consequence(
+                    "the scheduler moves no running pod, so they stay there and fail together",
+                )
+                .with_remedy(remedy),
         )
     }
 
@@ -281,7 +300,7 @@ impl Assessment<'_> {
             return Vec::new();
         };
         let (namespace, service) = caller.service;
-        let configured = admission::webhooks(self.snapshot).0.into_iter().filter(|it| {
+        let configured = admission::all_webhooks(self.snapshot).0.into_iter().filter(|it| {
             let target = it.webhook.client_config.service.as_ref();
             target.is_some_and(|it| it.namespace == namespace && it.name == service)
         });
@@ -291,20 +310,20 @@ impl Assessment<'_> {
             .installs
             .iter()
             .any(|it| is_kueue_or_worker_service(self.original, it, namespace, service));
-        let blocks_pods = webhooks.iter().any(|it| admission::covers_pods(self.snapshot, it));
-        let when = duration(self.downtime(rollout), outage.lasts != Outcomes::Never);
+        let blocks_pods = webhooks.iter().any(|it| admission::blocks_all_pods(self.snapshot, it));
+        let when = duration(self.downtime(rollout), outage.lasts != Frequency::Never);
         let key = rollout.key();
         let mut found = Vec::new();
         for (kind, code, object_kind, noun) in [
             (
-                CalledKind::Webhook,
+                ExtensionKind::Webhook,
                 Code::WebhookUnserved,
-                configured.first().map_or("", |it| it.kind()),
+                configured.first().map_or("", |it| it.configuration_kind()),
                 "webhooks",
             ),
-            (CalledKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
+            (ExtensionKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
             (
-                CalledKind::Conversion,
+                ExtensionKind::Conversion,
                 Code::ConversionWebhookUnserved,
                 "CustomResourceDefinition",
                 "conversion webhooks",
@@ -312,22 +331,24 @@ impl Assessment<'_> {
         ] {
             let callers = Vec::from_iter(outage.callers.iter().filter(|it| it.kind == kind));
             let Some(first) = callers.first() else { continue };
-            let is_webhook = kind == CalledKind::Webhook;
-            let closed = callers.iter().any(|it| it.closed);
+            let is_webhook = kind == ExtensionKind::Webhook;
+            let closed = callers.iter().any(|it| it.fails_closed);
             let grade = match closed {
-                false => graded(outage.happens, Severity::Info, Severity::Info),
+                false => grade_by_frequency(outage.happens, Severity::Info, Severity::Info),
                 true if is_gpustack || is_webhook && blocks_pods => {
-                    graded(outage.happens, Severity::Unsafe, Severity::AtRisk)
+                    grade_by_frequency(outage.happens, Severity::Unsafe, Severity::AtRisk)
                 }
-                true => graded(outage.lasts, Severity::Unsafe, Severity::AtRisk)
-                    .or_else(|| graded(outage.happens, Severity::AtRisk, Severity::Info)),
+                true => grade_by_frequency(outage.lasts, Severity::Unsafe, Severity::AtRisk)
+                    .or_else(|| {
+                        grade_by_frequency(outage.happens, Severity::AtRisk, Severity::Info)
+                    }),
             };
             let Some((severity, certainty)) = grade else { continue };
             let name = configured
                 .first()
                 .filter(|_| is_webhook)
                 .map_or(first.name, |it| &it.configuration.metadata.name);
-            let has_api = outage.callers.iter().any(|it| it.kind == CalledKind::ApiService);
+            let has_api = outage.callers.iter().any(|it| it.kind == ExtensionKind::ApiService);
             let noun = if is_webhook && has_api { "webhooks and APIs" } else { noun };
             let message = format!(
                 "the {noun} of {} {} down {when}",
@@ -335,13 +356,13 @@ impl Assessment<'_> {
                 verb(certainty, "are", "may be")
             );
             let names = Vec::from_iter(callers.iter().map(|it| it.name.to_owned()));
-            let mut item = finding(code, severity, certainty, object(object_kind, "", name), message)
-                .fact(format!("Service {namespace}/{service} serves {}", listed(&names)))
-                .so(match closed {
+            let mut item = new_finding(code, severity, certainty, object_ref(object_kind, "", name), message)
+                .with_fact(format!("Service {namespace}/{service} serves {}", join_names(&names)))
+                .with_consequence(match closed {
                     true => "the API server rejects the requests that need them, including those of the upgrade itself",
                     false => "the API server skips them during that time",
                 })
-                .fix(self.outage_remedy(&key, code));
+                .with_remedy(self.outage_remedy(&key, code));
             if is_webhook {
                 let affected = admission::affected_requests(self.snapshot, &webhooks);
                 item.evidence.extend(affected.iter().map(|request| format!("rejected: {request}")));

@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use crate::cluster::objects::{TopologySpreadConstraint, from_json};
-use crate::document::action::{Action, Object};
+use crate::document::action::{ActionObject, PlanAction};
 use crate::simulation::rollout::{
     Predicted, Rollout, Simulator, Stall, Strategy, TEMPLATE_HASH, Workload,
 };
-use crate::simulation::trace::Outcomes;
+use crate::simulation::trace::Frequency;
 
 /// A kind of patch, from mild to harsh.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub enum Patch {
 #[derive(Clone, Debug)]
 pub struct Fix {
     pub patch: Patch,
-    pub action: Action,
+    pub action: PlanAction,
     pub result: Predicted,
 }
 
@@ -57,15 +57,15 @@ impl Patch {
     }
 
     /// Returns the command that applies the patch to a workload.
-    pub fn action(self, workload: &Workload) -> Action {
+    pub fn action(self, workload: &Workload) -> PlanAction {
         let resource = match workload {
             Workload::Deployment(_) => "deployment",
             Workload::StatefulSet(_) => "statefulset",
             Workload::DaemonSet(_) => "daemonset",
         };
         let key = workload.key();
-        let object = Object { resource, namespace: key.namespace, name: key.name };
-        Action::Patch { object, patch: self.to_json(workload) }
+        let object = ActionObject { resource, namespace: key.namespace, name: key.name };
+        PlanAction::Patch { object, patch: self.to_json(workload) }
     }
 
     /// Returns a rollout whose workload has the patch.
@@ -162,7 +162,7 @@ pub fn for_stalls(
             let Some(rollout) = patch.apply(&rollouts[index]) else { continue };
             let previous = std::mem::replace(&mut patched[index], rollout);
             let next = simulator.predict(&patched).rollouts;
-            if next[index].stalls == Outcomes::Never && !harms_others(&results, &next) {
+            if next[index].stalls == Frequency::Never && !harms_others(&results, &next) {
                 results = next;
                 patches.insert(index, patch);
                 break;
@@ -184,10 +184,9 @@ pub fn for_stalls(
 }
 
 fn harms_others(before: &[Predicted], after: &[Predicted]) -> bool {
-    before
-        .iter()
-        .zip(after)
-        .any(|(before, after)| before.stalls == Outcomes::Never && after.stalls != Outcomes::Never)
+    before.iter().zip(after).any(|(before, after)| {
+        before.stalls == Frequency::Never && after.stalls != Frequency::Never
+    })
 }
 
 /// Returns whether one rollout of a group finishes evenly spread with [`Patch::SpreadByRevision`].
@@ -201,6 +200,6 @@ pub fn keeps_spread_by_revision(
         let mut patched = rollouts.to_vec();
         patched[index] = rollout;
         let result = &simulator.predict(&patched).rollouts[index];
-        result.stalls == Outcomes::Never && result.breaks_spread.is_none()
+        result.stalls == Frequency::Never && result.breaks_spread.is_none()
     })
 }

@@ -16,25 +16,25 @@ use std::time::Duration;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
-use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot};
-use crate::document::action::Command;
+use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
+use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
 use crate::document::gap::Gap;
 use crate::document::header::Header;
 use crate::document::rollout::{
     CountRange, RolloutFix, RolloutOutcome, RolloutPreflight, RolloutRow, TimelinePoint,
 };
-use crate::document::seconds::Seconds;
-use crate::gpustack::install::{self, Found, Install};
-use crate::kubernetes::called::{self, Answering};
+use crate::document::seconds::DurationRange;
+use crate::gpustack::install::{self, Install, Installations};
+use crate::kubernetes::api_extensions::{self, ExtensionBackends};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
-use crate::simulation::trace::Outcomes;
+use crate::simulation::trace::Frequency;
 
-use super::assessed::{self, Request};
-use super::{acceptance, object};
+use super::results::{self, ViewOptions};
+use super::{acceptance, object_ref};
 
 pub use findings::crowding;
 use fixes::Fix;
@@ -75,7 +75,7 @@ pub struct Options<'a> {
     /// The scope in which every other workload is restarted on its own.
     pub each: Option<Scope>,
     pub max_downtime: Option<Duration>,
-    pub request: &'a Request,
+    pub request: &'a ViewOptions,
 }
 
 /// Collects the rows, findings and gaps of all groups.
@@ -96,9 +96,9 @@ pub fn assess(original: &Snapshot, change: Change, options: &Options<'_>) -> Rol
     let Change { snapshot, rollouts, unchanged, rejected, not_created } = change;
     let simulator = Simulator::new(Placement::new(&snapshot));
     let installs = match install::find(original, None, None) {
-        Found::One(install) => vec![install],
-        Found::Several(installs) => installs,
-        Found::None | Found::Unknown(_) => Vec::new(),
+        Installations::One(install) => vec![install],
+        Installations::Several(installs) => installs,
+        Installations::None | Installations::Unknown(_) => Vec::new(),
     };
     let (rows, findings, gaps) = Default::default();
     let mut assessment = Assessment {
@@ -129,7 +129,7 @@ pub fn assess(original: &Snapshot, change: Change, options: &Options<'_>) -> Rol
 }
 
 fn reference(key: &WorkloadKey) -> ObjectRef {
-    object(&key.kind, &key.namespace, &key.name)
+    object_ref(&key.kind, &key.namespace, &key.name)
 }
 
 impl Assessment<'_> {
@@ -153,14 +153,17 @@ impl Assessment<'_> {
         keys
     }
 
-    fn startup(&self, key: &WorkloadKey) -> Option<Seconds> {
-        startup::estimate(self.simulator.pods_of(key)).map(Seconds::from)
+    fn startup(&self, key: &WorkloadKey) -> Option<DurationRange> {
+        startup::estimate(self.simulator.pods_of(key)).map(DurationRange::from)
     }
 
     /// Estimates an outage that ends when a new pod is Ready. That pod may wait for an old one.
-    fn downtime(&self, rollout: &Rollout) -> Option<Seconds> {
+    fn downtime(&self, rollout: &Rollout) -> Option<DurationRange> {
         let template = rollout.previous.as_ref()?.template();
-        Some(self.startup(&rollout.key())? + Seconds::new(0, startup::shutdown(&template.spec)))
+        Some(
+            self.startup(&rollout.key())?
+                + DurationRange::new(0, startup::shutdown_seconds(&template.spec)),
+        )
     }
 
     fn add_group(&mut self, mut rollouts: Vec<Rollout>) {
@@ -175,7 +178,7 @@ impl Assessment<'_> {
         let fixes = fixes::for_stalls(self.simulator, &rollouts, &prediction.rollouts);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted);
-            if !rollout.replaces_pods && predicted.stalls == Outcomes::Never {
+            if !rollout.replaces_pods && predicted.stalls == Frequency::Never {
                 continue;
             }
             let fix = fixes.get(&index);
@@ -213,25 +216,32 @@ impl Assessment<'_> {
         if let Err(missing) = self.snapshot.nodes.all() {
             add(format!("where the new pods of {name} fit"), &missing);
         }
-        if predicted.goes_down == Outcomes::Never {
+        if predicted.goes_down == Frequency::Never {
             return;
         }
-        let callers =
-            called::called(self.snapshot).into_iter().filter(|it| it.service.0 == namespace);
-        let services = callers.filter_map(|it| match called::answering(self.snapshot, &it) {
-            Answering::Unknown(missing) => Some(missing),
-            _ => None,
-        });
-        for missing in called::unread(self.snapshot).into_iter().map(|(_, it)| it).chain(services) {
+        let callers = api_extensions::all_extensions(self.snapshot)
+            .into_iter()
+            .filter(|it| it.service.0 == namespace);
+        let services =
+            callers.filter_map(|it| match api_extensions::resolve_backends(self.snapshot, &it) {
+                ExtensionBackends::Unknown(missing) => Some(missing),
+                _ => None,
+            });
+        for missing in api_extensions::unread_extension_kinds(self.snapshot)
+            .into_iter()
+            .map(|(_, it)| it)
+            .chain(services)
+        {
             add(format!("whether {name} serves a webhook or an API"), &missing);
         }
     }
 
     /// Counts a workload's Ready pods before the change, which may have scaled it down since.
     fn ready_before(&self, key: &WorkloadKey) -> Vec<String> {
-        let pods = self.original.pods.seen_in(&key.namespace);
-        let ready = pods.filter(|pod| pod.ready() && self.original.runs(pod));
-        let own = ready.filter(|pod| workloads::key(self.original, pod).as_ref() == Some(key));
+        let pods = self.original.pods.loaded_in_namespace(&key.namespace);
+        let ready = pods.filter(|pod| pod.is_ready() && self.original.is_pod_running(pod));
+        let own =
+            ready.filter(|pod| workloads::workload_key(self.original, pod).as_ref() == Some(key));
         own.map(|pod| pod.node_name.to_string()).collect()
     }
 
@@ -240,14 +250,14 @@ impl Assessment<'_> {
         let was_scaled =
             rollout.previous.as_ref().is_some_and(|it| it.replicas() > rollout.workload.replicas());
         let ends =
-            predicted.goes_down != Outcomes::Never && predicted.stays_down == Outcomes::Never;
+            predicted.goes_down != Frequency::Never && predicted.stays_down == Frequency::Never;
         let point =
             |it: &Step| TimelinePoint { seconds: it.seconds, ready: it.ready, updated: it.updated };
         RolloutRow {
             strategy: strategy_in_words(rollout, predicted.strategy),
             outcome: match predicted.stalls {
-                Outcomes::Never => RolloutOutcome::Finishes,
-                Outcomes::Sometimes | Outcomes::Always => RolloutOutcome::Stalls,
+                Frequency::Never => RolloutOutcome::Finishes,
+                Frequency::Sometimes | Frequency::Always => RolloutOutcome::Stalls,
             },
             certainty: predicted.stalls.certainty().unwrap_or(Certainty::Certain),
             why: predicted.worst.stall.as_ref().map(ToString::to_string),
@@ -261,11 +271,11 @@ impl Assessment<'_> {
             startup_seconds: self.startup(&key),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
             fix: fix.map(|fix| RolloutFix {
-                command: Command::new(&self.options.request.kubectl, fix.action.clone()),
+                command: PlanCommand::new(&self.options.request.kubectl, fix.action.clone()),
                 lowest: fix.result.lowest,
                 downtime_seconds: self
                     .downtime(rollout)
-                    .filter(|_| fix.result.goes_down != Outcomes::Never),
+                    .filter(|_| fix.result.goes_down != Frequency::Never),
             }),
             kind: key.kind,
             namespace: key.namespace,
@@ -307,29 +317,30 @@ impl Assessment<'_> {
         self.findings.sort_by_key(|finding| Reverse(finding.severity));
         self.findings.retain(|finding| seen.insert((finding.code, finding.object.clone())));
         let about = match self.rows.as_slice() {
-            [row] => object(&row.kind, &row.namespace, &row.name),
-            _ => object("Cluster", "", "cluster"),
+            [row] => object_ref(&row.kind, &row.namespace, &row.name),
+            _ => object_ref("Cluster", "", "cluster"),
         };
         let (mut findings, not_assessed, _) =
-            assessed::conclude(self.findings, &self.gaps, &about, request);
-        acceptance::mark(&request.accept, &mut findings);
+            results::finalize_findings(self.findings, &self.gaps, &about, request);
+        acceptance::mark_accepted(&request.accept, &mut findings);
         let mut severities = BTreeMap::new();
-        for finding in findings.iter().rev().filter(|finding| finding.counts()) {
+        for finding in findings.iter().rev().filter(|finding| finding.affects_verdict()) {
             severities.insert(&finding.object, finding.severity);
         }
         self.rows.sort_by_cached_key(|row| {
-            let severity = severities.get(&object(&row.kind, &row.namespace, &row.name)).copied();
+            let severity =
+                severities.get(&object_ref(&row.kind, &row.namespace, &row.name)).copied();
             let is_down = row.lowest == 0 && row.before > 0;
             Reverse((row.outcome, row.certainty, is_down, severity, row.downtime_seconds))
         });
         let install = self.installs.first().filter(|_| self.installs.len() == 1);
-        let mut header: Header = assessed::header("RolloutPreflight", self.snapshot, install);
-        header.assumed.extend((!self.rows.is_empty()).then(|| Assumed {
+        let mut header: Header = results::build_header("RolloutPreflight", self.snapshot, install);
+        header.assumed.extend((!self.rows.is_empty()).then(|| Assumption {
             what: "the new pods start and become Ready".to_owned(),
             why: "a manifest does not tell whether its image exists and works".to_owned(),
             given: false,
         }));
-        let verdict = Verdict::of(&findings);
+        let verdict = Verdict::from_findings(&findings);
         RolloutPreflight { header, verdict, rollouts: self.rows, unchanged, findings, not_assessed }
     }
 }
@@ -339,7 +350,11 @@ impl Assessment<'_> {
 fn workload_coverage(snapshot: &Snapshot, scope: &Scope) -> [(Kind, Result<(), NotRead>); 3] {
     let inferred = |kind| {
         let in_scope = |namespace: &str| !matches!(scope, Scope::Namespace(it) if it != namespace);
-        let reason = if snapshot.refused() { Reason::Forbidden } else { Reason::NotInFiles };
+        let reason = if snapshot.has_forbidden_lists() {
+            NotReadReason::Forbidden
+        } else {
+            NotReadReason::NotInFiles
+        };
         match snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
             true => Err(NotRead { kind, scope: scope.clone(), reason }),
             false => Ok(()),

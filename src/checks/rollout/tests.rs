@@ -4,8 +4,8 @@ use crate::cluster::files;
 use crate::cluster::kinds::Kind;
 use crate::document::codes::Code;
 use crate::document::finding::Severity;
-use crate::document::kubectl::Kubectl;
-use crate::kubernetes::testing::{snapshot, without};
+use crate::document::kubectl::CommandBuilder;
+use crate::kubernetes::testing::{snapshot, snapshot_without};
 use crate::remediation::what_if::{self, Invocation};
 
 use super::*;
@@ -107,10 +107,10 @@ fn preflight(
     each: Option<Scope>,
     max_downtime: Option<Duration>,
 ) -> RolloutPreflight {
-    let request = Request {
+    let request = ViewOptions {
         accept: Vec::new(),
-        kubectl: Kubectl::default(),
-        all: true,
+        kubectl: CommandBuilder::default(),
+        whole_cluster: true,
         namespace: None,
         only: None,
     };
@@ -389,7 +389,7 @@ fn helm_dry_runs_are_read_as_text_and_as_json() {
 #[test]
 fn unread_nodes_or_pods_give_unknown() {
     for kind in [Kind::Node, Kind::Pod] {
-        let snapshot = without(&[kind], &Cluster::new(2).web(&[0], GPU, "{}").text());
+        let snapshot = snapshot_without(&[kind], &Cluster::new(2).web(&[0], GPU, "{}").text());
         assert_eq!(
             preflight(&snapshot, Change::none(&snapshot), Some(Scope::Cluster), None).verdict,
             Verdict::Unknown
@@ -401,10 +401,14 @@ fn unread_nodes_or_pods_give_unknown() {
 fn a_restart_moves_the_pod_off_a_cordoned_node() {
     let cluster = Cluster::new(2).web(&[0], GPU, "{}").patch("n0", "{spec: {unschedulable: true}}");
     let before = snapshot(&cluster.text());
-    let after =
-        what_if::restart(&before, &[WorkloadKey::of(&before.deployments.seen()[0])], 0).unwrap();
+    let after = what_if::restart(
+        &before,
+        &[WorkloadKey::from_deployment(&before.deployments.loaded()[0])],
+        0,
+    )
+    .unwrap();
     assert_eq!(
-        Vec::from_iter(after.pods.seen().map(|pod| (pod.node(), pod.ready()))),
+        Vec::from_iter(after.pods.loaded().map(|pod| (pod.node(), pod.is_ready()))),
         [(Some("n1"), true)]
     );
 }

@@ -1,19 +1,19 @@
 //! Leader election checks: `leader-election-disabled`, `lease-missing`, `lease-stale`,
 //! `lease-holder-gone`.
 
-use crate::checks::{finding, listed, object};
+use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::words::span;
+use crate::document::phrasing::format_duration;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::leases::{self, Holder};
 
-use super::facts::{Facts, FoundElection, Workload};
-use super::{at_risk, remedy};
+use super::facts::{ClusterFacts, ResolvedElection, WorkloadFacts};
+use super::{at_risk_finding, new_remedy};
 
 /// Reports components that run several replicas without leader election.
-pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let Some(id) = workload.id.filter(|_| workload.desired.is_some_and(|wanted| wanted > 1))
@@ -21,7 +21,7 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
             continue;
         };
         let elects = |container: &str| {
-            workload.elections.iter().any(|election| election.rule.of == container)
+            workload.elections.iter().any(|election| election.rule.elector == container)
         };
         let without: Vec<String> = match id {
             ComponentId::NfdGc => continue,
@@ -44,14 +44,14 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
         if without.is_empty() {
             continue;
         }
-        let item = at_risk(
+        let item = at_risk_finding(
             workload,
             Code::LeaderElectionDisabled,
             format!("the replicas of {} elect no leader, so all of them act", workload.key.name),
         )
-        .shown_by(vec![format!("no election by the arguments of {}", listed(&without))])
-        .so("several replicas do the same work against each other")
-        .fix(remedy(
+        .with_evidence(vec![format!("no election by the arguments of {}", join_names(&without))])
+        .with_consequence("several replicas do the same work against each other")
+        .with_remedy(new_remedy(
             match id {
                 ComponentId::Worker => {
                     "take --kube-leader-election=false out of worker.extraArgs, or run one replica"
@@ -71,10 +71,10 @@ pub fn disabled(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Returns each election with its workload, skipping workloads that are scaled to zero.
-fn elections<'f, 'a>(
-    facts: &'f Facts<'a>,
-) -> impl Iterator<Item = (&'f Workload<'a>, &'f FoundElection<'a>)> {
-    let runs = |workload: &&Workload<'_>| workload.desired.is_none_or(|wanted| wanted > 0);
+fn active_elections<'f, 'a>(
+    facts: &'f ClusterFacts<'a>,
+) -> impl Iterator<Item = (&'f WorkloadFacts<'a>, &'f ResolvedElection<'a>)> {
+    let runs = |workload: &&WorkloadFacts<'_>| workload.desired.is_none_or(|wanted| wanted > 0);
     facts
         .workloads
         .iter()
@@ -82,62 +82,65 @@ fn elections<'f, 'a>(
         .flat_map(|workload| workload.elections.iter().map(move |election| (workload, election)))
 }
 
-fn about_lease(
-    election: &FoundElection<'_>,
+fn lease_finding(
+    election: &ResolvedElection<'_>,
     code: Code,
     severity: Severity,
     message: String,
 ) -> Finding {
-    finding(
+    new_finding(
         code,
         severity,
         Certainty::Certain,
-        object("Lease", &election.rule.namespace, &election.rule.lease),
+        object_ref("Lease", &election.rule.namespace, &election.rule.lease),
         message,
     )
 }
 
-fn see_logs(facts: &Facts<'_>, workload: &Workload<'_>) -> Remedy {
-    let (reference, namespace) = (workload.reference(), &workload.key.namespace);
+fn view_logs_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Remedy {
+    let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
     let logs = ["logs", &reference, "-n", namespace, "--all-containers", "--tail=50"];
-    remedy("read the logs of its replicas:", Some(facts.kubectl.line(logs)), None)
+    new_remedy("read the logs of its replicas:", Some(facts.kubectl.command_line(logs)), None)
 }
 
 /// Reports elections that have no Lease although a replica is Ready.
-pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (workload, election) in elections(facts) {
-        if !matches!(election.lease, Ok(None)) || !workload.pods.iter().any(|pod| facts.ready(pod))
+    for (workload, election) in active_elections(facts) {
+        if !matches!(election.lease, Ok(None))
+            || !workload.pods.iter().any(|pod| facts.is_ready(pod))
         {
             continue;
         }
         let name = &workload.key.name;
-        let mut item = about_lease(
+        let mut item = lease_finding(
             election,
             Code::LeaseMissing,
             Severity::AtRisk,
             match election.rule.lock {
-                "Lease" => format!("the lease of {name} ({}) does not exist", election.rule.of),
+                "Lease" => {
+                    format!("the lease of {name} ({}) does not exist", election.rule.elector)
+                }
                 lock => format!(
                     "{name} ({}) elects by {lock}, not by a lease, so its leader is unknown",
-                    election.rule.of
+                    election.rule.elector
                 ),
             },
         )
-        .shown_by(vec![format!(
+        .with_evidence(vec![format!(
             "no lease {} in namespace {}",
             election.rule.lease, election.rule.namespace
         )]);
         (item.consequence, item.remedy) = match election.rule.lock {
             "Lease" => (
                 "it probably has no leader, so its controllers are idle".to_owned(),
-                see_logs(facts, workload),
+                view_logs_remedy(facts, workload),
             ),
             lock => {
                 item.evidence.push(format!("its arguments choose {lock} as the lock"));
                 (
                     "the time without a leader after a node fails is unknown".to_owned(),
-                    remedy(
+                    new_remedy(
                         "take that argument out, or run a version that locks a Lease",
                         None,
                         None,
@@ -151,32 +154,32 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Reports Leases that expired without being renewed or released.
-pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (workload, election) in elections(facts) {
+    for (workload, election) in active_elections(facts) {
         let Ok(Some(lease)) = election.lease else { continue };
-        if leases::stale(facts.snapshot, lease) != Some(true)
+        if leases::is_expired(facts.snapshot, lease) != Some(true)
             || matches!(election.holder, Some(Holder::Released))
         {
             continue;
         }
         let age = leases::age_seconds(facts.snapshot, lease).unwrap_or_default();
-        let mut item = about_lease(
+        let mut item = lease_finding(
             election,
             Code::LeaseStale,
             Severity::AtRisk,
             format!(
                 "lease {} has not been renewed for {}, though it expires after {} s",
                 election.rule.lease,
-                span(age),
+                format_duration(age),
                 lease.spec.lease_duration_seconds
             ),
         )
-        .shown_by(vec![format!("holder {:?}", lease.spec.holder_identity)]);
+        .with_evidence(vec![format!("holder {:?}", lease.spec.holder_identity)]);
         let running: Vec<String> = workload
             .pods
             .iter()
-            .filter(|pod| facts.snapshot.runs(pod))
+            .filter(|pod| facts.snapshot.is_pod_running(pod))
             .map(|pod| pod.metadata.name.clone())
             .collect();
         item.consequence = if running.is_empty() {
@@ -185,40 +188,40 @@ pub fn stale(facts: &Facts<'_>) -> Vec<Finding> {
             format!(
                 "{} has no leader: the lease is free, and {} should have taken it within {} s",
                 workload.key.name,
-                listed(&running),
+                join_names(&running),
                 election.rule.retry_seconds
             )
         };
-        item.remedy = see_logs(facts, workload);
+        item.remedy = view_logs_remedy(facts, workload);
         found.push(item);
     }
     found
 }
 
 /// Reports Leases whose holder is no longer running.
-pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
-    for (workload, election) in elections(facts) {
+    for (workload, election) in active_elections(facts) {
         let (Ok(Some(lease)), Some(holder)) = (&election.lease, &election.holder) else {
             continue;
         };
-        let Some(why) = gone(facts, workload, holder) else { continue };
-        let waited = leases::stale(facts.snapshot, lease) == Some(false);
-        let item = about_lease(
+        let Some(why) = why_holder_is_gone(facts, workload, holder) else { continue };
+        let waited = leases::is_expired(facts.snapshot, lease) == Some(false);
+        let item = lease_finding(
             election,
             Code::LeaseHolderGone,
             if waited { Severity::Info } else { Severity::AtRisk },
             format!("lease {} is held by a pod that no longer runs", election.rule.lease),
         )
-        .shown_by(vec![format!("holder {:?}", lease.spec.holder_identity), why])
-        .so(format!(
+        .with_evidence(vec![format!("holder {:?}", lease.spec.holder_identity), why])
+        .with_consequence(format!(
             "{} has no leader until another replica takes over, {} s after the last renewal",
             workload.key.name,
             lease.spec.lease_duration_seconds.saturating_add(election.rule.retry_seconds)
         ))
-        .fix(remedy(
+        .with_remedy(new_remedy(
             "wait until another replica takes over",
-            Some(facts.kubectl.line([
+            Some(facts.kubectl.command_line([
                 "get",
                 "lease",
                 &election.rule.lease,
@@ -234,8 +237,12 @@ pub fn holder_gone(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Explains why the holder is not running. Returns `None` if it is running or its state is unknown.
-pub fn gone(facts: &Facts<'_>, workload: &Workload<'_>, holder: &Holder<'_>) -> Option<String> {
-    let runs = |pod: &Pod| facts.snapshot.runs(pod);
+pub fn why_holder_is_gone(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    holder: &Holder<'_>,
+) -> Option<String> {
+    let runs = |pod: &Pod| facts.snapshot.is_pod_running(pod);
     match holder {
         Holder::Released | Holder::Unknown(_) => None,
         Holder::Unmatched(why) => Some(why.clone()),
@@ -250,10 +257,10 @@ pub fn gone(facts: &Facts<'_>, workload: &Workload<'_>, holder: &Holder<'_>) -> 
 
 #[cfg(test)]
 mod tests {
-    use crate::checks::assessed::Request;
     use crate::checks::leases;
-    use crate::document::kubectl::Kubectl;
-    use crate::gpustack::install::{self, Found};
+    use crate::checks::results::ViewOptions;
+    use crate::document::kubectl::CommandBuilder;
+    use crate::gpustack::install::{self, Installations};
     use crate::kubernetes::testing::snapshot;
 
     const WORKER: &str = "
@@ -267,7 +274,7 @@ mod tests {
 
     /// Returns the findings' codes and severities, whether the Lease is stale, and its age, `after`
     /// seconds after the last renewal.
-    fn told(holder: &str, after: &str) -> (Vec<String>, Option<bool>, Option<i64>) {
+    fn findings_after(holder: &str, after: &str) -> (Vec<String>, Option<bool>, Option<i64>) {
         let lease = format!(
             "{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {{name: \
                 worker.gpustack.ai, namespace: n}}, spec: {{holderIdentity: '{holder}', \
@@ -275,11 +282,13 @@ mod tests {
         );
         let mut cluster = snapshot(&format!("{WORKER}{lease}"));
         cluster.observed_at = Some(format!("2026-01-01T00:00:{after}Z").parse().unwrap());
-        let Found::One(install) = install::find(&cluster, None, None) else { panic!("no install") };
-        let request = Request {
+        let Installations::One(install) = install::find(&cluster, None, None) else {
+            panic!("no install")
+        };
+        let request = ViewOptions {
             accept: Vec::new(),
-            kubectl: Kubectl::default(),
-            all: false,
+            kubectl: CommandBuilder::default(),
+            whole_cluster: false,
             namespace: None,
             only: None,
         };
@@ -293,24 +302,24 @@ mod tests {
     }
 
     #[test]
-    fn a_lease_that_is_renewed_is_fine() {
-        assert_eq!(told("worker-1-a_1", "15"), (vec![], Some(false), Some(15)));
-        assert_eq!(told("", "59"), (vec![], Some(true), Some(59)));
+    fn renewed_lease_has_no_finding() {
+        assert_eq!(findings_after("worker-1-a_1", "15"), (vec![], Some(false), Some(15)));
+        assert_eq!(findings_after("", "59"), (vec![], Some(true), Some(59)));
     }
 
     #[test]
-    fn a_lease_that_ran_out_is_stale() {
+    fn expired_lease_is_stale() {
         assert_eq!(
-            told("worker-1-a_1", "16"),
+            findings_after("worker-1-a_1", "16"),
             (vec!["lease-stale at-risk".to_owned()], Some(true), Some(16))
         );
     }
 
     #[test]
-    fn a_holder_that_is_gone_is_waited_for_and_then_at_fault() {
-        assert_eq!(told("worker-1-z_1", "10").0, ["lease-holder-gone info"]);
+    fn missing_holder_is_reported_after_a_grace_period() {
+        assert_eq!(findings_after("worker-1-z_1", "10").0, ["lease-holder-gone info"]);
         assert_eq!(
-            told("worker-1-z_1", "40").0,
+            findings_after("worker-1-z_1", "40").0,
             ["lease-holder-gone at-risk", "lease-stale at-risk"]
         );
     }

@@ -7,51 +7,53 @@ use std::rc::Rc;
 
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::placement::ReplicaState;
-use crate::gpustack::components::{ComponentId, Election, INSTANCE, NAME, PART_OF};
-use crate::gpustack::install::{Install, Mode};
+use crate::gpustack::components::{
+    ComponentId, Election, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
+};
+use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::serving;
-use crate::gpustack::setting::Home;
-use crate::kubernetes::called::{self, Answering, Called, CalledKind};
+use crate::gpustack::setting::ValuesLocation;
+use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::leases::{self, Holder};
-use crate::kubernetes::scheduling::{self, Decision, NodeChoice, Placement};
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Placement};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
-use super::budgets::Budgets;
+use super::budgets::BudgetAnalyses;
 use super::rollout::{self, NextRollout};
 
 /// The data that all standing checks share. Expensive parts are computed on first use.
 #[derive(Debug)]
-pub struct Facts<'a> {
+pub struct ClusterFacts<'a> {
     pub snapshot: &'a Snapshot,
     /// The GPUStack install, if one was found.
     pub install: Option<&'a Install<'a>>,
     /// Builder for suggested kubectl commands, with the user's connection flags.
-    pub kubectl: &'a Kubectl,
+    pub kubectl: &'a CommandBuilder,
     /// The workloads to check: GPUStack's components in catalog order, then the others sorted by
     /// key.
-    pub workloads: Vec<Workload<'a>>,
+    pub workloads: Vec<WorkloadFacts<'a>>,
     /// Whether to check the whole cluster rather than only GPUStack.
-    pub all: bool,
+    pub whole_cluster: bool,
     /// The one namespace to which `all` is limited.
     pub only: Option<String>,
     /// The webhooks and aggregated APIs that the API server calls, each with its endpoints.
-    pub called: Vec<(Called<'a>, Answering<'a>)>,
+    pub extensions: Vec<(Extension<'a>, ExtensionBackends<'a>)>,
     /// Cached assignment of pods to nodes.
     placement: OnceCell<Placement<'a>>,
     /// Cached predictions of the next rollouts.
     rollouts: OnceCell<BTreeMap<WorkloadKey, NextRollout>>,
     /// Cached evaluation of the PDBs.
-    budgets: OnceCell<Budgets<'a>>,
+    budgets: OnceCell<BudgetAnalyses<'a>>,
     /// Cache for `suitable`, keyed by the pod's node constraints.
-    suitable: RefCell<HashMap<NodeChoice, Rc<[&'a Node]>>>,
+    suitable_nodes: RefCell<HashMap<NodeConstraints, Rc<[&'a Node]>>>,
 }
 
 /// A workload with its pods and leader elections.
 #[derive(Debug)]
-pub struct Workload<'a> {
+pub struct WorkloadFacts<'a> {
     /// The workload's kind, namespace and name.
     pub key: WorkloadKey,
     pub id: Option<ComponentId>,
@@ -66,14 +68,14 @@ pub struct Workload<'a> {
     /// Why the pod list is incomplete, if it is.
     pub unread: Option<NotRead>,
     /// The leader elections that the replicas take part in.
-    pub elections: Vec<FoundElection<'a>>,
-    /// Indexes into [`Facts::called`] of the webhooks and APIs that the workload serves.
-    pub answers: Vec<usize>,
+    pub elections: Vec<ResolvedElection<'a>>,
+    /// Indexes into [`ClusterFacts::extensions`] of the webhooks and APIs that the workload serves.
+    pub extensions: Vec<usize>,
 }
 
 /// A leader election with its Lease and current holder.
 #[derive(Debug)]
-pub struct FoundElection<'a> {
+pub struct ResolvedElection<'a> {
     pub rule: Election,
     /// The Lease: `Ok(None)` if it does not exist, `Err` if Leases were not read.
     pub lease: Result<Option<&'a Lease>, NotRead>,
@@ -81,55 +83,55 @@ pub struct FoundElection<'a> {
     pub holder: Option<Holder<'a>>,
 }
 
-impl<'a> Facts<'a> {
+impl<'a> ClusterFacts<'a> {
     /// Collects the facts for the install's components or, with `all`, for every workload except
     /// DaemonSets and Jobs.
     pub fn new(
         snapshot: &'a Snapshot,
         install: Option<&'a Install<'a>>,
-        kubectl: &'a Kubectl,
+        kubectl: &'a CommandBuilder,
         all: bool,
     ) -> Self {
-        let called: Vec<_> = called::called(snapshot)
+        let called: Vec<_> = api_extensions::all_extensions(snapshot)
             .into_iter()
             .map(|called| {
-                let answering = called::answering(snapshot, &called);
+                let answering = api_extensions::resolve_backends(snapshot, &called);
                 (called, answering)
             })
             .collect();
         let components = install.map(|install| install.components.as_slice()).unwrap_or_default();
-        let mut places = namespaces(components, all, snapshot);
+        let mut places = namespaces_in_scope(components, all, snapshot);
         places.extend(install.map(|install| install.namespace));
         let mut owned = pods_by_owner(snapshot, &places);
-        let mut workloads: Vec<Workload<'a>> = components
+        let mut workloads: Vec<WorkloadFacts<'a>> = components
             .iter()
-            .map(|(id, deployment)| component(snapshot, Some(*id), deployment, &mut owned))
+            .map(|(id, deployment)| component_facts(snapshot, Some(*id), deployment, &mut owned))
             .collect();
         if all || install.is_some() {
             let taken: BTreeSet<WorkloadKey> =
                 workloads.iter().map(|workload| workload.key.clone()).collect();
-            let of_gpustack = |workload: &Workload<'_>| {
+            let of_gpustack = |workload: &WorkloadFacts<'_>| {
                 install.is_some_and(|install| install.namespace == workload.key.namespace)
-                    && serving::part(snapshot, &workload.key).is_some()
+                    && serving::identify_component(snapshot, &workload.key).is_some()
             };
-            let others = others(snapshot, &taken, &mut owned).into_iter();
+            let others = other_workloads(snapshot, &taken, &mut owned).into_iter();
             workloads.extend(others.filter(|workload| all || of_gpustack(workload)));
         }
         for workload in &mut workloads {
-            workload.answers = answers(workload, &called);
+            workload.extensions = served_extensions(workload, &called);
         }
         Self {
             snapshot,
             install,
             kubectl,
             workloads,
-            all,
+            whole_cluster: all,
             only: None,
-            called,
+            extensions: called,
             placement: OnceCell::new(),
             rollouts: OnceCell::new(),
             budgets: OnceCell::new(),
-            suitable: RefCell::default(),
+            suitable_nodes: RefCell::default(),
         }
     }
 
@@ -140,8 +142,8 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the evaluated PDBs.
-    pub fn budgets(&self) -> &Budgets<'a> {
-        self.budgets.get_or_init(|| Budgets::new(self))
+    pub fn budgets(&self) -> &BudgetAnalyses<'a> {
+        self.budgets.get_or_init(|| BudgetAnalyses::new(self))
     }
 
     /// Predicts the next rollout of each workload that may stall or break its spread.
@@ -157,10 +159,11 @@ impl<'a> Facts<'a> {
     /// Returns the install's DaemonSets, or all DaemonSets if the whole cluster is checked.
     pub fn daemon_sets(&self) -> impl Iterator<Item = &'a DaemonSet> {
         let ours = |set: &&DaemonSet| {
-            self.all || self.install.is_some_and(|install| is_ours(install, set))
+            self.whole_cluster
+                || self.install.is_some_and(|install| belongs_to_install(install, set))
         };
         let shown = |set: &&DaemonSet| self.only.iter().all(|only| set.metadata.namespace == *only);
-        self.snapshot.daemon_sets.seen().iter().filter(ours).filter(shown)
+        self.snapshot.daemon_sets.loaded().iter().filter(ours).filter(shown)
     }
 
     /// Returns the namespaces of the install and its components.
@@ -172,18 +175,18 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the install's mode, if there is an install.
-    pub fn mode(&self) -> Option<Mode> {
+    pub fn mode(&self) -> Option<InstallMode> {
         self.install.map(|install| install.mode)
     }
 
     /// Returns the state of a replica and, if it is not Ready, the reason.
-    pub fn state(&self, pod: &Pod) -> (ReplicaState, Option<String>) {
-        if pod.metadata.terminating() {
+    pub fn replica_state(&self, pod: &Pod) -> (ReplicaState, Option<String>) {
+        if pod.metadata.is_terminating() {
             let until =
                 pod.metadata.deletion_timestamp.get().map(|time| format!("may take until {time}"));
             return (ReplicaState::Terminating, until);
         }
-        let collision = (!pod.ready()).then(|| self.port_taken(pod)).flatten();
+        let collision = (!pod.is_ready()).then(|| self.conflicting_host_port(pod)).flatten();
         let waiting = |wanted: &dyn Fn(&str) -> bool| {
             let statuses =
                 pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
@@ -200,15 +203,15 @@ impl<'a> Facts<'a> {
             return (ReplicaState::CrashLoops, Some(why));
         }
         if pod.status.phase == "Pending" || pod.node().is_none() {
-            return (ReplicaState::Pending, pending(pod).or_else(|| waiting(&|_| true)));
+            return (ReplicaState::Pending, why_pending(pod).or_else(|| waiting(&|_| true)));
         }
-        if !self.snapshot.node_answers(pod) {
+        if !self.snapshot.is_kubelet_responsive(pod) {
             return (
                 ReplicaState::NotReady,
                 Some(format!("node {} does not answer", pod.node().unwrap_or_default())),
             );
         }
-        if pod.ready() {
+        if pod.is_ready() {
             return (ReplicaState::Ready, None);
         }
         let unready = pod.status.container_statuses.iter().find(|status| !status.ready);
@@ -218,25 +221,25 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
-    pub fn ready(&self, pod: &Pod) -> bool {
-        pod.ready() && self.snapshot.runs(pod)
+    pub fn is_ready(&self, pod: &Pod) -> bool {
+        pod.is_ready() && self.snapshot.is_pod_running(pod)
     }
 
     /// Finds a host port of the pod that another Ready pod on the same node already binds.
-    pub fn port_taken(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
+    pub fn conflicting_host_port(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
         let node = pod.node()?;
-        let wanted = host_ports::bound(&pod.spec);
+        let wanted = host_ports::bound_ports(&pod.spec);
         if wanted.is_empty() {
             return None;
         }
-        let others = self.snapshot.pods.seen_on(node);
-        let mut here =
-            others.filter(|other| !other.finished() && other.key() != pod.key() && other.ready());
+        let others = self.snapshot.pods.loaded_on_node(node);
+        let mut here = others
+            .filter(|other| !other.is_finished() && other.key() != pod.key() && other.is_ready());
         here.find_map(|other| {
-            let taken = host_ports::bound(&other.spec);
+            let taken = host_ports::bound_ports(&other.spec);
             let port = wanted
                 .iter()
-                .find(|port| taken.iter().any(|held| host_ports::collide(port, held)))?;
+                .find(|port| taken.iter().any(|held| host_ports::ports_conflict(port, held)))?;
             Some((port.clone(), other))
         })
     }
@@ -246,89 +249,96 @@ impl<'a> Facts<'a> {
     /// # Errors
     ///
     /// Fails if the nodes were not read.
-    pub fn suitable(&self, workload: &Workload<'_>) -> Result<Rc<[&'a Node]>, NotRead> {
+    pub fn suitable_nodes(&self, workload: &WorkloadFacts<'_>) -> Result<Rc<[&'a Node]>, NotRead> {
         let nodes = self.snapshot.nodes.all()?;
         let Some((_, spec)) = workload.template else {
             return Ok(nodes.iter().collect());
         };
-        let choice = NodeChoice::of(spec);
-        let suits =
-            |node: &&Node| scheduling::suits(self.snapshot, node, &choice) == Decision::Fits;
-        let mut known = self.suitable.borrow_mut();
+        let choice = NodeConstraints::from_spec(spec);
+        let suits = |node: &&Node| {
+            scheduling::could_ever_run(self.snapshot, node, &choice) == Decision::Fits
+        };
+        let mut known = self.suitable_nodes.borrow_mut();
         let suitable = known.entry(choice.clone());
         Ok(suitable.or_insert_with(|| nodes.iter().filter(suits).collect()).clone())
     }
 
     /// Returns the pod's node, if it was read.
-    pub fn node(&self, pod: &Pod) -> Option<&'a Node> {
+    pub fn node_of(&self, pod: &Pod) -> Option<&'a Node> {
         self.snapshot.nodes.find("", pod.node()?)
     }
 
     /// Returns the pods that serve the webhook or API at index `called`, or `None` if they are
     /// unknown or it is not served by pods.
-    pub fn answering(&self, called: usize) -> Option<&[&'a Pod]> {
-        match &self.called.get(called)?.1 {
-            Answering::Pods(_, pods) => Some(pods),
-            Answering::Elsewhere | Answering::Unknown(_) => None,
+    pub fn backend_pods(&self, called: usize) -> Option<&[&'a Pod]> {
+        match &self.extensions.get(called)?.1 {
+            ExtensionBackends::Pods(_, pods) => Some(pods),
+            ExtensionBackends::NotPods | ExtensionBackends::Unknown(_) => None,
         }
     }
 }
 
-impl<'a> Workload<'a> {
+impl<'a> WorkloadFacts<'a> {
     /// Returns a Helm values key for this component. `key` is typically one of the functions in
     /// [`crate::gpustack::values`].
     pub fn values_key(
         &self,
-        facts: &Facts<'_>,
-        key: impl FnOnce(Home, ComponentId, &Deployment) -> Option<String>,
+        facts: &ClusterFacts<'_>,
+        key: impl FnOnce(ValuesLocation, ComponentId, &Deployment) -> Option<String>,
     ) -> Option<String> {
-        key(facts.install?.home()?, self.id?, self.deployment?)
+        key(facts.install?.values_location()?, self.id?, self.deployment?)
     }
 
     /// Returns `kind/name` for use in a kubectl command.
-    pub fn reference(&self) -> String {
-        self.key.reference()
+    pub fn kubectl_ref(&self) -> String {
+        self.key.kubectl_ref()
     }
 }
 
 /// Returns the node's zone label, falling back to the deprecated beta label.
 pub fn zone(node: &Node) -> Option<&str> {
-    labelled(node, ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"])
+    first_label_value(
+        node,
+        ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"],
+    )
 }
 
 /// Returns the node's region label, falling back to the deprecated beta label.
 pub fn region(node: &Node) -> Option<&str> {
-    labelled(node, ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"])
+    first_label_value(
+        node,
+        ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"],
+    )
 }
 
-fn labelled<'n>(node: &'n Node, keys: [&str; 2]) -> Option<&'n str> {
-    keys.iter().find_map(|key| node.metadata.labels.text(key)).filter(|value| !value.is_empty())
+fn first_label_value<'n>(node: &'n Node, keys: [&str; 2]) -> Option<&'n str> {
+    keys.iter().find_map(|key| node.metadata.labels.get_str(key)).filter(|value| !value.is_empty())
 }
 
 /// Formats a webhook or API as `webhook/NAME`, `apiservice/NAME` or `conversion/NAME`.
-pub fn called_name(called: &Called<'_>) -> String {
+pub fn extension_name(called: &Extension<'_>) -> String {
     let kind = match called.kind {
-        CalledKind::Webhook => "webhook",
-        CalledKind::ApiService => "apiservice",
-        CalledKind::Conversion => "conversion",
+        ExtensionKind::Webhook => "webhook",
+        ExtensionKind::ApiService => "apiservice",
+        ExtensionKind::Conversion => "conversion",
     };
     format!("{kind}/{}", called.name)
 }
 
-fn is_ours(install: &Install<'_>, set: &DaemonSet) -> bool {
+fn belongs_to_install(install: &Install<'_>, set: &DaemonSet) -> bool {
     let labels = [&set.metadata.labels, &set.spec.template.metadata.labels];
     let is = |key: &str, wanted: &dyn Fn(&str) -> bool| {
-        labels.iter().any(|labels| labels.text(key).is_some_and(wanted))
+        labels.iter().any(|labels| labels.get_str(key).is_some_and(wanted))
     };
-    install.lies_in(&set.metadata.namespace)
-        && (is(INSTANCE, &|release| release == install.release)
-            || is(PART_OF, &|whole| whole == "gpustack-operator")
-            || is(NAME, &|name| name == "node-feature-discovery")
+    install.uses_namespace(&set.metadata.namespace)
+        && (is(INSTANCE_LABEL, &|release| release == install.release)
+            || is(PART_OF_LABEL, &|whole| whole == "gpustack-operator")
+            || is(NAME_LABEL, &|name| name == "node-feature-discovery")
             || is("app", &|app| matches!(app, "csi-nfs-node" | "csi-s3-node")))
 }
 
 /// Explains why the pod is not scheduled, based on its `PodScheduled` condition.
-fn pending(pod: &Pod) -> Option<String> {
+fn why_pending(pod: &Pod) -> Option<String> {
     let scheduled =
         pod.status.conditions.iter().find(|condition| condition.kind == "PodScheduled")?;
     if scheduled.status == "True" || pod.node().is_some() {
@@ -345,13 +355,13 @@ fn pending(pod: &Pod) -> Option<String> {
     })
 }
 
-fn namespaces<'a>(
+fn namespaces_in_scope<'a>(
     components: &[(ComponentId, &'a Deployment)],
     all: bool,
     snapshot: &'a Snapshot,
 ) -> BTreeSet<&'a str> {
     if all {
-        return snapshot.pods.seen().iter().map(|pod| pod.metadata.namespace.as_str()).collect();
+        return snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.as_str()).collect();
     }
     components.iter().map(|(_, deployment)| deployment.metadata.namespace.as_str()).collect()
 }
@@ -363,25 +373,25 @@ fn pods_by_owner<'a>(
     namespaces: &BTreeSet<&str>,
 ) -> BTreeMap<WorkloadKey, Vec<&'a Pod>> {
     let mut owned: BTreeMap<WorkloadKey, Vec<&Pod>> = BTreeMap::new();
-    for pod in snapshot.pods.seen() {
+    for pod in snapshot.pods.loaded() {
         let namespace = pod.metadata.namespace.as_str();
-        if pod.finished() || !namespaces.contains(namespace) {
+        if pod.is_finished() || !namespaces.contains(namespace) {
             continue;
         }
-        if let Some(key) = workloads::key(snapshot, pod) {
+        if let Some(key) = workloads::workload_key(snapshot, pod) {
             owned.entry(key).or_default().push(pod);
         }
     }
     owned
 }
 
-fn component<'a>(
+fn component_facts<'a>(
     snapshot: &'a Snapshot,
     id: Option<ComponentId>,
     deployment: &'a Deployment,
     owned: &mut BTreeMap<WorkloadKey, Vec<&'a Pod>>,
-) -> Workload<'a> {
-    let key = WorkloadKey::of(deployment);
+) -> WorkloadFacts<'a> {
+    let key = WorkloadKey::from_deployment(deployment);
     let pods = owned.remove(&key).unwrap_or_default();
     let elections = id.map(|id| id.elections(deployment)).unwrap_or_default();
     let elections = elections
@@ -391,15 +401,15 @@ fn component<'a>(
             let candidate = |pod: &Pod| pods.iter().any(|own| own.key() == pod.key());
             let holder = match lease {
                 Ok(Some(lease)) => {
-                    Some(leases::holder(snapshot, lease, election.holder, &candidate))
+                    Some(leases::resolve_holder(snapshot, lease, election.holder, &candidate))
                 }
                 _ => None,
             };
-            FoundElection { rule: election, lease, holder }
+            ResolvedElection { rule: election, lease, holder }
         })
         .collect();
     let template = &deployment.spec.template;
-    Workload {
+    WorkloadFacts {
         id,
         deployment: Some(deployment),
         template: Some((&template.metadata.labels, &template.spec)),
@@ -407,25 +417,25 @@ fn component<'a>(
         unread: snapshot.pods.in_namespace(&key.namespace).err(),
         pods,
         elections,
-        answers: Vec::new(),
+        extensions: Vec::new(),
         key,
     }
 }
 
 /// Returns the workloads other than GPUStack components, DaemonSets and Jobs.
-fn others<'a>(
+fn other_workloads<'a>(
     snapshot: &'a Snapshot,
     taken: &BTreeSet<WorkloadKey>,
     owned: &mut BTreeMap<WorkloadKey, Vec<&'a Pod>>,
-) -> Vec<Workload<'a>> {
-    let mut known: BTreeMap<WorkloadKey, Workload<'a>> = BTreeMap::new();
-    for deployment in snapshot.deployments.seen() {
-        let key = WorkloadKey::of(deployment);
+) -> Vec<WorkloadFacts<'a>> {
+    let mut known: BTreeMap<WorkloadKey, WorkloadFacts<'a>> = BTreeMap::new();
+    for deployment in snapshot.deployments.loaded() {
+        let key = WorkloadKey::from_deployment(deployment);
         if !taken.contains(&key) {
-            known.insert(key, component(snapshot, None, deployment, owned));
+            known.insert(key, component_facts(snapshot, None, deployment, owned));
         }
     }
-    let plain = |key: WorkloadKey, pods: Vec<&'a Pod>, template, desired| Workload {
+    let plain = |key: WorkloadKey, pods: Vec<&'a Pod>, template, desired| WorkloadFacts {
         unread: snapshot.pods.in_namespace(&key.namespace).err(),
         id: None,
         deployment: None,
@@ -433,10 +443,10 @@ fn others<'a>(
         desired,
         pods,
         elections: Vec::new(),
-        answers: Vec::new(),
+        extensions: Vec::new(),
         key,
     };
-    for set in snapshot.stateful_sets.seen() {
+    for set in snapshot.stateful_sets.loaded() {
         let key = WorkloadKey {
             kind: "StatefulSet".to_owned(),
             namespace: set.metadata.namespace.to_string(),
@@ -457,15 +467,19 @@ fn others<'a>(
         if matches!(key.kind.as_str(), "DaemonSet" | "Job" | "Node") {
             continue;
         }
-        let desired =
-            pods.first().and_then(|pod| workloads::owner(snapshot, pod).workload_wanted());
+        let desired = pods
+            .first()
+            .and_then(|pod| workloads::resolve_owner(snapshot, pod).workload_desired_replicas());
         known.insert(key.clone(), plain(key, pods, None, desired));
     }
     known.into_values().collect()
 }
 
 /// Returns the indexes of the webhooks and APIs whose Service selects the workload's pod template.
-fn answers(workload: &Workload<'_>, called: &[(Called<'_>, Answering<'_>)]) -> Vec<usize> {
+fn served_extensions(
+    workload: &WorkloadFacts<'_>,
+    called: &[(Extension<'_>, ExtensionBackends<'_>)],
+) -> Vec<usize> {
     let Some((labels, spec)) = workload.template else {
         return Vec::new();
     };
@@ -473,8 +487,10 @@ fn answers(workload: &Workload<'_>, called: &[(Called<'_>, Answering<'_>)]) -> V
         .iter()
         .enumerate()
         .filter(|(_, (_, answering))| match answering {
-            Answering::Pods(route, _) => route.selects(&workload.key.namespace, labels, spec),
-            Answering::Elsewhere | Answering::Unknown(_) => false,
+            ExtensionBackends::Pods(route, _) => {
+                route.selects(&workload.key.namespace, labels, spec)
+            }
+            ExtensionBackends::NotPods | ExtensionBackends::Unknown(_) => false,
         })
         .map(|(index, _)| index)
         .collect()

@@ -2,13 +2,13 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
-use crate::gpustack::components::Loss;
+use crate::gpustack::components::LossImpact;
 
-use super::facts::Facts;
-use super::{about, remedy};
+use super::facts::ClusterFacts;
+use super::{new_remedy, workload_finding};
 
 /// Reports components that have no readiness probe.
-pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let (Some(id), Some((_, spec))) = (workload.id, workload.template) else {
@@ -18,34 +18,34 @@ pub fn missing(facts: &Facts<'_>) -> Vec<Finding> {
         let mut containers = spec
             .containers
             .iter()
-            .chain(spec.init_containers.iter().filter(|container| container.restartable()));
-        if info.loss == Loss::Housekeeping
+            .chain(spec.init_containers.iter().filter(|container| container.is_sidecar()));
+        if info.loss == LossImpact::Housekeeping
             || containers.any(|container| container.readiness_probe.is_some())
         {
             continue;
         }
-        let item = about(
+        let item = workload_finding(
             workload,
             Code::ProbeMissing,
             Severity::Info,
             "no readiness probe: Ready says only that its containers run".to_owned(),
         )
-        .shown_by(
+        .with_evidence(
             spec.containers
                 .iter()
                 .map(|container| format!("container {}: no readinessProbe", container.name))
                 .collect(),
         )
-        .so("a replica that hangs counts as Ready")
-        .fix(if info.loss == Loss::Storage {
-            remedy(
+        .with_consequence("a replica that hangs counts as Ready")
+        .with_remedy(if info.loss == LossImpact::Storage {
+            new_remedy(
                 "the chart has none for it: look at its lease, which a hanging leader does not \
                     renew",
                 None,
                 None,
             )
         } else {
-            remedy("the chart has one for it: find out who took it away", None, None)
+            new_remedy("the chart has one for it: find out who took it away", None, None)
         });
         found.push(item);
     }

@@ -5,20 +5,20 @@ use std::collections::BTreeMap;
 
 use crate::checks::rollout::crowding;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
-use crate::checks::{count, finding, object};
+use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
-use crate::document::action::Command;
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::gpustack::components::{ComponentId, Loss};
+use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::kubernetes::{host_ports, surge};
 use crate::simulation::rollout::{self, Predicted, Rollout, Simulator, Stall};
 
-use super::facts::{Facts, Workload};
-use super::{about, remedy, spread};
+use super::facts::{ClusterFacts, WorkloadFacts};
+use super::{new_remedy, spread, workload_finding};
 
 /// The predicted restart of a workload.
 #[derive(Debug)]
@@ -36,7 +36,7 @@ pub struct NextRollout {
 
 /// Simulates a restart of each Deployment and DaemonSet that starts new pods beside the old ones,
 /// or has a spread to lose.
-pub(super) fn predict(facts: &Facts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
+pub(super) fn predict(facts: &ClusterFacts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
     let deployments = facts.workloads.iter().filter_map(|workload| workload.deployment);
     let sets = running_daemon_sets(facts).filter(|set| !conflicts_with_itself(set));
     let workloads = (deployments.cloned().map(rollout::Workload::Deployment))
@@ -45,9 +45,9 @@ pub(super) fn predict(facts: &Facts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
     let mut predictions = BTreeMap::new();
     for workload in workloads.filter(|it| it.surges() || fixes::has_mixed_spread(it)) {
         let key = workload.key();
-        let has_ports = !host_ports::bound(&workload.template().spec).is_empty();
+        let has_ports = !host_ports::bound_ports(&workload.template().spec).is_empty();
         // Without -A, the pods of other namespaces are read only to find ports.
-        let only = (!facts.all && !has_ports).then(|| key.namespace.clone());
+        let only = (!facts.whole_cluster && !has_ports).then(|| key.namespace.clone());
         let simulator =
             simulators.entry(only).or_insert_with_key(|only| simulator(facts, only.as_deref()));
         let rollout = Rollout::update(Some(workload.clone()), workload);
@@ -61,15 +61,15 @@ pub(super) fn predict(facts: &Facts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
     predictions
 }
 
-fn simulator<'a>(facts: &Facts<'a>, namespace: Option<&str>) -> Simulator<'a> {
+fn simulator<'a>(facts: &ClusterFacts<'a>, namespace: Option<&str>) -> Simulator<'a> {
     let Some(namespace) = namespace else { return Simulator::room_only(facts.placement().clone()) };
-    let mut placement = Placement::vacant(facts.snapshot);
+    let mut placement = Placement::without_pods(facts.snapshot);
     placement.bind_namespace(namespace);
     Simulator::room_only(placement)
 }
 
 fn predict_one(
-    facts: &Facts<'_>,
+    facts: &ClusterFacts<'_>,
     simulator: &Simulator<'_>,
     rollout: Rollout,
     has_ports: bool,
@@ -79,7 +79,8 @@ fn predict_one(
     let predicted = prediction.rollouts.first()?;
     let surges = rollout.workload.surges();
     let is_deployment = matches!(rollout.workload, rollout::Workload::Deployment(_));
-    let unread = facts.placement().nodes_known().and_then(|()| facts.placement().pods_known());
+    let unread =
+        facts.placement().check_nodes_read().and_then(|()| facts.placement().check_pods_read());
     let unknown = (unread.err().map(|missing| format!("who has which port: {missing}")))
         .or_else(|| prediction.gaps.iter().find(|gap| gap.decisive).map(|gap| gap.why.clone()));
     let ports_unknown =
@@ -87,14 +88,14 @@ fn predict_one(
     let stall = predicted.worst.stall.clone().filter(|stall| match stall {
         Stall::HostPort { .. } => surges && ports_unknown.is_none(),
         Stall::NoNode { old_pods_block, .. } => surges && *old_pods_block,
-        Stall::Quota(_) | Stall::Volume { .. } => surges && facts.all,
+        Stall::Quota(_) | Stall::Volume { .. } => surges && facts.whole_cluster,
         _ => false,
     });
     let fix = stall
         .as_ref()
         .and_then(|_| fixes::for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0));
     let needs_label_keys = predicted.breaks_spread.is_some()
-        && facts.placement().nodes_known().is_ok()
+        && facts.placement().check_nodes_read().is_ok()
         && fixes::keeps_spread_by_revision(simulator, rollouts, 0);
     Some(NextRollout {
         predicted: predicted.clone(),
@@ -107,7 +108,7 @@ fn predict_one(
 }
 
 /// Returns whether a rollout may stop every replica before a new one is Ready.
-pub fn stops_all(workload: &Workload<'_>) -> bool {
+pub fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
     let Some(wanted) = workload.desired else { return false };
     let Some(deployment) = workload.deployment else {
         return workload.key.kind == "StatefulSet" && wanted == 1;
@@ -117,7 +118,7 @@ pub fn stops_all(workload: &Workload<'_>) -> bool {
 }
 
 /// Reports Deployments with several replicas that use the `Recreate` strategy.
-pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let (Some(deployment), Some(wanted)) = (workload.deployment, workload.desired) else {
@@ -127,11 +128,13 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
             continue;
         }
         let (id, info) = (workload.id, workload.id.map(ComponentId::info));
-        let served = info.is_some_and(|info| info.loss == Loss::Served);
+        let served = info.is_some_and(|info| info.loss == LossImpact::ApiRequests);
         // If each replica needs its own node and none is spare, the old pods have to stop first.
         let needs_room = (info.is_some_and(|info| info.health_port_key.is_some())
-            || spread::one_a_node(workload))
-            && facts.suitable(workload).is_ok_and(|nodes| count(nodes.len()) <= wanted);
+            || spread::allows_one_replica_per_node(workload))
+            && facts
+                .suitable_nodes(workload)
+                .is_ok_and(|nodes| saturating_i64(nodes.len()) <= wanted);
         if needs_room {
             continue;
         }
@@ -141,7 +144,7 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
             None | Some(ComponentId::Worker) => Severity::Info,
             _ => Severity::AtRisk,
         };
-        let mut item = about(
+        let mut item = workload_finding(
             workload,
             Code::StrategyRecreate,
             severity,
@@ -150,8 +153,8 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
                 workload.key.name
             ),
         )
-        .shown_by(vec!["strategy.type: Recreate".to_owned()])
-        .so(match served {
+        .with_evidence(vec!["strategy.type: Recreate".to_owned()])
+        .with_consequence(match served {
             true => {
                 "during every upgrade its webhooks and APIs are down until a new replica is Ready"
                     .to_owned()
@@ -160,9 +163,9 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
         });
         // With RollingUpdate, two worker versions would take turns registering the same API.
         let key = workload
-            .values_key(facts, |home, id, _| values::strategy(home, id, "RollingUpdate"))
+            .values_key(facts, |home, id, _| values::strategy_advice(home, id, "RollingUpdate"))
             .filter(|_| id != Some(ComponentId::Worker));
-        item.remedy = remedy(
+        item.remedy = new_remedy(
             if id == Some(ComponentId::Worker) {
                 "upgrade when an outage is acceptable. The chart uses Recreate because two \
                     versions of its API conflict"
@@ -181,66 +184,70 @@ pub fn recreate(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Reports rollouts whose new pods would find their host port in use.
-pub fn surge_port(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let sets = running_daemon_sets(facts).filter(|set| conflicts_with_itself(set));
     let mut found: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
     for (key, next) in facts.rollouts() {
         let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
         let values_key = workload.and_then(|it| {
-            it.values_key(facts, |home, id, _| values::strategy(home, id, "Recreate"))
+            it.values_key(facts, |home, id, _| values::strategy_advice(home, id, "Recreate"))
         });
         found.push(
             stall_finding(Code::SurgePortCollision, key, next, stall)
-                .so("the rollout, and with it the upgrade, does not finish on its own")
-                .fix(stall_remedy(facts, next).values_key(values_key)),
+                .with_consequence(
+                    "the rollout, and with it the upgrade, does not finish on its own",
+                )
+                .with_remedy(stall_remedy(facts, next).with_values_key(values_key)),
         );
     }
     found
 }
 
-fn running_daemon_sets<'a>(facts: &Facts<'a>) -> impl Iterator<Item = &'a DaemonSet> {
+fn running_daemon_sets<'a>(facts: &ClusterFacts<'a>) -> impl Iterator<Item = &'a DaemonSet> {
     facts.daemon_sets().filter(|set| set.status.desired_number_scheduled > 0)
 }
 
 /// Returns whether a DaemonSet starts a new pod on the node where the old one has its host port.
 /// The spec proves that, so it is reported even if the pods were not read.
 fn conflicts_with_itself(set: &DaemonSet) -> bool {
-    !host_ports::bound(&set.spec.template.spec).is_empty()
+    !host_ports::bound_ports(&set.spec.template.spec).is_empty()
         && rollout::Workload::DaemonSet(set.clone()).surges()
 }
 
-fn own_port_conflict(facts: &Facts<'_>, set: &DaemonSet) -> Finding {
+fn own_port_conflict(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Finding {
     let (name, namespace) = (&set.metadata.name, &set.metadata.namespace);
-    let ports = host_ports::bound(&set.spec.template.spec);
+    let ports = host_ports::bound_ports(&set.spec.template.spec);
     let fate = if ports.iter().any(|port| port.declared) { "stays Pending" } else { "crash-loops" };
     let message =
         format!("an update of {name} stalls: the old pod has the host port, so the new one {fate}");
     let action = Patch::StopFirst(1).action(&rollout::Workload::DaemonSet(set.clone()));
-    let command = Command::new(facts.kubectl, action).to_string();
-    let object = object("DaemonSet", namespace, name);
-    finding(Code::SurgePortCollision, Severity::AtRisk, Certainty::Certain, object, message)
-        .shown_by(ports.iter().map(|port| format!("binds {} ({})", port.port, port.from)).collect())
-        .fact("updateStrategy.rollingUpdate.maxSurge is above zero")
-        .so("the update does not finish on its own")
-        .fix(remedy("let the update stop the old pod first:", Some(command), None))
+    let command = PlanCommand::new(facts.kubectl, action).to_string();
+    let object = object_ref("DaemonSet", namespace, name);
+    new_finding(Code::SurgePortCollision, Severity::AtRisk, Certainty::Certain, object, message)
+        .with_evidence(
+            ports.iter().map(|port| format!("binds {} ({})", port.port, port.source)).collect(),
+        )
+        .with_fact("updateStrategy.rollingUpdate.maxSurge is above zero")
+        .with_consequence("the update does not finish on its own")
+        .with_remedy(new_remedy("let the update stop the old pod first:", Some(command), None))
 }
 
 fn stall_finding(code: Code, key: &WorkloadKey, next: &NextRollout, stall: &Stall) -> Finding {
     let certainty = next.predicted.stalls.certainty().unwrap_or(Certainty::Certain);
     let verb = if certainty == Certainty::Certain { "stalls" } else { "may stall" };
     let message = format!("a rollout of {} {verb}: {stall}", key.name);
-    finding(
+    new_finding(
         code,
         Severity::AtRisk,
         certainty,
-        object(&key.kind, &key.namespace, &key.name),
+        object_ref(&key.kind, &key.namespace, &key.name),
         message,
     )
-    .shown_by(stall.evidence())
+    .with_evidence(stall.evidence())
 }
 
-fn stall_remedy(facts: &Facts<'_>, next: &NextRollout) -> Remedy {
+fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
     let Some(fix) = &next.fix else { return Remedy::new("add a node, or free room on one") };
     let text = match fix.patch {
         Patch::SpreadByRevision => "let its spread count only the pods of one revision:",
@@ -252,43 +259,44 @@ fn stall_remedy(facts: &Facts<'_>, next: &NextRollout) -> Remedy {
         }
         _ => "let the rollout stop an old pod before it starts a new one, or add a node:",
     };
-    Remedy::new(text).command(Command::new(facts.kubectl, fix.action.clone()).to_string())
+    Remedy::new(text).with_command(PlanCommand::new(facts.kubectl, fix.action.clone()).to_string())
 }
 
 /// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old pod
 /// stops until the new one is Ready.
-pub fn stalls(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (key, next) in facts.rollouts() {
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
         let mut item = match &next.stall {
             // Already reported as `surge-port-collision`.
             Some(Stall::HostPort { .. }) => continue,
-            Some(stall) => {
-                stall_finding(Code::RolloutStalls, key, next, stall).fix(stall_remedy(facts, next))
-            }
+            Some(stall) => stall_finding(Code::RolloutStalls, key, next, stall)
+                .with_remedy(stall_remedy(facts, next)),
             None => {
-                let Some(why) = workload.and_then(|it| homeless(facts, it, it.deployment?)) else {
+                let Some(why) =
+                    workload.and_then(|it| unscheduled_surge_message(facts, it, it.deployment?))
+                else {
                     continue;
                 };
                 let stall = Stall::NoNode { refusals: BTreeMap::new(), old_pods_block: true };
                 let action = Patch::StopFirst(1).action(&next.rollout.workload);
-                stall_finding(Code::RolloutStalls, key, next, &stall).fact(why).fix(
+                stall_finding(Code::RolloutStalls, key, next, &stall).with_fact(why).with_remedy(
                     Remedy::new("add a node, or let the rollout stop an old pod before it starts a new one:")
-                        .command(Command::new(facts.kubectl, action).to_string()),
+                        .with_command(PlanCommand::new(facts.kubectl, action).to_string()),
                 )
             }
         };
         if matches!(next.predicted.strategy, rollout::Strategy::Rolling { unavailable: 0, .. }) {
-            item = item.fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+            item = item.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        found.push(item.so("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
+        found.push(item.with_consequence("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
     }
     found
 }
 
 /// Reports hard spread constraints that the next rollout can break.
-pub fn breaks_spread(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let next = facts.rollouts().get(&workload.key).filter(|it| it.needs_label_keys);
@@ -301,14 +309,30 @@ pub fn breaks_spread(facts: &Facts<'_>) -> Vec<Finding> {
             crowding(&workload.key.name, next.predicted.replicas, counts, Certainty::Possible);
         let message = format!("without matchLabelKeys, {crowding} after a rollout");
         let action = Patch::SpreadByRevision.action(&next.rollout.workload);
-        let mut item = about(workload, Code::RolloutBreaksSpread, Severity::Info, message)
-            .fact(format!("its spread over {} counts old and new pods together", counts.topology_key))
-            .so("the scheduler moves no running pod, so they stay there and fail together")
-            .fix(remedy(
-                "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
-                Some(Command::new(facts.kubectl, action).to_string()),
-                workload.values_key(facts, |home, id, _| values::spread_constraints(home, id, &fixes::spread_by_revision(&next.rollout.workload))),
-            ));
+        let mut item = workload_finding(
+            workload,
+            Code::RolloutBreaksSpread,
+            Severity::Info,
+            message,
+        )
+        .with_fact(format!(
+            "its spread over {} counts old and new pods together",
+            counts.topology_key
+        ))
+        .with_consequence(
+            "the scheduler moves no running pod, so they stay there and fail together",
+        )
+        .with_remedy(new_remedy(
+            "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
+            Some(PlanCommand::new(facts.kubectl, action).to_string()),
+            workload.values_key(facts, |home, id, _| {
+                values::spread_constraints(
+                    home,
+                    id,
+                    &fixes::spread_by_revision(&next.rollout.workload),
+                )
+            }),
+        ));
         item.certainty = Certainty::Possible;
         found.push(item);
     }
@@ -317,13 +341,17 @@ pub fn breaks_spread(facts: &Facts<'_>) -> Vec<Finding> {
 
 /// Returns the scheduler's message for an unscheduled surge pod of a rollout that is in progress
 /// with `maxUnavailable` 0.
-fn homeless(facts: &Facts<'_>, workload: &Workload<'_>, deployment: &Deployment) -> Option<String> {
+fn unscheduled_surge_message(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    deployment: &Deployment,
+) -> Option<String> {
     let (_, unavailable) = surge::fenceposts(deployment)?;
     let active: Vec<&Pod> =
-        workload.pods.iter().copied().filter(|pod| replica_set::active(pod)).collect();
-    if unavailable > 0 || count(active.len()) <= workload.desired? {
+        workload.pods.iter().copied().filter(|pod| replica_set::is_active(pod)).collect();
+    if unavailable > 0 || saturating_i64(active.len()) <= workload.desired? {
         return None;
     }
     let new = active.into_iter().find(|pod| pod.node().is_none())?;
-    Some(format!("{}: {}", new.metadata.name, facts.state(new).1?))
+    Some(format!("{}: {}", new.metadata.name, facts.replica_state(new).1?))
 }

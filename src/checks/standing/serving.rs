@@ -2,54 +2,54 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::{finding, first_request, listed, object};
+use crate::checks::{describe_first_request, join_names, new_finding, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::gpustack::install::{Mode, is_worker_configuration};
+use crate::gpustack::install::{InstallMode, is_worker_configuration};
 use crate::kubernetes::admission;
-use crate::kubernetes::called::{Answering, CalledKind};
+use crate::kubernetes::api_extensions::{ExtensionBackends, ExtensionKind};
 
-use super::facts::{Facts, called_name};
-use super::{gap, remedy, replicas};
+use super::facts::{ClusterFacts, extension_name};
+use super::{new_remedy, redundancy_severity, replicas};
 
 /// Reports fail-closed webhooks that are served by a single pod.
-pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
-    let mut found = outside(facts);
+pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let mut found = check_external_worker(facts);
     for workload in &facts.workloads {
         let mut services: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();
-        for index in &workload.answers {
-            let (called, answering) = &facts.called[*index];
-            if matches!(answering, Answering::Pods(_, pods) if pods.len() == 1) {
+        for index in &workload.extensions {
+            let (called, answering) = &facts.extensions[*index];
+            if matches!(answering, ExtensionBackends::Pods(_, pods) if pods.len() == 1) {
                 services.entry(called.service).or_default().push(*index);
             }
         }
         for ((namespace, name), indexes) in services {
             let refusing = |index: &&usize| {
-                let called = &facts.called[**index].0;
-                called.closed && called.kind != CalledKind::ApiService
+                let called = &facts.extensions[**index].0;
+                called.fails_closed && called.kind != ExtensionKind::ApiService
             };
             let Some(pod) =
-                indexes.iter().find(refusing).and_then(|index| facts.answering(*index)?.first())
+                indexes.iter().find(refusing).and_then(|index| facts.backend_pods(*index)?.first())
             else {
                 continue;
             };
             let names: Vec<String> =
-                indexes.iter().map(|index| called_name(&facts.called[*index].0)).collect();
+                indexes.iter().map(|index| extension_name(&facts.extensions[*index].0)).collect();
             let node = pod.node().unwrap_or_default();
-            let mut item = finding(
+            let mut item = new_finding(
                 Code::WebhookSingleEndpoint,
-                gap(facts, workload),
+                redundancy_severity(facts, workload),
                 Certainty::Certain,
-                object("Service", namespace, name),
+                object_ref("Service", namespace, name),
                 format!("the API server calls Service {name}, which has only one ready endpoint"),
             )
-            .on(node.to_owned())
-            .shown_by(vec![
+            .on_node(node.to_owned())
+            .with_evidence(vec![
                 format!("endpoint {} on {node}", pod.metadata.name),
-                format!("called there: {}", listed(&names)),
+                format!("called there: {}", join_names(&names)),
             ]);
-            let affected = affected_requests(facts, (namespace, name));
+            let affected = describe_affected_requests(facts, (namespace, name));
             item.consequence = if affected.is_empty() {
                 format!(
                     "if it fails, the API server rejects the requests that {name} has to approve"
@@ -57,22 +57,23 @@ pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
             } else {
                 format!(
                     "if it fails, the API server rejects requests to {}",
-                    first_request(&affected)
+                    describe_first_request(&affected)
                 )
             };
             if workload.desired.is_some_and(|wanted| wanted > 1) {
-                item.remedy = remedy(
+                item.remedy = new_remedy(
                     "get its other replicas Ready:",
-                    Some(facts.kubectl.line([
+                    Some(facts.kubectl.command_line([
                         "describe",
-                        &workload.reference(),
+                        &workload.kubectl_ref(),
                         "-n",
                         &workload.key.namespace,
                     ])),
                     None,
                 );
             } else {
-                (item.remedy, item.otherwise) = replicas::standbys(facts, workload);
+                (item.remedy, item.fallback_remedies) =
+                    replicas::add_standbys_remedy(facts, workload);
             }
             found.push(item);
         }
@@ -82,8 +83,8 @@ pub fn single_endpoint(facts: &Facts<'_>) -> Vec<Finding> {
 
 /// Reports the webhooks of a worker that runs outside the cluster. They are called at one URL,
 /// however many workers there are.
-fn outside(facts: &Facts<'_>) -> Vec<Finding> {
-    if facts.mode() != Some(Mode::Outside) {
+fn check_external_worker(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    if facts.mode() != Some(InstallMode::Outside) {
         return Vec::new();
     }
     let kinds = [
@@ -93,24 +94,26 @@ fn outside(facts: &Facts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (kind, listing) in kinds {
         for configuration in
-            listing.seen().iter().filter(|found| is_worker_configuration(&found.metadata.name))
+            listing.loaded().iter().filter(|found| is_worker_configuration(&found.metadata.name))
         {
             let address = configuration.webhooks.iter().find_map(|webhook| {
                 webhook.client_config.url.as_ref().filter(|_| admission::fails_closed(webhook))
             });
             let Some(address) = address else { continue };
             let name = &configuration.metadata.name;
-            let item = finding(
+            let item = new_finding(
                 Code::WebhookSingleEndpoint,
                 Severity::AtRisk,
                 Certainty::Certain,
-                object(kind, "", name),
+                object_ref(kind, "", name),
                 format!("the webhooks of {name} are called at one address, {address}"),
             )
-            .shown_by(vec!["the worker runs outside of the cluster".to_owned()])
-            .so("further workers get no calls. If that one fails, the API server rejects the \
-                requests")
-            .fix(remedy(
+            .with_evidence(vec!["the worker runs outside of the cluster".to_owned()])
+            .with_consequence(
+                "further workers get no calls. If that one fails, the API server rejects the \
+                requests",
+            )
+            .with_remedy(new_remedy(
                 "keep one worker in this topology. For redundancy, run the worker in the \
                     cluster with the operator's chart",
                 None,
@@ -123,13 +126,13 @@ fn outside(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Describes the requests that the API server rejects while the Service has no endpoints.
-fn affected_requests(facts: &Facts<'_>, service: (&str, &str)) -> Vec<String> {
+fn describe_affected_requests(facts: &ClusterFacts<'_>, service: (&str, &str)) -> Vec<String> {
     let snapshot = facts.snapshot;
     let webhooks: Vec<&Webhook> = snapshot
         .mutating_webhooks
-        .seen()
+        .loaded()
         .iter()
-        .chain(snapshot.validating_webhooks.seen())
+        .chain(snapshot.validating_webhooks.loaded())
         .flat_map(|configuration| &configuration.webhooks)
         .filter(|webhook| admission::fails_closed(webhook))
         .filter(|webhook| {

@@ -6,29 +6,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use crate::checks::{count, listed};
+use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, Severity};
-use crate::gpustack::components::Loss;
+use crate::gpustack::components::LossImpact;
 use crate::gpustack::values;
 use crate::kubernetes::scheduling::{
-    self, Decision, Incoming, NodeChoice, Refusal, SpreadCounts, Undecided,
+    self, Decision, IncomingPod, NodeConstraints, Rejection, SpreadCounts, Undecided,
 };
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 
-use super::facts::{Facts, Workload, zone};
-use super::replicas::uncordon;
-use super::{about, at_risk, remedy};
+use super::facts::{ClusterFacts, WorkloadFacts, zone};
+use super::replicas::uncordon_remedy;
+use super::{at_risk_finding, new_remedy, workload_finding};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// Groups the workload's non-terminating pods by node.
-fn by_node<'a>(workload: &Workload<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
+fn pods_by_node<'a>(workload: &WorkloadFacts<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
     let mut nodes: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
-    for pod in workload.pods.iter().filter(|pod| !pod.metadata.terminating()) {
+    for pod in workload.pods.iter().filter(|pod| !pod.metadata.is_terminating()) {
         if let Some(node) = pod.node() {
             nodes.entry(node).or_default().push(pod);
         }
@@ -38,21 +38,21 @@ fn by_node<'a>(workload: &Workload<'a>) -> BTreeMap<&'a str, Vec<&'a Pod>> {
 
 /// Returns whether the pods are interchangeable replicas. Pods of a custom resource may each have a
 /// different role, such as a leader and its workers.
-fn alike(workload: &Workload<'_>) -> bool {
+fn are_interchangeable(workload: &WorkloadFacts<'_>) -> bool {
     workload.template.is_some()
         || matches!(workload.key.kind.as_str(), "ReplicaSet" | "ReplicationController")
 }
 
 /// Reports replicas that share a node when they could be spread more widely.
-pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
-        let nodes = by_node(workload);
+        let nodes = pods_by_node(workload);
         let replicas: usize = nodes.values().map(Vec::len).sum();
-        if replicas < 2 || nodes.len() == replicas || !alike(workload) {
+        if replicas < 2 || nodes.len() == replicas || !are_interchangeable(workload) {
             continue;
         }
-        let suitable = facts.suitable(workload).map_or(usize::MAX, |nodes| nodes.len());
+        let suitable = facts.suitable_nodes(workload).map_or(usize::MAX, |nodes| nodes.len());
         if nodes.len() >= replicas.min(suitable.max(2)) {
             continue;
         }
@@ -62,7 +62,7 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             continue;
         };
         let name = &workload.key.name;
-        let mut item = about(
+        let mut item = workload_finding(
             workload,
             Code::ReplicasShareNode,
             severity,
@@ -72,8 +72,10 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
                 format!("{} of the {replicas} replicas of {name} are on {node}", pods.len())
             },
         )
-        .on((*node).to_owned())
-        .shown_by(nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect());
+        .on_node((*node).to_owned())
+        .with_evidence(
+            nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect(),
+        );
         if suitable != usize::MAX {
             item.evidence.push(format!("{suitable} nodes could hold them, where they have room"));
         }
@@ -83,12 +85,14 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
             format!("{} of them fail with {node}", pods.len())
         };
         item.remedy = if severity == Severity::Info {
-            remedy("give the cluster another node that takes them", None, None)
+            new_remedy("give the cluster another node that takes them", None, None)
         } else {
-            item.otherwise = Vec::from_iter(constrain(facts, workload));
-            let moved = move_one(facts, workload, pods);
-            let uncordon = uncordon(facts, workload).map(|uncordon| then_move(uncordon, &moved));
-            item.otherwise.push(uncordon.unwrap_or_else(|| by_hand(facts, workload, node)));
+            item.fallback_remedies = Vec::from_iter(add_spread_remedy(facts, workload));
+            let moved = delete_one_pod_remedy(facts, workload, pods);
+            let uncordon = uncordon_remedy(facts, workload)
+                .map(|uncordon| append_pod_deletion(uncordon, &moved));
+            item.fallback_remedies
+                .push(uncordon.unwrap_or_else(|| manual_move_remedy(facts, workload, node)));
             moved
         };
         found.push(item);
@@ -97,18 +101,22 @@ pub fn share_node(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Appends the pod deletion to an uncordon, because an uncordon alone moves no running pod.
-fn then_move(uncordon: Remedy, moved: &Remedy) -> Remedy {
+fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
     let both = uncordon.command.as_ref().zip(moved.command.as_ref());
     let command = both.map(|(uncordon, delete)| format!("{uncordon} && {delete}"));
-    remedy(format!("{}, then delete one:", uncordon.alone()), command, None)
+    new_remedy(format!("{}, then delete one:", uncordon.standalone_text()), command, None)
 }
 
 /// Builds the fallback advice for when no command moves a replica off `node`.
-fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
+fn manual_move_remedy(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    node: &str,
+) -> Remedy {
     let loosen = "free room on another node, or loosen the pods' scheduling rules";
     let Some((labels, spec)) = workload.template else { return Remedy::new(loosen) };
     let (placement, namespace) = (facts.placement(), &workload.key.namespace);
-    let mut others = scheduling::decide_all(placement, &Incoming { namespace, labels, spec });
+    let mut others = scheduling::decide_all(placement, &IncomingPod { namespace, labels, spec });
     others.retain(|_, nodes| nodes.iter().any(|other| placement.node(other).name() != node));
     if others.contains_key(&Decision::Fits) {
         return Remedy::new(format!(
@@ -117,7 +125,7 @@ fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
     }
     Remedy::new(match others.iter().max_by_key(|(_, nodes)| nodes.len()) {
         Some((Decision::Refused(refusal), _)) => {
-            format!("{loosen}. The scheduler says: {}", refusal.words)
+            format!("{loosen}. The scheduler says: {}", refusal.message)
         }
         _ => loosen.to_owned(),
     })
@@ -125,22 +133,32 @@ fn by_hand(facts: &Facts<'_>, workload: &Workload<'_>, node: &str) -> Remedy {
 
 /// Suggests deleting one of `pods` so that it is rescheduled. Prefers a pod that is not Ready, then
 /// one that is not a leader.
-fn move_one(facts: &Facts<'_>, workload: &Workload<'_>, pods: &[&Pod]) -> Remedy {
+fn delete_one_pod_remedy(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    pods: &[&Pod],
+) -> Remedy {
     let leads = |pod: &Pod| {
         let holders =
             workload.elections.iter().filter_map(|election| election.holder.as_ref()?.pod());
         holders.into_iter().any(|holder| holder.key() == pod.key())
     };
-    let chosen = pods.iter().min_by_key(|pod| (facts.ready(pod), leads(pod)));
-    let key = if enforced(facts.snapshot, workload) {
+    let chosen = pods.iter().min_by_key(|pod| (facts.is_ready(pod), leads(pod)));
+    let key = if is_spread_enforced(facts.snapshot, workload) {
         None
     } else {
-        workload.values_key(facts, values::spread)
+        workload.values_key(facts, values::spread_advice)
     };
-    remedy(
+    new_remedy(
         "delete one, so that its replacement is scheduled on another node:",
         chosen.map(|pod| {
-            facts.kubectl.line(["delete", "pod", &pod.metadata.name, "-n", &workload.key.namespace])
+            facts.kubectl.command_line([
+                "delete",
+                "pod",
+                &pod.metadata.name,
+                "-n",
+                &workload.key.namespace,
+            ])
         }),
         key,
     )
@@ -148,7 +166,7 @@ fn move_one(facts: &Facts<'_>, workload: &Workload<'_>, pods: &[&Pod]) -> Remedy
 
 /// Suggests adding a topology spread constraint to a Deployment that has none. The patch replaces
 /// all of its pods.
-fn constrain(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
+fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Option<Remedy> {
     let (_, spec) = workload.template?;
     let labels = &workload.deployment?.spec.selector.match_labels;
     if workload.id.is_some() || labels.is_empty() || !spec.topology_spread_constraints.is_empty() {
@@ -158,44 +176,44 @@ fn constrain(facts: &Facts<'_>, workload: &Workload<'_>) -> Option<Remedy> {
         "maxSkew": 1, "topologyKey": HOSTNAME, "whenUnsatisfiable": "DoNotSchedule",
         "labelSelector": {"matchLabels": labels}, "matchLabelKeys": ["pod-template-hash"],
     }]}}}});
-    let (reference, namespace) = (workload.reference(), &workload.key.namespace);
+    let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
     let patch = patch.to_string();
     let words = ["patch", &reference, "-n", namespace, "--type=merge", "-p", &patch];
-    Some(remedy(
+    Some(new_remedy(
         "spread them over the nodes, which replaces all its pods:",
-        Some(facts.kubectl.line(words)),
+        Some(facts.kubectl.command_line(words)),
         None,
     ))
 }
 
 /// Reports replicas that are all in one zone although nodes in another zone could run them.
-pub fn share_zone(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
-        let placed: Vec<&&Pod> = workload.pods.iter().filter(|pod| facts.ready(pod)).collect();
+        let placed: Vec<&&Pod> = workload.pods.iter().filter(|pod| facts.is_ready(pod)).collect();
         let used: BTreeSet<Option<&str>> =
-            placed.iter().map(|pod| facts.node(pod).and_then(zone)).collect();
-        let several = used.len() == 1 && placed.len() > 1 && alike(workload);
+            placed.iter().map(|pod| facts.node_of(pod).and_then(zone)).collect();
+        let several = used.len() == 1 && placed.len() > 1 && are_interchangeable(workload);
         let Some(Some(only)) = used.first().filter(|_| several) else {
             continue;
         };
-        let suitable = facts.suitable(workload).unwrap_or_default();
+        let suitable = facts.suitable_nodes(workload).unwrap_or_default();
         let possible: BTreeSet<&str> = suitable.iter().filter_map(|node| zone(node)).collect();
         if possible.len() < 2 {
             continue;
         }
-        let item = about(
+        let item = workload_finding(
             workload,
             Code::ReplicasShareZone,
             Severity::Info,
             format!("all {} Ready replicas are in zone {only}", placed.len()),
         )
-        .shown_by(vec![format!(
+        .with_evidence(vec![format!(
             "zones with nodes that could hold them: {}",
-            listed(&possible.iter().map(|zone| (*zone).to_owned()).collect::<Vec<_>>())
+            join_names(&possible.iter().map(|zone| (*zone).to_owned()).collect::<Vec<_>>())
         )])
-        .so(format!("all of them fail with zone {only}"))
-        .fix(remedy(
+        .with_consequence(format!("all of them fail with zone {only}"))
+        .with_remedy(new_remedy(
             "spread them over topology.kubernetes.io/zone, as a preference (ScheduleAnyway), \
                 next to the host names",
             None,
@@ -207,32 +225,32 @@ pub fn share_zone(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Reports components that have more replicas than suitable nodes.
-pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_too_few_nodes(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let (Ok(suitable), Some(wanted), Some((_, spec))) =
-            (facts.suitable(workload), workload.desired, workload.template)
+            (facts.suitable_nodes(workload), workload.desired, workload.template)
         else {
             continue;
         };
-        if wanted < 2 || count(suitable.len()) >= wanted {
+        if wanted < 2 || saturating_i64(suitable.len()) >= wanted {
             continue;
         }
-        let mut item = about(
+        let mut item = workload_finding(
             workload,
             Code::TooFewNodes,
             Severity::Info,
             format!(
                 "{} can run a replica, and {wanted} are desired",
-                crate::document::words::counted(suitable.len(), "node")
+                crate::document::phrasing::pluralize(suitable.len(), "node")
             ),
         );
-        let choice = NodeChoice::of(spec);
+        let choice = NodeConstraints::from_spec(spec);
         let mut refused: BTreeMap<String, usize> = BTreeMap::new();
-        for node in facts.snapshot.nodes.seen() {
-            match scheduling::suits(facts.snapshot, node, &choice) {
+        for node in facts.snapshot.nodes.loaded() {
+            match scheduling::could_ever_run(facts.snapshot, node, &choice) {
                 Decision::Fits => {}
-                Decision::Refused(Refusal { words, .. })
+                Decision::Refused(Rejection { message: words, .. })
                 | Decision::Unknown(Undecided { why: words, .. }) => {
                     *refused.entry(words).or_default() += 1
                 }
@@ -240,42 +258,44 @@ pub fn too_few_nodes(facts: &Facts<'_>) -> Vec<Finding> {
         }
         item.evidence = refused
             .into_iter()
-            .map(|(why, nodes)| format!("{nodes} of {}: {why}", facts.snapshot.nodes.seen().len()))
+            .map(|(why, nodes)| {
+                format!("{nodes} of {}: {why}", facts.snapshot.nodes.loaded().len())
+            })
             .collect();
-        item.consequence = if enforced(facts.snapshot, workload) {
+        item.consequence = if is_spread_enforced(facts.snapshot, workload) {
             "the surplus stays Pending".to_owned()
         } else {
             "some of them share a node".to_owned()
         };
-        item.remedy = remedy("add nodes that can run it, or run fewer replicas", None, None);
+        item.remedy = new_remedy("add nodes that can run it, or run fewer replicas", None, None);
         found.push(item);
     }
     found
 }
 
 /// Returns whether a spread constraint's selector matches no pod.
-fn counts_nothing(snapshot: &Snapshot, constraint: &TopologySpreadConstraint) -> bool {
+fn selects_no_pod(snapshot: &Snapshot, constraint: &TopologySpreadConstraint) -> bool {
     constraint.label_selector.as_ref().is_none_or(|selector| {
-        selectors::empty(selector)
+        selectors::is_empty(selector)
             && constraint.match_label_keys.is_empty()
-            && !EMPTY_SPREAD_COUNTS.holds(snapshot)
+            && !EMPTY_SPREAD_COUNTS.is_enabled(snapshot)
     })
 }
 
 /// Returns whether a hard spread constraint or required anti-affinity keeps the replicas on
 /// different nodes.
-pub(super) fn enforced(snapshot: &Snapshot, workload: &Workload<'_>) -> bool {
+pub(super) fn is_spread_enforced(snapshot: &Snapshot, workload: &WorkloadFacts<'_>) -> bool {
     let Some((_, spec)) = workload.template else { return false };
     let spread = spec.topology_spread_constraints.iter().any(|constraint| {
         constraint.topology_key == HOSTNAME
             && constraint.when_unsatisfiable == "DoNotSchedule"
-            && !counts_nothing(snapshot, constraint)
+            && !selects_no_pod(snapshot, constraint)
     });
-    spread || one_a_node(workload)
+    spread || allows_one_replica_per_node(workload)
 }
 
 /// Returns whether the replicas have preferred anti-affinity and the chart offers nothing stronger.
-fn preferred(workload: &Workload<'_>) -> bool {
+fn has_best_available_preference(workload: &WorkloadFacts<'_>) -> bool {
     let chart_can = workload.id.is_none_or(|id| id.info().spread_key.is_some());
     let Some((labels, spec)) = workload.template.filter(|_| !chart_can) else { return false };
     let terms =
@@ -289,7 +309,7 @@ fn preferred(workload: &Workload<'_>) -> bool {
 
 /// Returns whether required anti-affinity limits each node to one replica, including during a
 /// rollout.
-pub(super) fn one_a_node(workload: &Workload<'_>) -> bool {
+pub(super) fn allows_one_replica_per_node(workload: &WorkloadFacts<'_>) -> bool {
     let Some((labels, spec)) = workload.template else { return false };
     let terms =
         &spec.affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution;
@@ -301,7 +321,7 @@ pub(super) fn one_a_node(workload: &Workload<'_>) -> bool {
 }
 
 /// Reports spread constraints that have no effect because their selector is missing or empty.
-pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
         let constraints =
@@ -309,7 +329,7 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
         let idle: Vec<String> = constraints
             .unwrap_or_default()
             .iter()
-            .filter(|constraint| counts_nothing(facts.snapshot, constraint))
+            .filter(|constraint| selects_no_pod(facts.snapshot, constraint))
             .map(|constraint| {
                 let selector = if constraint.label_selector.is_none() { "no" } else { "an empty" };
                 format!(
@@ -321,7 +341,7 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
         if idle.is_empty() {
             continue;
         }
-        let mut item = at_risk(
+        let mut item = at_risk_finding(
             workload,
             Code::SpreadWithoutSelector,
             format!(
@@ -329,17 +349,17 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
                 workload.key.name
             ),
         )
-        .shown_by(idle)
-        .so("replicas may share a node, whatever the constraint says");
-        let key = workload.values_key(facts, values::spread);
+        .with_evidence(idle)
+        .with_consequence("replicas may share a node, whatever the constraint says");
+        let key = workload.values_key(facts, values::spread_advice);
         item.remedy = if key.is_some() {
-            remedy("give the constraint the selector of its own pods", None, key)
+            new_remedy("give the constraint the selector of its own pods", None, key)
         } else {
-            remedy(
+            new_remedy(
                 "give the constraint the selector of its own pods:",
-                Some(facts.kubectl.line([
+                Some(facts.kubectl.command_line([
                     "edit",
-                    &workload.reference(),
+                    &workload.kubectl_ref(),
                     "-n",
                     &workload.key.namespace,
                 ])),
@@ -352,28 +372,29 @@ pub fn without_selector(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Reports components whose replicas are not required to run on different nodes.
-pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in &facts.workloads {
-        let matters = workload.id.is_some_and(|id| id.info().loss != Loss::Housekeeping);
-        let held = enforced(facts.snapshot, workload) || preferred(workload);
+        let matters = workload.id.is_some_and(|id| id.info().loss != LossImpact::Housekeeping);
+        let held =
+            is_spread_enforced(facts.snapshot, workload) || has_best_available_preference(workload);
         if !matters || workload.desired.is_none_or(|wanted| wanted < 2) || held {
             continue;
         }
-        let mut item = about(
+        let mut item = workload_finding(
             workload,
             Code::SpreadNotEnforced,
             Severity::Info,
             "its replicas may be scheduled on the same node".to_owned(),
         )
-        .shown_by(vec![
+        .with_evidence(vec![
             "no topology spread constraint with DoNotSchedule over host names that counts its \
                 pods, and no required anti-affinity"
                 .to_owned(),
         ])
-        .so("after drains and restarts they may share a node");
-        let key = workload.values_key(facts, values::spread);
-        item.remedy = remedy(
+        .with_consequence("after drains and restarts they may share a node");
+        let key = workload.values_key(facts, values::spread_advice);
+        item.remedy = new_remedy(
             "add a topology spread constraint with DoNotSchedule, and run no more replicas \
                 than nodes",
             None,
@@ -385,8 +406,8 @@ pub fn not_enforced(facts: &Facts<'_>) -> Vec<Finding> {
 }
 
 /// Reports hard spread constraints that the current placement violates.
-pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
-    let constrained = |workload: &&Workload<'_>| {
+pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let constrained = |workload: &&WorkloadFacts<'_>| {
         workload.template.is_some_and(|(_, spec)| !spec.topology_spread_constraints.is_empty())
     };
     if facts.snapshot.nodes.all().is_err()
@@ -399,12 +420,12 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
         let Some((labels, spec)) = workload.template.filter(|_| workload.unread.is_none()) else {
             continue;
         };
-        let incoming = Incoming { namespace: &workload.key.namespace, labels, spec };
+        let incoming = IncomingPod { namespace: &workload.key.namespace, labels, spec };
         let skew = |counts: &SpreadCounts| {
             counts.domains.values().max().copied().unwrap_or(0) - counts.minimum
         };
         let worst =
-            scheduling::broken_spreads(facts.placement(), &incoming).into_iter().max_by_key(skew);
+            scheduling::violated_spreads(facts.placement(), &incoming).into_iter().max_by_key(skew);
         let Some(counts) = worst else { continue };
         let Some((domain, most)) = counts.domains.iter().max_by_key(|(_, pods)| **pods) else {
             continue;
@@ -412,47 +433,48 @@ pub fn skewed(facts: &Facts<'_>) -> Vec<Finding> {
         let fewest = counts.domains.iter().min_by_key(|(_, pods)| **pods);
         let least = fewest.filter(|(_, pods)| **pods == counts.minimum).map_or_else(
             || format!("{} domains are too few", counts.domains.len()),
-            |(domain, pods)| format!("{pods} {}", place(&counts.topology_key, domain)),
+            |(domain, pods)| format!("{pods} {}", describe_domain(&counts.topology_key, domain)),
         );
-        let mut item = at_risk(
+        let mut item = at_risk_finding(
             workload,
             Code::SpreadSkewed,
             format!(
                 "{} has {most} replicas {} and {least}, though maxSkew is {}",
                 workload.key.name,
-                place(&counts.topology_key, domain),
+                describe_domain(&counts.topology_key, domain),
                 counts.max_skew
             ),
         )
-        .shown_by(
+        .with_evidence(
             counts
                 .domains
                 .iter()
                 .map(|(domain, pods)| format!("{} {domain}: {pods}", counts.topology_key))
                 .collect(),
         )
-        .so(format!(
+        .with_consequence(format!(
             "the scheduler moves no running pod, and the {most} {} fail together",
-            place(&counts.topology_key, domain)
+            describe_domain(&counts.topology_key, domain)
         ));
         let there: Vec<&Pod> = workload
             .pods
             .iter()
             .copied()
             .filter(|pod| {
-                let labels = facts.node(pod).map(|node| &node.metadata.labels);
-                !pod.metadata.terminating()
-                    && labels.and_then(|labels| labels.text(&counts.topology_key)) == Some(domain)
+                let labels = facts.node_of(pod).map(|node| &node.metadata.labels);
+                !pod.metadata.is_terminating()
+                    && labels.and_then(|labels| labels.get_str(&counts.topology_key))
+                        == Some(domain)
             })
             .collect();
-        item.remedy = move_one(facts, workload, &there);
+        item.remedy = delete_one_pod_remedy(facts, workload, &there);
         found.push(item);
     }
     found
 }
 
 /// Names a topology domain with its kind, such as `in zone a`. A node's name needs none.
-fn place(topology_key: &str, domain: &str) -> String {
+fn describe_domain(topology_key: &str, domain: &str) -> String {
     match topology_key.rsplit('/').next().unwrap_or(topology_key) {
         "hostname" => format!("on {domain}"),
         kind => format!("in {kind} {domain}"),

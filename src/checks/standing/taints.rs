@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::listed;
+use crate::checks::join_names;
 use crate::document::codes::Code;
 use crate::document::finding::Finding;
 use crate::document::placement::ReplicaState;
 use crate::gpustack::values;
-use crate::kubernetes::scheduling::{self, NodeChoice, Written};
+use crate::kubernetes::scheduling::{self, DisplayTaint, NodeConstraints};
 
-use super::facts::Facts;
-use super::{at_risk, remedy};
+use super::facts::ClusterFacts;
+use super::{at_risk_finding, new_remedy};
 
 /// Reports components that tolerate every taint.
-pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };
@@ -24,16 +24,18 @@ pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
         });
         let Some(blanket) = blanket else { continue };
         let effect = if blanket.effect.is_empty() { "every effect" } else { &blanket.effect };
-        let mut item = at_risk(
+        let mut item = at_risk_finding(
             workload,
             Code::ToleratesEverything,
             format!("{} tolerates every taint, that of a cordon too", workload.key.name),
         )
-        .shown_by(vec![format!("a toleration without a key, operator Exists, of {effect}")])
-        .so("evicted pods may be scheduled on the drained node again, and \
-            pods on a dead node are never replaced");
-        let key = workload.values_key(facts, |home, id, _| values::tolerations(home, id));
-        item.remedy = remedy(
+        .with_evidence(vec![format!("a toleration without a key, operator Exists, of {effect}")])
+        .with_consequence(
+            "evicted pods may be scheduled on the drained node again, and \
+            pods on a dead node are never replaced",
+        );
+        let key = workload.values_key(facts, |home, id, _| values::tolerations_advice(home, id));
+        item.remedy = new_remedy(
             "tolerate control-plane nodes alone, and upgrade with --reset-then-reuse-values, as \
                 --reuse-values keeps the old list",
             None,
@@ -46,23 +48,23 @@ pub fn everything(facts: &Facts<'_>) -> Vec<Finding> {
 
 /// Reports components that do not tolerate a taint on one of their nodes, or on any node while a
 /// replica is Pending.
-pub fn not_tolerated(facts: &Facts<'_>) -> Vec<Finding> {
+pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };
         let waits = workload
             .pods
             .iter()
-            .any(|pod| pod.node().is_none() && facts.state(pod).0 == ReplicaState::Pending);
-        let choice = NodeChoice::of(spec);
+            .any(|pod| pod.node().is_none() && facts.replica_state(pod).0 == ReplicaState::Pending);
+        let choice = NodeConstraints::from_spec(spec);
         let mut taints: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for node in facts.snapshot.nodes.seen() {
+        for node in facts.snapshot.nodes.loaded() {
             let holds = workload.pods.iter().any(|pod| pod.node() == Some(&node.metadata.name));
             if !holds && !waits {
                 continue;
             }
-            if let Some(taint) = scheduling::repelling(facts.snapshot, node, &choice) {
-                let nodes = taints.entry(Written(&taint).to_string()).or_default();
+            if let Some(taint) = scheduling::blocking_taint(facts.snapshot, node, &choice) {
+                let nodes = taints.entry(DisplayTaint(&taint).to_string()).or_default();
                 nodes.push(node.metadata.name.clone());
             }
         }
@@ -70,22 +72,25 @@ pub fn not_tolerated(facts: &Facts<'_>) -> Vec<Finding> {
             continue;
         }
         let names: Vec<String> = taints.keys().cloned().collect();
-        let mut item = at_risk(
+        let mut item = at_risk_finding(
             workload,
             Code::TaintNotTolerated,
-            format!("{} does not tolerate {}", workload.key.name, listed(&names)),
+            format!("{} does not tolerate {}", workload.key.name, join_names(&names)),
         )
-        .shown_by(
-            taints.iter().map(|(taint, nodes)| format!("{taint} on {}", listed(nodes))).collect(),
+        .with_evidence(
+            taints
+                .iter()
+                .map(|(taint, nodes)| format!("{taint} on {}", join_names(nodes)))
+                .collect(),
         )
-        .so(if waits {
+        .with_consequence(if waits {
             "a Pending replica does not fit on these nodes".to_owned()
         } else {
             "a replica that leaves these nodes cannot return".to_owned()
         });
-        let key =
-            workload.values_key(facts, |home, id, _| Some(home.key(id.info().tolerations_key)));
-        item.remedy = remedy(
+        let key = workload
+            .values_key(facts, |home, id, _| Some(home.full_key(id.info().tolerations_key)));
+        item.remedy = new_remedy(
             match key {
                 Some(key) => format!("add the taint to {key}, or remove it from the nodes"),
                 None => "tolerate the taint, or remove it from the nodes".to_owned(),

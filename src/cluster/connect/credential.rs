@@ -9,21 +9,21 @@ use kube::client::Body;
 use tower::BoxError;
 
 use super::error::ConnectError;
-use super::exec::Plugin;
-use super::oidc::Login;
+use super::exec::ExecPlugin;
+use super::oidc::OidcSession;
 
 /// A source of expiring credentials.
 #[derive(Clone)]
-pub(super) enum Source {
+pub(super) enum CredentialSource {
     /// An exec credential plugin.
-    Plugin(Arc<Plugin>),
+    Plugin(Arc<ExecPlugin>),
     /// An OpenID Connect issuer.
-    Oidc(Arc<Login>),
+    Oidc(Arc<OidcSession>),
 }
 
-impl Source {
+impl CredentialSource {
     /// Obtains a valid credential in advance. This may wait for an interactive login.
-    pub(super) async fn prepare(&self) -> Result<(), ConnectError> {
+    pub(super) async fn prefetch(&self) -> Result<(), ConnectError> {
         match self {
             Self::Plugin(plugin) => plugin.credential().await.map(|_| ()),
             Self::Oidc(login) => login.id_token().await.map(|_| ()),
@@ -31,15 +31,15 @@ impl Source {
     }
 
     /// Wraps `client` so that each request carries a current credential.
-    pub(super) fn layer(self, client: Client, namespace: String) -> Client {
+    pub(super) fn wrap_client(self, client: Client, namespace: String) -> Client {
         let send = tower::service_fn(move |request| {
             let (source, client) = (self.clone(), client.clone());
-            async move { source.send(&client, request).await }
+            async move { source.send_authenticated(&client, request).await }
         });
         Client::new(send, namespace)
     }
 
-    async fn send(
+    async fn send_authenticated(
         &self,
         client: &Client,
         mut request: Request<Body>,
@@ -48,7 +48,7 @@ impl Source {
             Self::Plugin(plugin) => {
                 let printed = plugin.credential().await?;
                 if let Some(token) = &printed.token {
-                    request.headers_mut().insert(AUTHORIZATION, bearer(token)?);
+                    request.headers_mut().insert(AUTHORIZATION, bearer_header(token)?);
                 }
                 let response = client.send(request).await?;
                 if response.status() == StatusCode::UNAUTHORIZED {
@@ -57,19 +57,22 @@ impl Source {
                 Ok(response)
             }
             Self::Oidc(login) => {
-                request.headers_mut().insert(AUTHORIZATION, bearer(&login.id_token().await?)?);
+                request
+                    .headers_mut()
+                    .insert(AUTHORIZATION, bearer_header(&login.id_token().await?)?);
                 Ok(client.send(request).await?)
             }
         }
     }
 }
 
-fn bearer(token: &str) -> Result<HeaderValue, ConnectError> {
-    let mut value =
-        HeaderValue::try_from(format!("Bearer {token}")).map_err(|_| ConnectError::Material {
+fn bearer_header(token: &str) -> Result<HeaderValue, ConnectError> {
+    let mut value = HeaderValue::try_from(format!("Bearer {token}")).map_err(|_| {
+        ConnectError::CredentialData {
             what: "the token",
             message: "it holds a line break or another character that cannot be sent".to_owned(),
-        })?;
+        }
+    })?;
     value.set_sensitive(true);
     Ok(value)
 }

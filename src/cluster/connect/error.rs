@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use thiserror::Error;
 
-use super::Credential;
+use super::AuthMethod;
 
 /// Maximum number of characters shown from a server's or plugin's message.
 pub(super) const MAX_SHOWN_CHARS: usize = 400;
@@ -41,13 +41,13 @@ pub enum Unreachable {
 
 /// A type of named kubeconfig entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Entry {
+pub enum KubeconfigEntry {
     Context,
     Cluster,
     User,
 }
 
-impl fmt::Display for Entry {
+impl fmt::Display for KubeconfigEntry {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(match self {
             Self::Context => "context",
@@ -70,7 +70,7 @@ pub enum ConnectError {
     #[error("cannot read the kubeconfig {}: {source}", path.display())]
     ReadKubeconfig { path: PathBuf, source: Arc<std::io::Error> },
     /// A kubeconfig file cannot be parsed.
-    #[error("the kubeconfig {}{} is broken: {message}", path.display(), at(*.line))]
+    #[error("the kubeconfig {}{} is broken: {message}", path.display(), format_position(*.line))]
     BrokenKubeconfig {
         path: PathBuf,
         /// 1-based line and column.
@@ -89,7 +89,7 @@ pub enum ConnectError {
     /// A context, cluster or user is not defined in the kubeconfig.
     #[error("the kubeconfig has no {what} named {name:?}{}", if *.asked { "" } else { ", though it refers to it" })]
     UnknownName {
-        what: Entry,
+        what: KubeconfigEntry,
         name: String,
         /// The defined names of that entry type.
         known: Vec<String>,
@@ -101,7 +101,7 @@ pub enum ConnectError {
     Settings(String),
     /// A certificate, key or token cannot be loaded.
     #[error("cannot load {what}: {message}")]
-    Material { what: &'static str, message: String },
+    CredentialData { what: &'static str, message: String },
     /// The credential plugin was not found.
     #[error("the credential plugin {command:?}, which the kubeconfig names, was not found")]
     ExecMissing {
@@ -137,7 +137,7 @@ pub enum ConnectError {
     Unauthorized {
         server: String,
         /// The authentication method that was used.
-        credential: Credential,
+        credential: AuthMethod,
         message: String,
     },
     /// The user may not impersonate the identity given with `--as`.
@@ -148,7 +148,7 @@ pub enum ConnectError {
     NotKubernetes { server: String, message: String },
 }
 
-fn at(line: Option<(u64, u64)>) -> String {
+fn format_position(line: Option<(u64, u64)>) -> String {
     line.map(|(line, column)| format!(":{line}:{column}")).unwrap_or_default()
 }
 
@@ -175,19 +175,21 @@ impl ConnectError {
                     .to_owned()
             }
             Self::NoCurrentContext { known, .. } => {
-                format!("choose one with --context: {}", list(known))
+                format!("choose one with --context: {}", join_names(known))
             }
             Self::UnknownName { what, name, known, .. } => {
-                match closest(name, known.iter().map(String::as_str)) {
+                match closest_name(name, known.iter().map(String::as_str)) {
                     Some(close) => format!("did you mean {close:?}?"),
                     None if known.is_empty() => format!("the kubeconfig has no {what} at all"),
-                    None => format!("it has: {}", list(known)),
+                    None => format!("it has: {}", join_names(known)),
                 }
             }
             Self::Settings(_) => return None,
-            Self::Material { .. } => "correct the path or the data in the kubeconfig, or fetch \
+            Self::CredentialData { .. } => {
+                "correct the path or the data in the kubeconfig, or fetch \
                 the credentials anew"
-                .to_owned(),
+                    .to_owned()
+            }
             Self::ExecMissing { install: Some(install), .. } => install.clone(),
             Self::ExecMissing { command, install: None } => {
                 format!("install {command:?}, or put its directory on PATH")
@@ -249,29 +251,29 @@ impl ConnectError {
                 TlsFailure::Other => return None,
             },
             Self::Unauthorized { credential, .. } => match credential {
-                Credential::None => "the kubeconfig gives no credential for this cluster: check \
+                AuthMethod::None => "the kubeconfig gives no credential for this cluster: check \
                     its user, or give --token"
                     .to_owned(),
-                Credential::Token => "the token has expired or is of another cluster: get a new \
+                AuthMethod::Token => "the token has expired or is of another cluster: get a new \
                     one"
                 .to_owned(),
-                Credential::TokenFile(path) => format!(
+                AuthMethod::TokenFile(path) => format!(
                     "the token in {path} has expired or is of \
                     another cluster: get a new one"
                 ),
-                Credential::Certificate => {
+                AuthMethod::Certificate => {
                     "the client certificate is of another cluster or was signed by an old \
                         authority: fetch the kubeconfig anew"
                         .to_owned()
                 }
-                Credential::Exec(command) => format!(
+                AuthMethod::Exec(command) => format!(
                     "log in again for {command:?}; the server \
                     refused what it printed"
                 ),
-                Credential::Provider(name) => {
+                AuthMethod::Provider(name) => {
                     format!("log in again for the auth provider {name:?}")
                 }
-                Credential::Password => "API servers stopped taking passwords in 1.19: fetch the \
+                AuthMethod::Password => "API servers stopped taking passwords in 1.19: fetch the \
                     kubeconfig anew"
                     .to_owned(),
             },
@@ -293,7 +295,7 @@ impl ConnectError {
 }
 
 /// Joins the first ten names with commas.
-fn list(names: &[String]) -> String {
+fn join_names(names: &[String]) -> String {
     let mut text = names.iter().take(10).cloned().collect::<Vec<_>>().join(", ");
     if names.len() > 10 {
         text.push_str(", …");
@@ -303,16 +305,16 @@ fn list(names: &[String]) -> String {
 
 /// Returns the closest name for a "did you mean" hint. Its edit distance must be at most a third of
 /// the length of `name`, and at most four.
-pub fn closest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     known
-        .map(|candidate| (distance(name, candidate), candidate))
+        .map(|candidate| (edit_distance(name, candidate), candidate))
         .min()
         .filter(|(distance, _)| *distance <= name.chars().count().div_ceil(3).min(4))
         .map(|(_, candidate)| candidate)
 }
 
 /// Returns the Levenshtein distance.
-fn distance(a: &str, b: &str) -> usize {
+fn edit_distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for (i, x) in a.chars().enumerate() {
@@ -327,7 +329,7 @@ fn distance(a: &str, b: &str) -> usize {
 }
 
 /// Collapses untrusted text onto one line without control characters, and truncates it.
-pub(crate) fn shown(text: &str) -> String {
+pub(crate) fn sanitize(text: &str) -> String {
     let mut words =
         text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
     let mut line = words.next().unwrap_or_default().to_owned();

@@ -17,21 +17,21 @@ use rustls::sign::CertifiedKey;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::error::{ConnectError, shown};
+use super::error::{ConnectError, sanitize};
 
 /// Process-wide cache of plugins, so that a watch does not log in again on each reconnect.
-static PLUGINS: Mutex<Vec<(Value, Arc<Plugin>)>> = Mutex::new(Vec::new());
+static PLUGINS: Mutex<Vec<(Value, Arc<ExecPlugin>)>> = Mutex::new(Vec::new());
 
 /// A credential plugin and its cached credential.
-pub(super) struct Plugin {
+pub(super) struct ExecPlugin {
     config: ExecConfig,
     /// Cluster details for the plugin, if `provideClusterInfo` is set.
     cluster: Option<ExecAuthCluster>,
     /// Whether the plugin must not prompt or print, as during shell completion.
     quiet: bool,
-    printed: Mutex<Option<Arc<PluginCredential>>>,
+    cached_credential: Mutex<Option<Arc<PluginCredential>>>,
     /// Held while the plugin runs, so that concurrent requests prompt the user only once.
-    running: Mutex<()>,
+    run_lock: Mutex<()>,
 }
 
 /// A credential returned by a plugin.
@@ -60,7 +60,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl std::fmt::Debug for Plugin {
+impl std::fmt::Debug for ExecPlugin {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         formatter
             .debug_struct("Plugin")
@@ -69,9 +69,9 @@ impl std::fmt::Debug for Plugin {
     }
 }
 
-impl Plugin {
+impl ExecPlugin {
     /// Returns the cached plugin for this configuration, or creates it.
-    pub(super) fn cached(
+    pub(super) fn get_or_create(
         config: ExecConfig,
         cluster: Option<ExecAuthCluster>,
         quiet: bool,
@@ -85,8 +85,8 @@ impl Plugin {
             config,
             cluster,
             quiet,
-            printed: Mutex::default(),
-            running: Mutex::default(),
+            cached_credential: Mutex::default(),
+            run_lock: Mutex::default(),
         });
         known.push((key, plugin.clone()));
         plugin
@@ -96,51 +96,51 @@ impl Plugin {
     pub(super) async fn credential(
         self: &Arc<Self>,
     ) -> Result<Arc<PluginCredential>, ConnectError> {
-        if let Some(printed) = self.valid() {
+        if let Some(printed) = self.unexpired_credential() {
             return Ok(printed);
         }
         let plugin = self.clone();
         let run = tokio::task::spawn_blocking(move || plugin.renew());
-        run.await.map_err(|error| self.failed(&error.to_string()))?
+        run.await.map_err(|error| self.failure(&error.to_string()))?
     }
 
-    fn valid(&self) -> Option<Arc<PluginCredential>> {
-        let printed = lock(&self.printed).clone();
+    fn unexpired_credential(&self) -> Option<Arc<PluginCredential>> {
+        let printed = lock(&self.cached_credential).clone();
         printed.filter(|printed| printed.expires.is_none_or(|expires| Timestamp::now() < expires))
     }
 
     fn renew(&self) -> Result<Arc<PluginCredential>, ConnectError> {
-        let _alone = lock(&self.running);
-        if let Some(printed) = self.valid() {
+        let _alone = lock(&self.run_lock);
+        if let Some(printed) = self.unexpired_credential() {
             return Ok(printed);
         }
         let printed = Arc::new(self.run()?);
-        *lock(&self.printed) = Some(printed.clone());
+        *lock(&self.cached_credential) = Some(printed.clone());
         Ok(printed)
     }
 
     /// Discards a credential that the server rejected, so that the next request runs the plugin
     /// again.
     pub(super) fn invalidate(&self, printed: &Arc<PluginCredential>) {
-        let mut last = lock(&self.printed);
+        let mut last = lock(&self.cached_credential);
         if last.as_ref().is_some_and(|last| Arc::ptr_eq(last, printed)) {
             *last = None;
         }
     }
 
-    fn failed(&self, message: &str) -> ConnectError {
+    fn failure(&self, message: &str) -> ConnectError {
         ConnectError::ExecFailed {
             command: self.config.command.clone().unwrap_or_default(),
-            message: shown(message),
+            message: sanitize(message),
         }
     }
 
     /// Returns whether the plugin may prompt the user. Fails if it must prompt and cannot.
-    fn interactive(&self) -> Result<bool, ConnectError> {
+    fn may_prompt(&self) -> Result<bool, ConnectError> {
         let terminal = !self.quiet && std::io::stdin().is_terminal();
         match self.config.interactive_mode {
             Some(ExecInteractiveMode::Never) => Ok(false),
-            Some(ExecInteractiveMode::Always) if !terminal => Err(self.failed(
+            Some(ExecInteractiveMode::Always) if !terminal => Err(self.failure(
                 "it has to ask you (interactiveMode: Always), and standard input is not a terminal",
             )),
             _ => Ok(terminal),
@@ -150,7 +150,7 @@ impl Plugin {
     fn run(&self) -> Result<PluginCredential, ConnectError> {
         let config = &self.config;
         let name = config.command.clone().unwrap_or_default();
-        let interactive = self.interactive()?;
+        let interactive = self.may_prompt()?;
         let mut asked = json!({"kind": "ExecCredential", "apiVersion": config.api_version, "spec": {"interactive": interactive}});
         if let Some(cluster) = &self.cluster {
             asked["spec"]["cluster"] = json!(cluster);
@@ -170,53 +170,53 @@ impl Plugin {
             .map_err(|error| match error.kind() {
                 std::io::ErrorKind::NotFound => ConnectError::ExecMissing {
                     command: name.clone(),
-                    install: config.install_hint.as_deref().map(shown),
+                    install: config.install_hint.as_deref().map(sanitize),
                 },
-                _ => self.failed(&error.to_string()),
+                _ => self.failure(&error.to_string()),
             })?;
         if !output.status.success() {
-            return Err(self.failed(&output.status.to_string()));
+            return Err(self.failure(&output.status.to_string()));
         }
         // Keep the output out of the error, because it may contain a credential.
         let credential: ExecCredential = serde_saphyr::from_slice(&output.stdout)
-            .map_err(|_| self.failed("it did not print an ExecCredential"))?;
+            .map_err(|_| self.failure("it did not print an ExecCredential"))?;
         let status = credential.status.unwrap_or_default();
         let given = |text: Option<String>| text.filter(|text| !text.is_empty());
         let certificate =
             match (given(status.client_certificate_data), given(status.client_key_data)) {
                 (None, None) => None,
                 (Some(certificate), Some(key)) => {
-                    Some(Arc::new(certified(&certificate, &key).map_err(|error| {
-                        self.failed(&format!("its certificate cannot be used: {error}"))
+                    Some(Arc::new(certified_key(&certificate, &key).map_err(|error| {
+                        self.failure(&format!("its certificate cannot be used: {error}"))
                     })?))
                 }
-                _ => return Err(self.failed("it printed a certificate or a key, and not both")),
+                _ => return Err(self.failure("it printed a certificate or a key, and not both")),
             };
         let token = given(status.token);
         if token.is_none() && certificate.is_none() {
-            return Err(self.failed("it printed no credential"));
+            return Err(self.failure("it printed no credential"));
         }
         Ok(PluginCredential { token, certificate, expires: status.expiration_timestamp })
     }
 }
 
-fn certified(certificate: &str, key: &str) -> Result<CertifiedKey, Box<dyn std::error::Error>> {
+fn certified_key(certificate: &str, key: &str) -> Result<CertifiedKey, Box<dyn std::error::Error>> {
     let chain =
         CertificateDer::pem_slice_iter(certificate.as_bytes()).collect::<Result<Vec<_>, _>>()?;
     if chain.is_empty() {
         return Err("it is not in PEM".into());
     }
     let key = PrivateKeyDer::from_pem_slice(key.as_bytes())?;
-    Ok(CertifiedKey::from_der(chain, key, &super::tls::provider())?)
+    Ok(CertifiedKey::from_der(chain, key, &super::tls::crypto_provider())?)
 }
 
-impl ResolvesClientCert for Plugin {
+impl ResolvesClientCert for ExecPlugin {
     fn resolve(
         &self,
         _authorities: &[&[u8]],
         _schemes: &[SignatureScheme],
     ) -> Option<Arc<CertifiedKey>> {
-        lock(&self.printed).as_ref()?.certificate.clone()
+        lock(&self.cached_credential).as_ref()?.certificate.clone()
     }
 
     fn has_certs(&self) -> bool {

@@ -13,9 +13,9 @@ use kube::config::{AuthInfo, NamedAuthInfo, NamedCluster};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::error::{ConnectError, shown};
+use super::error::{ConnectError, sanitize};
 use super::kubeconfig::KubeconfigNames;
-use super::oidc::Settings;
+use super::oidc::ProviderConfig;
 
 /// The contents of a kubeconfig file. Unknown fields are preserved for writing it back.
 #[derive(Clone, Default, Deserialize, Serialize)]
@@ -53,12 +53,12 @@ pub(super) struct Context {
 
 impl File {
     /// Merges another file into this one. Existing entries win.
-    pub(super) fn add(&mut self, other: Self) {
+    pub(super) fn merge(&mut self, other: Self) {
         self.current_context =
             self.current_context.take().or(other.current_context).filter(|name| !name.is_empty());
-        append(&mut self.clusters, other.clusters, |named| &named.name);
-        append(&mut self.contexts, other.contexts, |named| &named.name);
-        append(&mut self.users, other.users, |named| &named.name);
+        append_new_entries(&mut self.clusters, other.clusters, |named| &named.name);
+        append_new_entries(&mut self.contexts, other.contexts, |named| &named.name);
+        append_new_entries(&mut self.users, other.users, |named| &named.name);
         for (key, value) in other.other {
             self.other.entry(key).or_insert(value);
         }
@@ -99,12 +99,16 @@ impl File {
         }
     }
 
-    fn user(&mut self, name: &str) -> Option<&mut AuthInfo> {
+    fn user_mut(&mut self, name: &str) -> Option<&mut AuthInfo> {
         self.users.iter_mut().flatten().find(|named| named.name == name)?.auth_info.as_mut()
     }
 }
 
-fn append<T>(all: &mut Option<Vec<T>>, more: Option<Vec<T>>, name: impl Fn(&T) -> &String) {
+fn append_new_entries<T>(
+    all: &mut Option<Vec<T>>,
+    more: Option<Vec<T>>,
+    name: impl Fn(&T) -> &String,
+) {
     let all = all.get_or_insert_default();
     for named in more.into_iter().flatten() {
         if !all.iter().any(|other| name(other) == name(&named)) {
@@ -118,24 +122,24 @@ pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
     let broken = |line, message: String| ConnectError::BrokenKubeconfig {
         path: path.to_owned(),
         line,
-        message: shown(&message),
+        message: sanitize(&message),
     };
     let bytes = fs::read(path).map_err(|source| ConnectError::ReadKubeconfig {
         path: path.to_owned(),
         source: source.into(),
     })?;
-    let text = text(bytes).ok_or_else(|| broken(None, "it is no text".to_owned()))?;
+    let text = decode_text(bytes).ok_or_else(|| broken(None, "it is no text".to_owned()))?;
     let documents: Vec<File> = serde_saphyr::from_multiple(&text).map_err(|error| {
         let line = error.location().map(|location| (location.line(), location.column()));
         broken(line, error.without_snippet().to_string())
     })?;
     let mut file = File::default();
-    documents.into_iter().for_each(|document| file.add(document));
+    documents.into_iter().for_each(|document| file.merge(document));
     Ok(file)
 }
 
 /// Decodes UTF-8, or the UTF-16 that Windows PowerShell writes.
-fn text(bytes: Vec<u8>) -> Option<String> {
+fn decode_text(bytes: Vec<u8>) -> Option<String> {
     let units = |unit: fn([u8; 2]) -> u16| {
         bytes[2..].as_chunks().0.iter().copied().map(unit).collect::<Vec<u16>>()
     };
@@ -149,10 +153,10 @@ fn text(bytes: Vec<u8>) -> Option<String> {
 
 /// Writes refreshed OIDC tokens to the file that defines the user, as kubectl does
 /// (`clientcmd/config.go`, Persist and ModifyConfig).
-pub(super) fn save_tokens(path: &Path, user: &str, settings: &Settings) -> io::Result<()> {
-    let _lock = Lock::new(path)?;
+pub(super) fn save_tokens(path: &Path, user: &str, settings: &ProviderConfig) -> io::Result<()> {
+    let _lock = KubeconfigLock::new(path)?;
     let mut file = read(path).map_err(io::Error::other)?;
-    let Some(provider) = file.user(user).and_then(|user| user.auth_provider.as_mut()) else {
+    let Some(provider) = file.user_mut(user).and_then(|user| user.auth_provider.as_mut()) else {
         return Ok(());
     };
     provider.config.clone_from(settings);
@@ -164,9 +168,9 @@ pub(super) fn save_tokens(path: &Path, user: &str, settings: &Settings) -> io::R
 }
 
 /// The `<kubeconfig>.lock` file that kubectl creates while it modifies a kubeconfig.
-struct Lock(PathBuf);
+struct KubeconfigLock(PathBuf);
 
-impl Lock {
+impl KubeconfigLock {
     fn new(path: &Path) -> io::Result<Self> {
         let mut name = path.as_os_str().to_owned();
         name.push(".lock");
@@ -186,7 +190,7 @@ impl Lock {
     }
 }
 
-impl Drop for Lock {
+impl Drop for KubeconfigLock {
     fn drop(&mut self) {
         // `drop` cannot report an error.
         let _ = fs::remove_file(&self.0);

@@ -114,7 +114,7 @@ pub struct ConnectionFlags {
     pub kuberc: Option<PathBuf>,
 
     /// Time limit for one request: 30s, 1m, a number of seconds, or 0 for none
-    #[arg(long, global = true, value_name = "DURATION", default_value = "30s", value_parser = request_timeout)]
+    #[arg(long, global = true, value_name = "DURATION", default_value = "30s", value_parser = parse_request_timeout)]
     pub request_timeout: RequestTimeout,
 
     /// Print each request to stderr, and what each list took (as kubectl, -v=6 is taken too)
@@ -128,7 +128,7 @@ impl ConnectionFlags {
     ///
     /// Suggested kubectl commands include them, so that they reach the same cluster as the same
     /// user. Secrets are replaced with `"$TOKEN"` and `"$PASSWORD"`.
-    pub fn repeat(&self) -> Vec<String> {
+    pub fn to_shell_args(&self) -> Vec<String> {
         let mut words = Vec::new();
         let mut add = |flag: &str, value: &str| {
             if value.starts_with('-') {
@@ -191,10 +191,10 @@ impl ConnectionFlags {
 
 /// Parses a timeout as kubectl does: a number of seconds or a Go duration. Zero means no limit
 /// (`k8s.io/client-go/tools/clientcmd/helpers.go`).
-fn request_timeout(text: &str) -> Result<RequestTimeout, String> {
+fn parse_request_timeout(text: &str) -> Result<RequestTimeout, String> {
     let duration = match text.parse::<u64>() {
         Ok(seconds) => Duration::from_secs(seconds),
-        Err(_) => go_duration(text).ok_or(
+        Err(_) => parse_go_duration(text).ok_or(
             "want a duration such as 30s, 1m or 500ms, or a bare number of seconds; 0 is no limit",
         )?,
     };
@@ -203,7 +203,7 @@ fn request_timeout(text: &str) -> Result<RequestTimeout, String> {
 
 /// Parses a Go duration such as `1m30s` or `1.5h`. Returns `None` if it is invalid, negative or
 /// overflows.
-pub fn go_duration(text: &str) -> Option<Duration> {
+pub fn parse_go_duration(text: &str) -> Option<Duration> {
     let mut rest = text.strip_prefix('+').unwrap_or(text);
     if rest == "0" {
         return Some(Duration::ZERO);
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn flags_are_taken_after_the_subcommand() {
+    fn flags_are_accepted_after_the_subcommand() {
         let flags = parse(
             "--context prod -n gpu -s https://h:6443 --as a --as-group g --as-group \
             h --as-uid 7 --insecure-skip-tls-verify",
@@ -307,7 +307,7 @@ mod tests {
         )
         .unwrap();
         assert_eq!(
-            flags.repeat().join(" "),
+            flags.to_shell_args().join(" "),
             r#"--context prod --as a --as-group g --token="$TOKEN""#
         );
         flags.kubeconfig = Some("my file".into());
@@ -315,9 +315,9 @@ mod tests {
         flags.token = None;
         flags.insecure_skip_tls_verify = true;
         assert_eq!(
-            flags.repeat().join(" "),
+            flags.to_shell_args().join(" "),
             "--kubeconfig 'my file' --context=-odd --as a --as-group g --insecure-skip-tls-verify"
         );
-        assert_eq!(ConnectionFlags::default().repeat(), Vec::<String>::new());
+        assert_eq!(ConnectionFlags::default().to_shell_args(), Vec::<String>::new());
     }
 }

@@ -9,11 +9,11 @@ use kube::config::{AuthInfo, Cluster};
 use crate::cluster::connect::flags::ConnectionFlags;
 
 use super::Environment;
-use super::error::{ConnectError, Entry, without_password};
+use super::error::{ConnectError, KubeconfigEntry, without_password};
 use super::file::{Context, File, read};
 
 /// The effective connection settings.
-pub(super) struct Resolved {
+pub(super) struct ResolvedConfig {
     pub(super) context: Option<String>,
     pub(super) cluster: Cluster,
     pub(super) user: AuthInfo,
@@ -41,15 +41,18 @@ impl KubeconfigNames {
 
 /// The merged kubeconfig files.
 #[derive(Default)]
-struct Files {
+struct MergedKubeconfig {
     merged: File,
     /// Each path that was tried, and whether it existed.
-    looked: Vec<(PathBuf, bool)>,
+    tried_paths: Vec<(PathBuf, bool)>,
     /// The file that defines each user.
-    users: Vec<(String, PathBuf)>,
+    user_origins: Vec<(String, PathBuf)>,
 }
 
-fn load(flags: &ConnectionFlags, environment: &Environment) -> Result<Files, ConnectError> {
+fn load(
+    flags: &ConnectionFlags,
+    environment: &Environment,
+) -> Result<MergedKubeconfig, ConnectError> {
     let paths: Vec<PathBuf> = match (&flags.kubeconfig, &environment.kubeconfig) {
         (Some(path), _) => vec![path.clone()],
         (None, Some(list)) if !list.is_empty() => {
@@ -57,23 +60,23 @@ fn load(flags: &ConnectionFlags, environment: &Environment) -> Result<Files, Con
         }
         _ => environment.home.iter().map(|home| home.join(".kube").join("config")).collect(),
     };
-    let mut found = Files::default();
+    let mut found = MergedKubeconfig::default();
     for path in paths {
         match read(&path) {
             Ok(mut file) => {
                 file.resolve_paths(path.parent().unwrap_or(Path::new("")));
                 let users =
                     file.users.iter().flatten().map(|named| (named.name.clone(), path.clone()));
-                found.users.extend(users);
-                found.merged.add(file);
-                found.looked.push((path, true));
+                found.user_origins.extend(users);
+                found.merged.merge(file);
+                found.tried_paths.push((path, true));
             }
             // kubectl ignores missing files in `KUBECONFIG`, but requires the one in
             // `--kubeconfig`.
             Err(ConnectError::ReadKubeconfig { source, .. })
                 if flags.kubeconfig.is_none() && source.kind() == std::io::ErrorKind::NotFound =>
             {
-                found.looked.push((path, false));
+                found.tried_paths.push((path, false));
             }
             Err(error) => return Err(error),
         }
@@ -83,7 +86,7 @@ fn load(flags: &ConnectionFlags, environment: &Environment) -> Result<Files, Con
 
 /// Returns the in-cluster configuration of a pod's service account. It is the fallback if no server
 /// is configured (`k8s.io/client-go/rest/config.go`).
-fn in_cluster(environment: &Environment) -> Option<(Cluster, AuthInfo)> {
+fn in_cluster_config(environment: &Environment) -> Option<(Cluster, AuthInfo)> {
     let (host, port) = (environment.service_host.as_ref()?, environment.service_port.as_ref()?);
     let token = environment.service_account.join("token");
     if !token.is_file() {
@@ -107,8 +110,9 @@ fn in_cluster(environment: &Environment) -> Option<(Cluster, AuthInfo)> {
 pub(super) fn resolve(
     flags: &ConnectionFlags,
     environment: &Environment,
-) -> Result<Resolved, ConnectError> {
-    let Files { merged: kubeconfig, looked, users: origins } = load(flags, environment)?;
+) -> Result<ResolvedConfig, ConnectError> {
+    let MergedKubeconfig { merged: kubeconfig, tried_paths: looked, user_origins: origins } =
+        load(flags, environment)?;
     let names = kubeconfig.names();
     let given = |flag: &Option<String>| flag.clone().filter(|value| !value.is_empty());
     let nothing = || ConnectError::NoKubeconfig {
@@ -131,7 +135,7 @@ pub(super) fn resolve(
             .find(|named| named.name == *name)
             .map(|named| named.context.clone().unwrap_or_default())
             .ok_or_else(|| ConnectError::UnknownName {
-                what: Entry::Context,
+                what: KubeconfigEntry::Context,
                 name: name.clone(),
                 known: names.contexts.clone(),
                 asked: asked.is_some(),
@@ -149,7 +153,7 @@ pub(super) fn resolve(
     if cluster.is_none() && !cluster_name.is_empty() && (asked.is_some() || flags.server.is_none())
     {
         return Err(ConnectError::UnknownName {
-            what: Entry::Cluster,
+            what: KubeconfigEntry::Cluster,
             name: cluster_name,
             known: names.clusters,
             asked: asked.is_some(),
@@ -165,7 +169,7 @@ pub(super) fn resolve(
         .and_then(|named| named.auth_info.clone());
     if user.is_none() && asked.is_some() {
         return Err(ConnectError::UnknownName {
-            what: Entry::User,
+            what: KubeconfigEntry::User,
             name: user_name,
             known: names.users,
             asked: true,
@@ -178,7 +182,7 @@ pub(super) fn resolve(
     let has_server =
         server.is_some() || cluster.server.as_ref().is_some_and(|server| !server.is_empty());
     if !has_server {
-        (cluster, user) = match in_cluster(environment) {
+        (cluster, user) = match in_cluster_config(environment) {
             Some(found) => {
                 context_name = None;
                 found
@@ -250,14 +254,14 @@ pub(super) fn resolve(
         user.username = given(&flags.username).or(user.username);
         user.password = given(&flags.password).map(Into::into).or(user.password);
     }
-    if token(&user).is_some_and(|token| !token.is_empty())
+    if inline_token(&user).is_some_and(|token| !token.is_empty())
         && (user.username.is_some() || user.password.is_some())
     {
         return Err(ConnectError::Settings(
             "there is both a token and a user name or password: only one can be shown".to_owned(),
         ));
     }
-    impersonate(&mut user, flags)?;
+    apply_impersonation(&mut user, flags)?;
 
     let has_certificate =
         user.client_certificate.is_some() || user.client_certificate_data.is_some();
@@ -289,7 +293,7 @@ pub(super) fn resolve(
     cluster.server = Some(server);
     check_token(&mut user)?;
     let origin = origins.into_iter().find(|(name, _)| *name == user_name);
-    Ok(Resolved {
+    Ok(ResolvedConfig {
         context: context_name,
         cluster,
         user,
@@ -299,7 +303,7 @@ pub(super) fn resolve(
 
 /// Applies the impersonation flags. Each flag overrides only its own field, as in `merge`
 /// (`clientcmd/merge.go`).
-fn impersonate(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(), ConnectError> {
+fn apply_impersonation(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(), ConnectError> {
     let or = |flag: &Option<String>, field: &mut Option<String>| {
         let given = flag.clone().or(field.take());
         *field = given.filter(|value| !value.is_empty());
@@ -352,7 +356,7 @@ fn check_address(server: &str) -> Result<(), ConnectError> {
 }
 
 /// Returns the user's inline bearer token.
-pub(super) fn token(user: &AuthInfo) -> Option<String> {
+pub(super) fn inline_token(user: &AuthInfo) -> Option<String> {
     let fields = serde_json::to_value(user).ok()?;
     fields["token"].as_str().map(str::to_owned)
 }
@@ -367,8 +371,8 @@ fn set_token(user: &mut AuthInfo, token: &str) {
 /// precedence, and the inline token is the fallback if the file is unusable
 /// (`k8s.io/client-go/transport/round_trippers.go`, bearerAuthRoundTripper).
 fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
-    let material = |message: String| ConnectError::Material { what: "the token", message };
-    let mut written = token(user).filter(|token| !token.is_empty());
+    let material = |message: String| ConnectError::CredentialData { what: "the token", message };
+    let mut written = inline_token(user).filter(|token| !token.is_empty());
     if written.is_none() {
         user.token = None;
     }

@@ -7,11 +7,11 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::Environment;
-use super::error::{ConnectError, shown};
+use super::error::{ConnectError, sanitize};
 
 /// The contents of a kuberc file.
 #[derive(Clone, Debug, Default)]
-pub struct Preferences {
+pub struct Kuberc {
     /// The file's path. Empty if there is no file.
     pub file: PathBuf,
     settings: Settings,
@@ -46,7 +46,7 @@ struct Allowed {
     command: String,
 }
 
-impl Preferences {
+impl Kuberc {
     /// Reads the file from `--kuberc`, `KUBERC` or `~/.kube/kuberc`, in that order.
     ///
     /// # Errors
@@ -71,12 +71,12 @@ impl Preferences {
         let Some(file) = named.map(Path::to_owned).or_else(usual) else {
             return Ok(Self::default());
         };
-        match settings(&file) {
+        match parse_settings(&file) {
             Ok(settings) => Ok(Self { file, settings }),
             Err(message) if named.is_some() => Err(ConnectError::Settings(format!(
                 "cannot use the preferences {}: {}",
                 file.display(),
-                shown(&message)
+                sanitize(&message)
             ))),
             Err(_) => Ok(Self::default()),
         }
@@ -93,7 +93,7 @@ impl Preferences {
 
     /// Fails if the preferences forbid running this credential plugin
     /// (`client-go/plugin/pkg/client/auth/exec/exec.go`, checkAllowlistLocked).
-    pub(super) fn allow(&self, command: &str) -> Result<(), ConnectError> {
+    pub(super) fn check_plugin_allowed(&self, command: &str) -> Result<(), ConnectError> {
         let policy = self.settings.credential_plugin_policy.as_str();
         let list = self.settings.credential_plugin_allowlist.as_deref();
         let allowed = match (policy, list) {
@@ -119,7 +119,7 @@ impl Preferences {
 }
 
 /// Parses the first `Preference` document. An empty file yields the defaults.
-fn settings(file: &Path) -> Result<Settings, String> {
+fn parse_settings(file: &Path) -> Result<Settings, String> {
     let text = std::fs::read_to_string(file).map_err(|error| error.to_string())?;
     let documents: Vec<Value> =
         serde_saphyr::from_multiple(&text).map_err(|error| error.without_snippet().to_string())?;

@@ -31,17 +31,17 @@ use kube::config::{AuthInfo, ExecAuthCluster, KubeconfigError, LoadDataError};
 use kube::{Client, Config};
 use tokio::sync::Mutex;
 
-use self::credential::Source;
-pub(crate) use self::error::shown;
+use self::credential::CredentialSource;
+pub(crate) use self::error::sanitize;
 use self::error::without_password;
-pub use self::error::{ConnectError, Entry, TlsFailure, Unreachable, closest};
-use self::exec::Plugin;
+pub use self::error::{ConnectError, KubeconfigEntry, TlsFailure, Unreachable, closest_name};
+use self::exec::ExecPlugin;
 pub use self::kubeconfig::KubeconfigNames;
-use self::kubeconfig::{Resolved, resolve};
-pub use self::kuberc::Preferences;
+use self::kubeconfig::{ResolvedConfig, resolve};
+pub use self::kuberc::Kuberc;
 use crate::cluster::connect::flags::ConnectionFlags;
 
-use self::oidc::Login;
+use self::oidc::OidcSession;
 use self::proxy::environment_proxy;
 
 /// client-go's connect timeout. A shorter `--request-timeout` overrides it.
@@ -77,7 +77,7 @@ pub struct Environment {
 
 impl Environment {
     /// Reads the environment of the current process.
-    pub fn of_process() -> Self {
+    pub fn from_process() -> Self {
         let text = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
         let either = |upper: &str| text(upper).or_else(|| text(&upper.to_ascii_lowercase()));
         Self {
@@ -99,7 +99,7 @@ impl Environment {
 
 /// The authentication method, with enough detail for a hint after a 401.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Credential {
+pub enum AuthMethod {
     /// No credentials.
     None,
     /// A bearer token.
@@ -127,7 +127,7 @@ pub struct Connection {
     pub server: String,
     /// Timeout for one request, including its response body. `None` means no limit.
     pub timeout: Option<Duration>,
-    pub credential: Credential,
+    pub credential: AuthMethod,
     /// URL of the proxy, without a password.
     pub proxy: Option<String>,
 }
@@ -154,7 +154,8 @@ impl Connection {
         flags: &ConnectionFlags,
         environment: &Environment,
     ) -> Result<Self, ConnectError> {
-        let Resolved { context, mut cluster, mut user, origin } = resolve(flags, environment)?;
+        let ResolvedConfig { context, mut cluster, mut user, origin } =
+            resolve(flags, environment)?;
         let server = cluster.server.clone().unwrap_or_default();
         let proxy = match cluster.proxy_url.take().filter(|url| !url.is_empty()) {
             Some(url) => Some(url),
@@ -167,7 +168,8 @@ impl Connection {
             proxy: proxy_shown.clone().unwrap_or_default(),
             message,
         };
-        let proxy = proxy.map(|url| proxy::address(&url).map_err(proxy_error)).transpose()?;
+        let proxy =
+            proxy.map(|url| proxy::parse_proxy_url(&url).map_err(proxy_error)).transpose()?;
 
         // Build the `Config` by hand. kube's loader applies HTTPS_PROXY and NO_PROXY differently
         // from kubectl, and rejects some NO_PROXY values that Go accepts.
@@ -176,8 +178,11 @@ impl Connection {
         })?;
         let described = ExecAuthCluster::try_from(&cluster).map_err(kubeconfig_error)?;
         let mut config = Config::new(address);
-        config.root_cert =
-            described.certificate_authority_data.as_deref().map(tls::certificates).transpose()?;
+        config.root_cert = described
+            .certificate_authority_data
+            .as_deref()
+            .map(tls::parse_certificates)
+            .transpose()?;
         config.accept_invalid_certs = cluster.insecure_skip_tls_verify.unwrap_or_default();
         config.disable_compression = cluster.disable_compression.unwrap_or_default();
         config.tls_server_name = cluster.tls_server_name;
@@ -191,24 +196,29 @@ impl Connection {
             config.root_cert = Some(Vec::new());
         }
 
-        let credential = credential(&user);
+        let credential = auth_method(&user);
         let source = match &credential {
-            Credential::Exec(command) => {
-                Preferences::read(flags.kuberc.as_deref(), environment)?.allow(command)?;
+            AuthMethod::Exec(command) => {
+                Kuberc::read(flags.kuberc.as_deref(), environment)?
+                    .check_plugin_allowed(command)?;
                 let exec = user.exec.take().unwrap_or_default();
                 let described = exec.provide_cluster_info.then_some(described);
-                Some(Source::Plugin(Plugin::cached(exec, described, environment.quiet)))
+                Some(CredentialSource::Plugin(ExecPlugin::get_or_create(
+                    exec,
+                    described,
+                    environment.quiet,
+                )))
             }
-            Credential::Provider(name) if name == "oidc" => {
+            AuthMethod::Provider(name) if name == "oidc" => {
                 let (file, name) = origin.unwrap_or_default();
-                Some(Source::Oidc(Arc::new(Login {
+                Some(CredentialSource::Oidc(Arc::new(OidcSession {
                     file,
                     user: name,
                     environment: environment.clone(),
                     settings: Mutex::new(user.auth_provider.take().unwrap_or_default().config),
                 })))
             }
-            Credential::Provider(_) => None,
+            AuthMethod::Provider(_) => None,
             _ => {
                 // Static credentials take precedence over plugins (`client-go/rest/transport.go`).
                 (user.exec, user.auth_provider) = (None, None);
@@ -217,15 +227,15 @@ impl Connection {
         };
         config.auth_info = user;
         let mut tls = tls::client_config(&config)?;
-        if let Some(Source::Plugin(plugin)) = &source {
+        if let Some(CredentialSource::Plugin(plugin)) = &source {
             tls.client_auth_cert_resolver = plugin.clone();
         }
-        let client = transport::client(&config, tls)?;
+        let client = transport::build_client(&config, tls)?;
         let namespace = config.default_namespace.clone();
         let client = match source {
             Some(source) => {
-                source.prepare().await?;
-                source.layer(client, namespace)
+                source.prefetch().await?;
+                source.wrap_client(client, namespace)
             }
             None => match config.auth_layer().map_err(|error| client_error(error, &credential))? {
                 Some(layer) => {
@@ -268,7 +278,7 @@ impl Connection {
             .map(std::io::Error::kind)
             .next_back();
         let text = chain.iter().map(ToString::to_string).collect::<Vec<_>>().join(": ");
-        let last = shown(&chain.last().map(ToString::to_string).unwrap_or_default());
+        let last = sanitize(&chain.last().map(ToString::to_string).unwrap_or_default());
         let server = self.server.clone();
         let has = |part: &str| text.contains(part);
 
@@ -297,15 +307,15 @@ impl Connection {
                 "its certificate is signed by an unknown authority".to_owned(),
             ))
         } else if has("not valid for name") {
-            Some((TlsFailure::WrongName, tail(&text, "certificate not valid for name")))
+            Some((TlsFailure::WrongName, suffix_from(&text, "certificate not valid for name")))
         } else if has("certificate expired") || has("certificate not valid yet") {
-            Some((TlsFailure::Expired, tail(&text, "certificate ")))
+            Some((TlsFailure::Expired, suffix_from(&text, "certificate ")))
         } else if has("corrupt message") || has("InvalidContentType") {
             Some((TlsFailure::NotTls, "the answer is not TLS".to_owned()))
         } else if has("handshake eof") {
             Some((TlsFailure::NotTls, "the other side hung up during the TLS handshake".to_owned()))
         } else if has("received fatal alert") {
-            Some((TlsFailure::ClientCertificate, tail(&text, "received fatal alert")))
+            Some((TlsFailure::ClientCertificate, suffix_from(&text, "received fatal alert")))
         } else if has("peer certificate") || has("handshake") || has("peer is incompatible") {
             Some((TlsFailure::Other, last.clone()))
         } else {
@@ -340,50 +350,52 @@ impl Connection {
 }
 
 /// Returns the message of the root cause.
-fn innermost(error: &(dyn StdError + 'static)) -> String {
+fn root_cause(error: &(dyn StdError + 'static)) -> String {
     match error.source() {
-        Some(source) => innermost(source),
+        Some(source) => root_cause(source),
         None => error.to_string(),
     }
 }
 
 /// Returns `text` from the last occurrence of `part`, sanitized for display.
-fn tail(text: &str, part: &str) -> String {
-    shown(text.rfind(part).map_or(text, |start| &text[start..]))
+fn suffix_from(text: &str, part: &str) -> String {
+    sanitize(text.rfind(part).map_or(text, |start| &text[start..]))
 }
 
 /// Selects the authentication method. Tokens and passwords take precedence over certificates, and
 /// all of them over an exec plugin (`client-go/transport/round_trippers.go`,
 /// `plugin/pkg/client/auth/exec/exec.go`).
-fn credential(user: &AuthInfo) -> Credential {
+fn auth_method(user: &AuthInfo) -> AuthMethod {
     let certificate = user.client_certificate.is_some() || user.client_certificate_data.is_some();
     if user.token.is_some() {
-        Credential::Token
+        AuthMethod::Token
     } else if let Some(file) = user.token_file.as_ref().filter(|file| !file.is_empty()) {
-        Credential::TokenFile(file.clone())
+        AuthMethod::TokenFile(file.clone())
     } else if user.username.is_some() && user.password.is_some() {
-        Credential::Password
+        AuthMethod::Password
     } else if let Some(provider) = &user.auth_provider {
-        Credential::Provider(provider.name.clone())
+        AuthMethod::Provider(provider.name.clone())
     } else if certificate {
-        Credential::Certificate
+        AuthMethod::Certificate
     } else if let Some(exec) = &user.exec {
-        Credential::Exec(exec.command.clone().unwrap_or_default())
+        AuthMethod::Exec(exec.command.clone().unwrap_or_default())
     } else {
-        Credential::None
+        AuthMethod::None
     }
 }
 
 fn kubeconfig_error(error: KubeconfigError) -> ConnectError {
-    let material =
-        |what, error: &LoadDataError| ConnectError::Material { what, message: load_error(error) };
+    let material = |what, error: &LoadDataError| ConnectError::CredentialData {
+        what,
+        message: load_error(error),
+    };
     match error {
         KubeconfigError::LoadCertificateAuthority(error) => {
             material("the certificate authority", &error)
         }
         KubeconfigError::LoadClientCertificate(error) => material("the client certificate", &error),
         KubeconfigError::LoadClientKey(error) => material("the client certificate's key", &error),
-        error => ConnectError::Settings(shown(&error.to_string())),
+        error => ConnectError::Settings(sanitize(&error.to_string())),
     }
 }
 
@@ -397,35 +409,36 @@ fn load_error(error: &LoadDataError) -> String {
     }
 }
 
-fn client_error(error: kube::Error, credential: &Credential) -> ConnectError {
+fn client_error(error: kube::Error, credential: &AuthMethod) -> ConnectError {
     match error {
         kube::Error::Auth(error) => auth_error(&error, credential),
-        error => ConnectError::Settings(shown(&error.to_string())),
+        error => ConnectError::Settings(sanitize(&error.to_string())),
     }
 }
 
 /// Converts an error from the methods that kube handles itself: token files, and auth providers
 /// other than `oidc`.
-fn auth_error(error: &AuthError, credential: &Credential) -> ConnectError {
+fn auth_error(error: &AuthError, credential: &AuthMethod) -> ConnectError {
     match (error, credential) {
-        (AuthError::ReadTokenFile(error, path), _) => ConnectError::Material {
+        (AuthError::ReadTokenFile(error, path), _) => ConnectError::CredentialData {
             what: "the token",
             message: format!("{}: {error}", path.display()),
         },
         // Omit the command line, because kube's rendering of it includes environment variables.
-        (AuthError::AuthExecRun { out, .. }, Credential::Provider(command)) => {
+        (AuthError::AuthExecRun { out, .. }, AuthMethod::Provider(command)) => {
             ConnectError::ExecFailed {
                 command: command.clone(),
-                message: shown(&format!(
+                message: sanitize(&format!(
                     "{}: {}",
                     out.status,
                     String::from_utf8_lossy(&out.stderr)
                 )),
             }
         }
-        (error, _) => {
-            ConnectError::Material { what: "the credential", message: shown(&error.to_string()) }
-        }
+        (error, _) => ConnectError::CredentialData {
+            what: "the credential",
+            message: sanitize(&error.to_string()),
+        },
     }
 }
 

@@ -19,22 +19,22 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Mutex;
 
-use super::error::{ConnectError, shown, without_password};
+use super::error::{ConnectError, sanitize, without_password};
 use super::{CONNECT_TIMEOUT, Environment, file, proxy, tls, transport};
 
 /// A token counts as expired this long before its actual expiry.
 const EXPIRY_MARGIN: SignedDuration = SignedDuration::from_secs(10);
 
 /// The `config` map of an `auth-provider`.
-pub(super) type Settings = HashMap<String, String>;
+pub(super) type ProviderConfig = HashMap<String, String>;
 
 /// The OIDC session of a kubeconfig user.
-pub(super) struct Login {
+pub(super) struct OidcSession {
     /// The kubeconfig file that stores the tokens, under the entry for `user`.
     pub(super) file: PathBuf,
     pub(super) user: String,
     pub(super) environment: Environment,
-    pub(super) settings: Mutex<Settings>,
+    pub(super) settings: Mutex<ProviderConfig>,
 }
 
 #[derive(Deserialize)]
@@ -48,24 +48,24 @@ struct Tokens {
     refresh_token: Option<String>,
 }
 
-fn failed(message: String) -> ConnectError {
-    ConnectError::Oidc { message: shown(&message) }
+fn oidc_error(message: String) -> ConnectError {
+    ConnectError::Oidc { message: sanitize(&message) }
 }
 
-impl Login {
+impl OidcSession {
     /// Returns a valid ID token. Refreshes an expired one and saves it to the kubeconfig, as
     /// kubectl does.
     pub(super) async fn id_token(&self) -> Result<String, ConnectError> {
         // Hold the lock during the refresh, because a refresh token may be single-use.
         let mut settings = self.settings.lock().await;
-        if let Some(token) = given(&settings, "id-token")
-            && expires(token)? > Timestamp::now() + EXPIRY_MARGIN
+        if let Some(token) = non_empty_setting(&settings, "id-token")
+            && token_expiry(token)? > Timestamp::now() + EXPIRY_MARGIN
         {
             return Ok(token.to_owned());
         }
         let tokens = self.renew(&settings).await?;
         let token = tokens.id_token.ok_or_else(|| {
-            failed(
+            oidc_error(
                 "the issuer renewed the login without an ID token: it was made without the scope \
                     `openid`, or the issuer gives none"
                     .to_owned(),
@@ -77,24 +77,28 @@ impl Login {
             renewed.insert("refresh-token".to_owned(), refresh);
         }
         file::save_tokens(&self.file, &self.user, &renewed).map_err(|error| {
-            failed(format!("the renewed tokens cannot be kept in {}: {error}", self.file.display()))
+            oidc_error(format!(
+                "the renewed tokens cannot be kept in {}: {error}",
+                self.file.display()
+            ))
         })?;
         *settings = renewed;
         Ok(token)
     }
 
-    async fn renew(&self, settings: &Settings) -> Result<Tokens, ConnectError> {
+    async fn renew(&self, settings: &ProviderConfig) -> Result<Tokens, ConnectError> {
         let needed = |name: &str| {
-            given(settings, name).ok_or_else(|| {
-                failed(format!("the ID token has expired, and the kubeconfig gives no {name}"))
+            non_empty_setting(settings, name).ok_or_else(|| {
+                oidc_error(format!("the ID token has expired, and the kubeconfig gives no {name}"))
             })
         };
         let (refresh, issuer, client) =
             (needed("refresh-token")?, needed("idp-issuer-url")?, needed("client-id")?);
-        let secret = given(settings, "client-secret").unwrap_or_default();
+        let secret = non_empty_setting(settings, "client-secret").unwrap_or_default();
         let discovery =
             format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-        let found: Discovery = self.ask(settings, &discovery, Request::new(Body::empty())).await?;
+        let found: Discovery =
+            self.request_json(settings, &discovery, Request::new(Body::empty())).await?;
 
         // Issuers expect the client credentials either in a Basic header or in the form, so try
         // both (`golang.org/x/oauth2/internal/token.go`, RetrieveToken).
@@ -102,27 +106,27 @@ impl Login {
         let encoded =
             |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>();
         let login = STANDARD.encode(format!("{}:{}", encoded(client), encoded(secret)));
-        let mut request = post(&pairs);
+        let mut request = form_request(&pairs);
         if let Ok(value) = format!("Basic {login}").parse() {
             request.headers_mut().insert(AUTHORIZATION, value);
         }
-        if let Ok(tokens) = self.ask(settings, &found.token_endpoint, request).await {
+        if let Ok(tokens) = self.request_json(settings, &found.token_endpoint, request).await {
             return Ok(tokens);
         }
         let mut pairs = [&pairs[..], &[("client_id", client), ("client_secret", secret)]].concat();
         pairs.retain(|(_, value)| !value.is_empty());
-        self.ask(settings, &found.token_endpoint, post(&pairs)).await
+        self.request_json(settings, &found.token_endpoint, form_request(&pairs)).await
     }
 
     /// Sends a request to the issuer and parses the JSON response.
-    async fn ask<T: DeserializeOwned>(
+    async fn request_json<T: DeserializeOwned>(
         &self,
-        settings: &Settings,
+        settings: &ProviderConfig,
         url: &str,
         mut request: Request<Body>,
     ) -> Result<T, ConnectError> {
         let at = without_password(url);
-        let unusable = |error: String| failed(format!("{at}: {error}"));
+        let unusable = |error: String| oidc_error(format!("{at}: {error}"));
         let mut parts =
             url.parse::<http::Uri>().map_err(|error| unusable(error.to_string()))?.into_parts();
         // The client appends each request's path to its base URL, so split the URL into the two.
@@ -131,15 +135,16 @@ impl Login {
         let mut config =
             Config::new(http::Uri::from_parts(parts).map_err(|error| unusable(error.to_string()))?);
         config.connect_timeout = Some(CONNECT_TIMEOUT);
-        config.root_cert = authority(settings)?.as_deref().map(tls::certificates).transpose()?;
+        config.root_cert =
+            issuer_ca(settings)?.as_deref().map(tls::parse_certificates).transpose()?;
         config.proxy_url = match proxy::environment_proxy(url, &self.environment) {
-            Some(url) => Some(proxy::address(&url).map_err(unusable)?),
+            Some(url) => Some(proxy::parse_proxy_url(&url).map_err(unusable)?),
             None => None,
         };
         if config.cluster_url.scheme_str() == Some("http") {
             config.root_cert = Some(Vec::new());
         }
-        let client = transport::client(&config, tls::client_config(&config)?)?;
+        let client = transport::build_client(&config, tls::client_config(&config)?)?;
         let exchange = async {
             let response = client.send(request).await?;
             let status = response.status();
@@ -148,7 +153,7 @@ impl Login {
         let answer = tokio::time::timeout(CONNECT_TIMEOUT, exchange).await;
         let (status, body) = answer
             .map_err(|_| unusable(format!("no answer within {CONNECT_TIMEOUT:?}")))?
-            .map_err(|error| unusable(super::innermost(&error)))?;
+            .map_err(|error| unusable(super::root_cause(&error)))?;
         if !status.is_success() {
             // An error response contains no token, so it is safe to show (RFC 6749, section 5.2).
             return Err(unusable(format!("{status}: {}", String::from_utf8_lossy(&body))));
@@ -158,11 +163,11 @@ impl Login {
     }
 }
 
-fn given<'a>(settings: &'a Settings, name: &str) -> Option<&'a str> {
+fn non_empty_setting<'a>(settings: &'a ProviderConfig, name: &str) -> Option<&'a str> {
     settings.get(name).map(String::as_str).filter(|value| !value.is_empty())
 }
 
-fn post(pairs: &[(&str, &str)]) -> Request<Body> {
+fn form_request(pairs: &[(&str, &str)]) -> Request<Body> {
     let form = form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish();
     let mut request = Request::new(Body::from(form.into_bytes()));
     *request.method_mut() = Method::POST;
@@ -172,15 +177,15 @@ fn post(pairs: &[(&str, &str)]) -> Request<Body> {
 }
 
 /// Returns the issuer's CA certificates as PEM, if any are configured.
-fn authority(settings: &Settings) -> Result<Option<Vec<u8>>, ConnectError> {
-    let material = |message: String| ConnectError::Material {
+fn issuer_ca(settings: &ProviderConfig) -> Result<Option<Vec<u8>>, ConnectError> {
+    let material = |message: String| ConnectError::CredentialData {
         what: "the issuer's certificate authority",
         message,
     };
-    if let Some(data) = given(settings, "idp-certificate-authority-data") {
+    if let Some(data) = non_empty_setting(settings, "idp-certificate-authority-data") {
         return STANDARD.decode(data).map(Some).map_err(|error| material(error.to_string()));
     }
-    match given(settings, "idp-certificate-authority") {
+    match non_empty_setting(settings, "idp-certificate-authority") {
         Some(path) => {
             std::fs::read(path).map(Some).map_err(|error| material(format!("{path}: {error}")))
         }
@@ -189,7 +194,7 @@ fn authority(settings: &Settings) -> Result<Option<Vec<u8>>, ConnectError> {
 }
 
 /// Returns the time in a JWT's `exp` claim, without verifying the signature.
-fn expires(token: &str) -> Result<Timestamp, ConnectError> {
+fn token_expiry(token: &str) -> Result<Timestamp, ConnectError> {
     #[derive(Deserialize)]
     struct Claims {
         exp: f64,
@@ -201,5 +206,7 @@ fn expires(token: &str) -> Result<Timestamp, ConnectError> {
     claims
         .and_then(|claims| serde_json::from_slice::<Claims>(&claims).ok())
         .and_then(|claims| Timestamp::from_second(claims.exp as i64).ok())
-        .ok_or_else(|| failed("the ID token of the kubeconfig is no token of an issuer".to_owned()))
+        .ok_or_else(|| {
+            oidc_error("the ID token of the kubeconfig is no token of an issuer".to_owned())
+        })
 }

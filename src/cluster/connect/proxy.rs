@@ -17,7 +17,7 @@ pub(super) fn environment_proxy(server: &str, environment: &Environment) -> Opti
     let exempt = environment.no_proxy.as_deref().is_some_and(|list| {
         list.split(',')
             .map(|entry| entry.trim().to_ascii_lowercase())
-            .any(|entry| exempts(&entry, &host, port, address))
+            .any(|entry| no_proxy_matches(&entry, &host, port, address))
     });
     if local || exempt {
         return None;
@@ -26,7 +26,7 @@ pub(super) fn environment_proxy(server: &str, environment: &Environment) -> Opti
 }
 
 /// Parses and validates a proxy URL.
-pub(super) fn address(url: &str) -> Result<http::Uri, String> {
+pub(super) fn parse_proxy_url(url: &str) -> Result<http::Uri, String> {
     let uri: http::Uri = url.parse().map_err(|error| format!("its URL is invalid: {error}"))?;
     match (uri.scheme_str(), uri.authority()) {
         (Some("http" | "https"), Some(_)) => Ok(uri),
@@ -42,7 +42,7 @@ pub(super) fn address(url: &str) -> Result<http::Uri, String> {
 }
 
 /// Returns whether a `NO_PROXY` entry matches the host and port.
-fn exempts(entry: &str, host: &str, port: u16, address: Option<IpAddr>) -> bool {
+fn no_proxy_matches(entry: &str, host: &str, port: u16, address: Option<IpAddr>) -> bool {
     if entry.is_empty() || entry == "*" {
         return entry == "*";
     }

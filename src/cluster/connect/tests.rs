@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use tempfile::TempDir;
 
 use crate::cluster::connect::flags::RequestTimeout;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 
 use super::error::MAX_SHOWN_CHARS;
 use super::*;
@@ -43,7 +43,7 @@ fn write(dir: &TempDir, name: &str, text: &str) -> PathBuf {
 }
 
 /// Creates a home directory with one kubeconfig.
-fn home(text: &str) -> (TempDir, Environment) {
+fn home_with_kubeconfig(text: &str) -> (TempDir, Environment) {
     let dir = TempDir::new().unwrap();
     write(&dir, ".kube/config", text);
     let environment = Environment { home: Some(dir.path().to_owned()), ..Environment::default() };
@@ -61,22 +61,22 @@ fn some(text: impl Into<String>) -> Option<String> {
     Some(text.into())
 }
 
-fn resolved(flags: &ConnectionFlags, environment: &Environment) -> Resolved {
+fn resolve_ok(flags: &ConnectionFlags, environment: &Environment) -> ResolvedConfig {
     resolve(flags, environment).unwrap()
 }
 
-fn refused(flags: &ConnectionFlags, environment: &Environment) -> ConnectError {
+fn resolve_err(flags: &ConnectionFlags, environment: &Environment) -> ConnectError {
     resolve(flags, environment).err().unwrap()
 }
 
 fn token(user: &AuthInfo) -> String {
-    super::kubeconfig::token(user).unwrap_or_default()
+    super::kubeconfig::inline_token(user).unwrap_or_default()
 }
 
 #[test]
 fn context_flag_overrides_current_context() {
-    let (dir, environment) = home(CONFIG);
-    let found = resolved(&flags(), &environment);
+    let (dir, environment) = home_with_kubeconfig(CONFIG);
+    let found = resolve_ok(&flags(), &environment);
     assert_eq!(found.context.as_deref(), Some("prod"));
     assert_eq!(found.cluster.server.as_deref(), Some("https://prod.example:6443"));
     assert_eq!(
@@ -86,11 +86,11 @@ fn context_flag_overrides_current_context() {
     assert_eq!(token(&found.user), "from-file");
 
     let found =
-        resolved(&ConnectionFlags { context: some("development"), ..flags() }, &environment);
+        resolve_ok(&ConnectionFlags { context: some("development"), ..flags() }, &environment);
     assert_eq!(found.cluster.server.as_deref(), Some("https://dev.example/k8s/clusters/c-1"));
-    assert_eq!(credential(&found.user), Credential::Exec("no-such-plugin-of-ours".to_owned()));
+    assert_eq!(auth_method(&found.user), AuthMethod::Exec("no-such-plugin-of-ours".to_owned()));
 
-    let found = resolved(
+    let found = resolve_ok(
         &ConnectionFlags { cluster: some("dev"), user: some("admin"), ..flags() },
         &environment,
     );
@@ -101,8 +101,8 @@ fn context_flag_overrides_current_context() {
 
 #[test]
 fn flags_override_kubeconfig_like_kubectl() {
-    let (_dir, environment) = home(CONFIG);
-    let found = resolved(
+    let (_dir, environment) = home_with_kubeconfig(CONFIG);
+    let found = resolve_ok(
         &ConnectionFlags { server: some("https://1.2.3.4"), token: some("given"), ..flags() },
         &environment,
     );
@@ -112,43 +112,44 @@ fn flags_override_kubeconfig_like_kubectl() {
     assert_eq!(token(&found.user), "given");
 
     let found =
-        resolved(&ConnectionFlags { insecure_skip_tls_verify: true, ..flags() }, &environment);
+        resolve_ok(&ConnectionFlags { insecure_skip_tls_verify: true, ..flags() }, &environment);
     assert_eq!(found.cluster.certificate_authority, None);
-    let found = resolved(
+    let found = resolve_ok(
         &ConnectionFlags { context: some("development"), token: some("given"), ..flags() },
         &environment,
     );
-    assert_eq!(credential(&found.user), Credential::Token, "a token beats the plugin");
+    assert_eq!(auth_method(&found.user), AuthMethod::Token, "a token beats the plugin");
     let both = ConnectionFlags {
         insecure_skip_tls_verify: true,
         certificate_authority: some("ca.crt"),
         ..flags()
     };
-    assert!(matches!(refused(&both, &environment), ConnectError::Settings(_)));
+    assert!(matches!(resolve_err(&both, &environment), ConnectError::Settings(_)));
     assert!(matches!(
-        refused(&ConnectionFlags { as_uid: some("1"), ..flags() }, &environment),
+        resolve_err(&ConnectionFlags { as_uid: some("1"), ..flags() }, &environment),
         ConnectError::Settings(_)
     ));
 
     // Credentials are never sent over plain HTTP.
-    let found = resolved(
+    let found = resolve_ok(
         &ConnectionFlags { server: some("http://localhost:8001"), as_user: some("a"), ..flags() },
         &environment,
     );
-    assert_eq!(credential(&found.user), Credential::None);
+    assert_eq!(auth_method(&found.user), AuthMethod::None);
     assert_eq!(found.user.impersonate.as_deref(), Some("a"));
     // Without a scheme, the TLS settings decide between http and https.
     let found =
-        resolved(&ConnectionFlags { server: some("1.2.3.4:6443"), ..flags() }, &environment);
+        resolve_ok(&ConnectionFlags { server: some("1.2.3.4:6443"), ..flags() }, &environment);
     assert_eq!(found.cluster.server.as_deref(), Some("https://1.2.3.4:6443"));
     let nowhere = Environment::default();
-    let found = resolved(&ConnectionFlags { server: some("localhost:8080"), ..flags() }, &nowhere);
+    let found =
+        resolve_ok(&ConnectionFlags { server: some("localhost:8080"), ..flags() }, &nowhere);
     assert_eq!(
         (found.cluster.server.as_deref(), found.context),
         (Some("http://localhost:8080"), None)
     );
     assert!(matches!(
-        refused(&ConnectionFlags { server: some("ftp://x"), ..flags() }, &nowhere),
+        resolve_err(&ConnectionFlags { server: some("ftp://x"), ..flags() }, &nowhere),
         ConnectError::Settings(_)
     ));
 }
@@ -176,14 +177,14 @@ fn the_first_of_several_files_wins() {
         home: Some("/nonexistent".into()),
         ..Environment::default()
     };
-    let found = resolved(&flags(), &environment);
+    let found = resolve_ok(&flags(), &environment);
     assert_eq!(found.context.as_deref(), Some("x"));
     assert_eq!(found.cluster.server.as_deref(), Some("https://first"));
     assert_eq!(token(&found.user), "t");
 
     // `--kubeconfig` replaces all other files.
     let error =
-        refused(&ConnectionFlags { kubeconfig: Some(one.clone()), ..flags() }, &environment);
+        resolve_err(&ConnectionFlags { kubeconfig: Some(one.clone()), ..flags() }, &environment);
     assert!(matches!(error, ConnectError::NoCurrentContext { .. }), "{error}");
     assert!(error.to_string().contains(&*one.to_string_lossy()));
 }
@@ -191,10 +192,10 @@ fn the_first_of_several_files_wins() {
 #[test]
 fn missing_kubeconfig_is_an_error() {
     let environment = Environment { home: Some("/nonexistent".into()), ..Environment::default() };
-    let error = refused(&flags(), &environment);
+    let error = resolve_err(&flags(), &environment);
     assert!(error.to_string().contains("/nonexistent/.kube/config"), "{error}");
     assert!(error.hint().unwrap().contains("KUBECONFIG"));
-    let error = refused(
+    let error = resolve_err(
         &ConnectionFlags { kubeconfig: Some("/nonexistent/k".into()), ..flags() },
         &environment,
     );
@@ -204,8 +205,10 @@ fn missing_kubeconfig_is_an_error() {
         "{error}"
     );
     let dir = TempDir::new().unwrap();
-    let error =
-        refused(&ConnectionFlags { kubeconfig: Some(dir.path().into()), ..flags() }, &environment);
+    let error = resolve_err(
+        &ConnectionFlags { kubeconfig: Some(dir.path().into()), ..flags() },
+        &environment,
+    );
     assert!(matches!(error, ConnectError::ReadKubeconfig { .. }), "{error}");
 }
 
@@ -218,8 +221,8 @@ fn parse_error_shows_file_and_line_but_no_secret() {
         "clusters: s3cret\n",
         "contexts:\n- context: {user: s3cret}\n",
     ] {
-        let (dir, environment) = home(text);
-        let error = refused(&flags(), &environment);
+        let (dir, environment) = home_with_kubeconfig(text);
+        let error = resolve_err(&flags(), &environment);
         let message = error.to_string();
         assert!(
             matches!(error, ConnectError::BrokenKubeconfig { line: Some(_), .. }),
@@ -228,31 +231,35 @@ fn parse_error_shows_file_and_line_but_no_secret() {
         assert!(message.contains(&*dir.path().join(".kube/config").to_string_lossy()), "{message}");
         assert!(!message.contains("s3cret") && !message.contains('\n'), "{message}");
     }
-    let (_dir, environment) = home("");
-    assert!(matches!(refused(&flags(), &environment), ConnectError::NoKubeconfig { .. }));
+    let (_dir, environment) = home_with_kubeconfig("");
+    assert!(matches!(resolve_err(&flags(), &environment), ConnectError::NoKubeconfig { .. }));
     let dir = TempDir::new().unwrap();
     std::fs::write(dir.path().join("k"), b"\xff\x00\x01\x02").unwrap();
-    refused(&ConnectionFlags { kubeconfig: Some(dir.path().join("k")), ..flags() }, &environment);
+    resolve_err(
+        &ConnectionFlags { kubeconfig: Some(dir.path().join("k")), ..flags() },
+        &environment,
+    );
 }
 
 #[test]
 fn undefined_kubeconfig_names_are_errors() {
-    let (_dir, environment) = home(CONFIG);
-    let error = refused(&ConnectionFlags { context: some("prdo"), ..flags() }, &environment);
+    let (_dir, environment) = home_with_kubeconfig(CONFIG);
+    let error = resolve_err(&ConnectionFlags { context: some("prdo"), ..flags() }, &environment);
     assert_eq!(error.hint().unwrap(), "did you mean \"prod\"?");
-    let error = refused(&ConnectionFlags { context: some("staging"), ..flags() }, &environment);
+    let error = resolve_err(&ConnectionFlags { context: some("staging"), ..flags() }, &environment);
     assert_eq!(error.hint().unwrap(), "it has: prod, development, dangling");
-    let error = refused(&ConnectionFlags { context: some("dangling"), ..flags() }, &environment);
+    let error =
+        resolve_err(&ConnectionFlags { context: some("dangling"), ..flags() }, &environment);
     assert!(error.to_string().contains("cluster named \"gone\""), "{error}");
-    let error = refused(&ConnectionFlags { user: some("admim"), ..flags() }, &environment);
+    let error = resolve_err(&ConnectionFlags { user: some("admim"), ..flags() }, &environment);
     assert_eq!(error.hint().unwrap(), "did you mean \"admin\"?");
     let nowhere = Environment { home: Some("/nonexistent".into()), ..Environment::default() };
     assert!(matches!(
-        refused(&ConnectionFlags { context: some("prod"), ..flags() }, &nowhere),
+        resolve_err(&ConnectionFlags { context: some("prod"), ..flags() }, &nowhere),
         ConnectError::NoKubeconfig { .. }
     ));
-    let (_dir, environment) = home(&CONFIG.replace("current-context: prod", ""));
-    let error = refused(&flags(), &environment);
+    let (_dir, environment) = home_with_kubeconfig(&CONFIG.replace("current-context: prod", ""));
+    let error = resolve_err(&flags(), &environment);
     assert_eq!(error.hint().unwrap(), "choose one with --context: prod, development, dangling");
 }
 
@@ -263,37 +270,38 @@ fn incomplete_context_does_not_break_other_contexts() {
         "- name: bare\n- name: no-cluster\n  context: {user: admin, namespace: x}\n- name: \
             dangling",
     );
-    let (_dir, environment) = home(&odd);
-    assert_eq!(resolved(&flags(), &environment).context.as_deref(), Some("prod"));
+    let (_dir, environment) = home_with_kubeconfig(&odd);
+    assert_eq!(resolve_ok(&flags(), &environment).context.as_deref(), Some("prod"));
     let elsewhere = ConnectionFlags {
         context: some("no-cluster"),
         server: some("https://elsewhere"),
         ..flags()
     };
-    assert_eq!(token(&resolved(&elsewhere, &environment).user), "from-file");
+    assert_eq!(token(&resolve_ok(&elsewhere, &environment).user), "from-file");
 }
 
 #[test]
 fn token_file_overrides_inline_token() {
     let beside = CONFIG.replace("{token: from-file}", "{token: beside, tokenFile: token}");
-    let (dir, environment) = home(&beside);
+    let (dir, environment) = home_with_kubeconfig(&beside);
     let path = dir.path().join(".kube/token");
     let shown = |text: &str| {
         std::fs::write(&path, text).unwrap();
-        let user = resolved(&flags(), &environment).user;
-        (token(&user), credential(&user))
+        let user = resolve_ok(&flags(), &environment).user;
+        (token(&user), auth_method(&user))
     };
-    let in_file = Credential::TokenFile(path.to_string_lossy().into_owned());
+    let in_file = AuthMethod::TokenFile(path.to_string_lossy().into_owned());
     assert_eq!(shown("renewed"), (String::new(), in_file));
     assert_eq!(shown("renewed\n").0, "renewed");
     // An unusable token file falls back to the inline token.
     assert_eq!(shown("\n").0, "beside");
     std::fs::remove_file(&path).unwrap();
-    assert_eq!(token(&resolved(&flags(), &environment).user), "beside");
+    assert_eq!(token(&resolve_ok(&flags(), &environment).user), "beside");
 
-    let (dir, environment) = home(&CONFIG.replace("{token: from-file}", "{tokenFile: token}"));
+    let (dir, environment) =
+        home_with_kubeconfig(&CONFIG.replace("{token: from-file}", "{tokenFile: token}"));
     std::fs::write(dir.path().join(".kube/token"), "\n").unwrap();
-    assert!(refused(&flags(), &environment).to_string().contains("it is empty"));
+    assert!(resolve_err(&flags(), &environment).to_string().contains("it is empty"));
 }
 
 #[test]
@@ -302,13 +310,13 @@ fn impersonation_flags_merge_per_field() {
         "{token: from-file}",
         "{token: t, as: jane, as-groups: [dev], as-user-extra: {team: [a]}}",
     );
-    let (_dir, environment) = home(&acting);
+    let (_dir, environment) = home_with_kubeconfig(&acting);
     let other = ConnectionFlags {
         as_user: some("joe"),
         as_user_extra: vec!["shift=night".to_owned(), "shift=day".to_owned()],
         ..flags()
     };
-    let user = resolved(&other, &environment).user;
+    let user = resolve_ok(&other, &environment).user;
     assert_eq!(
         (user.impersonate, user.impersonate_groups),
         (some("joe"), Some(vec!["dev".to_owned()]))
@@ -322,10 +330,10 @@ fn impersonation_flags_merge_per_field() {
 
 #[test]
 fn kuberc_is_read_like_kubectl() {
-    let (dir, environment) = home(CONFIG);
+    let (dir, environment) = home_with_kubeconfig(CONFIG);
     let read = |text: &str| {
         write(&dir, ".kube/kuberc", text);
-        Preferences::read(None, &environment).unwrap()
+        Kuberc::read(None, &environment).unwrap()
     };
     let head = "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n";
     let preferences = read(&format!(
@@ -333,7 +341,7 @@ fn kuberc_is_read_like_kubectl() {
          - command: drain\n  options: [{{name: force, default: 'true'}}]\n"
     ));
     assert_eq!(preferences.drain_defaults().collect::<Vec<_>>(), [("force", "true")]);
-    assert!(preferences.allow("any").is_ok());
+    assert!(preferences.check_plugin_allowed("any").is_ok());
     let older = "apiVersion: kubectl.config.k8s.io/v1alpha1\nkind: Preference\noverrides:\n- \
         command: drain\n  flags: [{name: timeout, default: 5m}]\n";
     assert_eq!(read(older).drain_defaults().collect::<Vec<_>>(), [("timeout", "5m")]);
@@ -345,7 +353,11 @@ fn kuberc_is_read_like_kubectl() {
         ("credentialPluginPolicy: Allowlist\ncredentialPluginAllowlist: [{command: other}]", false),
         ("credentialPluginPolicy: Allowlist", false),
     ] {
-        assert_eq!(read(&format!("{head}{policy}\n")).allow("sh").is_ok(), allowed, "{policy}");
+        assert_eq!(
+            read(&format!("{head}{policy}\n")).check_plugin_allowed("sh").is_ok(),
+            allowed,
+            "{policy}"
+        );
     }
 
     // kubectl only warns about a broken default file. A named file must be valid or empty.
@@ -353,19 +365,16 @@ fn kuberc_is_read_like_kubectl() {
     let named = dir.path().join(".kube/kuberc");
     for (text, good) in [("", true), ("\n---\n# nothing yet\n", true), ("kind: Other\n", false)] {
         write(&dir, ".kube/kuberc", text);
-        assert_eq!(Preferences::read(Some(&named), &environment).is_ok(), good, "{text:?}");
+        assert_eq!(Kuberc::read(Some(&named), &environment).is_ok(), good, "{text:?}");
     }
-    assert!(matches!(
-        Preferences::read(Some(&named), &environment),
-        Err(ConnectError::Settings(_))
-    ));
+    assert!(matches!(Kuberc::read(Some(&named), &environment), Err(ConnectError::Settings(_))));
     write(&dir, ".kube/kuberc", &format!("{head}credentialPluginPolicy: DenyAll\n"));
-    assert!(Preferences::read(None, &environment).unwrap().allow("any").is_err());
+    assert!(Kuberc::read(None, &environment).unwrap().check_plugin_allowed("any").is_err());
     let off = Environment { kuberc: Some("off".into()), ..environment.clone() };
     let disabled = Environment { kuberc_disabled: true, ..environment };
     for off in [off, disabled] {
-        assert!(Preferences::read(None, &off).unwrap().allow("any").is_ok());
-        assert!(Preferences::read(Some(&named), &off).is_err());
+        assert!(Kuberc::read(None, &off).unwrap().check_plugin_allowed("any").is_ok());
+        assert!(Kuberc::read(Some(&named), &off).is_err());
     }
 }
 
@@ -398,24 +407,24 @@ fn a_pod_uses_its_service_account() {
         ..Environment::default()
     };
     assert!(
-        matches!(refused(&flags(), &pod), ConnectError::NoKubeconfig { .. }),
+        matches!(resolve_err(&flags(), &pod), ConnectError::NoKubeconfig { .. }),
         "no token, no service account"
     );
     write(&dir, "token", "t");
     write(&dir, "ca.crt", "");
-    let found = resolved(&ConnectionFlags { as_user: some("a"), ..flags() }, &pod);
+    let found = resolve_ok(&ConnectionFlags { as_user: some("a"), ..flags() }, &pod);
     assert_eq!(found.cluster.server.as_deref(), Some("https://[fd00::1]:443"));
     assert_eq!(
-        credential(&found.user),
-        Credential::TokenFile(dir.path().join("token").to_string_lossy().into())
+        auth_method(&found.user),
+        AuthMethod::TokenFile(dir.path().join("token").to_string_lossy().into())
     );
     assert!(found.cluster.certificate_authority.is_some());
     assert_eq!(found.user.impersonate.as_deref(), Some("a"));
     // A kubeconfig takes precedence.
-    let (_home, mut environment) = home(CONFIG);
+    let (_home, mut environment) = home_with_kubeconfig(CONFIG);
     (environment.service_host, environment.service_port) = (pod.service_host, pod.service_port);
     environment.service_account = pod.service_account;
-    assert_eq!(resolved(&flags(), &environment).context.as_deref(), Some("prod"));
+    assert_eq!(resolve_ok(&flags(), &environment).context.as_deref(), Some("prod"));
 }
 
 #[test]
@@ -463,8 +472,8 @@ fn proxy_variables_follow_go_rules() {
 fn passwords_and_control_characters_are_not_shown() {
     assert_eq!(without_password("https://u:p@h:1/x@y"), "https://h:1/x@y");
     assert_eq!(without_password("https://h/x"), "https://h/x");
-    assert_eq!(shown("a\n\x1b[31m  b"), "a [31m b");
-    assert_eq!(shown(&"ä".repeat(1000)).chars().count(), MAX_SHOWN_CHARS + 1);
+    assert_eq!(sanitize("a\n\x1b[31m  b"), "a [31m b");
+    assert_eq!(sanitize(&"ä".repeat(1000)).chars().count(), MAX_SHOWN_CHARS + 1);
 }
 
 #[test]
@@ -472,21 +481,22 @@ fn tokens_are_trimmed_and_validated() {
     let nowhere = Environment::default();
     let to =
         |token: &str| ConnectionFlags { server: some("https://h"), token: some(token), ..flags() };
-    assert!(matches!(refused(&to("a\nb"), &nowhere), ConnectError::Material { .. }));
-    assert_eq!(token(&resolved(&to("ab"), &nowhere).user), "ab");
+    assert!(matches!(resolve_err(&to("a\nb"), &nowhere), ConnectError::CredentialData { .. }));
+    assert_eq!(token(&resolve_ok(&to("ab"), &nowhere).user), "ab");
 
-    let (dir, environment) = home(&CONFIG.replace("token: from-file", "tokenFile: t"));
-    let error = refused(&flags(), &environment);
+    let (dir, environment) =
+        home_with_kubeconfig(&CONFIG.replace("token: from-file", "tokenFile: t"));
+    let error = resolve_err(&flags(), &environment);
     assert!(
-        matches!(error, ConnectError::Material { .. }) && error.to_string().contains("/t: "),
+        matches!(error, ConnectError::CredentialData { .. }) && error.to_string().contains("/t: "),
         "{error}"
     );
     write(&dir, ".kube/t", "abc\n");
-    assert_eq!(token(&resolved(&flags(), &environment).user), "abc");
+    assert_eq!(token(&resolve_ok(&flags(), &environment).user), "abc");
     write(&dir, ".kube/t", "abc");
-    let found = resolved(&flags(), &environment).user;
+    let found = resolve_ok(&flags(), &environment).user;
     assert!(
-        matches!(credential(&found), Credential::TokenFile(_)),
+        matches!(auth_method(&found), AuthMethod::TokenFile(_)),
         "a file that may be renewed is left to kube"
     );
 }
@@ -504,7 +514,10 @@ async fn invalid_server_urls_are_errors() {
         "/x",
         "https://h:",
     ] {
-        let flags = ConnectionFlags { insecure_skip_tls_verify: true, ..to(server.to_owned()) };
+        let flags = ConnectionFlags {
+            insecure_skip_tls_verify: true,
+            ..flags_for_server(server.to_owned())
+        };
         let opened = Connection::open(&flags, &Environment::default()).await;
         assert!(
             matches!(opened, Err(ConnectError::Settings(_))) || server == "https://h:",
@@ -540,7 +553,7 @@ fn tls_server_for(
     }
     let key = rcgen::KeyPair::generate().unwrap();
     let certificate = parameters.self_signed(&key).unwrap();
-    let provider = super::tls::provider();
+    let provider = super::tls::crypto_provider();
     let config = rustls::ServerConfig::builder_with_provider(provider.clone())
         .with_safe_default_protocol_versions()
         .unwrap();
@@ -573,7 +586,7 @@ fn tls_server_for(
                 rustls::ServerConnection::new(config.clone()).unwrap(),
                 stream,
             );
-            let Some(request) = request(&mut stream) else { continue };
+            let Some(request) = read_request(&mut stream) else { continue };
             noted.lock().unwrap().push(request);
             let _ = stream.write_all(answer.as_bytes());
             stream.conn.send_close_notify();
@@ -584,7 +597,7 @@ fn tls_server_for(
 }
 
 /// Reads the request line and headers.
-fn request(stream: &mut impl Read) -> Option<String> {
+fn read_request(stream: &mut impl Read) -> Option<String> {
     let mut text = Vec::new();
     let mut buffer = [0; 1024];
     while !text.windows(4).any(|end| end == b"\r\n\r\n") {
@@ -620,16 +633,24 @@ fn closed_port() -> u16 {
     TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
 }
 
-async fn begin(flags: &ConnectionFlags, environment: &Environment) -> Result<String, ConnectError> {
+async fn server_version(
+    flags: &ConnectionFlags,
+    environment: &Environment,
+) -> Result<String, ConnectError> {
     let connection = Connection::open(flags, environment).await?;
-    Ok(Reader::new(connection, 0).begin(&[]).await?.server_version.unwrap_or_default().git_version)
+    Ok(ApiReader::new(connection, 0)
+        .start_snapshot(&[])
+        .await?
+        .server_version
+        .unwrap_or_default()
+        .git_version)
 }
 
-async fn failure(flags: &ConnectionFlags, environment: &Environment) -> ConnectError {
-    begin(flags, environment).await.unwrap_err()
+async fn connect_error(flags: &ConnectionFlags, environment: &Environment) -> ConnectError {
+    server_version(flags, environment).await.unwrap_err()
 }
 
-fn to(server: String) -> ConnectionFlags {
+fn flags_for_server(server: String) -> ConnectionFlags {
     ConnectionFlags { server: Some(server), ..flags() }
 }
 
@@ -638,8 +659,8 @@ async fn unreachable_server_is_reported() {
     let nowhere = Environment::default();
     for scheme in ["http", "https"] {
         let server = format!("{scheme}://127.0.0.1:{}", closed_port());
-        let error = failure(
-            &ConnectionFlags { insecure_skip_tls_verify: true, ..to(server.clone()) },
+        let error = connect_error(
+            &ConnectionFlags { insecure_skip_tls_verify: true, ..flags_for_server(server.clone()) },
             &nowhere,
         )
         .await;
@@ -653,14 +674,18 @@ async fn unreachable_server_is_reported() {
         );
     }
     // A 64-character label is invalid, so no DNS query is sent.
-    let error = failure(&to(format!("http://{}.invalid:6443", "x".repeat(64))), &nowhere).await;
+    let error = connect_error(
+        &flags_for_server(format!("http://{}.invalid:6443", "x".repeat(64))),
+        &nowhere,
+    )
+    .await;
     assert!(matches!(error, ConnectError::Unreachable { how: Unreachable::Dns, .. }), "{error:?}");
 
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
-    let mut flags = to(format!("https://{}", silent.local_addr().unwrap()));
+    let mut flags = flags_for_server(format!("https://{}", silent.local_addr().unwrap()));
     flags.insecure_skip_tls_verify = true;
     flags.request_timeout = RequestTimeout(Some(Duration::from_millis(300)));
-    let error = failure(&flags, &nowhere).await;
+    let error = connect_error(&flags, &nowhere).await;
     assert!(
         matches!(error, ConnectError::Unreachable { how: Unreachable::Timeout, .. }),
         "{error:?}"
@@ -678,50 +703,50 @@ async fn server_certificates_are_verified() {
         .into_owned();
     let at = |host: &str, authority: &str| ConnectionFlags {
         certificate_authority: some(authority),
-        ..to(format!("https://{host}:{}", server.port))
+        ..flags_for_server(format!("https://{host}:{}", server.port))
     };
     let how = |error: ConnectError| match error {
         ConnectError::Tls { how, message, .. } => (how, message),
         other => panic!("{other:?}"),
     };
 
-    assert_eq!(begin(&at("localhost", &own), &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&at("localhost", &own), &nowhere).await.unwrap(), "v1.36.3");
     assert_eq!(
-        how(failure(&at("localhost", &other), &nowhere).await).0,
+        how(connect_error(&at("localhost", &other), &nowhere).await).0,
         TlsFailure::UnknownAuthority
     );
-    let (wrong, message) = how(failure(&at("127.0.0.1", &own), &nowhere).await);
+    let (wrong, message) = how(connect_error(&at("127.0.0.1", &own), &nowhere).await);
     assert_eq!(wrong, TlsFailure::WrongName);
     assert!(message.contains("127.0.0.1") && message.contains("localhost"), "{message}");
     let named = ConnectionFlags { tls_server_name: some("localhost"), ..at("127.0.0.1", &own) };
-    assert_eq!(begin(&named, &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&named, &nowhere).await.unwrap(), "v1.36.3");
     let insecure = ConnectionFlags {
         insecure_skip_tls_verify: true,
-        ..to(format!("https://127.0.0.1:{}", server.port))
+        ..flags_for_server(format!("https://127.0.0.1:{}", server.port))
     };
-    assert_eq!(begin(&insecure, &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&insecure, &nowhere).await.unwrap(), "v1.36.3");
 
     let expired = tls_server("localhost", true, VERSION);
     let own = write(&dir, "expired.crt", &expired.certificate).to_string_lossy().into_owned();
     let flags = ConnectionFlags {
         certificate_authority: Some(own.clone()),
-        ..to(format!("https://localhost:{}", expired.port))
+        ..flags_for_server(format!("https://localhost:{}", expired.port))
     };
-    assert_eq!(how(failure(&flags, &nowhere).await).0, TlsFailure::Expired);
+    assert_eq!(how(connect_error(&flags, &nowhere).await).0, TlsFailure::Expired);
 
     let flags = ConnectionFlags {
         certificate_authority: Some(own),
-        ..to(format!("https://localhost:{}", plain_server(VERSION)))
+        ..flags_for_server(format!("https://localhost:{}", plain_server(VERSION)))
     };
-    assert_eq!(how(failure(&flags, &nowhere).await).0, TlsFailure::NotTls);
+    assert_eq!(how(connect_error(&flags, &nowhere).await).0, TlsFailure::NotTls);
 
     let missing = ConnectionFlags {
         certificate_authority: some("/nonexistent/ca.crt"),
-        ..to("https://localhost".to_owned())
+        ..flags_for_server("https://localhost".to_owned())
     };
-    let error = failure(&missing, &nowhere).await;
+    let error = connect_error(&missing, &nowhere).await;
     assert!(
-        matches!(error, ConnectError::Material { .. })
+        matches!(error, ConnectError::CredentialData { .. })
             && error.to_string().contains("/nonexistent/ca.crt"),
         "{error}"
     );
@@ -731,14 +756,15 @@ async fn server_certificates_are_verified() {
         ("-----BEGIN CERTIFICATE-----\nYQ==\n", "broken"),
     ] {
         let authority = write(&dir, "bad.crt", text).to_string_lossy().into_owned();
-        let error = failure(&at("localhost", &authority), &nowhere).await;
+        let error = connect_error(&at("localhost", &authority), &nowhere).await;
         assert!(
-            matches!(error, ConnectError::Material { .. }) && error.to_string().contains(said),
+            matches!(error, ConnectError::CredentialData { .. })
+                && error.to_string().contains(said),
             "{error}"
         );
     }
     let half = ConnectionFlags { client_certificate: some("/nonexistent/c"), ..insecure };
-    assert!(matches!(failure(&half, &nowhere).await, ConnectError::Material { .. }));
+    assert!(matches!(connect_error(&half, &nowhere).await, ConnectError::CredentialData { .. }));
 }
 
 #[tokio::test]
@@ -750,9 +776,9 @@ async fn credentials_are_sent() {
         as_user: some("jane"),
         as_uid: some("u-1"),
         as_group: vec!["a".to_owned(), "b".to_owned()],
-        ..to(format!("https://127.0.0.1:{}/k8s/clusters/c-1/", server.port))
+        ..flags_for_server(format!("https://127.0.0.1:{}/k8s/clusters/c-1/", server.port))
     };
-    begin(&flags, &Environment::default()).await.unwrap();
+    server_version(&flags, &Environment::default()).await.unwrap();
     let request = server.seen.lock().unwrap()[0].clone();
     for part in [
         "GET /k8s/clusters/c-1/version HTTP/1.1",
@@ -770,11 +796,14 @@ async fn credentials_are_sent() {
 async fn rejected_token_is_reported() {
     let server = tls_server("localhost", false, UNAUTHORIZED);
     let url = format!("https://127.0.0.1:{}", server.port);
-    let flags =
-        ConnectionFlags { insecure_skip_tls_verify: true, token: some("old"), ..to(url.clone()) };
-    let error = failure(&flags, &Environment::default()).await;
+    let flags = ConnectionFlags {
+        insecure_skip_tls_verify: true,
+        token: some("old"),
+        ..flags_for_server(url.clone())
+    };
+    let error = connect_error(&flags, &Environment::default()).await;
     assert!(
-        matches!(error, ConnectError::Unauthorized { credential: Credential::Token, .. }),
+        matches!(error, ConnectError::Unauthorized { credential: AuthMethod::Token, .. }),
         "{error:?}"
     );
     assert_eq!(
@@ -782,15 +811,17 @@ async fn rejected_token_is_reported() {
         format!("the API server {url} does not accept the credential (401): Unauthorized")
     );
     assert!(error.hint().unwrap().contains("get a new one"));
-    let error = failure(&ConnectionFlags { token: None, ..flags }, &Environment::default()).await;
+    let error =
+        connect_error(&ConnectionFlags { token: None, ..flags }, &Environment::default()).await;
     assert!(error.hint().unwrap().contains("no credential"));
 }
 
 #[tokio::test]
 async fn missing_or_failing_plugin_is_reported() {
-    let (_dir, environment) = home(CONFIG);
+    let (_dir, environment) = home_with_kubeconfig(CONFIG);
     let error =
-        failure(&ConnectionFlags { context: some("development"), ..flags() }, &environment).await;
+        connect_error(&ConnectionFlags { context: some("development"), ..flags() }, &environment)
+            .await;
     assert!(
         matches!(&error, ConnectError::ExecMissing { command, .. } if command == "no-such-plugin-of-ours"),
         "{error:?}"
@@ -805,8 +836,8 @@ async fn missing_or_failing_plugin_is_reported() {
             "no credential",
         ),
     ] {
-        let (_dir, environment) = home(&with_plugin(closed_port(), script));
-        let error = failure(&flags(), &environment).await;
+        let (_dir, environment) = home_with_kubeconfig(&with_plugin(closed_port(), script));
+        let error = connect_error(&flags(), &environment).await;
         let message = error.to_string();
         assert!(
             matches!(error, ConnectError::ExecFailed { .. }) && message.contains(said),
@@ -839,7 +870,7 @@ async fn client_certificates_are_presented() {
     let path = |name: &str, text: &str| some(write(&dir, name, text).to_string_lossy());
     let without = ConnectionFlags {
         insecure_skip_tls_verify: true,
-        ..to(format!("https://127.0.0.1:{}", server.port))
+        ..flags_for_server(format!("https://127.0.0.1:{}", server.port))
     };
     let with = ConnectionFlags {
         client_certificate: path("c.crt", &certificate.pem()),
@@ -847,16 +878,16 @@ async fn client_certificates_are_presented() {
         ..without.clone()
     };
     let nowhere = Environment::default();
-    assert_eq!(begin(&with, &nowhere).await.unwrap(), "v1.36.3");
-    let error = failure(&without, &nowhere).await;
+    assert_eq!(server_version(&with, &nowhere).await.unwrap(), "v1.36.3");
+    let error = connect_error(&without, &nowhere).await;
     assert!(
         matches!(error, ConnectError::Tls { how: TlsFailure::ClientCertificate, .. }),
         "{error:?}"
     );
     let half = ConnectionFlags { client_key: None, ..with.clone() };
-    assert!(failure(&half, &nowhere).await.to_string().contains("both"));
+    assert!(connect_error(&half, &nowhere).await.to_string().contains("both"));
     let garbage = ConnectionFlags { client_certificate: path("bad.crt", "nonsense"), ..with };
-    assert!(matches!(failure(&garbage, &nowhere).await, ConnectError::Material { .. }));
+    assert!(matches!(connect_error(&garbage, &nowhere).await, ConnectError::CredentialData { .. }));
 
     // A plugin may print a certificate too.
     let credential = serde_json::json!({
@@ -864,14 +895,15 @@ async fn client_certificates_are_presented() {
         "status": {"clientCertificateData": certificate.pem(), "clientKeyData": key.serialize_pem()},
     });
     let printed = path("credential", &credential.to_string()).unwrap();
-    let (_dir, environment) = home(&with_plugin(server.port, &format!("cat {printed}")));
-    assert_eq!(begin(&flags(), &environment).await.unwrap(), "v1.36.3");
+    let (_dir, environment) =
+        home_with_kubeconfig(&with_plugin(server.port, &format!("cat {printed}")));
+    assert_eq!(server_version(&flags(), &environment).await.unwrap(), "v1.36.3");
 }
 
 #[tokio::test]
 async fn proxy_failures_are_reported() {
     let config = |proxy: String| {
-        home(&format!(
+        home_with_kubeconfig(&format!(
             "current-context: x\nclusters:\n- name: x\n  cluster: {{server: 'https://api.invalid:6443', insecure-skip-tls-verify: true, proxy-url: '{proxy}'}}\n\
              contexts:\n- name: x\n  context: {{cluster: x, user: x}}\n"
         ))
@@ -888,7 +920,7 @@ async fn proxy_failures_are_reported() {
         ("http://bad host".to_owned(), "invalid"),
     ] {
         let (_dir, environment) = config(proxy.clone());
-        let error = failure(&flags(), &environment).await;
+        let error = connect_error(&flags(), &environment).await;
         let message = error.to_string();
         assert!(
             matches!(error, ConnectError::Proxy { .. }) && message.contains(said),
@@ -909,8 +941,11 @@ async fn non_kubernetes_endpoint_is_reported() {
             HTTPS server.\n",
         "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\n\r\n{}",
     ] {
-        let error =
-            failure(&to(format!("http://127.0.0.1:{}", plain_server(answer))), &nowhere).await;
+        let error = connect_error(
+            &flags_for_server(format!("http://127.0.0.1:{}", plain_server(answer))),
+            &nowhere,
+        )
+        .await;
         assert!(matches!(error, ConnectError::NotKubernetes { .. }), "{answer}: {error:?}");
         assert!(error.hint().unwrap().contains("https://") == answer.contains("HTTPS server"));
     }

@@ -14,19 +14,19 @@ use rustls::{
     CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore, SignatureScheme,
 };
 
-use super::error::{ConnectError, shown};
+use super::error::{ConnectError, sanitize};
 
 /// Returns the crypto provider that kube is built with.
 #[allow(deprecated, reason = "ring has no post-quantum key exchange, but is quick to build")]
-pub(super) fn provider() -> Arc<CryptoProvider> {
+pub(super) fn crypto_provider() -> Arc<CryptoProvider> {
     Arc::new(ring::default_provider())
 }
 
 /// Parses the certificates in a PEM file. As in Go, invalid ones are skipped if at least one is
 /// valid.
-pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, ConnectError> {
+pub(super) fn parse_certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, ConnectError> {
     let (good, broken): (Vec<_>, Vec<_>) = CertificateDer::pem_slice_iter(pem)
-        .map(|certificate| certificate.ok().filter(usable))
+        .map(|certificate| certificate.ok().filter(is_usable_root))
         .partition(Option::is_some);
     if good.is_empty() {
         let why = if broken.is_empty() {
@@ -34,7 +34,7 @@ pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, ConnectError> {
         } else {
             "its certificate is broken"
         };
-        return Err(ConnectError::Material {
+        return Err(ConnectError::CredentialData {
             what: "the certificate authority",
             message: why.to_owned(),
         });
@@ -42,14 +42,16 @@ pub(super) fn certificates(pem: &[u8]) -> Result<Vec<Vec<u8>>, ConnectError> {
     Ok(good.into_iter().flatten().map(|certificate| certificate.to_vec()).collect())
 }
 
-fn usable(certificate: &CertificateDer<'static>) -> bool {
+fn is_usable_root(certificate: &CertificateDer<'static>) -> bool {
     RootCertStore::empty().add(certificate.clone()).is_ok()
 }
 
 /// Builds the rustls configuration for a server.
 pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectError> {
-    let unusable =
-        |error: String| ConnectError::Material { what: "the TLS settings", message: shown(&error) };
+    let unusable = |error: String| ConnectError::CredentialData {
+        what: "the TLS settings",
+        message: sanitize(&error),
+    };
     let mut tls = config.rustls_client_config().map_err(|error| match error {
         kube::Error::InferKubeconfig(error) => super::kubeconfig_error(error),
         error => unusable(error.to_string()),
@@ -80,8 +82,11 @@ impl RootPoolVerifier {
             roots.add(certificate.clone())?;
         }
         Ok(Self {
-            authorities: WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider())
-                .build()?,
+            authorities: WebPkiServerVerifier::builder_with_provider(
+                Arc::new(roots),
+                crypto_provider(),
+            )
+            .build()?,
             certificates,
         })
     }

@@ -27,21 +27,21 @@ use super::error::ConnectError;
 
 /// The TLS configuration and the expected server name.
 #[derive(Clone)]
-struct Tls {
+struct TlsSettings {
     config: Arc<ClientConfig>,
     name: Arc<dyn ResolveServerName + Send + Sync>,
 }
 
-impl Tls {
-    fn over<C>(&self, connector: C) -> HttpsConnector<C> {
+impl TlsSettings {
+    fn wrap<C>(&self, connector: C) -> HttpsConnector<C> {
         HttpsConnector::new(connector, self.config.clone(), false, self.name.clone())
     }
 }
 
 /// Builds the client. Its only credential is the client certificate. [`super::credential`] adds
 /// tokens.
-pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, ConnectError> {
-    let tls = Tls {
+pub(super) fn build_client(config: &Config, tls: ClientConfig) -> Result<Client, ConnectError> {
+    let tls = TlsSettings {
         config: Arc::new(tls),
         name: match &config.tls_server_name {
             None => Arc::new(DefaultServerNameResolver::default()),
@@ -59,9 +59,9 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
     tcp.enforce_http(false);
     tcp.set_nodelay(true);
     let Some(proxy) = config.proxy_url.clone() else {
-        return over(tcp, config, &tls);
+        return client_from_connector(tcp, config, &tls);
     };
-    let login = login(&proxy);
+    let login = url_credentials(&proxy);
     // Go treats socks5 like socks5h: the proxy resolves host names (`net/http/transport.go`,
     // dialConn).
     if proxy.scheme_str().is_some_and(|scheme| scheme.starts_with("socks5")) {
@@ -70,9 +70,9 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
             Some((user, password)) => socks.with_auth(user, password),
             None => socks,
         };
-        return over(socks, config, &tls);
+        return client_from_connector(socks, config, &tls);
     }
-    let mut tunnel = Tunnel::new(proxy, tls.over(tcp));
+    let mut tunnel = Tunnel::new(proxy, tls.wrap(tcp));
     if let Some((user, password)) = login {
         let login = base64::engine::general_purpose::STANDARD.encode(format!("{user}:{password}"));
         // Base64 is always a valid header value.
@@ -80,25 +80,29 @@ pub(super) fn client(config: &Config, tls: ClientConfig) -> Result<Client, Conne
             tunnel = tunnel.with_auth(value);
         }
     }
-    over(tunnel, config, &tls)
+    client_from_connector(tunnel, config, &tls)
 }
 
 /// Returns the percent-decoded user name and password of a URL.
-fn login(url: &http::Uri) -> Option<(String, String)> {
+fn url_credentials(url: &http::Uri) -> Option<(String, String)> {
     let (login, _) = url.authority()?.as_str().rsplit_once('@')?;
     let (user, password) = login.split_once(':').unwrap_or((login, ""));
     let decoded = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
     Some((decoded(user), decoded(password)))
 }
 
-fn over<C>(connector: C, config: &Config, tls: &Tls) -> Result<Client, ConnectError>
+fn client_from_connector<C>(
+    connector: C,
+    config: &Config,
+    tls: &TlsSettings,
+) -> Result<Client, ConnectError>
 where
     C: Service<http::Uri> + Clone + Send + Sync + 'static,
     C::Response: Connection + Read + Write + Send + Unpin + 'static,
     C::Future: Send + 'static,
     C::Error: Into<BoxError>,
 {
-    let mut connector = TimeoutConnector::new(tls.over(connector));
+    let mut connector = TimeoutConnector::new(tls.wrap(connector));
     connector.set_connect_timeout(config.connect_timeout);
     let client = hyper_util::client::legacy::Client::builder(TokioExecutor::new())
         .build::<_, Body>(connector);

@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use flate2::bufread::DeflateDecoder;
 use rawzip::{CompressionMethod, ZipArchive};
 
-use super::{Limits, limit_exceeded};
+use super::{SizeLimits, limit_exceeded};
 use crate::cluster::input_error::InputError;
 
 /// Number of unpacked bytes that are allowed whatever the compression ratio.
@@ -21,7 +21,7 @@ const MAX_NAME_ENTRY: u64 = 64 << 10;
 
 /// A container format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Format {
+pub(super) enum ArchiveFormat {
     Gzip,
     Tar,
     Zip,
@@ -29,7 +29,7 @@ pub(super) enum Format {
     Unsupported(&'static str),
 }
 
-impl Format {
+impl ArchiveFormat {
     /// Detects a container by its magic number.
     pub(super) fn detect(beginning: &[u8]) -> Option<Self> {
         match beginning {
@@ -54,18 +54,18 @@ pub(super) struct UnpackBudget {
 }
 
 impl UnpackBudget {
-    pub(super) fn new(limits: Limits) -> Self {
+    pub(super) fn new(limits: SizeLimits) -> Self {
         Self { limit: limits.unpacked, packed: Cell::new(0), unpacked: Cell::new(0) }
     }
 
     /// Wraps a file or standard input.
-    pub(super) fn count_packed<R>(&self, reader: R) -> Counted<'_, R> {
-        Counted { reader, count: &self.packed, budget: self }
+    pub(super) fn count_packed<R>(&self, reader: R) -> CountingReader<'_, R> {
+        CountingReader { reader, count: &self.packed, budget: self }
     }
 
     /// Wraps a decompressor.
-    pub(super) fn count_unpacked<R>(&self, reader: R) -> Counted<'_, R> {
-        Counted { reader, count: &self.unpacked, budget: self }
+    pub(super) fn count_unpacked<R>(&self, reader: R) -> CountingReader<'_, R> {
+        CountingReader { reader, count: &self.unpacked, budget: self }
     }
 
     /// Fails if a limit was exceeded.
@@ -83,13 +83,13 @@ impl UnpackBudget {
 }
 
 /// A reader that adds its bytes to an [`UnpackBudget`], and fails once that is exceeded.
-pub(super) struct Counted<'a, R> {
+pub(super) struct CountingReader<'a, R> {
     reader: R,
     count: &'a Cell<u64>,
     budget: &'a UnpackBudget,
 }
 
-impl<R: Read> Read for Counted<'_, R> {
+impl<R: Read> Read for CountingReader<'_, R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.budget.check().map_err(io::Error::other)?;
         let count = self.reader.read(buffer)?;
@@ -99,29 +99,34 @@ impl<R: Read> Read for Counted<'_, R> {
 }
 
 /// A callback that receives the path and the content of each regular file in an archive.
-pub(super) type Visit<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> Result<(), InputError>;
+pub(super) type MemberVisitor<'a> =
+    &'a mut dyn FnMut(&str, &mut dyn Read) -> Result<(), InputError>;
 
 /// Builds the error for an archive that cannot be unpacked.
-pub(super) fn damaged(error: impl std::fmt::Display) -> InputError {
-    let cause = crate::cluster::input_error::plain(&error.to_string());
+pub(super) fn damaged_archive_error(error: impl std::fmt::Display) -> InputError {
+    let cause = crate::cluster::input_error::sanitize(&error.to_string());
     InputError::new(format!("the archive is damaged or cut: {cause}"))
         .with_hint("copy or download it again")
 }
 
 /// Visits the members of a tar stream.
-pub(super) fn read_tar(reader: &mut dyn Read, visit: Visit<'_>) -> Result<(), InputError> {
+pub(super) fn read_tar(reader: &mut dyn Read, visit: MemberVisitor<'_>) -> Result<(), InputError> {
     let mut archive = tar::Archive::new(reader);
     // Read on after an end marker, so that concatenated archives lose no member and gzip verifies
     // its checksum.
     archive.set_ignore_zeros(true);
     let mut long_name = None;
     // Outside of raw mode, the crate buffers a name entry of any size.
-    for entry in archive.entries().map_err(damaged)?.raw(true) {
-        let mut entry = entry.map_err(damaged)?;
+    for entry in archive.entries().map_err(damaged_archive_error)?.raw(true) {
+        let mut entry = entry.map_err(damaged_archive_error)?;
         let kind = entry.header().entry_type();
         if kind.is_gnu_longname() || kind.is_pax_local_extensions() {
             let mut bytes = Vec::new();
-            entry.by_ref().take(MAX_NAME_ENTRY).read_to_end(&mut bytes).map_err(damaged)?;
+            entry
+                .by_ref()
+                .take(MAX_NAME_ENTRY)
+                .read_to_end(&mut bytes)
+                .map_err(damaged_archive_error)?;
             long_name = if kind.is_gnu_longname() { Some(bytes) } else { pax_path(&bytes) };
             continue;
         }
@@ -141,19 +146,19 @@ fn pax_path(records: &[u8]) -> Option<Vec<u8>> {
 /// Visits the members of a zip archive. Its directory is at the end, so it is held in memory.
 pub(super) fn read_zip(
     reader: &mut dyn Read,
-    limits: Limits,
+    limits: SizeLimits,
     budget: &UnpackBudget,
-    visit: Visit<'_>,
+    visit: MemberVisitor<'_>,
 ) -> Result<(), InputError> {
-    const HINT: &str = "unpack it, and pass the folder with -f";
+    const UNPACK_HINT: &str = "unpack it, and pass the folder with -f";
     let mut bytes = Vec::new();
-    reader.take(limits.zip + 1).read_to_end(&mut bytes).map_err(damaged)?;
+    reader.take(limits.zip + 1).read_to_end(&mut bytes).map_err(damaged_archive_error)?;
     if bytes.len() as u64 > limits.zip {
-        return Err(limit_exceeded("zip archive", limits.zip).with_hint(HINT));
+        return Err(limit_exceeded("zip archive", limits.zip).with_hint(UNPACK_HINT));
     }
-    let archive = ZipArchive::from_slice(&bytes).map_err(damaged)?;
+    let archive = ZipArchive::from_slice(&bytes).map_err(damaged_archive_error)?;
     let mut records = archive.entries();
-    while let Some(record) = records.next_entry().map_err(damaged)? {
+    while let Some(record) = records.next_entry().map_err(damaged_archive_error)? {
         if record.is_dir() {
             continue;
         }
@@ -162,9 +167,9 @@ pub(super) fn read_zip(
         if record.flags().is_encrypted() || !deflated && method != CompressionMethod::STORE {
             let what =
                 "the zip archive is encrypted, or compressed with another method than deflate";
-            return Err(InputError::new(what).with_hint(HINT));
+            return Err(InputError::new(what).with_hint(UNPACK_HINT));
         }
-        let entry = archive.get_entry(record.wayfinder()).map_err(damaged)?;
+        let entry = archive.get_entry(record.wayfinder()).map_err(damaged_archive_error)?;
         let content: Box<dyn Read> = match deflated {
             true => Box::new(DeflateDecoder::new(entry.data())),
             false => Box::new(entry.data()),

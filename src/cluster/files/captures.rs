@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::{Condition, Meta, Node, Pod};
-use crate::cluster::snapshot::Reason;
+use crate::cluster::snapshot::NotReadReason;
 
 /// Number of namespaces in every cluster, including `default`
 /// (`pkg/controlplane/controller/systemnamespaces`). A dump with fewer was taken without
@@ -49,7 +49,7 @@ pub(super) struct ListSummary {
 }
 
 impl ListSummary {
-    fn holds(&self, kind: Kind) -> bool {
+    fn contains_kind(&self, kind: Kind) -> bool {
         self.typed == Some(kind) || self.kinds.contains(&kind)
     }
 }
@@ -66,7 +66,7 @@ pub(super) struct CaptureLayout {
 
 /// The part of the cluster that a capture covers for one kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Extent {
+pub(super) enum CaptureExtent {
     /// The whole cluster.
     Whole,
     /// Only these namespaces.
@@ -74,28 +74,32 @@ pub(super) enum Extent {
     /// Only this node.
     Node(String),
     /// An unknown subset.
-    Part,
+    Partial,
 }
 
-impl Extent {
+impl CaptureExtent {
     /// Returns the reason to report for the part that is not covered.
-    pub(super) fn reason(&self) -> Reason {
+    pub(super) fn not_read_reason(&self) -> NotReadReason {
         match self {
-            Self::Node(_) => Reason::OneNode,
-            Self::Part => Reason::Cut,
-            Self::Whole | Self::Namespaces(_) => Reason::OneNamespace,
+            Self::Node(_) => NotReadReason::OneNode,
+            Self::Partial => NotReadReason::Truncated,
+            Self::Whole | Self::Namespaces(_) => NotReadReason::OneNamespace,
         }
     }
 }
 
 /// Determines which pods a capture covers. `complete` overrides weak signs, but not those of a
 /// capture that can never be complete.
-pub(super) fn pod_extent(held: &CaptureLayout, objects: &Listings, complete: bool) -> Extent {
+pub(super) fn pod_extent(
+    held: &CaptureLayout,
+    objects: &Listings,
+    complete: bool,
+) -> CaptureExtent {
     if !has_kubelets(objects) {
-        return Extent::Whole;
+        return CaptureExtent::Whole;
     }
     match extent_from_lists(held, objects, complete) {
-        Extent::Whole if lacks_pods(objects) => Extent::Part,
+        CaptureExtent::Whole if lacks_pods(objects) => CaptureExtent::Partial,
         reach => reach,
     }
 }
@@ -106,7 +110,7 @@ pub(super) fn pod_extent(held: &CaptureLayout, objects: &Listings, complete: boo
 fn lacks_pods(objects: &Listings) -> bool {
     let mut owned: BTreeSet<(&str, &str, &str)> = BTreeSet::new();
     let mut daemons: BTreeSet<&str> = BTreeSet::new();
-    for pod in objects.pods.seen() {
+    for pod in objects.pods.loaded() {
         for owner in &pod.metadata.owner_references {
             // Strip the template hash from a ReplicaSet's name to get its Deployment's name.
             let name = match &*owner.kind {
@@ -120,8 +124,8 @@ fn lacks_pods(objects: &Listings) -> bool {
     let lacks = |meta: &Meta, kind, ready| {
         ready > 0 && !owned.contains(&(meta.namespace.as_str(), kind, meta.name.as_str()))
     };
-    let deployments = objects.deployments.seen().iter();
-    let daemon_sets = objects.daemon_sets.seen().iter();
+    let deployments = objects.deployments.loaded().iter();
+    let daemon_sets = objects.daemon_sets.loaded().iter();
     deployments.clone().any(|set| lacks(&set.metadata, "ReplicaSet", set.status.ready_replicas))
         || daemon_sets.clone().any(|set| lacks(&set.metadata, "DaemonSet", set.status.number_ready))
         || has_unexpectedly_empty_node(objects, &daemons)
@@ -130,9 +134,9 @@ fn lacks_pods(objects: &Listings) -> bool {
 
 /// Returns whether a PDB counts healthy pods in a namespace that has none in the files.
 fn has_budget_without_pods(objects: &Listings) -> bool {
-    let pods = objects.pods.seen().iter();
+    let pods = objects.pods.loaded().iter();
     let namespaces = BTreeSet::from_iter(pods.map(|pod| pod.metadata.namespace.as_str()));
-    objects.budgets.seen().iter().any(|budget| {
+    objects.budgets.loaded().iter().any(|budget| {
         budget.status.current_healthy > 0
             && !namespaces.contains(budget.metadata.namespace.as_str())
     })
@@ -141,25 +145,26 @@ fn has_budget_without_pods(objects: &Listings) -> bool {
 /// Returns whether a Ready, untainted node has no pods although the other such nodes run DaemonSet
 /// pods. At least two nodes must run them.
 fn has_unexpectedly_empty_node(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
-    let used: BTreeSet<&str> = objects.pods.seen().iter().filter_map(Pod::node).collect();
-    let open = |node: &&Node| node.ready() && node.spec.taints.is_empty();
+    let used: BTreeSet<&str> = objects.pods.loaded().iter().filter_map(Pod::node).collect();
+    let open = |node: &&Node| node.is_ready() && node.spec.taints.is_empty();
     let mut nodes =
-        objects.nodes.seen().iter().filter(open).map(|node| node.metadata.name.as_str());
+        objects.nodes.loaded().iter().filter(open).map(|node| node.metadata.name.as_str());
     daemons.len() > 1
         && nodes.clone().any(|node| !used.contains(node))
         && nodes.all(|node| daemons.contains(node) || !used.contains(node))
 }
 
-fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -> Extent {
-    let lists: Vec<&ListSummary> = held.lists.iter().filter(|list| list.holds(Kind::Pod)).collect();
+fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -> CaptureExtent {
+    let lists: Vec<&ListSummary> =
+        held.lists.iter().filter(|list| list.contains_kind(Kind::Pod)).collect();
     if let Some(node) = selected_node(held, &lists, objects) {
-        return Extent::Node(node);
+        return CaptureExtent::Node(node);
     }
     let spans = |list: &&ListSummary| {
         list.typed == Some(Kind::Pod) && !list.kinds.is_empty() && list.namespace.is_none()
     };
     if lists.iter().any(spans) {
-        return Extent::Whole;
+        return CaptureExtent::Whole;
     }
     if held.events > 0 {
         let whole = match is_cluster_dump(held) {
@@ -167,27 +172,27 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
             false => complete || held.events >= BUILT_IN_NAMESPACES,
         };
         return match whole {
-            true => Extent::Whole,
-            false => Extent::Namespaces(namespaces(objects)),
+            true => CaptureExtent::Whole,
+            false => CaptureExtent::Namespaces(namespaces(objects)),
         };
     }
     if is_selected_namespaces(held, &lists, objects) {
-        return Extent::Namespaces(namespaces(objects));
+        return CaptureExtent::Namespaces(namespaces(objects));
     }
     let typed = lists.iter().any(|list| list.typed == Some(Kind::Pod));
     let namespaces = namespaces(objects);
     if let Some(namespace) = selected_namespace(held, &lists, objects) {
-        return Extent::Namespaces(vec![namespace]);
+        return CaptureExtent::Namespaces(vec![namespace]);
     }
     if complete || typed {
-        return Extent::Whole;
+        return CaptureExtent::Whole;
     }
     if namespaces.len() == 1 {
-        return Extent::Namespaces(namespaces);
+        return CaptureExtent::Namespaces(namespaces);
     }
     let single = held.single.contains(&Kind::Pod);
     let each = lists.iter().map(|list| list.namespace.clone()).collect::<Option<Vec<String>>>();
-    each.filter(|_| !single).map_or(Extent::Whole, Extent::Namespaces)
+    each.filter(|_| !single).map_or(CaptureExtent::Whole, CaptureExtent::Namespaces)
 }
 
 /// Returns whether a cluster dump was taken with `--all-namespaces`, or comes with a list of all
@@ -208,10 +213,10 @@ fn selected_namespace(
     lists: &[&ListSummary],
     objects: &Listings,
 ) -> Option<String> {
-    let pods = objects.pods.seen();
+    let pods = objects.pods.loaded();
     let namespace = pods.iter().next()?.metadata.namespace.as_str();
     let selected = namespace != "kube-system"
-        && !objects.nodes.seen().is_empty()
+        && !objects.nodes.loaded().is_empty()
         && !held.single.contains(&Kind::Pod)
         && lists.iter().all(|list| list.typed.is_none())
         && pods.iter().all(|pod| pod.metadata.namespace.as_str() == namespace)
@@ -225,8 +230,8 @@ pub(super) fn has_kubelets(objects: &Listings) -> bool {
     let kubelet = |node: &Node| !node.status.node_info.container_runtime_version.is_empty();
     // Without Node objects, look for `startTime`, which a kubelet sets when it accepts a pod.
     let taken = |pod: &Pod| pod.status.start_time.get().is_some();
-    match objects.nodes.seen() {
-        [] => objects.pods.seen().iter().any(taken),
+    match objects.nodes.loaded() {
+        [] => objects.pods.loaded().iter().any(taken),
         nodes => nodes.iter().any(kubelet),
     }
 }
@@ -239,9 +244,9 @@ pub(super) fn has_kubelets(objects: &Listings) -> bool {
 /// MarkPodsNotReady).
 pub(super) fn nodes_from_pods(objects: &Listings) -> Vec<Node> {
     let mut answers: BTreeMap<&str, bool> = BTreeMap::new();
-    for pod in objects.pods.seen() {
+    for pod in objects.pods.loaded() {
         if let Some(node) = pod.node() {
-            *answers.entry(node).or_default() |= pod.ready();
+            *answers.entry(node).or_default() |= pod.is_ready();
         }
     }
     let node = |(name, answers): (&str, bool)| {
@@ -289,10 +294,10 @@ fn is_selected_namespaces(
     });
     if lists.len() > 1 && each {
         let listed = held.lists.iter().any(|list| list.typed == Some(Kind::Namespace));
-        return !listed || lists.len() < objects.namespaces.seen().len();
+        return !listed || lists.len() < objects.namespaces.loaded().len();
     }
     let release = |pod: &str| pod.starts_with("openshift-") || pod.starts_with("kube-");
-    let mut pods = objects.pods.seen().iter().map(|pod| pod.metadata.namespace.as_str());
+    let mut pods = objects.pods.loaded().iter().map(|pod| pod.metadata.namespace.as_str());
     lists.is_empty()
         && pods.clone().any(|namespace| namespace.starts_with("openshift-"))
         && pods.all(release)
@@ -310,8 +315,12 @@ fn selected_node(
     let node = lists.first()?.node.clone()?;
     let alone = lists.iter().all(|list| list.node.as_ref() == Some(&node))
         && !held.single.contains(&Kind::Pod)
-        && objects.nodes.seen().iter().any(|other| other.metadata.name != node && other.ready());
-    let mut pods = objects.pods.seen().iter();
+        && objects
+            .nodes
+            .loaded()
+            .iter()
+            .any(|other| other.metadata.name != node && other.is_ready());
+    let mut pods = objects.pods.loaded().iter();
     let daemon = pods.any(|pod| {
         pod.metadata.controller().is_some_and(|owner| matches!(&*owner.kind, "DaemonSet" | "Node"))
     });

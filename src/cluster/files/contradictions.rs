@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::captures::has_kubelets;
-use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::Meta;
@@ -17,7 +17,7 @@ pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
             let what = format!(
                 "{} {}: metadata.name begins with `-`",
                 kind.info().kind,
-                plain(&meta.name)
+                sanitize(&meta.name)
             );
             return Err(InputError::new(what).with_hint(super::INVALID_OBJECT_HINT));
         }
@@ -27,7 +27,11 @@ pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
 
 /// Returns whether an object outside `namespaces` has an owner of `kind`. A ReplicaSet owner counts
 /// as a Deployment, because most ReplicaSets belong to one.
-pub(super) fn owned_elsewhere(objects: &Listings, kind: Kind, namespaces: &[String]) -> bool {
+pub(super) fn has_owner_outside_namespaces(
+    objects: &Listings,
+    kind: Kind,
+    namespaces: &[String],
+) -> bool {
     let above = |owner: &str| {
         owner == kind.info().kind || kind == Kind::Deployment && owner == "ReplicaSet"
     };
@@ -49,12 +53,15 @@ pub(super) fn namespaces_lacking_owners(
     complete: bool,
 ) -> BTreeSet<&str> {
     let mut owners = BTreeSet::new();
-    for pod in
-        objects.pods.seen().iter().filter(|pod| !pod.finished() && !pod.metadata.terminating())
+    for pod in objects
+        .pods
+        .loaded()
+        .iter()
+        .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
     {
         if let Some(owner) =
             pod.metadata.controller().filter(|owner| owner.kind == kind.info().kind)
-            && Kind::of(&owner.api_version, &owner.kind) == Some(kind)
+            && Kind::from_type_meta(&owner.api_version, &owner.kind) == Some(kind)
         {
             owners.insert((pod.metadata.namespace.as_str(), owner.name.as_str()));
         }
@@ -76,7 +83,7 @@ pub(super) fn namespaces_lacking_claims(objects: &Listings) -> BTreeSet<&str> {
     let claims =
         BTreeSet::from_iter(claims.map(|meta| (meta.namespace.as_str(), meta.name.as_str())));
     let mut lacking = BTreeSet::new();
-    for pod in objects.pods.seen().iter().filter(|pod| pod.status.phase == "Running") {
+    for pod in objects.pods.loaded().iter().filter(|pod| pod.status.phase == "Running") {
         let namespace = pod.metadata.namespace.as_str();
         let mut mounted =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
@@ -92,7 +99,7 @@ pub(super) fn namespaces_lacking_claims(objects: &Listings) -> BTreeSet<&str> {
 pub(super) fn lacks_volumes(objects: &Listings) -> bool {
     let volumes = objects.metas(Kind::PersistentVolume);
     let volumes = BTreeSet::from_iter(volumes.map(|meta| meta.name.as_str()));
-    let mut claims = objects.claims.seen().iter();
+    let mut claims = objects.claims.loaded().iter();
     claims.any(|claim| {
         claim.status.phase == "Bound" && !volumes.contains(claim.spec.volume_name.as_str())
     })
@@ -101,7 +108,7 @@ pub(super) fn lacks_volumes(objects: &Listings) -> bool {
 /// Returns whether the files have PriorityClasses, but neither of the built-in ones, which cannot
 /// be deleted (`pkg/apis/scheduling/v1/helpers.go`).
 pub(super) fn lacks_priority_classes(objects: &Listings) -> bool {
-    let classes = objects.priority_classes.seen();
+    let classes = objects.priority_classes.loaded();
     !classes.is_empty() && !classes.iter().any(|class| class.metadata.name.starts_with("system-"))
 }
 
@@ -109,14 +116,16 @@ pub(super) fn lacks_priority_classes(objects: &Listings) -> bool {
 /// then.
 pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
     let running =
-        objects.deployments.seen().iter().find(|deployment| deployment.status.ready_replicas > 0);
-    let Some(deployment) = running.filter(|_| !objects.tried(Kind::Pod)) else { return Ok(()) };
+        objects.deployments.loaded().iter().find(|deployment| deployment.status.ready_replicas > 0);
+    let Some(deployment) = running.filter(|_| !objects.was_attempted(Kind::Pod)) else {
+        return Ok(());
+    };
     let meta = &deployment.metadata;
     let what = format!(
         "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} has \
             ready ones",
         meta.namespace,
-        plain(&meta.name)
+        sanitize(&meta.name)
     );
     Err(InputError::new(what).with_hint(super::CAPTURE_HINT))
 }
@@ -129,12 +138,12 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let mut named: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {
         for owner in &meta.owner_references {
-            if let Some(kind) = Kind::of(&owner.api_version, &owner.kind) {
+            if let Some(kind) = Kind::from_type_meta(&owner.api_version, &owner.kind) {
                 named.entry(kind).or_default().insert((&meta.namespace, &owner.name));
             }
         }
     }
-    for pod in objects.pods.seen() {
+    for pod in objects.pods.loaded() {
         // Only pods of a Deployment's ReplicaSets have this label.
         if let (Some(owner), true) =
             (pod.metadata.controller(), pod.metadata.labels.contains_key("pod-template-hash"))
@@ -144,7 +153,7 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
         }
         let claims =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
-        for claim in claims.filter(|_| !pod.finished()) {
+        for claim in claims.filter(|_| !pod.is_finished()) {
             for kind in [Kind::PersistentVolumeClaim, Kind::PersistentVolume] {
                 let names = named.entry(kind).or_default();
                 names.insert((&pod.metadata.namespace, &claim.claim_name));
@@ -167,9 +176,9 @@ fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let referenced: usize =
         controllers.iter().filter_map(|kind| named.get(kind)).map(BTreeSet::len).sum();
-    objects.tried(Kind::PriorityClass)
+    objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
-        && (referenced < 2 || controllers.iter().any(|kind| objects.tried(*kind)))
+        && (referenced < 2 || controllers.iter().any(|kind| objects.was_attempted(*kind)))
 }
 
 #[cfg(test)]
@@ -196,7 +205,7 @@ mod tests {
     fn thorough_capture_tolerates_one_missing_daemon_set() {
         let lacking = |sets: &[&str]| {
             let mut objects = Listings::default();
-            objects.cover(Kind::PriorityClass, Scope::Cluster, Ok(()));
+            objects.record_coverage(Kind::PriorityClass, Scope::Cluster, Ok(()));
             for set in sets {
                 let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "DaemonSet",
                     "name": set, "controller": true}]);

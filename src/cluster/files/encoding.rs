@@ -15,7 +15,7 @@ pub(super) const MIXED_ENCODING_HINT: &str = "a part of it is in UTF-16, as `>>`
 ///
 /// PowerShell writes a byte order mark, but `cmd /u` does not. Manifests start with ASCII, so in
 /// that case every second byte is zero.
-pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
+pub(super) fn detect_utf16(beginning: &[u8]) -> Option<&'static Encoding> {
     match beginning {
         [0xff, 0xfe, 0, 0, ..] => None,
         [0xff, 0xfe, ..] | [1..=0xff, 0, 1..=0xff, 0, ..] => Some(UTF_16LE),
@@ -26,17 +26,17 @@ pub(super) fn utf16(beginning: &[u8]) -> Option<&'static Encoding> {
 
 /// Decodes the beginning of an input for sniffing, and replaces what is invalid.
 pub(super) fn decode_lossy(beginning: &[u8]) -> Cow<'_, str> {
-    utf16(beginning).unwrap_or(UTF_8).decode_with_bom_removal(beginning).0
+    detect_utf16(beginning).unwrap_or(UTF_8).decode_with_bom_removal(beginning).0
 }
 
 /// Builds the error for invalid UTF-8 at `offset`. `start` is the position of `bytes` in the input.
-pub(super) fn unknown(bytes: &[u8], offset: usize, start: Position) -> InputError {
+pub(super) fn invalid_encoding_error(bytes: &[u8], offset: usize, start: Position) -> InputError {
     let (before, rest) = bytes.split_at(offset.min(bytes.len()));
     let byte = rest.first().copied().unwrap_or_default();
     let error = InputError::new(format!(
         "neither YAML nor JSON: the byte 0x{byte:02x} is not text in UTF-8"
     ))
-    .at(start.after(before));
+    .at(start.advanced_by(before));
     let control = |byte: &u8| *byte < b' ' && !byte.is_ascii_whitespace();
     if matches!(rest, [0, 1..=0x7f, 0, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
         error.with_hint(MIXED_ENCODING_HINT)

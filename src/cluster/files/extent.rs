@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::captures::{self, CaptureLayout, Extent};
-use super::omissions::{Effect, Omission};
-use super::{GET_ALL, contradictions};
+use super::captures::{self, CaptureExtent, CaptureLayout};
+use super::omissions::{Omission, OmissionEffect};
+use super::{GET_ALL_KINDS, contradictions};
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{Assumed, NotRead, Reason, Scope, Snapshot};
+use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 
 /// Kinds that make the API server call other services.
 const CALLOUT_KINDS: [Kind; 4] = [
@@ -17,87 +17,87 @@ const CALLOUT_KINDS: [Kind; 4] = [
 ];
 
 /// What all inputs together show about their coverage, apart from the objects themselves.
-pub(super) struct Evidence {
+pub(super) struct CoverageEvidence {
     /// Kinds that appeared as an object or as a typed list.
-    pub(super) stated: BTreeSet<Kind>,
+    pub(super) present_kinds: BTreeSet<Kind>,
     pub(super) layout: CaptureLayout,
     pub(super) omissions: BTreeSet<Omission>,
 }
 
-impl Evidence {
+impl CoverageEvidence {
     /// Records the coverage of the kinds that appear in the files. One object implies that its
     /// whole kind was captured, unless the capture shows signs of being partial.
-    pub(super) fn cover_stated(&self, snapshot: &mut Snapshot) {
+    pub(super) fn record_present_kinds(&self, snapshot: &mut Snapshot) {
         let running = captures::has_kubelets(&snapshot.objects);
-        for &kind in &self.stated {
+        for &kind in &self.present_kinds {
             let mut extent = self.extent(kind, snapshot, running);
-            let mut reason = extent.reason();
+            let mut reason = extent.not_read_reason();
             for omission in self.omissions_of(kind) {
-                extent = narrow(extent, &omission.effect, kind, snapshot);
-                reason = Reason::Omitted(omission.describe());
+                extent = narrow_extent(extent, &omission.effect, kind, snapshot);
+                reason = NotReadReason::Omitted(omission.describe());
             }
             let scopes = match extent {
-                Extent::Whole => {
-                    snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
+                CaptureExtent::Whole => {
+                    snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
                     continue;
                 }
-                Extent::Namespaces(part) => part.into_iter().map(Scope::Namespace).collect(),
-                Extent::Node(node) => vec![Scope::Node(node)],
-                Extent::Part => Vec::new(),
+                CaptureExtent::Namespaces(part) => part.into_iter().map(Scope::Namespace).collect(),
+                CaptureExtent::Node(node) => vec![Scope::Node(node)],
+                CaptureExtent::Partial => Vec::new(),
             };
             let missing = NotRead { kind, scope: Scope::Cluster, reason };
-            snapshot.objects.cover(kind, Scope::Cluster, Err(missing));
+            snapshot.objects.record_coverage(kind, Scope::Cluster, Err(missing));
             for scope in scopes {
-                snapshot.objects.cover(kind, scope, Ok(()));
+                snapshot.objects.record_coverage(kind, scope, Ok(()));
             }
         }
     }
 
     /// Returns the extent of a kind that the objects and their layout show. `running` says whether
     /// the cluster has real kubelets.
-    fn extent(&self, kind: Kind, snapshot: &Snapshot, running: bool) -> Extent {
+    fn extent(&self, kind: Kind, snapshot: &Snapshot, running: bool) -> CaptureExtent {
         let objects = &snapshot.objects;
         if kind == Kind::Pod {
             return captures::pod_extent(&self.layout, objects, snapshot.complete);
         }
         if !running {
-            return Extent::Whole;
+            return CaptureExtent::Whole;
         }
         if kind == Kind::PriorityClass && contradictions::lacks_priority_classes(objects)
             || kind == Kind::PersistentVolume && contradictions::lacks_volumes(objects)
         {
-            return Extent::Part;
+            return CaptureExtent::Partial;
         }
         if !kind.info().namespaced {
-            return Extent::Whole;
+            return CaptureExtent::Whole;
         }
         let listed = self.in_single_namespaces(kind).filter(|part| {
             !self.layout.single.contains(&kind)
-                && contradictions::owned_elsewhere(objects, kind, part)
+                && contradictions::has_owner_outside_namespaces(objects, kind, part)
         });
         let lacking = match kind {
             Kind::PersistentVolumeClaim => contradictions::namespaces_lacking_claims(objects),
             _ => contradictions::namespaces_lacking_owners(objects, kind, snapshot.complete),
         };
         if listed.is_none() && lacking.is_empty() {
-            return Extent::Whole;
+            return CaptureExtent::Whole;
         }
         let mut part = listed.unwrap_or_else(|| captures::namespaces(objects));
         part.retain(|namespace| !lacking.contains(namespace.as_str()));
-        Extent::Namespaces(part)
+        CaptureExtent::Namespaces(part)
     }
 
     /// Records for each kind that is absent from the files whether it is empty or was not read.
     /// The kinds in `lacking` are known to exist in the cluster.
-    pub(super) fn cover_absent(&self, snapshot: &mut Snapshot, lacking: &BTreeSet<Kind>) {
+    pub(super) fn record_absent_kinds(&self, snapshot: &mut Snapshot, lacking: &BTreeSet<Kind>) {
         let running = captures::has_kubelets(&snapshot.objects);
         let dump = captures::is_cluster_dump(&self.layout);
         // Every cluster has two built-in PriorityClasses (`pkg/apis/scheduling/v1/helpers.go`). If
         // the files have none, assume that RuntimeClasses were not captured either.
-        let classes = self.stated.contains(&Kind::PriorityClass);
-        let callouts = CALLOUT_KINDS.iter().any(|kind| self.stated.contains(kind));
+        let classes = self.present_kinds.contains(&Kind::PriorityClass);
+        let callouts = CALLOUT_KINDS.iter().any(|kind| self.present_kinds.contains(kind));
         // `--complete` does not override a read failure that a saved snapshot recorded.
-        let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.tried(**kind));
+        let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.was_attempted(**kind));
         for kind in untried.copied().collect::<Vec<_>>() {
             // A saved snapshot has objects of an unread kind if it was made from a truncated file.
             let exists = lacking.contains(&kind) || snapshot.objects.count(kind) > 0;
@@ -105,41 +105,43 @@ impl Evidence {
                 self.omissions_of(kind).max_by_key(|omission| omission.kinds.contains(&kind));
             let reason = match kind {
                 _ if omitted.is_some() => {
-                    omitted.map(|omission| Reason::Omitted(omission.describe()))
+                    omitted.map(|omission| NotReadReason::Omitted(omission.describe()))
                 }
-                Kind::PriorityClass | Kind::RuntimeClass if !classes => Some(Reason::NotWhole),
+                Kind::PriorityClass | Kind::RuntimeClass if !classes => {
+                    Some(NotReadReason::IncompleteCapture)
+                }
                 // Every kubelet renews a Lease (`pkg/kubelet/kubelet.go`, since 1.14).
-                Kind::Lease if running => Some(Reason::NotWhole),
+                Kind::Lease if running => Some(NotReadReason::IncompleteCapture),
                 // The API server registers its own APIs as APIServices
                 // (`kube-aggregator/pkg/controllers/autoregister`). If none of these kinds is
                 // present, they were not captured.
                 _ if CALLOUT_KINDS.contains(&kind) && running && !callouts => {
-                    Some(Reason::NotWhole)
+                    Some(NotReadReason::IncompleteCapture)
                 }
-                _ if exists && snapshot.complete => Some(Reason::NotWhole),
-                _ if exists || kind.optional() || dump && !captures::dump_includes(kind) => {
-                    Some(Reason::LeftOut)
+                _ if exists && snapshot.complete => Some(NotReadReason::IncompleteCapture),
+                _ if exists || kind.is_optional() || dump && !captures::dump_includes(kind) => {
+                    Some(NotReadReason::LeftOut)
                 }
                 // Real nodes run at least the pods of their network plugin or of DNS.
-                Kind::Pod if running => Some(Reason::LeftOut),
-                _ if !snapshot.complete => Some(Reason::NotInFiles),
+                Kind::Pod if running => Some(NotReadReason::LeftOut),
+                _ if !snapshot.complete => Some(NotReadReason::NotInFiles),
                 _ => None,
             };
             let missing = |reason| NotRead { kind, scope: Scope::Cluster, reason };
             let outcome = reason.map_or(Ok(()), |reason| Err(missing(reason)));
-            snapshot.objects.cover(kind, Scope::Cluster, outcome);
+            snapshot.objects.record_coverage(kind, Scope::Cluster, outcome);
         }
     }
 
     /// Returns the assumption that no other PDBs exist, if PDBs count as read although the files
     /// may have missed some. That is the case if they come from a single namespace, or if the files
     /// look like the output of `kubectl get all`, which omits them.
-    pub(super) fn assume_no_other_pdbs(&self, snapshot: &Snapshot) -> Option<Assumed> {
+    pub(super) fn assume_no_other_pdbs(&self, snapshot: &Snapshot) -> Option<Assumption> {
         snapshot.budgets.all().ok()?;
         let (what, why) = if snapshot.complete {
-            let get_all = self.stated.contains(&Kind::ReplicaSet)
-                && self.stated.contains(&Kind::Service)
-                && self.stated.iter().all(|kind| GET_ALL.contains(kind));
+            let get_all = self.present_kinds.contains(&Kind::ReplicaSet)
+                && self.present_kinds.contains(&Kind::Service)
+                && self.present_kinds.iter().all(|kind| GET_ALL_KINDS.contains(kind));
             let why = "the files hold none, and `kubectl get all` leaves them out";
             get_all.then(|| ("there are no PDBs".to_owned(), why))?
         } else {
@@ -151,13 +153,13 @@ impl Evidence {
                 _ => return None,
             }
         };
-        Some(Assumed { what, why: why.to_owned(), given: false })
+        Some(Assumption { what, why: why.to_owned(), given: false })
     }
 
     /// Describes the omissions that affect some kind.
     pub(super) fn relevant_omissions(&self) -> Vec<String> {
         let relevant = self.omissions.iter().filter(|omission| {
-            Kind::ALL.iter().any(|kind| omission.affects(*kind, self.stated.contains(kind)))
+            Kind::ALL.iter().any(|kind| omission.affects(*kind, self.present_kinds.contains(kind)))
         });
         let mut clauses: Vec<String> = relevant.map(Omission::describe).collect();
         clauses.dedup();
@@ -165,7 +167,7 @@ impl Evidence {
     }
 
     fn omissions_of(&self, kind: Kind) -> impl Iterator<Item = &Omission> {
-        let stated = self.stated.contains(&kind);
+        let stated = self.present_kinds.contains(&kind);
         self.omissions.iter().filter(move |omission| omission.affects(kind, stated))
     }
 
@@ -178,16 +180,23 @@ impl Evidence {
 }
 
 /// Returns the part of `extent` that an omission leaves.
-fn narrow(extent: Extent, effect: &Effect, kind: Kind, snapshot: &Snapshot) -> Extent {
-    let Effect::SomeNamespaces { denied } = effect else { return Extent::Part };
+fn narrow_extent(
+    extent: CaptureExtent,
+    effect: &OmissionEffect,
+    kind: Kind,
+    snapshot: &Snapshot,
+) -> CaptureExtent {
+    let OmissionEffect::SomeNamespaces { denied } = effect else { return CaptureExtent::Partial };
     let mut part = match extent {
-        Extent::Whole if kind.info().namespaced => {
+        CaptureExtent::Whole if kind.info().namespaced => {
             let seen = snapshot.objects.metas(kind).map(|meta| meta.namespace.as_str());
             BTreeSet::from_iter(seen).into_iter().map(str::to_owned).collect()
         }
-        Extent::Namespaces(part) => part,
-        Extent::Whole | Extent::Node(_) | Extent::Part => return Extent::Part,
+        CaptureExtent::Namespaces(part) => part,
+        CaptureExtent::Whole | CaptureExtent::Node(_) | CaptureExtent::Partial => {
+            return CaptureExtent::Partial;
+        }
     };
     part.retain(|namespace| Some(namespace) != denied.as_ref());
-    Extent::Namespaces(part)
+    CaptureExtent::Namespaces(part)
 }

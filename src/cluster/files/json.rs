@@ -9,12 +9,12 @@ use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value};
 
 use super::encoding;
-use super::node::{Node, Step, TypeMismatch};
-use super::sink::{Item, ListContext, Sink};
+use super::node::{PathSegment, SpannedValue, TypeMismatch};
+use super::sink::{ListContext, RawObject, Sink};
 use super::terminal::TerminalLine;
 use super::text::TextReader;
-use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START, Limits};
-use crate::cluster::input_error::{InputError, plain};
+use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START, SizeLimits};
+use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Position;
@@ -28,33 +28,34 @@ const MAX_TERMINAL_LINE: usize = 1024;
 /// Feeds all documents from `reader` to the sink.
 pub(super) fn read(
     reader: TextReader<impl Read>,
-    limits: Limits,
+    limits: SizeLimits,
     sink: &mut Sink<'_>,
 ) -> Result<(), InputError> {
-    let mut scanner = Scanner { reader, place: Position::START, left: limits.json, limits };
+    let mut scanner =
+        Scanner { reader, position: Position::START, remaining_bytes: limits.json, limits };
     loop {
         scanner.skip_whitespace()?;
-        if scanner.terminal_line(sink)? {
+        if scanner.skip_terminal_line(sink)? {
             continue;
         }
         match scanner.peek()? {
             None => return Ok(()),
             Some(b'{') => {
                 sink.summary.documents += 1;
-                scanner.document(sink)?;
+                scanner.read_document(sink)?;
             }
             Some(b'[') => {
                 sink.summary.documents += 1;
-                scanner.items(sink, &ListContext::Nothing, &mut Vec::new())?;
+                scanner.read_items(sink, &ListContext::Untyped, &mut Vec::new())?;
                 sink.end_of_document(true);
                 sink.check_count()?;
             }
             Some(_) if scanner.fill()?.starts_with(BYTE_ORDER_MARK) => {
-                scanner.take(BYTE_ORDER_MARK.len_utf8(), &mut String::new())?
+                scanner.take_bytes(BYTE_ORDER_MARK.len_utf8(), &mut String::new())?
             }
-            Some(b'=') => scanner.logs()?,
-            Some(b'#' | b'/') => scanner.line(&mut String::new())?,
-            Some(byte) => return Err(scanner.unexpected(byte)),
+            Some(b'=') => scanner.skip_logs()?,
+            Some(b'#' | b'/') => scanner.take_line(&mut String::new())?,
+            Some(byte) => return Err(scanner.unexpected_byte_error(byte)),
         }
     }
 }
@@ -72,16 +73,16 @@ fn describe_byte(byte: u8) -> String {
 /// value afterwards.
 struct Scanner<R> {
     reader: TextReader<R>,
-    place: Position,
+    position: Position,
     /// Bytes remaining before the input size limit.
-    left: u64,
-    limits: Limits,
+    remaining_bytes: u64,
+    limits: SizeLimits,
 }
 
 impl<R: Read> Scanner<R> {
     /// Returns the buffered text, which is empty at the end of the input.
     fn fill(&mut self) -> Result<&str, InputError> {
-        self.reader.fill(self.place)
+        self.reader.fill(self.position)
     }
 
     fn peek(&mut self) -> Result<Option<u8>, InputError> {
@@ -89,8 +90,8 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Counts bytes against the input size limit.
-    fn spend(&mut self, count: usize) -> Result<(), InputError> {
-        self.left = self.left.checked_sub(count as u64).ok_or_else(|| {
+    fn charge_bytes(&mut self, count: usize) -> Result<(), InputError> {
+        self.remaining_bytes = self.remaining_bytes.checked_sub(count as u64).ok_or_else(|| {
             super::limit_exceeded("JSON input", self.limits.json)
                 .with_hint("capture fewer kinds at a time: -f may be repeated")
         })?;
@@ -98,17 +99,19 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Moves `count` bytes from the buffer to `out`.
-    fn take(&mut self, count: usize, out: &mut String) -> Result<(), InputError> {
-        self.spend(count)?;
+    fn take_bytes(&mut self, count: usize, out: &mut String) -> Result<(), InputError> {
+        self.charge_bytes(count)?;
         if out.len() + count > self.limits.object {
-            return Err(super::limit_exceeded("object", self.limits.object as u64).at(self.place));
+            return Err(
+                super::limit_exceeded("object", self.limits.object as u64).at(self.position)
+            );
         }
-        let place = self.place;
+        let place = self.position;
         let next = self.fill()?;
         let text = next.get(..count).unwrap_or(next);
         out.push_str(text);
         let taken = text.len();
-        self.place = place.after(text.as_bytes());
+        self.position = place.advanced_by(text.as_bytes());
         self.reader.consume(taken);
         Ok(())
     }
@@ -122,7 +125,7 @@ impl<R: Read> Scanner<R> {
             if count == 0 {
                 return Ok(());
             }
-            self.take(count, out)?;
+            self.take_bytes(count, out)?;
         }
     }
 
@@ -138,19 +141,19 @@ impl<R: Read> Scanner<R> {
             if count == 0 {
                 return Ok(());
             }
-            self.take(count, &mut skipped)?;
+            self.take_bytes(count, &mut skipped)?;
         }
     }
 
     /// Moves one JSON value to `out`. Consumes nothing if no value starts here.
-    fn value(&mut self, out: &mut String) -> Result<(), InputError> {
+    fn take_value(&mut self, out: &mut String) -> Result<(), InputError> {
         let start = out.len();
         let (mut depth, mut string, mut escaped) = (0_usize, false, false);
         loop {
-            let place = self.place;
+            let place = self.position;
             let buffer = self.fill()?;
             if buffer.is_empty() {
-                return Err(truncated("a value").at(place));
+                return Err(truncated_error("a value").at(place));
             }
             let mut end = None;
             for (index, byte) in buffer.bytes().enumerate() {
@@ -183,7 +186,7 @@ impl<R: Read> Scanner<R> {
                 }
             }
             let count = end.unwrap_or(buffer.len());
-            self.take(count, out)?;
+            self.take_bytes(count, out)?;
             if end.is_some() {
                 return Ok(());
             }
@@ -191,9 +194,9 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Builds the error for a byte that cannot start a document.
-    fn unexpected(&self, byte: u8) -> InputError {
+    fn unexpected_byte_error(&self, byte: u8) -> InputError {
         let error = InputError::new(format!("expected an object, found {}", describe_byte(byte)))
-            .at(self.place);
+            .at(self.position);
         error.with_hint(match byte {
             b'`' => CODE_FENCE_HINT,
             0 => encoding::MIXED_ENCODING_HINT,
@@ -202,7 +205,7 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Skips a prompt, a warning or an error between documents. Returns whether there was one.
-    fn terminal_line(&mut self, sink: &mut Sink<'_>) -> Result<bool, InputError> {
+    fn skip_terminal_line(&mut self, sink: &mut Sink<'_>) -> Result<bool, InputError> {
         let next = self.fill()?;
         let next = &next[..next.floor_char_boundary(MAX_TERMINAL_LINE)];
         if next.starts_with(['{', '=']) {
@@ -211,81 +214,81 @@ impl<R: Read> Scanner<R> {
         let Some(line) = next.lines().next().and_then(TerminalLine::parse) else {
             return Ok(false);
         };
-        sink.terminal_line(line);
-        self.line(&mut String::new())?;
+        sink.add_terminal_line(line);
+        self.take_line(&mut String::new())?;
         Ok(true)
     }
 
     /// Skips a block of container logs in a cluster dump.
-    fn logs(&mut self) -> Result<(), InputError> {
-        let start = self.unexpected(b'=');
+    fn skip_logs(&mut self) -> Result<(), InputError> {
+        let start = self.unexpected_byte_error(b'=');
         let mut line = String::new();
-        self.line(&mut line)?;
+        self.take_line(&mut line)?;
         if !line.starts_with(LOGS_START) {
             return Err(start);
         }
-        self.reader.lenient(true);
+        self.reader.set_lenient(true);
         while !line.contains(LOGS_END) {
             line.clear();
-            self.line(&mut line)?;
+            self.take_line(&mut line)?;
             if line.is_empty() {
-                return Err(truncated("a container's logs").at(self.place));
+                return Err(truncated_error("a container's logs").at(self.position));
             }
         }
-        self.reader.lenient(false);
+        self.reader.set_lenient(false);
         Ok(())
     }
 
     /// Moves the rest of the line to `out`.
-    fn line(&mut self, out: &mut String) -> Result<(), InputError> {
+    fn take_line(&mut self, out: &mut String) -> Result<(), InputError> {
         while !out.ends_with('\n') {
             let next = self.fill()?;
             if next.is_empty() {
                 return Ok(());
             }
             let count = next.find('\n').map_or(next.len(), |index| index + 1);
-            self.take(count, out)?;
+            self.take_bytes(count, out)?;
         }
         Ok(())
     }
 
     /// Reads one top-level object. The items of a list are streamed, and only its other fields are
     /// buffered.
-    fn document(&mut self, sink: &mut Sink<'_>) -> Result<(), InputError> {
-        let mut whole = Text::new(self.place);
-        match self.fields(sink, &mut whole) {
-            Ok(items) => sink.document(whole, items),
+    fn read_document(&mut self, sink: &mut Sink<'_>) -> Result<(), InputError> {
+        let mut whole = JsonText::new(self.position);
+        match self.read_fields(sink, &mut whole) {
+            Ok(items) => sink.add_document(whole, items),
             // A missing quote or bracket consumes the rest of the input. Report the syntax error,
             // whose position is more useful than the end of the file.
-            Err(error) => Err(match whole.syntax() {
+            Err(error) => Err(match whole.syntax_error() {
                 Some(syntax) if self.peek().is_ok_and(|byte| byte.is_none()) => syntax,
-                _ => whole.show(error),
+                _ => whole.attach_excerpt(error),
             }),
         }
     }
 
-    fn fields(
+    fn read_fields(
         &mut self,
         sink: &mut Sink<'_>,
-        whole: &mut Text,
-    ) -> Result<Option<Vec<Text>>, InputError> {
+        whole: &mut JsonText,
+    ) -> Result<Option<Vec<JsonText>>, InputError> {
         let mut items = None;
-        self.take(1, &mut whole.text)?;
+        self.take_bytes(1, &mut whole.text)?;
         loop {
             self.take_whitespace(&mut whole.text)?;
             match self.peek()? {
-                None => return Err(truncated("an object").at(self.place)),
+                None => return Err(truncated_error("an object").at(self.position)),
                 Some(b'}') => {
-                    self.take(1, &mut whole.text)?;
+                    self.take_bytes(1, &mut whole.text)?;
                     return Ok(items);
                 }
-                Some(b',' | b':') => self.take(1, &mut whole.text)?,
+                Some(b',' | b':') => self.take_bytes(1, &mut whole.text)?,
                 Some(_) => {
                     let key = whole.text.len();
-                    self.value(&mut whole.text)?;
+                    self.take_value(&mut whole.text)?;
                     if whole.text.len() == key {
                         return Err(InputError::new("expected a field or the end of the object")
-                            .at(self.place)
+                            .at(self.position)
                             .with_hint(super::SYNTAX_HINT));
                     }
                     if &whole.text[key..] != r#""items""# {
@@ -295,14 +298,14 @@ impl<R: Read> Scanner<R> {
                     if self.peek()? != Some(b':') {
                         continue;
                     }
-                    self.take(1, &mut whole.text)?;
+                    self.take_bytes(1, &mut whole.text)?;
                     self.take_whitespace(&mut whole.text)?;
                     if self.peek()? == Some(b'[') {
                         items.get_or_insert_default();
-                        let around = whole.head_so_far();
-                        self.items(sink, &around, items.get_or_insert_default())?;
+                        let around = whole.list_context();
+                        self.read_items(sink, &around, items.get_or_insert_default())?;
                         whole.text.push_str("[]");
-                        whole.cuts.push((whole.text.len(), self.place));
+                        whole.cuts.push((whole.text.len(), self.position));
                     } else if self.fill()?.starts_with("null") {
                         // Go encodes a nil slice as `null`.
                         items.get_or_insert_default();
@@ -314,22 +317,22 @@ impl<R: Read> Scanner<R> {
 
     /// Feeds the items of an array to the sink. Items that must wait for the list's kind go to
     /// `held`.
-    fn items(
+    fn read_items(
         &mut self,
         sink: &mut Sink<'_>,
         around: &ListContext,
-        held: &mut Vec<Text>,
+        held: &mut Vec<JsonText>,
     ) -> Result<(), InputError> {
         let mut waiting = 0;
-        self.take(1, &mut String::new())?;
+        self.take_bytes(1, &mut String::new())?;
         let mut first = true;
         loop {
             self.skip_whitespace()?;
             match (self.peek()?, first) {
-                (None, _) => return Err(truncated("a list").at(self.place)),
-                (Some(b']'), _) => return self.take(1, &mut String::new()),
+                (None, _) => return Err(truncated_error("a list").at(self.position)),
+                (Some(b']'), _) => return self.take_bytes(1, &mut String::new()),
                 (Some(b','), false) => {
-                    self.take(1, &mut String::new())?;
+                    self.take_bytes(1, &mut String::new())?;
                     self.skip_whitespace()?;
                 }
                 (Some(_), true) => {}
@@ -338,8 +341,8 @@ impl<R: Read> Scanner<R> {
                         "expected `,` or `]`, found {}",
                         describe_byte(byte)
                     ))
-                    .at(self.place);
-                    let place = self.place;
+                    .at(self.position);
+                    let place = self.position;
                     return Err(error
                         .with_hint(super::SYNTAX_HINT)
                         .with_excerpt(self.fill()?, place));
@@ -349,17 +352,19 @@ impl<R: Read> Scanner<R> {
             if self.try_buffered_item(sink, around)? {
                 continue;
             }
-            let mut item = Text::new(self.place);
-            match self.value(&mut item.text) {
+            let mut item = JsonText::new(self.position);
+            match self.take_value(&mut item.text) {
                 Ok(()) if item.text.is_empty() => {
                     return Err(InputError::new("expected an item of the list")
-                        .at(self.place)
+                        .at(self.position)
                         .with_hint(super::SYNTAX_HINT));
                 }
                 Ok(()) => {}
-                Err(error) => return Err(item.syntax().unwrap_or_else(|| item.show(error))),
+                Err(error) => {
+                    return Err(item.syntax_error().unwrap_or_else(|| item.attach_excerpt(error)));
+                }
             }
-            if let Some(item) = sink.item(item, around)? {
+            if let Some(item) = sink.add_item(item, around)? {
                 waiting += item.text.len();
                 if waiting > self.limits.object {
                     return Err(super::limit_exceeded(
@@ -380,25 +385,25 @@ impl<R: Read> Scanner<R> {
         sink: &mut Sink<'_>,
         around: &ListContext,
     ) -> Result<bool, InputError> {
-        let place = self.place;
+        let place = self.position;
         let buffer = self.fill()?;
-        let Some(length) = sink.first(buffer, around) else {
+        let Some(length) = sink.try_add_leading_item(buffer, around) else {
             return Ok(false);
         };
-        self.place = place.after(&buffer.as_bytes()[..length]);
+        self.position = place.advanced_by(&buffer.as_bytes()[..length]);
         self.reader.consume(length);
-        self.spend(length)?;
+        self.charge_bytes(length)?;
         Ok(true)
     }
 }
 
-fn truncated(what: &str) -> InputError {
+fn truncated_error(what: &str) -> InputError {
     InputError::new(format!("the input ends in the middle of {what}"))
         .with_hint("the input is cut: capture it again")
 }
 
 /// The source text of one JSON value.
-struct Text {
+struct JsonText {
     start: Position,
     text: String,
     /// For each removed `items` array, the offset in `text` after it and the matching input
@@ -406,20 +411,20 @@ struct Text {
     cuts: Vec<(usize, Position)>,
 }
 
-impl Text {
+impl JsonText {
     fn new(start: Position) -> Self {
         Self { start, text: String::new(), cuts: Vec::new() }
     }
 
     /// Maps an offset in `text` to its position in the input.
-    fn place(&self, offset: usize) -> Position {
+    fn position_at(&self, offset: usize) -> Position {
         let cut = self.cuts.iter().rfind(|(from, _)| *from <= offset);
         let (from, start) = cut.copied().unwrap_or((0, self.start));
-        start.after(&self.text.as_bytes()[from..offset.clamp(from, self.text.len())])
+        start.advanced_by(&self.text.as_bytes()[from..offset.clamp(from, self.text.len())])
     }
 
     /// Returns the first syntax error in the text, ignoring an unexpected end.
-    fn syntax(&self) -> Option<InputError> {
+    fn syntax_error(&self) -> Option<InputError> {
         let error = serde_json::from_str::<IgnoredAny>(&self.text).err()?;
         error.is_syntax().then(|| self.parse_error(&error))
     }
@@ -430,14 +435,14 @@ impl Text {
             message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
         let lines = self.text.split_inclusive('\n').take(error.line().saturating_sub(1));
         let offset = lines.map(str::len).sum::<usize>() + error.column().saturating_sub(1);
-        let wrong =
-            InputError::new(format!("not JSON: {}", plain(message))).with_hint(super::SYNTAX_HINT);
-        self.show(wrong.at(self.place(offset)))
+        let wrong = InputError::new(format!("not JSON: {}", sanitize(message)))
+            .with_hint(super::SYNTAX_HINT);
+        self.attach_excerpt(wrong.at(self.position_at(offset)))
     }
 
     /// Attaches the source line to an error, unless the line was in a removed `items` array.
-    fn show(&self, error: InputError) -> InputError {
-        let Some(place) = error.place else { return error };
+    fn attach_excerpt(&self, error: InputError) -> InputError {
+        let Some(place) = error.position else { return error };
         let next = self.cuts.partition_point(|(_, start)| *start <= place);
         let (from, start) = next.checked_sub(1).map_or((0, self.start), |last| self.cuts[last]);
         let to = self.cuts.get(next).map_or(self.text.len(), |(offset, _)| *offset);
@@ -445,45 +450,48 @@ impl Text {
     }
 
     /// Derives the list context from the fields read so far.
-    fn head_so_far(&self) -> ListContext {
+    fn list_context(&self) -> ListContext {
         let text = format!("{}null}}", self.text);
-        serde_json::from_str(&text).map_or(ListContext::Unknown, |head| ListContext::of(&head))
+        serde_json::from_str(&text)
+            .map_or(ListContext::Unknown, |head| ListContext::from_head(&head))
     }
 
     /// Parses the text again on a slower path, to find the field with the wrong type.
     ///
     /// This succeeds if the only problem was a duplicate key. The last value wins, as in the API
     /// server.
-    fn explain<T>(
+    fn diagnose_type_error<T>(
         &self,
         error: &serde_json::Error,
         kind: Option<Kind>,
-        load: impl FnOnce(&Node) -> Result<T, TypeMismatch>,
+        load: impl FnOnce(&SpannedValue) -> Result<T, TypeMismatch>,
     ) -> Result<T, InputError> {
         if !error.is_data() {
             return Err(self.parse_error(error));
         }
         let text = self.text.as_str();
         let node = serde_json::from_str::<Value>(text)
-            .map(Node::from)
+            .map(SpannedValue::from)
             .map_err(|error| self.parse_error(&error))?;
         load(&node).map_err(|mismatch| {
-            let offset = locate(text, &mismatch.steps)
+            let offset = locate(text, &mismatch.path)
                 .map_or(0, |value| value.as_ptr().addr() - text.as_ptr().addr());
-            self.show(super::wrong_type(&node, kind, &mismatch).at(self.place(offset)))
+            self.attach_excerpt(
+                super::wrong_type_error(&node, kind, &mismatch).at(self.position_at(offset)),
+            )
         })
     }
 }
 
 /// Returns the source text of the value at a path. `steps` is ordered innermost first.
-fn locate<'a>(text: &'a str, steps: &[Step]) -> Option<&'a str> {
+fn locate<'a>(text: &'a str, steps: &[PathSegment]) -> Option<&'a str> {
     let mut text = text;
     for step in steps.iter().rev() {
         let value: &RawValue = match step {
-            Step::Field(name) => {
+            PathSegment::Field(name) => {
                 serde_json::from_str::<BTreeMap<String, &RawValue>>(text).ok()?.remove(name)?
             }
-            Step::Index(index) => {
+            PathSegment::Index(index) => {
                 serde_json::from_str::<Vec<&RawValue>>(text).ok()?.get(*index).copied()?
             }
         };
@@ -492,31 +500,33 @@ fn locate<'a>(text: &'a str, steps: &[Step]) -> Option<&'a str> {
     Some(text)
 }
 
-impl Item for Text {
-    fn part<T: DeserializeOwned>(&self) -> Result<T, InputError> {
+impl RawObject for JsonText {
+    fn deserialize_part<T: DeserializeOwned>(&self) -> Result<T, InputError> {
         serde_json::from_str(&self.text)
-            .or_else(|error| self.explain(&error, None, |node| T::deserialize(node)))
+            .or_else(|error| self.diagnose_type_error(&error, None, |node| T::deserialize(node)))
     }
 
-    fn load(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError> {
+    fn load_into(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError> {
         match listings.insert(kind, &mut Deserializer::from_str(&self.text)) {
             Ok(()) => Ok(()),
-            Err(error) => self.explain(&error, Some(kind), |node| listings.insert(kind, node)),
+            Err(error) => {
+                self.diagnose_type_error(&error, Some(kind), |node| listings.insert(kind, node))
+            }
         }
     }
 
-    fn list(self, sink: &mut Sink<'_>) -> Result<(), InputError> {
-        let limits = Limits { json: u64::MAX, ..Limits::DEFAULT };
+    fn load_as_list(self, sink: &mut Sink<'_>) -> Result<(), InputError> {
+        let limits = SizeLimits { json: u64::MAX, ..SizeLimits::DEFAULT };
         Scanner {
             reader: TextReader::new(self.text, io::empty()),
-            place: self.start,
-            left: u64::MAX,
+            position: self.start,
+            remaining_bytes: u64::MAX,
             limits,
         }
-        .document(sink)
+        .read_document(sink)
     }
 
     fn with_position(&self, error: InputError) -> InputError {
-        self.show(error.at(self.start))
+        self.attach_excerpt(error.at(self.start))
     }
 }

@@ -36,17 +36,17 @@ use std::path::{Path, PathBuf};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use self::captures::CaptureLayout;
-use self::extent::Evidence;
-use self::node::{Node, TypeMismatch};
+use self::extent::CoverageEvidence;
+use self::node::{SpannedValue, TypeMismatch};
 #[cfg(test)]
 pub(crate) use self::saved::Frame;
 pub use self::saved::write;
 use self::sink::{InputSummary, Sink};
 use self::text::TextReader;
-use super::input_error::{InputError, plain};
+use super::input_error::{InputError, sanitize};
 use super::kinds::Kind;
 use super::position::Position;
-use super::snapshot::{Assumed, Snapshot, Source};
+use super::snapshot::{Assumption, Snapshot, SnapshotSource};
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
 const LOGS_START: &str = "==== START logs for container ";
@@ -75,11 +75,11 @@ const INVALID_OBJECT_HINT: &str =
 const SNIFF_BYTES: u64 = 1 << 20;
 
 /// Stack size in bytes for the YAML parser, enough for the maximum nesting depth in a debug build.
-const YAML_STACK: usize = 32 << 20;
+const YAML_STACK_BYTES: usize = 32 << 20;
 
 /// Input limits. Sizes are in bytes. `docs/files.md` lists them.
 #[derive(Clone, Copy, Debug)]
-struct Limits {
+struct SizeLimits {
     /// Limit for a YAML input, which is held in memory.
     yaml: u64,
     /// Limit for a JSON input, which is streamed.
@@ -96,7 +96,7 @@ struct Limits {
     objects: usize,
 }
 
-impl Limits {
+impl SizeLimits {
     const DEFAULT: Self = Self {
         yaml: 256 << 20,
         // kubectl's output for 150,000 pods exceeds 2 GiB.
@@ -116,35 +116,40 @@ impl Limits {
 /// # Errors
 /// Fails on the first input that is unreadable or contains no usable objects.
 pub fn read(inputs: &[PathBuf], complete: bool) -> Result<Snapshot, InputError> {
-    read_within(inputs, complete, Limits::DEFAULT)
+    read_with_limits(inputs, complete, SizeLimits::DEFAULT)
 }
 
-fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Snapshot, InputError> {
-    let mut snapshot = Snapshot { source: Source::Files, complete, ..Snapshot::default() };
+fn read_with_limits(
+    inputs: &[PathBuf],
+    complete: bool,
+    limits: SizeLimits,
+) -> Result<Snapshot, InputError> {
+    let mut snapshot = Snapshot { source: SnapshotSource::Files, complete, ..Snapshot::default() };
     let listings = &mut snapshot.objects;
     let (mut stated, mut held) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint) = (None, None);
     let mut omissions = BTreeSet::new();
     for input in inputs {
         let mut sink = Sink::new(listings, limits.objects);
-        let name = name_of(input);
+        let name = input_name(input);
         walk::read(input, limits, &mut sink)?;
-        check_has_objects(&sink.summary, sink.folder).map_err(|error| error.with_input(&name))?;
+        check_has_objects(&sink.summary, sink.is_directory)
+            .map_err(|error| error.with_input(&name))?;
         endpoint = sink.summary.endpoint.take().or(endpoint);
         omissions.append(&mut sink.summary.omissions);
-        stated.append(&mut sink.summary.stated);
-        held.lists.append(&mut sink.summary.held.lists);
-        held.single.append(&mut sink.summary.held.single);
-        held.events += sink.summary.others.get(EVENTS).copied().unwrap_or_default();
-        let (foreign, frame) = (sink.summary.foreign, sink.summary.saved.take());
-        snapshot.passed_over += foreign;
+        stated.append(&mut sink.summary.present_kinds);
+        held.lists.append(&mut sink.summary.layout.lists);
+        held.single.append(&mut sink.summary.layout.single);
+        held.events += sink.summary.unsupported.get(EVENTS).copied().unwrap_or_default();
+        let (foreign, frame) = (sink.summary.skipped, sink.summary.saved.take());
+        snapshot.skipped_inputs += foreign;
         if let Some(frame) = frame
             && saved.replace(frame).is_some()
         {
-            return Err(sink::two_snapshots().with_input(&name));
+            return Err(sink::multiple_snapshots_error().with_input(&name));
         }
     }
-    let names: Vec<String> = inputs.iter().map(|input| name_of(input)).collect();
+    let names: Vec<String> = inputs.iter().map(|input| input_name(input)).collect();
     if stated.is_empty() && saved.is_none() {
         let why = match omissions.first() {
             Some(omission) if names == [omission.file.clone()] => {
@@ -158,22 +163,22 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
             .with_hint(CAPTURE_HINT));
     }
     snapshot.objects.default_namespace();
-    let evidence = Evidence { stated, layout: held, omissions };
-    evidence.cover_stated(&mut snapshot);
+    let evidence = CoverageEvidence { present_kinds: stated, layout: held, omissions };
+    evidence.record_present_kinds(&mut snapshot);
     let from_kubectl = captures::has_kubelets(&snapshot.objects) && saved.is_none();
     if snapshot.objects.pods.presume_ready() {
-        snapshot.assumed.push(Assumed {
+        snapshot.assumptions.push(Assumption {
             what: "the pods are Ready".to_owned(),
             why: "the files leave out their status".to_owned(),
             given: false,
         });
     }
-    let named = match evidence.stated.contains(&Kind::Node) || saved.is_some() {
+    let named = match evidence.present_kinds.contains(&Kind::Node) || saved.is_some() {
         true => Vec::new(),
         false => captures::nodes_from_pods(&snapshot.objects),
     };
     if let Some(frame) = saved {
-        frame.enter(&mut snapshot);
+        frame.apply_to(&mut snapshot);
     }
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
     let of_input = |error: InputError| error.with_input(&names.join(", "));
@@ -184,18 +189,18 @@ fn read_within(inputs: &[PathBuf], complete: bool, limits: Limits) -> Result<Sna
     }
     let mut lacking = contradictions::missing_kinds(&snapshot.objects);
     lacking.extend((!named.is_empty()).then_some(Kind::Node));
-    evidence.cover_absent(&mut snapshot, &lacking);
+    evidence.record_absent_kinds(&mut snapshot, &lacking);
     if from_kubectl && let Some(assumed) = evidence.assume_no_other_pdbs(&snapshot) {
-        snapshot.assumed.insert(0, assumed);
+        snapshot.assumptions.insert(0, assumed);
     }
     snapshot.omissions = evidence.relevant_omissions();
     named.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
     Ok(snapshot)
 }
 
 /// The kinds that `kubectl get all` prints, plus nodes.
-const GET_ALL: [Kind; 10] = [
+const GET_ALL_KINDS: [Kind; 10] = [
     Kind::Node,
     Kind::Pod,
     Kind::Service,
@@ -208,20 +213,24 @@ const GET_ALL: [Kind; 10] = [
     Kind::HorizontalPodAutoscaler,
 ];
 
-fn name_of(input: &Path) -> String {
+fn input_name(input: &Path) -> String {
     if input.as_os_str() == "-" { "standard input".to_owned() } else { input.display().to_string() }
 }
 
 /// Reads one input to its end. The first significant character selects the JSON or YAML reader.
-fn stream(reader: &mut dyn Read, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
+fn read_stream(
+    reader: &mut dyn Read,
+    limits: SizeLimits,
+    sink: &mut Sink<'_>,
+) -> Result<(), InputError> {
     let mut beginning = Vec::new();
     Read::take(&mut *reader, SNIFF_BYTES)
         .read_to_end(&mut beginning)
         .map_err(|error| io_error(&error))?;
-    if let Some(encoding) = encoding::utf16(&beginning) {
+    if let Some(encoding) = encoding::detect_utf16(&beginning) {
         let mut decoded =
             DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(beginning.chain(reader));
-        return stream(&mut decoded, limits, sink);
+        return read_stream(&mut decoded, limits, sink);
     }
     if beginning.starts_with(b"\xef\xbb\xbf") {
         beginning.drain(..3);
@@ -248,7 +257,7 @@ fn starts_as_json(beginning: &[u8]) -> bool {
 fn read_yaml(
     mut bytes: Vec<u8>,
     reader: impl Read,
-    limits: Limits,
+    limits: SizeLimits,
     sink: &mut Sink<'_>,
 ) -> Result<(), InputError> {
     let left = (limits.yaml + 1).saturating_sub(bytes.len() as u64);
@@ -256,21 +265,21 @@ fn read_yaml(
     if bytes.len() as u64 > limits.yaml {
         return Err(limit_exceeded("YAML input", limits.yaml).with_hint(format!(
             "capture it as JSON, which may have {}: `kubectl get … -o json`",
-            size(limits.json)
+            format_size(limits.json)
         )));
     }
     // Reject NUL bytes, because a parser may treat one as the end and silently drop the rest.
     let end = bytes.iter().position(|&byte| byte == 0).unwrap_or(bytes.len());
     let text = std::str::from_utf8(&bytes).map_err(|error| {
-        encoding::unknown(&bytes, error.valid_up_to().min(end), Position::START)
+        encoding::invalid_encoding_error(&bytes, error.valid_up_to().min(end), Position::START)
     })?;
     if end < text.len() {
-        return Err(encoding::unknown(&bytes, end, Position::START));
+        return Err(encoding::invalid_encoding_error(&bytes, end, Position::START));
     }
     // The parser recurses with large frames, and the default stack is only 1 MiB on some systems.
     std::thread::scope(|scope| {
         let parser = std::thread::Builder::new()
-            .stack_size(YAML_STACK)
+            .stack_size(YAML_STACK_BYTES)
             .spawn_scoped(scope, || yaml::read(text, sink));
         match parser.map_err(|error| io_error(&error))?.join() {
             Ok(outcome) => outcome,
@@ -281,10 +290,10 @@ fn read_yaml(
 
 /// Builds the error for an exceeded size limit.
 fn limit_exceeded(what: &str, limit: u64) -> InputError {
-    InputError::new(format!("over the limit of {} for one {what}", size(limit)))
+    InputError::new(format!("over the limit of {} for one {what}", format_size(limit)))
 }
 
-fn size(bytes: u64) -> String {
+fn format_size(bytes: u64) -> String {
     match bytes {
         0x4000_0000.. => format!("{} GiB", bytes >> 30),
         0x10_0000.. => format!("{} MiB", bytes >> 20),
@@ -305,14 +314,18 @@ fn io_error(error: &io::Error) -> InputError {
 
 /// Builds the error for a field of the wrong type. `kind` names the object if it has no `kind`
 /// field, as in a typed list.
-fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &TypeMismatch) -> InputError {
+fn wrong_type_error(
+    object: &SpannedValue,
+    kind: Option<Kind>,
+    mismatch: &TypeMismatch,
+) -> InputError {
     let metadata = object.get("metadata");
-    let part = |name| plain(metadata.map_or("", |metadata| metadata.text(name)));
+    let part = |name| sanitize(metadata.map_or("", |metadata| metadata.string_field(name)));
     let (namespace, name) = (part("namespace"), part("name"));
-    let mut what = match (object.text("kind"), kind) {
+    let mut what = match (object.string_field("kind"), kind) {
         ("", Some(kind)) => kind.info().kind.to_owned(),
         ("", None) => "object".to_owned(),
-        (kind, _) => plain(kind),
+        (kind, _) => sanitize(kind),
     };
     if !name.is_empty() {
         what.push(' ');
@@ -322,7 +335,7 @@ fn wrong_type(object: &Node, kind: Option<Kind>, mismatch: &TypeMismatch) -> Inp
         }
         what.push_str(&name);
     }
-    let hint = if mismatch.wants_text() {
+    let hint = if mismatch.is_fixed_by_quoting() {
         "text that looks like a number, true or false needs quotes"
     } else {
         INVALID_OBJECT_HINT
@@ -346,18 +359,18 @@ fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputEr
             InputError::new("nothing in it").with_hint("did the command that wrote it fail?")
         );
     }
-    if summary.known == 0
-        && summary.stated.is_empty()
+    if summary.supported == 0
+        && summary.present_kinds.is_empty()
         && summary.saved.is_none()
-        && !summary.others.is_empty()
+        && !summary.unsupported.is_empty()
     {
         let kinds: Vec<String> = summary
-            .others
+            .unsupported
             .iter()
             .take(8)
-            .map(|(kind, count)| format!("{} ({count})", plain(kind)))
+            .map(|(kind, count)| format!("{} ({count})", sanitize(kind)))
             .collect();
-        let more = if summary.others.len() > kinds.len() { ", …" } else { "" };
+        let more = if summary.unsupported.len() > kinds.len() { ", …" } else { "" };
         return Err(InputError::new(format!(
             "unknown kind: it holds only {}{more}",
             kinds.join(", ")

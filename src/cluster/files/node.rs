@@ -12,29 +12,29 @@ use serde::{Deserialize, forward_to_deserialize_any};
 use serde_json::{Number, Value};
 use serde_saphyr::Spanned;
 
-use crate::cluster::input_error::plain;
+use crate::cluster::input_error::sanitize;
 
 /// A value with its line and column in the parsed text. Both are zero if unknown.
 #[derive(Clone, Debug)]
-pub(super) struct Node {
+pub(super) struct SpannedValue {
     pub(super) line: u64,
     pub(super) column: u64,
-    pub(super) data: Data,
+    pub(super) data: ValueData,
 }
 
 #[derive(Clone, Debug)]
-pub(super) enum Data {
+pub(super) enum ValueData {
     Null,
     Bool(bool),
     Number(Number),
     /// A YAML number that overflows `f64`, with its byte range in the source.
     Infinite(Range<usize>),
     Text(String),
-    List(Vec<Node>),
-    Object(Vec<(String, Node)>),
+    List(Vec<SpannedValue>),
+    Object(Vec<(String, SpannedValue)>),
 }
 
-impl Data {
+impl ValueData {
     /// Converts a float. A whole one such as `1e+09` becomes an integer, because kubectl encodes it
     /// as one before the API server sees it.
     fn from_float(value: f64) -> Self {
@@ -45,11 +45,11 @@ impl Data {
     }
 }
 
-impl Node {
+impl SpannedValue {
     /// Returns a field, if this is an object.
-    pub(super) fn get(&self, name: &str) -> Option<&Node> {
+    pub(super) fn get(&self, name: &str) -> Option<&SpannedValue> {
         match &self.data {
-            Data::Object(fields) => {
+            ValueData::Object(fields) => {
                 fields.iter().find(|(key, _)| key == name).map(|(_, value)| value)
             }
             _ => None,
@@ -57,91 +57,96 @@ impl Node {
     }
 
     /// Returns a string field, or an empty string if it is missing or has another type.
-    pub(super) fn text(&self, name: &str) -> &str {
+    pub(super) fn string_field(&self, name: &str) -> &str {
         match self.get(name).map(|node| &node.data) {
-            Some(Data::Text(text)) => text,
+            Some(ValueData::Text(text)) => text,
             _ => "",
         }
     }
 
     /// Converts overflowing numbers in exponent notation back to strings. kubectl prints a string
     /// such as the commit hash `6e87543` without quotes. `text` is the source of this value.
-    pub(super) fn restore_text(&mut self, text: &str) {
+    pub(super) fn restore_overflowed_numbers(&mut self, text: &str) {
         match &mut self.data {
-            Data::Infinite(bytes) => {
+            ValueData::Infinite(bytes) => {
                 if let Some(token) =
                     text.get(bytes.clone()).filter(|token| token.contains(['e', 'E']))
                 {
-                    self.data = Data::Text(token.to_owned());
+                    self.data = ValueData::Text(token.to_owned());
                 }
             }
-            Data::List(items) => items.iter_mut().for_each(|item| item.restore_text(text)),
-            Data::Object(fields) => {
-                fields.iter_mut().for_each(|(_, value)| value.restore_text(text))
+            ValueData::List(items) => {
+                items.iter_mut().for_each(|item| item.restore_overflowed_numbers(text))
+            }
+            ValueData::Object(fields) => {
+                fields.iter_mut().for_each(|(_, value)| value.restore_overflowed_numbers(text))
             }
             _ => {}
         }
     }
 
     /// Returns whether any key, at any depth, contains `character`.
-    pub(super) fn has_field(&self, character: char) -> bool {
+    pub(super) fn any_key_contains(&self, character: char) -> bool {
         match &self.data {
-            Data::List(items) => items.iter().any(|item| item.has_field(character)),
-            Data::Object(fields) => fields
+            ValueData::List(items) => items.iter().any(|item| item.any_key_contains(character)),
+            ValueData::Object(fields) => fields
                 .iter()
-                .any(|(name, value)| name.contains(character) || value.has_field(character)),
+                .any(|(name, value)| name.contains(character) || value.any_key_contains(character)),
             _ => false,
         }
     }
 
     fn unexpected(&self) -> Unexpected<'_> {
         match &self.data {
-            Data::Null => Unexpected::Unit,
-            Data::Bool(value) => Unexpected::Bool(*value),
-            Data::Number(_) | Data::Infinite(_) => Unexpected::Other("number"),
-            Data::Text(text) => Unexpected::Str(text),
-            Data::List(_) => Unexpected::Seq,
-            Data::Object(_) => Unexpected::Map,
+            ValueData::Null => Unexpected::Unit,
+            ValueData::Bool(value) => Unexpected::Bool(*value),
+            ValueData::Number(_) | ValueData::Infinite(_) => Unexpected::Other("number"),
+            ValueData::Text(text) => Unexpected::Str(text),
+            ValueData::List(_) => Unexpected::Seq,
+            ValueData::Object(_) => Unexpected::Map,
         }
     }
 
     /// Describes the value for an error message.
     fn description(&self) -> String {
         match &self.data {
-            Data::Null => "nothing".to_owned(),
-            Data::Bool(value) => value.to_string(),
-            Data::Number(number) => format!("the number {number}"),
-            Data::Infinite(_) => "a number beyond all bounds".to_owned(),
-            Data::Text(text) => format!("the text \"{}\"", plain(text)),
-            Data::List(_) => "a list".to_owned(),
-            Data::Object(_) => "an object".to_owned(),
+            ValueData::Null => "nothing".to_owned(),
+            ValueData::Bool(value) => value.to_string(),
+            ValueData::Number(number) => format!("the number {number}"),
+            ValueData::Infinite(_) => "a number beyond all bounds".to_owned(),
+            ValueData::Text(text) => format!("the text \"{}\"", sanitize(text)),
+            ValueData::List(_) => "a list".to_owned(),
+            ValueData::Object(_) => "an object".to_owned(),
         }
     }
 }
 
-impl From<Value> for Node {
+impl From<Value> for SpannedValue {
     fn from(value: Value) -> Self {
         let data = match value {
-            Value::Null => Data::Null,
-            Value::Bool(value) => Data::Bool(value),
+            Value::Null => ValueData::Null,
+            Value::Bool(value) => ValueData::Bool(value),
             Value::Number(number) => match number.as_f64().filter(|_| number.is_f64()) {
-                Some(value) => Data::from_float(value),
-                None => Data::Number(number),
+                Some(value) => ValueData::from_float(value),
+                None => ValueData::Number(number),
             },
-            Value::String(text) => Data::Text(text),
-            Value::Array(items) => Data::List(items.into_iter().map(Node::from).collect()),
-            Value::Object(fields) => Data::Object(
-                fields.into_iter().map(|(key, value)| (key, Node::from(value))).collect(),
+            Value::String(text) => ValueData::Text(text),
+            Value::Array(items) => {
+                ValueData::List(items.into_iter().map(SpannedValue::from).collect())
+            }
+            Value::Object(fields) => ValueData::Object(
+                fields.into_iter().map(|(key, value)| (key, SpannedValue::from(value))).collect(),
             ),
         };
         Self { line: 0, column: 0, data }
     }
 }
 
-impl<'de> Deserialize<'de> for Node {
+impl<'de> Deserialize<'de> for SpannedValue {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let Spanned { value: mut data, defined, .. } = Spanned::<Data>::deserialize(deserializer)?;
-        if let Data::Infinite(bytes) = &mut data {
+        let Spanned { value: mut data, defined, .. } =
+            Spanned::<ValueData>::deserialize(deserializer)?;
+        if let ValueData::Infinite(bytes) = &mut data {
             let number = |value: Option<u64>| {
                 value.and_then(|value| usize::try_from(value).ok()).unwrap_or_default()
             };
@@ -152,7 +157,7 @@ impl<'de> Deserialize<'de> for Node {
     }
 }
 
-impl<'de> Deserialize<'de> for Data {
+impl<'de> Deserialize<'de> for ValueData {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_any(DataVisitor)
     }
@@ -161,72 +166,72 @@ impl<'de> Deserialize<'de> for Data {
 struct DataVisitor;
 
 impl<'de> Visitor<'de> for DataVisitor {
-    type Value = Data;
+    type Value = ValueData;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("a value that JSON can hold")
     }
 
-    fn visit_unit<E>(self) -> Result<Data, E> {
-        Ok(Data::Null)
+    fn visit_unit<E>(self) -> Result<ValueData, E> {
+        Ok(ValueData::Null)
     }
 
-    fn visit_none<E>(self) -> Result<Data, E> {
-        Ok(Data::Null)
+    fn visit_none<E>(self) -> Result<ValueData, E> {
+        Ok(ValueData::Null)
     }
 
-    fn visit_bool<E>(self, value: bool) -> Result<Data, E> {
-        Ok(Data::Bool(value))
+    fn visit_bool<E>(self, value: bool) -> Result<ValueData, E> {
+        Ok(ValueData::Bool(value))
     }
 
-    fn visit_i64<E>(self, value: i64) -> Result<Data, E> {
-        Ok(Data::Number(value.into()))
+    fn visit_i64<E>(self, value: i64) -> Result<ValueData, E> {
+        Ok(ValueData::Number(value.into()))
     }
 
-    fn visit_u64<E>(self, value: u64) -> Result<Data, E> {
-        Ok(Data::Number(value.into()))
+    fn visit_u64<E>(self, value: u64) -> Result<ValueData, E> {
+        Ok(ValueData::Number(value.into()))
     }
 
-    fn visit_i128<E: de::Error>(self, value: i128) -> Result<Data, E> {
+    fn visit_i128<E: de::Error>(self, value: i128) -> Result<ValueData, E> {
         self.visit_f64(value as f64)
     }
 
-    fn visit_u128<E: de::Error>(self, value: u128) -> Result<Data, E> {
+    fn visit_u128<E: de::Error>(self, value: u128) -> Result<ValueData, E> {
         self.visit_f64(value as f64)
     }
 
-    fn visit_f64<E: de::Error>(self, value: f64) -> Result<Data, E> {
-        Ok(Data::from_float(value))
+    fn visit_f64<E: de::Error>(self, value: f64) -> Result<ValueData, E> {
+        Ok(ValueData::from_float(value))
     }
 
-    fn visit_str<E>(self, text: &str) -> Result<Data, E> {
-        Ok(Data::Text(text.to_owned()))
+    fn visit_str<E>(self, text: &str) -> Result<ValueData, E> {
+        Ok(ValueData::Text(text.to_owned()))
     }
 
-    fn visit_string<E>(self, text: String) -> Result<Data, E> {
-        Ok(Data::Text(text))
+    fn visit_string<E>(self, text: String) -> Result<ValueData, E> {
+        Ok(ValueData::Text(text))
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<Data, A::Error> {
+    fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<ValueData, A::Error> {
         let mut items = Vec::new();
         while let Some(item) = sequence.next_element()? {
             items.push(item);
         }
-        Ok(Data::List(items))
+        Ok(ValueData::List(items))
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Data, A::Error> {
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<ValueData, A::Error> {
         let mut fields = Vec::new();
         while let Some(field) = map.next_entry()? {
             fields.push(field);
         }
-        Ok(Data::Object(fields))
+        Ok(ValueData::Object(fields))
     }
 }
 
 /// One segment of the path to a nested value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Step {
+pub(super) enum PathSegment {
     Field(String),
     Index(usize),
 }
@@ -235,31 +240,31 @@ pub(super) enum Step {
 #[derive(Debug)]
 pub(super) struct TypeMismatch {
     /// The path to the field, innermost segment first.
-    pub(super) steps: Vec<Step>,
-    /// Line and column, as in [`Node`].
-    pub(super) place: (u64, u64),
+    pub(super) path: Vec<PathSegment>,
+    /// Line and column, as in [`SpannedValue`].
+    pub(super) position: (u64, u64),
     expected: String,
     found: Option<String>,
 }
 
 impl TypeMismatch {
     /// Returns whether a string was expected and another scalar was found, which quoting would fix.
-    pub(super) fn wants_text(&self) -> bool {
+    pub(super) fn is_fixed_by_quoting(&self) -> bool {
         self.expected == "text"
             && !matches!(self.found.as_deref(), Some("a list" | "an object" | "nothing"))
     }
 
     /// Records the offending value and its position, unless a nested value already did.
-    fn about(mut self, node: &Node) -> Self {
+    fn with_value(mut self, node: &SpannedValue) -> Self {
         if self.found.is_none() {
             self.found = Some(node.description());
-            self.place = (node.line, node.column);
+            self.position = (node.line, node.column);
         }
         self
     }
 
-    fn within(mut self, step: Step) -> Self {
-        self.steps.push(step);
+    fn with_parent(mut self, step: PathSegment) -> Self {
+        self.path.push(step);
         self
     }
 }
@@ -267,17 +272,17 @@ impl TypeMismatch {
 impl fmt::Display for TypeMismatch {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut first = true;
-        for step in self.steps.iter().rev() {
+        for step in self.path.iter().rev() {
             match step {
-                Step::Index(index) => write!(formatter, "[{index}]")?,
-                Step::Field(name)
+                PathSegment::Index(index) => write!(formatter, "[{index}]")?,
+                PathSegment::Field(name)
                     if name.chars().all(|character| {
                         character.is_ascii_alphanumeric() || character == '_' || character == '-'
                     }) =>
                 {
                     write!(formatter, "{}{name}", if first { "" } else { "." })?;
                 }
-                Step::Field(name) => write!(formatter, "[\"{}\"]", plain(name))?,
+                PathSegment::Field(name) => write!(formatter, "[\"{}\"]", sanitize(name))?,
             }
             first = false;
         }
@@ -297,7 +302,7 @@ impl std::error::Error for TypeMismatch {}
 
 impl de::Error for TypeMismatch {
     fn custom<T: fmt::Display>(message: T) -> Self {
-        Self { steps: Vec::new(), place: (0, 0), expected: message.to_string(), found: None }
+        Self { path: Vec::new(), position: (0, 0), expected: message.to_string(), found: None }
     }
 
     fn invalid_type(_: Unexpected<'_>, expected: &dyn de::Expected) -> Self {
@@ -319,31 +324,35 @@ impl de::Error for TypeMismatch {
     }
 }
 
-impl<'de> Deserializer<'de> for &'de Node {
+impl<'de> Deserializer<'de> for &'de SpannedValue {
     type Error = TypeMismatch;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match &self.data {
-            Data::Null => visitor.visit_unit(),
-            Data::Bool(value) => visitor.visit_bool(*value),
-            Data::Number(number) => match (number.as_i64(), number.as_u64(), number.as_f64()) {
-                (Some(value), _, _) => visitor.visit_i64(value),
-                (_, Some(value), _) => visitor.visit_u64(value),
-                (_, _, value) => visitor.visit_f64(value.unwrap_or(f64::NAN)),
-            },
-            Data::Infinite(_) => visitor.visit_f64(f64::INFINITY),
-            Data::Text(text) => visitor.visit_borrowed_str(text),
-            Data::List(items) => visitor.visit_seq(Items { items: items.iter(), index: 0 }),
-            Data::Object(fields) => {
-                visitor.visit_map(Fields { fields: fields.iter(), value: None })
+            ValueData::Null => visitor.visit_unit(),
+            ValueData::Bool(value) => visitor.visit_bool(*value),
+            ValueData::Number(number) => {
+                match (number.as_i64(), number.as_u64(), number.as_f64()) {
+                    (Some(value), _, _) => visitor.visit_i64(value),
+                    (_, Some(value), _) => visitor.visit_u64(value),
+                    (_, _, value) => visitor.visit_f64(value.unwrap_or(f64::NAN)),
+                }
+            }
+            ValueData::Infinite(_) => visitor.visit_f64(f64::INFINITY),
+            ValueData::Text(text) => visitor.visit_borrowed_str(text),
+            ValueData::List(items) => {
+                visitor.visit_seq(ListAccess { items: items.iter(), index: 0 })
+            }
+            ValueData::Object(fields) => {
+                visitor.visit_map(ObjectAccess { fields: fields.iter(), value: None })
             }
         }
-        .map_err(|error: TypeMismatch| error.about(self))
+        .map_err(|error: TypeMismatch| error.with_value(self))
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
-            Data::Null => visitor.visit_none(),
+            ValueData::Null => visitor.visit_none(),
             _ => visitor.visit_some(self),
         }
     }
@@ -358,8 +367,8 @@ impl<'de> Deserializer<'de> for &'de Node {
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
-            Data::Object(_) => self.deserialize_any(visitor),
-            _ => Err(<TypeMismatch as de::Error>::custom("an object").about(self)),
+            ValueData::Object(_) => self.deserialize_any(visitor),
+            _ => Err(<TypeMismatch as de::Error>::custom("an object").with_value(self)),
         }
     }
 
@@ -379,10 +388,10 @@ impl<'de> Deserializer<'de> for &'de Node {
         visitor: V,
     ) -> Result<V::Value, TypeMismatch> {
         match &self.data {
-            Data::Text(text) => visitor.visit_enum(text.as_str().into_deserializer()),
+            ValueData::Text(text) => visitor.visit_enum(text.as_str().into_deserializer()),
             _ => Err(de::Error::invalid_type(self.unexpected(), &"text")),
         }
-        .map_err(|error: TypeMismatch| error.about(self))
+        .map_err(|error: TypeMismatch| error.with_value(self))
     }
 
     forward_to_deserialize_any! {
@@ -391,12 +400,12 @@ impl<'de> Deserializer<'de> for &'de Node {
     }
 }
 
-struct Items<'de> {
-    items: std::slice::Iter<'de, Node>,
+struct ListAccess<'de> {
+    items: std::slice::Iter<'de, SpannedValue>,
     index: usize,
 }
 
-impl<'de> SeqAccess<'de> for Items<'de> {
+impl<'de> SeqAccess<'de> for ListAccess<'de> {
     type Error = TypeMismatch;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(
@@ -408,16 +417,16 @@ impl<'de> SeqAccess<'de> for Items<'de> {
         self.index += 1;
         seed.deserialize(node)
             .map(Some)
-            .map_err(|error| error.about(node).within(Step::Index(index)))
+            .map_err(|error| error.with_value(node).with_parent(PathSegment::Index(index)))
     }
 }
 
-struct Fields<'de> {
-    fields: std::slice::Iter<'de, (String, Node)>,
-    value: Option<&'de (String, Node)>,
+struct ObjectAccess<'de> {
+    fields: std::slice::Iter<'de, (String, SpannedValue)>,
+    value: Option<&'de (String, SpannedValue)>,
 }
 
-impl<'de> MapAccess<'de> for Fields<'de> {
+impl<'de> MapAccess<'de> for ObjectAccess<'de> {
     type Error = TypeMismatch;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
@@ -435,6 +444,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
         let Some((key, node)) = self.value.take() else {
             return Err(de::Error::custom("a field's name before its value"));
         };
-        seed.deserialize(node).map_err(|error| error.about(node).within(Step::Field(key.clone())))
+        seed.deserialize(node)
+            .map_err(|error| error.with_value(node).with_parent(PathSegment::Field(key.clone())))
     }
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::input_error::plain;
+use crate::cluster::input_error::sanitize;
 use crate::cluster::kinds::Kind;
 
 /// kubectl's short names of the supported kinds.
@@ -28,7 +28,7 @@ const SHORT_NAMES: [(&str, Kind); 16] = [
 
 /// What the evidence says about the objects of a kind that other files hold.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Effect {
+pub(super) enum OmissionEffect {
     /// Nothing. It only counts if no file holds the kind.
     IfAbsent,
     /// They are complete only for their own namespaces, except for `denied`.
@@ -46,14 +46,19 @@ pub(super) struct Omission {
     pub(super) cause: String,
     /// The affected kinds. Empty if the file does not reveal them.
     pub(super) kinds: BTreeSet<Kind>,
-    pub(super) effect: Effect,
+    pub(super) effect: OmissionEffect,
 }
 
 impl Omission {
     /// Builds the evidence for a file that was skipped. If its content names no kind, its name may.
-    pub(super) fn skipped(file: &str, why: &str, kinds: BTreeSet<Kind>, effect: Effect) -> Self {
+    pub(super) fn from_skipped_file(
+        file: &str,
+        why: &str,
+        kinds: BTreeSet<Kind>,
+        effect: OmissionEffect,
+    ) -> Self {
         let (kinds, effect) = match kinds.is_empty() {
-            true => (kinds_in_file_name(file), Effect::IfAbsent),
+            true => (kinds_in_file_name(file), OmissionEffect::IfAbsent),
             false => (kinds, effect),
         };
         Self { file: file.to_owned(), cause: format!("was skipped ({why})"), kinds, effect }
@@ -65,13 +70,13 @@ impl Omission {
         let (kinds, effect) = match resource_in_error(message) {
             Some(resource) => {
                 let denied = quoted_after(message, "in the namespace ").map(str::to_owned);
-                (BTreeSet::from([kind_named(resource)?]), Effect::SomeNamespaces { denied })
+                (BTreeSet::from([kind_named(resource)?]), OmissionEffect::SomeNamespaces { denied })
             }
-            None => (kinds_in_file_name(file), Effect::IfAbsent),
+            None => (kinds_in_file_name(file), OmissionEffect::IfAbsent),
         };
         let cause = match message.contains(" is forbidden") {
             true => "holds a Forbidden error".to_owned(),
-            false => format!("holds an error ({})", plain(message)),
+            false => format!("holds an error ({})", sanitize(message)),
         };
         Some(Self { file: file.to_owned(), cause, kinds, effect })
     }
@@ -86,12 +91,12 @@ impl Omission {
         let mut kinds =
             arguments.iter().map(|word| kinds_in_argument(word)).find(|kinds| !kinds.is_empty())?;
         let (cause, effect) = if has(&["-l", "--selector"]) {
-            ("was captured with a label selector", Effect::Partial)
+            ("was captured with a label selector", OmissionEffect::Partial)
         } else if has(&["-A", "--all-namespaces"]) {
             return None;
         } else {
             kinds.retain(|kind| kind.info().namespaced);
-            ("was captured without -A", Effect::SomeNamespaces { denied: None })
+            ("was captured without -A", OmissionEffect::SomeNamespaces { denied: None })
         };
         let (file, cause) = (file.to_owned(), cause.to_owned());
         (!kinds.is_empty()).then_some(Self { file, cause, kinds, effect })
@@ -100,12 +105,12 @@ impl Omission {
     /// Returns whether objects of `kind` may be missing. `stated` says whether any file has some.
     pub(super) fn affects(&self, kind: Kind, stated: bool) -> bool {
         (self.kinds.is_empty() || self.kinds.contains(&kind))
-            && !(stated && self.effect == Effect::IfAbsent)
+            && !(stated && self.effect == OmissionEffect::IfAbsent)
     }
 
     /// Returns the file and the cause as one clause.
     pub(super) fn describe(&self) -> String {
-        format!("{} {}", plain(&self.file), self.cause)
+        format!("{} {}", sanitize(&self.file), self.cause)
     }
 }
 
@@ -129,7 +134,7 @@ fn kind_named(name: &str) -> Option<Kind> {
 fn kinds_in_argument(argument: &str) -> BTreeSet<Kind> {
     let mut kinds: BTreeSet<Kind> = argument.split(',').filter_map(kind_named).collect();
     if argument.split(',').any(|name| name == "all") {
-        kinds.extend(super::GET_ALL.into_iter().filter(|kind| kind.info().namespaced));
+        kinds.extend(super::GET_ALL_KINDS.into_iter().filter(|kind| kind.info().namespaced));
     }
     kinds
 }

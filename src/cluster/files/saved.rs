@@ -15,10 +15,10 @@ use std::io::{self, Write};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot};
-use crate::text::json::plain_json;
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, ServerVersion, Snapshot};
+use crate::text::json::escape_json;
 
 /// `apiVersion` of the document.
 const API_VERSION: &str = "gpustack-ha/v1";
@@ -27,7 +27,7 @@ const API_VERSION: &str = "gpustack-ha/v1";
 const KIND: &str = "Snapshot";
 
 /// Whether a document is a snapshot.
-pub(super) fn is_one(api_version: &str, kind: &str) -> bool {
+pub(super) fn is_snapshot(api_version: &str, kind: &str) -> bool {
     kind == KIND && api_version.split_once('/').is_some_and(|(group, _)| group == "gpustack-ha")
 }
 
@@ -137,7 +137,7 @@ impl Part {
     }
 
     /// The kind; `None` for one of another version of this tool.
-    fn kind(&self) -> Option<Kind> {
+    fn known_kind(&self) -> Option<Kind> {
         Kind::ALL
             .iter()
             .copied()
@@ -148,19 +148,19 @@ impl Part {
 impl Gap {
     fn new(missing: &NotRead) -> Option<Self> {
         let (reason, message) = match &missing.reason {
-            Reason::Forbidden => (Why::Forbidden, None),
+            NotReadReason::Forbidden => (Why::Forbidden, None),
             // Saved as a failure, so that `--complete` does not override it later.
-            Reason::Failed(message) | Reason::Omitted(message) => {
+            NotReadReason::Failed(message) | NotReadReason::Omitted(message) => {
                 (Why::Failed, Some(message.clone()))
             }
-            Reason::NotInFiles
-            | Reason::LeftOut
-            | Reason::OneNamespace
-            | Reason::OneNode
-            | Reason::NotWhole
-            | Reason::Cut
-            | Reason::NoStatus => (Why::NotInFiles, None),
-            Reason::NotAsked => (Why::NotAsked, None),
+            NotReadReason::NotInFiles
+            | NotReadReason::LeftOut
+            | NotReadReason::OneNamespace
+            | NotReadReason::OneNode
+            | NotReadReason::IncompleteCapture
+            | NotReadReason::Truncated
+            | NotReadReason::NoStatus => (Why::NotInFiles, None),
+            NotReadReason::NotRequested => (Why::NotAsked, None),
         };
         Some(Self {
             part: Part::new(missing.kind, &missing.scope)?,
@@ -171,10 +171,10 @@ impl Gap {
     }
 
     /// Why it was not read; `None` where files may still have it.
-    fn reason(&self) -> Option<Reason> {
+    fn not_read_reason(&self) -> Option<NotReadReason> {
         match self.reason {
-            Why::Forbidden => Some(Reason::Forbidden),
-            Why::Failed => Some(Reason::Failed(self.message.clone().unwrap_or_default())),
+            Why::Forbidden => Some(NotReadReason::Forbidden),
+            Why::Failed => Some(NotReadReason::Failed(self.message.clone().unwrap_or_default())),
             Why::NotInFiles | Why::NotAsked => None,
         }
     }
@@ -182,13 +182,13 @@ impl Gap {
 
 impl Frame {
     /// Checks that it is of a version that is known.
-    pub(super) fn known(&self) -> Result<(), InputError> {
+    pub(super) fn check_version(&self) -> Result<(), InputError> {
         if self.api_version == API_VERSION {
             return Ok(());
         }
         Err(InputError::new(format!(
             "a snapshot of version {}; {API_VERSION} is known",
-            plain(&self.api_version)
+            sanitize(&self.api_version)
         ))
         .with_hint(
             "read it with the version of this tool that wrote it, or write it again with this one",
@@ -196,7 +196,7 @@ impl Frame {
     }
 
     /// Puts what it says into a snapshot whose objects are there.
-    pub(super) fn enter(self, snapshot: &mut Snapshot) {
+    pub(super) fn apply_to(self, snapshot: &mut Snapshot) {
         snapshot.context = self.cluster.context;
         snapshot.server = self.cluster.server;
         snapshot.server_version =
@@ -205,15 +205,15 @@ impl Frame {
         snapshot.observed_at = self.observed_at;
         snapshot.objects.forget_computed_digests();
         for part in &self.read {
-            if let Some(kind) = part.kind() {
-                snapshot.objects.cover(kind, part.scope(), Ok(()));
+            if let Some(kind) = part.known_kind() {
+                snapshot.objects.record_coverage(kind, part.scope(), Ok(()));
             }
         }
         for gap in &self.not_read {
-            if let (Some(kind), Some(reason)) = (gap.part.kind(), gap.reason()) {
+            if let (Some(kind), Some(reason)) = (gap.part.known_kind(), gap.not_read_reason()) {
                 let scope = gap.part.scope();
                 let missing = NotRead { kind, scope: scope.clone(), reason };
-                snapshot.objects.cover(kind, scope, Err(missing));
+                snapshot.objects.record_coverage(kind, scope, Err(missing));
             }
         }
     }
@@ -241,21 +241,21 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
         .filter_map(|(kind, (scope, outcome))| Part::new(kind, scope).filter(|_| outcome.is_ok()));
     let not_read = parts().filter_map(|(_, (_, outcome))| Gap::new(outcome.as_ref().err()?));
     writeln!(out, "{{\n  \"apiVersion\": \"{API_VERSION}\",\n  \"kind\": \"{KIND}\",")?;
-    writeln!(out, "  \"cluster\": {},", plain_json(&serde_json::to_string(&cluster)?))?;
+    writeln!(out, "  \"cluster\": {},", escape_json(&serde_json::to_string(&cluster)?))?;
     writeln!(out, "  \"observedAt\": {},", serde_json::to_string(&snapshot.observed_at)?)?;
-    let mut list = List::begin("read", out)?;
+    let mut list = ListWriter::begin("read", out)?;
     for part in read {
-        list.item(&serde_json::to_string(&part)?)?;
+        list.write_item(&serde_json::to_string(&part)?)?;
     }
     list.end(",")?;
-    let mut list = List::begin("notRead", out)?;
+    let mut list = ListWriter::begin("notRead", out)?;
     for gap in not_read {
-        list.item(&serde_json::to_string(&gap)?)?;
+        list.write_item(&serde_json::to_string(&gap)?)?;
     }
     list.end(",")?;
-    let mut list = List::begin("items", out)?;
+    let mut list = ListWriter::begin("items", out)?;
     for kind in Kind::ALL {
-        snapshot.objects.lines(*kind, |line| list.item(&line))?;
+        snapshot.objects.for_each_json_line(*kind, |line| list.write_item(&line))?;
     }
     list.end("")?;
     out.write_all(b"}\n")?;
@@ -263,21 +263,21 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// A list in the document, one item a line.
-struct List<'a> {
+struct ListWriter<'a> {
     out: &'a mut dyn Write,
     empty: bool,
 }
 
-impl<'a> List<'a> {
+impl<'a> ListWriter<'a> {
     fn begin(name: &str, out: &'a mut dyn Write) -> io::Result<Self> {
         write!(out, "  \"{name}\": [")?;
         Ok(Self { out, empty: true })
     }
 
-    fn item(&mut self, json: &str) -> io::Result<()> {
+    fn write_item(&mut self, json: &str) -> io::Result<()> {
         self.out.write_all(if self.empty { b"\n    " } else { b",\n    " })?;
         self.empty = false;
-        self.out.write_all(plain_json(json).as_bytes())
+        self.out.write_all(escape_json(json).as_bytes())
     }
 
     fn end(self, separator: &str) -> io::Result<()> {

@@ -8,10 +8,10 @@ use serde::de::{DeserializeOwned, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer as _};
 
 use super::captures::{CaptureLayout, ListSummary};
-use super::omissions::{self, Effect, Omission};
+use super::omissions::{self, Omission, OmissionEffect};
 use super::saved;
 use super::terminal::TerminalLine;
-use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::kubeadm::ConfigMap;
 use crate::cluster::listings::Listings;
@@ -45,9 +45,9 @@ impl Head {
     }
 
     /// Reads `apiVersion` and `kind` from the first two fields of a JSON object.
-    fn leading(text: &str) -> Self {
-        struct Leading<'a>(&'a mut Head);
-        impl<'de> Visitor<'de> for Leading<'_> {
+    fn from_leading_fields(text: &str) -> Self {
+        struct LeadingFieldsVisitor<'a>(&'a mut Head);
+        impl<'de> Visitor<'de> for LeadingFieldsVisitor<'_> {
             type Value = ();
 
             fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -67,7 +67,8 @@ impl Head {
         }
         let mut head = Self::default();
         // Stopping early makes the parser fail, but `head` is already filled in.
-        let _ = serde_json::Deserializer::from_str(text).deserialize_map(Leading(&mut head));
+        let _ = serde_json::Deserializer::from_str(text)
+            .deserialize_map(LeadingFieldsVisitor(&mut head));
         head
     }
 }
@@ -123,7 +124,7 @@ struct ShapeOfStatus {
 }
 
 impl Shape {
-    fn head(&self) -> Head {
+    fn infer_head(&self) -> Head {
         let of = |api_version: &str, kind: &str| Head {
             api_version: Some(api_version.to_owned()),
             kind: Some(kind.to_owned()),
@@ -151,15 +152,15 @@ struct SkippedFields {
 }
 
 /// An object in either representation: JSON text or a parsed YAML value.
-pub(super) trait Item: Sized {
+pub(super) trait RawObject: Sized {
     /// Deserializes the fields that `T` declares.
-    fn part<T: DeserializeOwned>(&self) -> Result<T, InputError>;
+    fn deserialize_part<T: DeserializeOwned>(&self) -> Result<T, InputError>;
 
     /// Adds the object to the listing of `kind`.
-    fn load(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError>;
+    fn load_into(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError>;
 
     /// Treats the object as a list, and feeds it to the sink.
-    fn list(self, sink: &mut Sink<'_>) -> Result<(), InputError>;
+    fn load_as_list(self, sink: &mut Sink<'_>) -> Result<(), InputError>;
 
     /// Attaches the object's position to an error.
     fn with_position(&self, error: InputError) -> InputError;
@@ -169,7 +170,7 @@ pub(super) trait Item: Sized {
 #[derive(Clone, Debug)]
 pub(super) enum ListContext {
     /// No list, or a generic list whose items have their own `kind`.
-    Nothing,
+    Untyped,
     /// A typed list such as `PodList`, whose items may omit `kind`.
     Typed(Head),
     /// The list's `apiVersion` or `kind` has not been read yet.
@@ -178,32 +179,32 @@ pub(super) enum ListContext {
 
 impl ListContext {
     /// Derives the context for a list's items from the part of its header read so far.
-    pub(super) fn of(head: &Head) -> Self {
+    pub(super) fn from_head(head: &Head) -> Self {
         match head.kind().strip_suffix("List") {
             _ if head.kind().is_empty() || head.api_version().is_empty() => Self::Unknown,
             Some(kind) if !kind.is_empty() => Self::Typed(Head {
                 api_version: head.api_version.clone(),
                 kind: Some(kind.to_owned()),
             }),
-            _ => Self::Nothing,
+            _ => Self::Untyped,
         }
     }
 }
 
 /// The classification of a document or list item.
-enum Class {
+enum DocumentClass {
     Known(Kind),
     List(Option<Kind>),
     Snapshot,
     Other,
 }
 
-fn classify(head: &Head) -> Result<Class, InputError> {
+fn classify(head: &Head) -> Result<DocumentClass, InputError> {
     let (api_version, kind) = (head.api_version(), head.kind());
     let what = match (api_version, kind) {
         ("", "") => Some("no apiVersion and no kind: not a Kubernetes object".to_owned()),
         (_, "") => Some("no kind: not a Kubernetes object".to_owned()),
-        ("", _) => Some(format!("{} without apiVersion", plain(kind))),
+        ("", _) => Some(format!("{} without apiVersion", sanitize(kind))),
         _ => None,
     };
     if let Some(what) = what {
@@ -213,19 +214,19 @@ fn classify(head: &Head) -> Result<Class, InputError> {
         return Err(InputError::new("an API server's error (kind Status) in place of objects")
             .with_hint("capture the objects again"));
     }
-    Ok(match (Kind::of(api_version, kind), kind.strip_suffix("List")) {
-        (Some(known), _) => Class::Known(known),
-        _ if saved::is_one(api_version, kind) => Class::Snapshot,
-        (None, Some("")) if api_version == "v1" => Class::List(None),
-        (None, Some(item)) if Kind::of(api_version, item).is_some() => {
-            Class::List(Kind::of(api_version, item))
+    Ok(match (Kind::from_type_meta(api_version, kind), kind.strip_suffix("List")) {
+        (Some(known), _) => DocumentClass::Known(known),
+        _ if saved::is_snapshot(api_version, kind) => DocumentClass::Snapshot,
+        (None, Some("")) if api_version == "v1" => DocumentClass::List(None),
+        (None, Some(item)) if Kind::from_type_meta(api_version, item).is_some() => {
+            DocumentClass::List(Kind::from_type_meta(api_version, item))
         }
-        _ => Class::Other,
+        _ => DocumentClass::Other,
     })
 }
 
 /// Builds the error for inputs with more than one saved snapshot.
-pub(super) fn two_snapshots() -> InputError {
+pub(super) fn multiple_snapshots_error() -> InputError {
     InputError::new("a second snapshot: only one can say what was read, and when")
         .with_hint("give one snapshot, with or without other files")
 }
@@ -240,7 +241,7 @@ struct OldDump {
     items: Option<IgnoredAny>,
 }
 
-fn old_dump() -> InputError {
+fn old_dump_error() -> InputError {
     InputError::new("a list as `kubectl cluster-info dump` of kubectl 1.13 and older wrote it")
         .with_hint(
             "its objects do not say what they are: capture with `kubectl get nodes,pods,pdb -A -o \
@@ -254,15 +255,15 @@ pub(super) struct InputSummary {
     /// Number of non-empty documents.
     pub(super) documents: u32,
     /// Number of objects of supported kinds.
-    pub(super) known: usize,
+    pub(super) supported: usize,
     /// Number of objects of each unsupported kind.
-    pub(super) others: BTreeMap<String, usize>,
+    pub(super) unsupported: BTreeMap<String, usize>,
     /// Kinds that appeared as an object or as a typed list, even an empty one.
-    pub(super) stated: BTreeSet<Kind>,
+    pub(super) present_kinds: BTreeSet<Kind>,
     /// How the objects were grouped into lists.
-    pub(super) held: CaptureLayout,
+    pub(super) layout: CaptureLayout,
     /// Number of skipped documents and files in a directory.
-    pub(super) foreign: usize,
+    pub(super) skipped: usize,
     /// Evidence that objects are missing.
     pub(super) omissions: BTreeSet<Omission>,
     /// The header of a saved snapshot.
@@ -276,58 +277,58 @@ pub(super) struct Sink<'a> {
     pub(super) listings: &'a mut Listings,
     pub(super) summary: InputSummary,
     /// Whether the input is a directory or an archive, which may contain unrelated files.
-    pub(super) folder: bool,
+    pub(super) is_directory: bool,
     /// The name of the current file.
     pub(super) file: String,
     /// Maximum number of objects and lists.
     max_objects: usize,
     nesting: u32,
     /// Whether the current document has items that are not Kubernetes objects.
-    passed_over: bool,
+    has_skipped_items: bool,
     /// Kinds of the objects in the current document.
     loaded: BTreeSet<Kind>,
     /// The item kind of the current document, if it is a typed list.
     typed: Option<Kind>,
     /// Number of objects of each kind before the current document.
-    before: BTreeMap<Kind, usize>,
+    initial_counts: BTreeMap<Kind, usize>,
 }
 
 impl<'a> Sink<'a> {
     pub(super) fn new(listings: &'a mut Listings, max_objects: usize) -> Self {
         Self {
             summary: InputSummary::default(),
-            folder: false,
+            is_directory: false,
             file: String::new(),
             max_objects,
             nesting: 0,
-            passed_over: false,
+            has_skipped_items: false,
             typed: None,
-            before: Kind::ALL.iter().map(|kind| (*kind, listings.count(*kind))).collect(),
+            initial_counts: Kind::ALL.iter().map(|kind| (*kind, listings.count(*kind))).collect(),
             listings,
             loaded: BTreeSet::new(),
         }
     }
 
     /// Returns the number of objects of supported kinds and of lists read so far.
-    pub(super) fn objects(&self) -> usize {
-        self.summary.known + self.summary.held.lists.len()
+    pub(super) fn object_count(&self) -> usize {
+        self.summary.supported + self.summary.layout.lists.len()
     }
 
     /// Fails if the input has too many objects to keep in memory.
     pub(super) fn check_count(&self) -> Result<(), InputError> {
-        if self.objects() <= self.max_objects {
+        if self.object_count() <= self.max_objects {
             return Ok(());
         }
         let what = format!("over the limit of {} objects for one input", self.max_objects);
         Err(InputError::new(what).with_hint("capture one cluster, and each object once"))
     }
 
-    pub(super) fn omit(&mut self, omission: Omission) {
+    pub(super) fn record_omission(&mut self, omission: Omission) {
         self.summary.omissions.insert(omission);
     }
 
     /// Records what a line between documents says about missing objects.
-    pub(super) fn terminal_line(&mut self, line: TerminalLine<'_>) {
+    pub(super) fn add_terminal_line(&mut self, line: TerminalLine<'_>) {
         self.summary.omissions.extend(match line {
             TerminalLine::Prompt(command) => Omission::from_command(&self.file, command),
             TerminalLine::Error(message) => Omission::from_error(&self.file, message),
@@ -337,21 +338,26 @@ impl<'a> Sink<'a> {
 
     /// Records that an object was skipped for lack of `apiVersion` or `kind`, if its kind may be a
     /// supported one.
-    fn skip_untyped<I: Item>(&mut self, head: &Head, object: &I) {
-        if object.part::<SkippedFields>().unwrap_or_default().metadata.is_none() {
+    fn skip_untyped<I: RawObject>(&mut self, head: &Head, object: &I) {
+        if object.deserialize_part::<SkippedFields>().unwrap_or_default().metadata.is_none() {
             return;
         }
-        let shape = object.part::<Shape>().unwrap_or_default().head();
+        let shape = object.deserialize_part::<Shape>().unwrap_or_default().infer_head();
         let kind = if head.kind().is_empty() { shape.kind() } else { head.kind() };
         if let Some(kind) = omissions::kind_of_field(kind) {
             let why = "its objects lack apiVersion or kind";
-            self.omit(Omission::skipped(&self.file, why, BTreeSet::from([kind]), Effect::Partial));
+            self.record_omission(Omission::from_skipped_file(
+                &self.file,
+                why,
+                BTreeSet::from([kind]),
+                OmissionEffect::Partial,
+            ));
         }
     }
 
     /// Processes a fully read document. For a list, `items` holds the items that were deferred
     /// until the list's kind was known.
-    pub(super) fn document<I: Item>(
+    pub(super) fn add_document<I: RawObject>(
         &mut self,
         document: I,
         items: Option<Vec<I>>,
@@ -370,23 +376,23 @@ impl<'a> Sink<'a> {
     /// Records the summary of the document that just ended.
     pub(super) fn end_of_document(&mut self, list: bool) {
         let kinds = std::mem::take(&mut self.loaded);
-        self.summary.foreign += usize::from(std::mem::take(&mut self.passed_over));
-        self.summary.stated.extend(&kinds);
+        self.summary.skipped += usize::from(std::mem::take(&mut self.has_skipped_items));
+        self.summary.present_kinds.extend(&kinds);
         let (namespace, node) = (self.only_namespace(&kinds), self.only_node());
         for kind in &kinds {
-            self.before.insert(*kind, self.listings.count(*kind));
+            self.initial_counts.insert(*kind, self.listings.count(*kind));
         }
         let typed = self.typed.take();
         if list {
-            self.summary.held.lists.push(ListSummary { typed, kinds, namespace, node });
+            self.summary.layout.lists.push(ListSummary { typed, kinds, namespace, node });
         } else {
-            self.summary.held.single.extend(kinds);
+            self.summary.layout.single.extend(kinds);
         }
     }
 
     /// Returns the node of the current document's pods, if they all share one.
     fn only_node(&self) -> Option<String> {
-        let mut pods = self.listings.pods.seen().iter().skip(self.before[&Kind::Pod]);
+        let mut pods = self.listings.pods.loaded().iter().skip(self.initial_counts[&Kind::Pod]);
         let first = pods.next()?.node()?;
         pods.all(|pod| pod.node() == Some(first)).then(|| first.to_owned())
     }
@@ -395,33 +401,34 @@ impl<'a> Sink<'a> {
     fn only_namespace(&self, kinds: &BTreeSet<Kind>) -> Option<String> {
         let namespaced = kinds.iter().filter(|kind| kind.info().namespaced);
         let mut metas =
-            namespaced.flat_map(|kind| self.listings.metas_from(*kind, self.before[kind]));
+            namespaced.flat_map(|kind| self.listings.metas_from(*kind, self.initial_counts[kind]));
         let first = &metas.next()?.namespace;
         metas.all(|meta| meta.namespace == *first).then(|| first.to_string())
     }
 
-    fn load_document<I: Item>(
+    fn load_document<I: RawObject>(
         &mut self,
         document: I,
         items: Option<Vec<I>>,
     ) -> Result<(), InputError> {
-        let head: Head = document.part()?;
-        let old: OldDump = if head.is_empty() { document.part()? } else { OldDump::default() };
+        let head: Head = document.deserialize_part()?;
+        let old: OldDump =
+            if head.is_empty() { document.deserialize_part()? } else { OldDump::default() };
         if old.self_link.is_some() && old.items.is_some() {
-            return Err(document.with_position(old_dump()));
+            return Err(document.with_position(old_dump_error()));
         }
         let says_its_kind = !head.kind().is_empty() && !head.api_version().is_empty();
         // Skip unrelated documents in a directory. One that already yielded objects is a truncated
         // list, and fails below.
-        if self.folder && !says_its_kind && self.loaded.is_empty() {
-            self.summary.foreign += 1;
+        if self.is_directory && !says_its_kind && self.loaded.is_empty() {
+            self.summary.skipped += 1;
             self.skip_untyped(&head, &document);
             items.iter().flatten().for_each(|item| self.skip_untyped(&Head::default(), item));
             return Ok(());
         }
-        if self.folder && (head.api_version(), head.kind()) == ("v1", "Status") {
-            let message = document.part::<SkippedFields>()?.message.unwrap_or_default();
-            self.terminal_line(TerminalLine::Error(&message));
+        if self.is_directory && (head.api_version(), head.kind()) == ("v1", "Status") {
+            let message = document.deserialize_part::<SkippedFields>()?.message.unwrap_or_default();
+            self.add_terminal_line(TerminalLine::Error(&message));
             return Ok(());
         }
         if items.is_some() && head.kind().is_empty() {
@@ -433,36 +440,36 @@ impl<'a> Sink<'a> {
             );
         }
         match classify(&head).map_err(|error| document.with_position(error))? {
-            Class::Known(kind) => {
-                self.summary.known += 1;
+            DocumentClass::Known(kind) => {
+                self.summary.supported += 1;
                 self.loaded.insert(kind);
-                document.load(kind, self.listings)
+                document.load_into(kind, self.listings)
             }
-            Class::Snapshot => {
-                let frame: saved::Frame = document.part()?;
-                frame.known().map_err(|error| document.with_position(error))?;
+            DocumentClass::Snapshot => {
+                let frame: saved::Frame = document.deserialize_part()?;
+                frame.check_version().map_err(|error| document.with_position(error))?;
                 if self.summary.saved.is_some() {
-                    return Err(document.with_position(two_snapshots()));
+                    return Err(document.with_position(multiple_snapshots_error()));
                 }
                 self.summary.saved = Some(frame);
                 items
                     .into_iter()
                     .flatten()
-                    .try_for_each(|item| self.item(item, &ListContext::Nothing).map(|_| ()))?;
+                    .try_for_each(|item| self.add_item(item, &ListContext::Untyped).map(|_| ()))?;
                 self.loaded.clear();
                 Ok(())
             }
-            Class::Other => {
-                self.other(&head, &document);
+            DocumentClass::Other => {
+                self.add_unsupported(&head, &document);
                 Ok(())
             }
-            Class::List(kind) => {
-                let frame: ListFrame = document.part()?;
+            DocumentClass::List(kind) => {
+                let frame: ListFrame = document.deserialize_part()?;
                 if let Some(field) = frame.metadata.and_then(|metadata| metadata.pagination_field())
                 {
                     let error = InputError::new(format!(
                         "this {} is one page of a longer list (metadata.{field} is set)",
-                        plain(head.kind())
+                        sanitize(head.kind())
                     ));
                     return Err(document.with_position(
                         error.with_hint("capture the whole list, without a limit"),
@@ -477,32 +484,32 @@ impl<'a> Sink<'a> {
                     ));
                 }
                 if let (Some(kind), Some(_)) = (kind, &items) {
-                    self.summary.stated.insert(kind);
+                    self.summary.present_kinds.insert(kind);
                     if self.nesting == 0 {
                         self.typed = Some(kind);
                     }
                 }
-                let around = match ListContext::of(&head) {
-                    ListContext::Unknown => ListContext::Nothing,
+                let around = match ListContext::from_head(&head) {
+                    ListContext::Unknown => ListContext::Untyped,
                     around => around,
                 };
                 items
                     .into_iter()
                     .flatten()
-                    .try_for_each(|item| self.item(item, &around).map(|_| ()))
+                    .try_for_each(|item| self.add_item(item, &around).map(|_| ()))
             }
         }
     }
 
     /// Counts an object of an unsupported kind, and extracts the endpoint from kubeadm's ConfigMap.
-    fn other<I: Item>(&mut self, head: &Head, object: &I) {
+    fn add_unsupported<I: RawObject>(&mut self, head: &Head, object: &I) {
         if head.kind() == "ConfigMap"
-            && let Ok(config) = object.part::<ConfigMap>()
-            && let Some(endpoint) = config.endpoint()
+            && let Ok(config) = object.deserialize_part::<ConfigMap>()
+            && let Some(endpoint) = config.control_plane_endpoint()
         {
             self.summary.endpoint = Some(endpoint);
         }
-        *self.summary.others.entry(head.kind().to_owned()).or_default() += 1;
+        *self.summary.unsupported.entry(head.kind().to_owned()).or_default() += 1;
     }
 
     /// Fast path: loads the list item at the start of JSON `text` in one pass, and returns its
@@ -511,63 +518,69 @@ impl<'a> Sink<'a> {
     /// Returns `None` if the item is incomplete or invalid, or if neither its first two fields nor
     /// its list give a supported kind. Output of kubectl and the API server always meets the last
     /// condition.
-    pub(super) fn first(&mut self, text: &str, around: &ListContext) -> Option<usize> {
+    pub(super) fn try_add_leading_item(
+        &mut self,
+        text: &str,
+        around: &ListContext,
+    ) -> Option<usize> {
         self.check_count().ok()?;
-        let mut head = Head::leading(text);
+        let mut head = Head::from_leading_fields(text);
         if let ListContext::Typed(typed) = around
             && head.is_empty()
         {
             head = typed.clone();
         }
-        let Ok(Class::Known(kind)) = classify(&head) else { return None };
+        let Ok(DocumentClass::Known(kind)) = classify(&head) else { return None };
         let length = self.listings.insert_first(kind, text).ok()??;
-        self.summary.known += 1;
+        self.summary.supported += 1;
         self.loaded.insert(kind);
         Some(length)
     }
 
     /// Processes a list item. Returns it if it must wait until the list's kind is known.
-    pub(super) fn item<I: Item>(
+    pub(super) fn add_item<I: RawObject>(
         &mut self,
         item: I,
         around: &ListContext,
     ) -> Result<Option<I>, InputError> {
         self.check_count()?;
-        let mut head: Head = item.part()?;
+        let mut head: Head = item.deserialize_part()?;
         if head.is_empty() {
             match around {
                 ListContext::Unknown => return Ok(Some(item)),
                 ListContext::Typed(typed) => head = typed.clone(),
-                ListContext::Nothing => head = item.part::<Shape>().unwrap_or_default().head(),
+                ListContext::Untyped => {
+                    head = item.deserialize_part::<Shape>().unwrap_or_default().infer_head()
+                }
             }
         }
         let class = match classify(&head) {
             // Support bundles also store lists of other things, such as API discovery data.
-            Err(_) if self.folder => {
-                self.passed_over = true;
+            Err(_) if self.is_directory => {
+                self.has_skipped_items = true;
                 self.skip_untyped(&head, &item);
                 return Ok(None);
             }
             class => class.map_err(|error| item.with_position(error))?,
         };
         match class {
-            Class::Known(kind) => {
-                self.summary.known += 1;
+            DocumentClass::Known(kind) => {
+                self.summary.supported += 1;
                 self.loaded.insert(kind);
-                item.load(kind, self.listings)?;
+                item.load_into(kind, self.listings)?;
             }
-            Class::Other => self.other(&head, &item),
-            Class::Snapshot => {
+            DocumentClass::Other => self.add_unsupported(&head, &item),
+            DocumentClass::Snapshot => {
                 return Err(item.with_position(InputError::new("a snapshot within a list")));
             }
-            Class::List(_) if self.nesting == MAX_LIST_DEPTH => {
+            DocumentClass::List(_) if self.nesting == MAX_LIST_DEPTH => {
                 return Err(item.with_position(InputError::new(format!(
                     "lists nested more than {MAX_LIST_DEPTH} deep"
                 ))));
             }
-            Class::List(_) => {
+            DocumentClass::List(_) => {
                 self.nesting += 1;
-                item.list(self)?;
+                item.load_as_list(self)?;
                 self.nesting -= 1;
             }
         }

@@ -6,71 +6,73 @@ use proptest::test_runner::RngSeed;
 use tempfile::TempDir;
 
 use super::*;
-use crate::cluster::snapshot::{NotRead, Reason, Scope};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
 
-mod as_saved;
 mod bundles;
+mod other_tools;
 
 const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: x}\n";
 
 /// Reads `content` as a single input.
 fn load(content: impl AsRef<[u8]>) -> Result<Snapshot, InputError> {
-    load_within(content, Limits::DEFAULT)
+    load_with_limits(content, SizeLimits::DEFAULT)
 }
 
-fn load_within(content: impl AsRef<[u8]>, limits: Limits) -> Result<Snapshot, InputError> {
+fn load_with_limits(content: impl AsRef<[u8]>, limits: SizeLimits) -> Result<Snapshot, InputError> {
     let directory = TempDir::new().unwrap();
     let path = directory.path().join("in.yaml");
     fs::write(&path, content).unwrap();
-    read_within(&[path], false, limits).map_err(|error| error.with_input("in.yaml"))
+    read_with_limits(&[path], false, limits).map_err(|error| error.with_input("in.yaml"))
 }
 
 /// Reads `content` with `--complete`.
-fn claimed(content: &str) -> Snapshot {
+fn load_as_complete(content: &str) -> Snapshot {
     let file = tempfile::NamedTempFile::new().unwrap();
     fs::write(file.path(), content).unwrap();
     read(&[file.path().to_owned()], true).unwrap()
 }
 
-fn pods(snapshot: &Snapshot) -> Vec<String> {
+fn pod_names(snapshot: &Snapshot) -> Vec<String> {
     snapshot
         .pods
-        .seen()
+        .loaded()
         .iter()
         .map(|pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name))
         .collect()
 }
 
 /// Returns the error message and hint that the user would see.
-fn fault(content: impl AsRef<[u8]>) -> String {
+fn error_text(content: impl AsRef<[u8]>) -> String {
     let error = load(content).unwrap_err();
     format!("{error}\nhint: {}", error.hint().unwrap_or_default())
 }
 
 #[test]
 fn reads_all_yaml_layouts() {
-    assert_eq!(pods(&load(POD).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&load(POD).unwrap()), ["x/a"]);
     let several = format!(
         "# first\n---\n---\n{POD}\n# end\n---\n# nothing\n---\n{}...\n---\nnull\n--- # a \
             node\nkind: Node\napiVersion: v1\n",
         POD.replace("name: a", "name: b")
     );
     let snapshot = load(&several).unwrap();
-    assert_eq!(pods(&snapshot), ["x/a", "x/b"]);
-    assert_eq!(snapshot.nodes.seen().len(), 1);
-    assert_eq!(pods(&load(several.replace('\n', "\r\n")).unwrap()), ["x/a", "x/b"]);
-    assert_eq!(pods(&load(format!("\u{feff}{POD}")).unwrap()), ["x/a"]);
-    assert_eq!(pods(&load(format!("%YAML 1.2\n---\n{POD}")).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&snapshot), ["x/a", "x/b"]);
+    assert_eq!(snapshot.nodes.loaded().len(), 1);
+    assert_eq!(pod_names(&load(several.replace('\n', "\r\n")).unwrap()), ["x/a", "x/b"]);
+    assert_eq!(pod_names(&load(format!("\u{feff}{POD}")).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&load(format!("%YAML 1.2\n---\n{POD}")).unwrap()), ["x/a"]);
     let list = "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Pod\n  metadata: {name: a, \
         namespace: x}\n- apiVersion: v1\n  kind: List\n  items:\n  - apiVersion: v1\n    kind: \
         PodList\n    items:\n    - metadata: {name: b, namespace: x}\n- {apiVersion: v1, kind: \
         ConfigMap}\nkind: List\nmetadata: {resourceVersion: \"\"}\n";
-    assert_eq!(pods(&load(list).unwrap()), ["x/a", "x/b"]);
+    assert_eq!(pod_names(&load(list).unwrap()), ["x/a", "x/b"]);
     let typed =
         "items:\n- metadata: {name: b}\n- metadata: {name: a}\nkind: PodList\napiVersion: v1\n";
-    assert_eq!(pods(&load(typed).unwrap()), ["default/a", "default/b"]);
+    assert_eq!(pod_names(&load(typed).unwrap()), ["default/a", "default/b"]);
     assert_eq!(
-        pods(&load("{apiVersion: v1, kind: Pod, metadata: {name: flow, namespace: x}}").unwrap()),
+        pod_names(
+            &load("{apiVersion: v1, kind: Pod, metadata: {name: flow, namespace: x}}").unwrap()
+        ),
         ["x/flow"]
     );
 }
@@ -85,7 +87,7 @@ fn reads_all_json_layouts() {
     // Pad the input, so that the YAML fallback cannot hide a failure of the JSON reader.
     let names = |text: String| {
         load(text + &" ".repeat(2 << 20)).map(|snapshot| {
-            snapshot.pods.seen().iter().map(|pod| pod.metadata.name.clone()).collect::<Vec<_>>()
+            snapshot.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<Vec<_>>()
         })
     };
     assert_eq!(names(pod("a")).unwrap(), ["a"]);
@@ -95,9 +97,13 @@ fn reads_all_json_layouts() {
     );
     assert_eq!(names(format!("\u{feff}\n{}", pod("a"))).unwrap(), ["a"]);
     assert!(
-        load_within(format!("\u{feff}{}", pod("a")), Limits { yaml: 1, ..Limits::DEFAULT }).is_ok()
+        load_with_limits(
+            format!("\u{feff}{}", pod("a")),
+            SizeLimits { yaml: 1, ..SizeLimits::DEFAULT }
+        )
+        .is_ok()
     );
-    assert_eq!(load(format!("{}\n---\n{}", pod("a"), pod("b"))).unwrap().pods.seen().len(), 2);
+    assert_eq!(load(format!("{}\n---\n{}", pod("a"), pod("b"))).unwrap().pods.loaded().len(), 2);
     for kind in [r#""apiVersion": "v1", "kind": "List","#, ""] {
         let end = if kind.is_empty() { r#", "kind": "List", "apiVersion": "v1""# } else { "" };
         assert_eq!(
@@ -133,7 +139,7 @@ fn reads_utf_16_with_and_without_bom() {
             let little: Vec<u8> = units(mark).iter().flat_map(|unit| unit.to_le_bytes()).collect();
             let big: Vec<u8> = units(mark).iter().flat_map(|unit| unit.to_be_bytes()).collect();
             for bytes in [little, big] {
-                assert!(load(bytes).unwrap().pods.seen().eq(load(text).unwrap().pods.seen()));
+                assert!(load(bytes).unwrap().pods.loaded().eq(load(text).unwrap().pods.loaded()));
             }
         }
     }
@@ -151,19 +157,19 @@ fn reads_concatenated_kubectl_output() {
         load(list("Node", "n") + &list("Pod", "a") + POD.replace("name: a", "name: b").as_str())
             .unwrap();
     assert_eq!(
-        (snapshot.nodes.seen().len(), pods(&snapshot)),
+        (snapshot.nodes.loaded().len(), pod_names(&snapshot)),
         (1, vec!["x/a".to_owned(), "x/b".to_owned()])
     );
     // In flow style, any number of `apiVersion` keys may start a line.
     let flow = "{\napiVersion: v1, kind: List, items: [{\napiVersion: v1, kind: Pod, metadata: \
         {name: a, namespace: x}}]}\n";
-    assert_eq!(pods(&load(flow).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&load(flow).unwrap()), ["x/a"]);
     let json = r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"c","namespace":"x"}}"#;
     assert_eq!(
-        pods(&load(format!("\u{feff}{json}\n\u{feff}{json}{}", " ".repeat(2 << 20))).unwrap()),
+        pod_names(&load(format!("\u{feff}{json}\n\u{feff}{json}{}", " ".repeat(2 << 20))).unwrap()),
         ["x/c"]
     );
-    insta::assert_snapshot!(fault("kind: Pod\napiVersion: v1\nkind: Node\napiVersion: v1\n"), @r#"
+    insta::assert_snapshot!(error_text("kind: Pod\napiVersion: v1\nkind: Node\napiVersion: v1\n"), @r#"
     cannot read in.yaml, line 3, column 1 (document 1): the field kind is there twice
       3 | kind: Node
         | ^
@@ -172,7 +178,7 @@ fn reads_concatenated_kubectl_output() {
 }
 
 /// Builds the output of `kubectl cluster-info dump` for a cluster with two nodes.
-fn dump(namespaces: &[&str], yaml: bool) -> Vec<u8> {
+fn cluster_dump(namespaces: &[&str], yaml: bool) -> Vec<u8> {
     let object = |text: &str| format!("{}{text}\n", if yaml { "---\n" } else { "" });
     let mut text = object(
         r#"{"kind": "NodeList", "apiVersion": "v1", "metadata": {"resourceVersion": "1"}, "items": [{"metadata": {"name": "n"},
@@ -204,20 +210,21 @@ fn dump(namespaces: &[&str], yaml: bool) -> Vec<u8> {
 #[test]
 fn a_dump_is_read_without_its_logs() {
     for yaml in [false, true] {
-        let every = load(dump(&["default", "kube-node-lease", "kube-public", "kube-system"], yaml))
-            .unwrap();
+        let every =
+            load(cluster_dump(&["default", "kube-node-lease", "kube-public", "kube-system"], yaml))
+                .unwrap();
         assert_eq!(every.pods.on_node("n").unwrap().count(), 4);
         // Without `--all-namespaces`, a dump does not cover the pods of a node.
-        let some = load(dump(&["default", "kube-system"], yaml)).unwrap();
+        let some = load(cluster_dump(&["default", "kube-system"], yaml)).unwrap();
         assert_eq!(
             some.pods.on_node("n").map(Iterator::count).unwrap_err().reason,
-            Reason::OneNamespace
+            NotReadReason::OneNamespace
         );
         assert_eq!(some.pods.in_namespace("default").unwrap().len(), 1);
     }
-    let text = fault(
+    let text = error_text(
         [
-            dump(&["default"], false),
+            cluster_dump(&["default"], false),
             b"==== START logs for container d of pod a/b ====\nhalf".to_vec(),
         ]
         .concat(),
@@ -227,58 +234,58 @@ fn a_dump_is_read_without_its_logs() {
 
 #[test]
 fn errors_name_paste_and_encoding_artifacts() {
-    insta::assert_snapshot!(fault(b"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {a: \
+    insta::assert_snapshot!(error_text(b"apiVersion: v1\nkind: Pod\nmetadata: {name: a, annotations: {a: \
         gr\xf6\xdfer}}\n"), @r#"
     cannot read in.yaml, line 3, column 40: neither YAML nor JSON: the byte 0xf6 is not text in UTF-8
       3 | metadata: {name: a, annotations: {a: gr��er}}
         |                                        ^
     hint: it is in a Windows code page, or another old encoding: save it as UTF-8, with `iconv -f WINDOWS-1252 -t UTF-8`, or in Windows PowerShell with `Get-Content OLD | Set-Content -Encoding utf8 NEW`
     "#);
-    insta::assert_snapshot!(fault(b"{\"apiVersion\": \"v1\", \"kind\": \"gr\xf6\xdfer\"}\n"), @r#"
+    insta::assert_snapshot!(error_text(b"{\"apiVersion\": \"v1\", \"kind\": \"gr\xf6\xdfer\"}\n"), @r#"
     cannot read in.yaml, line 1, column 33: neither YAML nor JSON: the byte 0xf6 is not text in UTF-8
       1 | {"apiVersion": "v1", "kind": "gr
         |                                 ^
     hint: it is in a Windows code page, or another old encoding: save it as UTF-8, with `iconv -f WINDOWS-1252 -t UTF-8`, or in Windows PowerShell with `Get-Content OLD | Set-Content -Encoding utf8 NEW`
     "#);
-    insta::assert_snapshot!(fault([POD.as_bytes(), b"-\0-\0-\0\n\0k\0i\0n\0d\0"].concat()), @r#"
+    insta::assert_snapshot!(error_text([POD.as_bytes(), b"-\0-\0-\0\n\0k\0i\0n\0d\0"].concat()), @r#"
     cannot read in.yaml, line 4, column 2: neither YAML nor JSON: the byte 0x00 is not text in UTF-8
     hint: a part of it is in UTF-16, as `>>` of Windows PowerShell appends it: capture it again into one new file
     "#);
-    insta::assert_snapshot!(fault(format!("```yaml\n{POD}```\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("```yaml\n{POD}```\n")), @r#"
     cannot read in.yaml, line 1, column 1: not YAML: unexpected character: ``'
       1 | ```yaml
         | ^
     hint: ``` begins and ends a block of code in a chat or in Markdown: leave these lines out
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}```\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}```\n")), @r#"
     cannot read in.yaml, line 4, column 1: not YAML: unexpected character: ``'
       4 | ```
         | ^
     hint: ``` begins and ends a block of code in a chat or in Markdown: leave these lines out
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\": \"v1\", \"kind\": \"Pod\"}\n```\n"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\": \"v1\", \"kind\": \"Pod\"}\n```\n"), @r#"
     cannot read in.yaml, line 2, column 1: expected an object, found ```
     hint: ``` begins and ends a block of code in a chat or in Markdown: leave these lines out
     "#);
-    insta::assert_snapshot!(fault(POD.replace("kind: ", "kind:\u{a0}")), @r#"
+    insta::assert_snapshot!(error_text(POD.replace("kind: ", "kind:\u{a0}")), @r#"
     cannot read in.yaml, line 2, column 6: a no-break space (U+00A0) in place of a space
       2 | kind: Pod
         |      ^
     hint: text that is copied from a chat or a web page has them: replace them with spaces
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata:\n\u{a0}\u{a0}name: a\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: Pod\nmetadata:\n\u{a0}\u{a0}name: a\n"), @r#"
     cannot read in.yaml, line 4, column 1: a no-break space (U+00A0) in place of a space
       4 |   name: a
         | ^
     hint: text that is copied from a chat or a web page has them: replace them with spaces
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n\u{a0}\u{a0}\u{a0} a: b\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: Pod\nmetadata:\n  labels:\n\u{a0}\u{a0}\u{a0} a: b\n"), @r#"
     cannot read in.yaml, line 5, column 1: a no-break space (U+00A0) in place of a space
       5 |     a: b
         | ^
     hint: text that is copied from a chat or a web page has them: replace them with spaces
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata: {name: “a: b”}\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: Pod\nmetadata: {name: “a: b”}\n"), @r#"
     cannot read in.yaml, line 3, column 20: not YAML: while parsing a flow mapping, did not find expected ',' or '}'
       3 | metadata: {name: “a: b”}
         |                    ^
@@ -286,7 +293,9 @@ fn errors_name_paste_and_encoding_artifacts() {
     "#);
     // The same characters are allowed inside a string.
     assert_eq!(
-        pods(&load(format!("{POD}spec:\n  x: |\n    a\u{a0}b: c\n    \u{a0} d: e\n")).unwrap()),
+        pod_names(
+            &load(format!("{POD}spec:\n  x: |\n    a\u{a0}b: c\n    \u{a0} d: e\n")).unwrap()
+        ),
         ["x/a"]
     );
 }
@@ -294,29 +303,29 @@ fn errors_name_paste_and_encoding_artifacts() {
 #[test]
 fn excerpt_shows_the_error_position() {
     let pod = r#"{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}"#;
-    insta::assert_snapshot!(fault(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod}}}"#)), @r#"
+    insta::assert_snapshot!(error_text(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod}}}"#)), @r#"
     cannot read in.yaml, line 1, column 99: expected `,` or `]`, found `}`
       1 | }
         | ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault(format!("{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{pod},\n{pod}],\n\"metadata\" 5}}")), @r#"
+    insta::assert_snapshot!(error_text(format!("{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{pod},\n{pod}],\n\"metadata\" 5}}")), @r#"
     cannot read in.yaml, line 3, column 12: not JSON: expected `:`
       3 | "metadata" 5}
         |            ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault(format!("{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{pod}], \"metadata\": 5}}")), @r#"
+    insta::assert_snapshot!(error_text(format!("{{\"apiVersion\":\"v1\",\"kind\":\"List\",\"items\":[{pod}], \"metadata\": 5}}")), @r#"
     cannot read in.yaml, line 1, column 114: List: metadata: expected an object, found the number 5
       1 | , "metadata": 5}
         |               ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod},"#)), @r#"
+    insta::assert_snapshot!(error_text(format!(r#"{{"apiVersion":"v1","kind":"List","items":[{pod},"#)), @r#"
     cannot read in.yaml, line 1, column 100: the input ends in the middle of a value
     hint: the input is cut: capture it again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Pod\nmetadata: {annotations: {a: 名前}, \
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: Pod\nmetadata: {annotations: {a: 名前}, \
         labels: 1}\n"), @r#"
     cannot read in.yaml, line 3, column 42: Pod: metadata.labels: expected an object, found the number 1
       3 | metadata: {annotations: {a: 名前}, labels: 1}
@@ -328,10 +337,10 @@ fn excerpt_shows_the_error_position() {
 #[test]
 fn inconsistent_files_are_detected() {
     let whole = |text: &str| {
-        let snapshot = claimed(text);
+        let snapshot = load_as_complete(text);
         assert_eq!(snapshot.complete, snapshot.contradiction.is_none());
         snapshot.contradiction.map_or(Ok(()), |error| {
-            Err(format!("{}\nhint: {}", error.what, error.hint().unwrap_or_default()))
+            Err(format!("{}\nhint: {}", error.message, error.hint().unwrap_or_default()))
         })
     };
     let owned = format!(
@@ -343,17 +352,20 @@ fn inconsistent_files_are_detected() {
     );
     // A kind that objects refer to was not captured, despite `--complete`.
     let lacking = |text: &str, kind| {
-        let objects = claimed(text).objects;
+        let objects = load_as_complete(text).objects;
         let missing = objects.coverage(kind).find_map(|(_, outcome)| outcome.clone().err());
         missing.map(|missing| missing.reason)
     };
-    assert_eq!(lacking(&owned, Kind::ReplicaSet), Some(Reason::NotWhole));
+    assert_eq!(lacking(&owned, Kind::ReplicaSet), Some(NotReadReason::IncompleteCapture));
     assert_eq!(lacking(&owned, Kind::StatefulSet), None);
     let mounts = format!(
         "{POD}spec: {{nodeName: n, volumes: [{{name: v, persistentVolumeClaim: \
             {{claimName: c}}}}]}}"
     );
-    assert_eq!(lacking(&mounts, Kind::PersistentVolumeClaim), Some(Reason::NotWhole));
+    assert_eq!(
+        lacking(&mounts, Kind::PersistentVolumeClaim),
+        Some(NotReadReason::IncompleteCapture)
+    );
     assert_eq!(lacking(POD, Kind::PersistentVolumeClaim), None);
     // One missing owner among others, or an empty typed list, is not a contradiction.
     assert_eq!(
@@ -372,7 +384,7 @@ fn inconsistent_files_are_detected() {
     not the whole cluster, as --complete claims: there are no pods, but Deployment x/d has ready ones
     hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
-    insta::assert_snapshot!(fault("{apiVersion: v1, kind: Node, metadata: {name: --all}}"), @r#"
+    insta::assert_snapshot!(error_text("{apiVersion: v1, kind: Node, metadata: {name: --all}}"), @r#"
     cannot read in.yaml: Node --all: metadata.name begins with `-`
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
@@ -382,11 +394,11 @@ fn inconsistent_files_are_detected() {
 fn last_duplicate_object_wins() {
     let snapshot =
         load(format!("{POD}spec: {{nodeName: one}}\n---\n{POD}spec: {{nodeName: two}}\n")).unwrap();
-    assert_eq!(snapshot.pods.seen().len(), 1);
-    assert_eq!(snapshot.pods.seen()[0].node(), Some("two"));
+    assert_eq!(snapshot.pods.loaded().len(), 1);
+    assert_eq!(snapshot.pods.loaded()[0].node(), Some("two"));
     let repeated_field =
         r#"{"kind":"Pod","apiVersion":"v1","spec":{"nodeName":"one","nodeName":"two"}}"#;
-    assert_eq!(load(repeated_field).unwrap().pods.seen()[0].node(), Some("two"));
+    assert_eq!(load(repeated_field).unwrap().pods.loaded()[0].node(), Some("two"));
 }
 
 #[test]
@@ -396,13 +408,13 @@ fn fields_may_be_missing_null_or_unknown() {
             x]}\n",
         r#"{"apiVersion":"v1","kind":"Pod","metadata":null,"spec":{"tolerations":null,"x":[1e300,-1]},"y":18446744073709551616}"#,
     ] {
-        assert_eq!(load(text).unwrap().pods.seen().len(), 1, "{text}");
+        assert_eq!(load(text).unwrap().pods.loaded().len(), 1, "{text}");
     }
     let labels = load(
         "apiVersion: v1\nkind: Pod\nmetadata: {labels: {a: \"19e5\", b: \"true\", c: yes, 1: d}}\n",
     )
     .unwrap();
-    let labels: Vec<_> = labels.pods.seen()[0]
+    let labels: Vec<_> = labels.pods.loaded()[0]
         .metadata
         .labels
         .iter()
@@ -437,7 +449,12 @@ fn fields_may_be_missing_null_or_unknown() {
         ));
         assert_eq!(
             snapshot
-                .map(|snapshot| snapshot.pods.seen()[0].metadata.labels.get("a").cloned().unwrap())
+                .map(|snapshot| snapshot.pods.loaded()[0]
+                    .metadata
+                    .labels
+                    .get("a")
+                    .cloned()
+                    .unwrap())
                 .as_deref(),
             Ok(bare)
         );
@@ -452,7 +469,7 @@ fn fields_may_be_missing_null_or_unknown() {
     let quantities =
         load("apiVersion: v1\nkind: Node\nstatus: {allocatable: {cpu: 2, memory: 1Gi, x: 0.5}}\n")
             .unwrap();
-    let quantities: Vec<_> = quantities.nodes.seen()[0]
+    let quantities: Vec<_> = quantities.nodes.loaded()[0]
         .status
         .allocatable
         .values()
@@ -477,7 +494,7 @@ fn pods_of_one_namespace_do_not_cover_a_node() {
 
     let filtered = format!("{node}{}", pod("app"));
     let missing = on_node(filtered.clone()).unwrap_err();
-    assert_eq!(missing.reason, Reason::OneNamespace);
+    assert_eq!(missing.reason, NotReadReason::OneNamespace);
     assert_eq!(missing.to_string(), "the files do not hold the pods of every namespace");
     assert_eq!(load(filtered).unwrap().pods.in_namespace("app").unwrap().len(), 1);
 
@@ -500,7 +517,7 @@ fn pods_of_one_namespace_do_not_cover_a_node() {
 
 /// Builds `kubectl get -A` output with pods in two namespaces, followed by `kubectl get -n
 /// NAMESPACE` output for `more`.
-fn listed(more: &str) -> String {
+fn kubectl_get_output(more: &str) -> String {
     let pod = |namespace: &str| {
         format!(
             "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: {namespace}, \
@@ -523,17 +540,28 @@ fn single_namespace_list_does_not_cover_the_cluster() {
         "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: kube-system}}";
     let elsewhere =
         |text: &str| load(text).unwrap().replica_sets.in_namespace("app").map(<[_]>::len);
-    assert_eq!(elsewhere(&listed(set)).unwrap_err().reason, Reason::OneNamespace);
     assert_eq!(
-        load(listed(set)).unwrap().replica_sets.in_namespace("kube-system").unwrap().len(),
+        elsewhere(&kubectl_get_output(set)).unwrap_err().reason,
+        NotReadReason::OneNamespace
+    );
+    assert_eq!(
+        load(kubectl_get_output(set))
+            .unwrap()
+            .replica_sets
+            .in_namespace("kube-system")
+            .unwrap()
+            .len(),
         1
     );
     // Objects cover the whole kind if they include the owners of the running pods.
-    assert!(elsewhere(&format!("{}---\n{set}\n", listed(""))).is_err());
+    assert!(elsewhere(&format!("{}---\n{set}\n", kubectl_get_output(""))).is_err());
     let other = set.replace("namespace: kube-system", "namespace: app");
-    assert_eq!(elsewhere(&listed(&format!("{set}, {other}"))), Ok(1));
-    let whole = claimed(&listed(set));
-    assert_eq!(whole.replica_sets.in_namespace("app").unwrap_err().reason, Reason::OneNamespace);
+    assert_eq!(elsewhere(&kubectl_get_output(&format!("{set}, {other}"))), Ok(1));
+    let whole = load_as_complete(&kubectl_get_output(set));
+    assert_eq!(
+        whole.replica_sets.in_namespace("app").unwrap_err().reason,
+        NotReadReason::OneNamespace
+    );
 }
 
 #[test]
@@ -541,25 +569,28 @@ fn pdbs_from_one_namespace_are_assumed_complete() {
     let budget =
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b, namespace: app}}";
     let supposed = |text: &str| {
-        load(text).unwrap().assumed.into_iter().map(|assumed| assumed.what).collect::<Vec<_>>()
+        load(text).unwrap().assumptions.into_iter().map(|assumed| assumed.what).collect::<Vec<_>>()
     };
-    assert_eq!(supposed(&listed(budget)), ["there are no PDBs outside of namespace app"]);
+    assert_eq!(
+        supposed(&kubectl_get_output(budget)),
+        ["there are no PDBs outside of namespace app"]
+    );
     let other = budget.replace("namespace: app", "namespace: kube-system");
-    assert!(supposed(&listed(&format!("{budget}, {other}"))).is_empty());
+    assert!(supposed(&kubectl_get_output(&format!("{budget}, {other}"))).is_empty());
     let all = [
         "{apiVersion: v1, kind: Service, metadata: {name: s, namespace: app}}",
         "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: app}}",
         "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: kube-system}}",
     ]
     .join(", ");
-    let whole = claimed(&listed(&all));
-    assert_eq!(whole.assumed.len(), 1, "{:?}", whole.contradiction);
+    let whole = load_as_complete(&kubectl_get_output(&all));
+    assert_eq!(whole.assumptions.len(), 1, "{:?}", whole.contradiction);
 }
 
 #[test]
 fn truncated_list_is_an_error() {
     let text =
-        fault("apiVersion: v1\nitems:\n- {apiVersion: v1, kind: Pod, metadata: {name: p}}\n");
+        error_text("apiVersion: v1\nitems:\n- {apiVersion: v1, kind: Pod, metadata: {name: p}}\n");
     assert!(text.contains("the input is cut"), "{text}");
 }
 
@@ -575,7 +606,11 @@ fn absent_kinds_count_as_not_read() {
     let missing = snapshot.deployments.all().unwrap_err();
     assert_eq!(
         missing,
-        NotRead { kind: Kind::Deployment, scope: Scope::Cluster, reason: Reason::NotInFiles }
+        NotRead {
+            kind: Kind::Deployment,
+            scope: Scope::Cluster,
+            reason: NotReadReason::NotInFiles
+        }
     );
     assert_eq!(snapshot.deployments.in_namespace("x").unwrap_err(), missing);
     assert!(!snapshot.complete);
@@ -594,7 +629,7 @@ fn item_kind_overrides_list_kind() {
         {"apiVersion":"policy/v1","kind":"PodDisruptionBudget","metadata":{"name":"b","namespace":"x"}}]}"#,
     )
     .unwrap();
-    assert_eq!((read.pods.seen().len(), read.budgets.seen().len()), (1, 1));
+    assert_eq!((read.pods.loaded().len(), read.budgets.loaded().len()), (1, 1));
 }
 
 #[test]
@@ -607,7 +642,7 @@ fn classes_are_not_read_without_built_in_priority_classes() {
     let node = "{apiVersion: v1, kind: Node, metadata: {name: n1}}";
     let by_hand = file(node);
     for missing in [by_hand.priority_classes.all().err(), by_hand.runtime_classes.all().err()] {
-        assert_eq!(missing.unwrap().reason, Reason::NotWhole);
+        assert_eq!(missing.unwrap().reason, NotReadReason::IncompleteCapture);
     }
     let class = "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: \
         system-node-critical}, value: 2}";
@@ -632,9 +667,9 @@ fn directories_are_read_recursively_in_order() {
     fs::write(path("c.yaml"), "apiVersion: v1\nkind: ConfigMap\n").unwrap();
     fs::write(path("notes.txt"), "not: {read").unwrap();
     let snapshot = read(&[directory.path().to_owned()], false).unwrap();
-    assert_eq!(snapshot.pods.seen()[0].node(), Some("second"));
+    assert_eq!(snapshot.pods.loaded()[0].node(), Some("second"));
     let again = read(&[path("b.json"), path("a")], false).unwrap();
-    assert_eq!(again.pods.seen()[0].node(), Some("first"));
+    assert_eq!(again.pods.loaded()[0].node(), Some("first"));
 
     fs::remove_file(path("a/pod.yml")).unwrap();
     let error = read(&[path("a")], false).unwrap_err();
@@ -656,7 +691,7 @@ fn a_pipe_is_read_as_a_stream() {
     let (reader, mut writer) = io::pipe().unwrap();
     let thread = std::thread::spawn(move || io::Write::write_all(&mut writer, POD.as_bytes()));
     let path = PathBuf::from(format!("/dev/fd/{}", reader.as_raw_fd()));
-    assert_eq!(pods(&read(&[path], false).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&read(&[path], false).unwrap()), ["x/a"]);
     thread.join().unwrap().unwrap();
 }
 
@@ -678,56 +713,56 @@ fn unreadable_file_is_an_error() {
 
 #[test]
 fn type_errors_name_object_field_and_position() {
-    insta::assert_snapshot!(fault(format!("---\n{POD}---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: b\n  namespace: x\nspec:\n  containers:\n  - name: c\n    ports:\n    - hostPort: http\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("---\n{POD}---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: b\n  namespace: x\nspec:\n  containers:\n  - name: c\n    ports:\n    - hostPort: http\n")), @r#"
     cannot read in.yaml, line 15, column 17 (document 2): Pod x/b: spec.containers[0].ports[0].hostPort: expected a whole number, found the text "http"
       15 |     - hostPort: http
          |                 ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: Node\nmetadata:\n  name: n\n  labels:\n    example.com/gpu: true\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: Node\nmetadata:\n  name: n\n  labels:\n    example.com/gpu: true\n"), @r#"
     cannot read in.yaml, line 6, column 22: Node n: metadata.labels["example.com/gpu"]: expected text, found true
       6 |     example.com/gpu: true
         |                      ^
     hint: text that looks like a number, true or false needs quotes
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: PodList\nitems:\n- metadata: {name: a}\n- metadata: {name: b}\n  spec: []\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: PodList\nitems:\n- metadata: {name: a}\n- metadata: {name: b}\n  spec: []\n"), @r#"
     cannot read in.yaml, line 6, column 9: Pod b: spec: expected an object, found a list
       6 |   spec: []
         |         ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\":\"v1\",\n \"items\": [\n  {\"kind\": \"Pod\", \"apiVersion\": \"v1\"},\n  {\"kind\": \"PodDisruptionBudget\", \"apiVersion\": \"policy/v1\",\n   \"metadata\": {\"name\": \"é\", \"namespace\": \"x\"},\n   \"spec\": {\"minAvailable\": [1]}}], \"kind\": \"List\"}"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\":\"v1\",\n \"items\": [\n  {\"kind\": \"Pod\", \"apiVersion\": \"v1\"},\n  {\"kind\": \"PodDisruptionBudget\", \"apiVersion\": \"policy/v1\",\n   \"metadata\": {\"name\": \"é\", \"namespace\": \"x\"},\n   \"spec\": {\"minAvailable\": [1]}}], \"kind\": \"List\"}"), @r#"
     cannot read in.yaml, line 6, column 29: PodDisruptionBudget x/é: spec.minAvailable: expected a whole number or text, found a list
       6 |    "spec": {"minAvailable": [1]}}
         |                             ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a"},"spec":[]}"#), @r#"
+    insta::assert_snapshot!(error_text(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a"},"spec":[]}"#), @r#"
     cannot read in.yaml, line 1, column 64: Pod a: spec: expected an object, found a list
       1 | ind":"Pod","apiVersion":"v1","metadata":{"name":"a"},"spec":[]}
         |                                                             ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a","ownerReferences":[{"controller":"yes"}]}}"#), @r#"
+    insta::assert_snapshot!(error_text(r#"{"kind":"Pod","apiVersion":"v1","metadata":{"name":"a","ownerReferences":[{"controller":"yes"}]}}"#), @r#"
     cannot read in.yaml, line 1, column 89: Pod a: metadata.ownerReferences[0].controller: expected true or false, found the text "yes"
       1 | v1","metadata":{"name":"a","ownerReferences":[{"controller":"yes"}]}}
         |                                                             ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(r#"{"kind":["Pod"],"apiVersion":"v1"}"#), @r#"
+    insta::assert_snapshot!(error_text(r#"{"kind":["Pod"],"apiVersion":"v1"}"#), @r#"
     cannot read in.yaml, line 1, column 9: object: kind: expected text, found a list
       1 | {"kind":["Pod"],"apiVersion":"v1"}
         |         ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: \
+    insta::assert_snapshot!(error_text("apiVersion: apps/v1\nkind: Deployment\nspec: {replicas: \
         99999999999999999999}\n"), @r#"
     cannot read in.yaml, line 3, column 18: Deployment: spec.replicas: expected a whole number, found the number 1e+20
       3 | spec: {replicas: 99999999999999999999}
         |                  ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: apps/v1\nkind: Deployment\nspec: {selector: \
+    insta::assert_snapshot!(error_text("apiVersion: apps/v1\nkind: Deployment\nspec: {selector: \
         {matchExpressions: [{operator: 1}]}}\n"), @r#"
     cannot read in.yaml, line 3, column 49: Deployment: spec.selector.matchExpressions[0].operator: expected text, found the number 1
       3 | spec: {selector: {matchExpressions: [{operator: 1}]}}
@@ -738,127 +773,127 @@ fn type_errors_name_object_field_and_position() {
 
 #[test]
 fn invalid_inputs_report_position_and_cause() {
-    insta::assert_snapshot!(fault("Error from server (Forbidden): pods is forbidden\n"), @r#"
+    insta::assert_snapshot!(error_text("Error from server (Forbidden): pods is forbidden\n"), @r#"
     cannot read in.yaml: no objects: the file holds a Forbidden error
     hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
-    insta::assert_snapshot!(fault("just a word\n"), @r#"
+    insta::assert_snapshot!(error_text("just a word\n"), @r#"
     cannot read in.yaml, line 1, column 1: expected a Kubernetes object, found the text "just a word"
       1 | just a word
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}spec:\n\tnodeName: n\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}spec:\n\tnodeName: n\n")), @r#"
     cannot read in.yaml, line 5, column 2: not YAML: tabs disallowed within this context (block indentation)
       5 |  nodeName: n
         |  ^
     hint: YAML is indented with spaces: replace the tabs
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}spec:\n  tolerations: [{{key: \"a")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}spec:\n  tolerations: [{{key: \"a")), @r#"
     cannot read in.yaml, line 5, column 23: not YAML: unclosed quote
       5 |   tolerations: [{key: "a
         |                       ^
     hint: the input may be cut, as it does not end with a line break: capture the objects again
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\n{POD}---\nkind: Pod\n  apiVersion: v1\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}---\n{POD}---\nkind: Pod\n  apiVersion: v1\n")), @r#"
     cannot read in.yaml, line 10, column 13 (document 3): not YAML: mapping values are not allowed in this context
       10 |   apiVersion: v1
          |             ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\nmetadata: {{name: b}}\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}---\nmetadata: {{name: b}}\n")), @r#"
     cannot read in.yaml, line 5, column 1 (document 2): no apiVersion and no kind: not a Kubernetes object
       5 | metadata: {name: b}
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\nkind: Pod\nmetadata: {{name: b}}\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}---\nkind: Pod\nmetadata: {{name: b}}\n")), @r#"
     cannot read in.yaml, line 5, column 1 (document 2): Pod without apiVersion
       5 | kind: Pod
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: List\nitems: {}\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: List\nitems: {}\n"), @r#"
     cannot read in.yaml, line 3, column 8: expected a list of objects, found an object
       3 | items: {}
         |        ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault(r#"{"apiVersion": "v1", "kind": "PodList", "items": {"a": []}}"#), @r#"
+    insta::assert_snapshot!(error_text(r#"{"apiVersion": "v1", "kind": "PodList", "items": {"a": []}}"#), @r#"
     cannot read in.yaml, line 1, column 50: PodList: items: expected a list, found an object
       1 | {"apiVersion": "v1", "kind": "PodList", "items": {"a": []}}
         |                                                  ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\nkind: List\napiVersion: v1\nitems: [{{kind: NodeList, \
+    insta::assert_snapshot!(error_text(format!("{POD}---\nkind: List\napiVersion: v1\nitems: [{{kind: NodeList, \
         apiVersion: v1, items: 1}}]")), @r#"
     cannot read in.yaml, line 7, column 49 (document 2): NodeList: items: expected a list, found the number 1
       7 | items: [{kind: NodeList, apiVersion: v1, items: 1}]
         |                                                 ^
     hint: the API server would reject this object too: correct the field or capture the object again
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: List\nitems: []\n"), @r#"
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: List\nitems: []\n"), @r#"
     cannot read in.yaml: no objects: the lists are empty
     hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
-    insta::assert_snapshot!(fault("apiVersion: v1\nkind: PodList\nmetadata: {continue: abc}\nitems: \
+    insta::assert_snapshot!(error_text("apiVersion: v1\nkind: PodList\nmetadata: {continue: abc}\nitems: \
         []\n"), @r#"
     cannot read in.yaml, line 1, column 1: this PodList is one page of a longer list (metadata.continue is set)
       1 | apiVersion: v1
         | ^
     hint: capture the whole list, without a limit
     "#);
-    insta::assert_snapshot!(fault(r#"{"kind":"Status","apiVersion":"v1","status":"Failure"}"#), @r#"
+    insta::assert_snapshot!(error_text(r#"{"kind":"Status","apiVersion":"v1","status":"Failure"}"#), @r#"
     cannot read in.yaml, line 1, column 1: an API server's error (kind Status) in place of objects
       1 | {"kind":"Status","apiVersion":"v1","status":"Failure"}
         | ^
     hint: capture the objects again
     "#);
-    insta::assert_snapshot!(fault(""), @r#"
+    insta::assert_snapshot!(error_text(""), @r#"
     cannot read in.yaml: nothing in it
     hint: did the command that wrote it fail?
     "#);
-    insta::assert_snapshot!(fault("# only\n---\n"), @r#"
+    insta::assert_snapshot!(error_text("# only\n---\n"), @r#"
     cannot read in.yaml: nothing in it
     hint: did the command that wrote it fail?
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}kind: Node\n")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}kind: Node\n")), @r#"
     cannot read in.yaml, line 4, column 1: the field kind is there twice
       4 | kind: Node
         | ^
     hint: does a second object begin here? Put a line `---` before it
     "#);
-    insta::assert_snapshot!(fault(r#"[{"kind":"Pod"}]"#), @r#"
+    insta::assert_snapshot!(error_text(r#"[{"kind":"Pod"}]"#), @r#"
     cannot read in.yaml, line 1, column 2: Pod without apiVersion
       1 | {"kind":"Pod"}
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\": \"v1\", \"items\": [\n  {\"kind\": \"Pod\", \"apiVersion\": \"v1\"},\n  {\"kind\": \"Pod\", \"api"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\": \"v1\", \"items\": [\n  {\"kind\": \"Pod\", \"apiVersion\": \"v1\"},\n  {\"kind\": \"Pod\", \"api"), @r#"
     cannot read in.yaml, line 3, column 23: the input ends in the middle of a value
       3 | {"kind": "Pod", "api
         |                     ^
     hint: the input is cut: capture it again
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\": \"v1\",\n \"kind\": \"Pod\" \"x\"}\n"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\": \"v1\",\n \"kind\": \"Pod\" \"x\"}\n"), @r#"
     cannot read in.yaml, line 2, column 16: not JSON: expected `,` or `}`
       2 |  "kind": "Pod" "x"}
         |                ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n  {\"a\": 1} {\"b\": 2}]}"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n  {\"a\": 1} {\"b\": 2}]}"), @r#"
     cannot read in.yaml, line 2, column 3: no apiVersion and no kind: not a Kubernetes object
       2 | {"a": 1}
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n  {\"a\": {\"b\": \"c}},\n {}]}"), @r#"
+    insta::assert_snapshot!(error_text("{\"apiVersion\": \"v1\", \"kind\": \"List\", \"items\": [\n  {\"a\": {\"b\": \"c}},\n {}]}"), @r#"
     cannot read in.yaml, line 2, column 19: not JSON: control character (\u0000-\u001F) found while parsing a string
       2 | {"a": {"b": "c}},
         |                 ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault("{\"kind\": \"Pod\", \"apiVersion\": \"v1\"}\nError: oh"), @r#"
+    insta::assert_snapshot!(error_text("{\"kind\": \"Pod\", \"apiVersion\": \"v1\"}\nError: oh"), @r#"
     cannot read in.yaml, line 2, column 1: expected an object, found `E`
     hint: JSON input is one object after the other, each beginning with {
     "#);
@@ -867,47 +902,47 @@ fn invalid_inputs_report_position_and_cause() {
 #[test]
 fn escaped_items_key_never_drops_a_list() {
     let list = r#"{"apiVersion": "v1", "kind": "PodList", "\u0069tems": [{}]}"#;
-    assert_eq!(load(list).unwrap().pods.seen().len(), 1);
+    assert_eq!(load(list).unwrap().pods.loaded().len(), 1);
     // Pad the input, so that it is too long for the YAML fallback.
     let error = load(format!("{list}{}", " ".repeat(2 << 20))).unwrap_err();
-    assert_eq!(error.what, "a list whose items were not found");
+    assert_eq!(error.message, "a list whose items were not found");
 }
 
 #[test]
 fn binary_input_is_rejected() {
-    insta::assert_snapshot!(fault(b"\x7fELF\x02\x01\x01\x00\x00\x00\x80"), @r#"
+    insta::assert_snapshot!(error_text(b"\x7fELF\x02\x01\x01\x00\x00\x00\x80"), @r#"
     cannot read in.yaml, line 1, column 8: neither YAML nor JSON: the byte 0x00 is not text in UTF-8
     hint: give manifests as text, such as `kubectl get … -o yaml` prints
     "#);
-    insta::assert_snapshot!(fault(b"\xff\xfek\x00i\x00n\x00d\x00"), @r#"
+    insta::assert_snapshot!(error_text(b"\xff\xfek\x00i\x00n\x00d\x00"), @r#"
     cannot read in.yaml, line 1, column 1: expected a Kubernetes object, found the text "kind"
       1 | kind
         | ^
     hint: every document needs apiVersion and kind, as `kubectl get … -o yaml` prints them
     "#);
-    insta::assert_snapshot!(fault(b"apiVersion: v1\nkind: \xc3\x28\n"), @r#"
+    insta::assert_snapshot!(error_text(b"apiVersion: v1\nkind: \xc3\x28\n"), @r#"
     cannot read in.yaml, line 2, column 7: neither YAML nor JSON: the byte 0xc3 is not text in UTF-8
       2 | kind: �(
         |       ^
     hint: it is in a Windows code page, or another old encoding: save it as UTF-8, with `iconv -f WINDOWS-1252 -t UTF-8`, or in Windows PowerShell with `Get-Content OLD | Set-Content -Encoding utf8 NEW`
     "#);
-    insta::assert_snapshot!(fault(format!("{POD}---\n\0{POD}")), @r#"
+    insta::assert_snapshot!(error_text(format!("{POD}---\n\0{POD}")), @r#"
     cannot read in.yaml, line 5, column 1: neither YAML nor JSON: the byte 0x00 is not text in UTF-8
     hint: give manifests as text, such as `kubectl get … -o yaml` prints
     "#);
-    insta::assert_snapshot!(fault(b"{\"kind\": \"P\xc3\x28\"}"), @r#"
+    insta::assert_snapshot!(error_text(b"{\"kind\": \"P\xc3\x28\"}"), @r#"
     cannot read in.yaml, line 1, column 12: neither YAML nor JSON: the byte 0xc3 is not text in UTF-8
       1 | {"kind": "P
         |            ^
     hint: it is in a Windows code page, or another old encoding: save it as UTF-8, with `iconv -f WINDOWS-1252 -t UTF-8`, or in Windows PowerShell with `Get-Content OLD | Set-Content -Encoding utf8 NEW`
     "#);
-    insta::assert_snapshot!(fault("{\"kind\": \"P\0\"}"), @r#"
+    insta::assert_snapshot!(error_text("{\"kind\": \"P\0\"}"), @r#"
     cannot read in.yaml, line 1, column 12: not JSON: control character (\u0000-\u001F) found while parsing a string
       1 | {"kind": "P "}
         |            ^
     hint: correct this place, or capture the objects again
     "#);
-    insta::assert_snapshot!(fault("kind: Pod\napiVersion: v1\nmetadata: {name: \"\\u001b[31m\", \
+    insta::assert_snapshot!(error_text("kind: Pod\napiVersion: v1\nmetadata: {name: \"\\u001b[31m\", \
         labels: 1}\n"), @r#"
     cannot read in.yaml, line 3, column 40: Pod �[31m: metadata.labels: expected an object, found the number 1
       3 | metadata: {name: "\u001b[31m", labels: 1}
@@ -965,12 +1000,12 @@ fn alias_and_nesting_bombs_fail_fast() {
 
 #[test]
 fn size_limits_are_enforced() {
-    let limits = Limits { yaml: 100, json: 200, object: 80, ..Limits::DEFAULT };
+    let limits = SizeLimits { yaml: 100, json: 200, object: 80, ..SizeLimits::DEFAULT };
     let pod = |name: &str| {
         format!("{{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{{\"name\":\"{name}\"}}}}\n")
     };
     let text = |content: String| {
-        load_within(content, limits)
+        load_with_limits(content, limits)
             .map(|_| ())
             .map_err(|error| format!("{error}; {}", error.hint().unwrap_or_default()))
     };
@@ -1024,7 +1059,7 @@ proptest! {
 }
 
 /// Builds a capture with two nodes that have kubelets, and one pod list per entry of `lists`.
-fn captured(lists: &[&str]) -> String {
+fn capture_with_pods(lists: &[&str]) -> String {
     let node = |name: &str| {
         format!(
             "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{nodeInfo: \
@@ -1036,7 +1071,7 @@ fn captured(lists: &[&str]) -> String {
 }
 
 /// Builds a DaemonSet pod as a list item.
-fn daemon(namespace: &str, node: &str) -> String {
+fn daemon_set_pod(namespace: &str, node: &str) -> String {
     format!(
         "{{apiVersion: v1, kind: Pod, metadata: {{name: d-{node}, namespace: {namespace}, \
             ownerReferences: [{{apiVersion: apps/v1, kind: DaemonSet, name: d, controller: \
@@ -1051,15 +1086,17 @@ fn pod_list(items: &[String]) -> String {
 #[test]
 fn partial_pod_captures_are_detected() {
     let reach = |text: &str, complete: bool| {
-        let snapshot = if complete { claimed(text) } else { load(text).unwrap() };
+        let snapshot = if complete { load_as_complete(text) } else { load(text).unwrap() };
         snapshot.pods.on_node("n").map(Iterator::count).map_err(|missing| missing.reason)
     };
-    let (dns, sdn) =
-        (pod_list(&[daemon("dns", "n"), daemon("dns", "m")]), pod_list(&[daemon("sdn", "n")]));
+    let (dns, sdn) = (
+        pod_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("dns", "m")]),
+        pod_list(&[daemon_set_pod("sdn", "n")]),
+    );
     // A must-gather has one list for each selected namespace.
-    let inspected = captured(&[&dns, &sdn]);
+    let inspected = capture_with_pods(&[&dns, &sdn]);
     for complete in [false, true] {
-        assert_eq!(reach(&inspected, complete), Err(Reason::OneNamespace));
+        assert_eq!(reach(&inspected, complete), Err(NotReadReason::OneNamespace));
     }
     // A support bundle has one for every namespace, empty ones included.
     let spaces = |names: &[&str]| {
@@ -1068,43 +1105,56 @@ fn partial_pod_captures_are_detected() {
         format!("{{apiVersion: v1, kind: NamespaceList, items: [{}]}}", items.join(", "))
     };
     let bundle = |names: &[&str]| {
-        captured(&[&spaces(names), &dns, "{apiVersion: v1, kind: PodList, items: null}", &sdn])
+        capture_with_pods(&[
+            &spaces(names),
+            &dns,
+            "{apiVersion: v1, kind: PodList, items: null}",
+            &sdn,
+        ])
     };
     assert_eq!(reach(&bundle(&["default", "dns", "sdn"]), false), Ok(2));
     assert_eq!(
         reach(&bundle(&["default", "dns", "sdn", "shop"]), false),
-        Err(Reason::OneNamespace)
+        Err(NotReadReason::OneNamespace)
     );
     // Individual pods that are all in OpenShift's namespaces indicate an Insights archive.
-    let single = ["openshift-dns", "openshift-sdn"].map(|namespace| daemon(namespace, "n"));
-    let single = captured(&[&single[0], &single[1], &daemon("openshift-dns", "m")]);
-    assert_eq!(reach(&single, false), Err(Reason::OneNamespace));
+    let single = ["openshift-dns", "openshift-sdn"].map(|namespace| daemon_set_pod(namespace, "n"));
+    let single =
+        capture_with_pods(&[&single[0], &single[1], &daemon_set_pod("openshift-dns", "m")]);
+    assert_eq!(reach(&single, false), Err(NotReadReason::OneNamespace));
     assert_eq!(reach(&single.replace("openshift-sdn", "shop"), false), Ok(2));
     // `--field-selector spec.nodeName=n` leaves the pods of other nodes out.
     let list = |items: &[String]| {
-        captured(&[&format!("{{apiVersion: v1, kind: List, items: [{}]}}", items.join(", "))])
+        capture_with_pods(&[&format!(
+            "{{apiVersion: v1, kind: List, items: [{}]}}",
+            items.join(", ")
+        )])
     };
-    let selected = list(&[daemon("dns", "n"), daemon("sdn", "n")]);
+    let selected = list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "n")]);
     for complete in [false, true] {
-        let snapshot = if complete { claimed(&selected) } else { load(&selected).unwrap() };
+        let snapshot =
+            if complete { load_as_complete(&selected) } else { load(&selected).unwrap() };
         assert_eq!(snapshot.pods.on_node("n").unwrap().count(), 2);
-        assert_eq!(snapshot.pods.all().unwrap_err().reason, Reason::OneNode);
+        assert_eq!(snapshot.pods.all().unwrap_err().reason, NotReadReason::OneNode);
     }
-    assert_eq!(reach(&list(&[daemon("dns", "n"), daemon("sdn", "m")]), false), Ok(1));
+    assert_eq!(
+        reach(&list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]), false),
+        Ok(1)
+    );
 }
 
 #[test]
 fn dump_with_an_empty_namespace_is_complete() {
     let events = "{apiVersion: v1, kind: EventList, items: []}";
     let empty = pod_list(&[]);
-    let full = pod_list(&[daemon("dns", "n"), daemon("dns", "m")]);
+    let full = pod_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("dns", "m")]);
     for lists in [[&empty, &full, &empty, &full], [&full, &empty, &empty, &full]] {
         let parts: Vec<&str> = lists.iter().flat_map(|list| [events, list.as_str()]).collect();
-        assert_eq!(load(captured(&parts)).unwrap().pods.all().unwrap().len(), 2);
+        assert_eq!(load(capture_with_pods(&parts)).unwrap().pods.all().unwrap().len(), 2);
         // A dump never includes PDBs, even with `--complete`.
-        let claimed = claimed(&captured(&parts));
+        let claimed = load_as_complete(&capture_with_pods(&parts));
         assert!(claimed.budgets.all().is_err() && claimed.stateful_sets.all().is_err());
-        assert!(load(captured(&parts[..4])).unwrap().pods.all().is_err());
+        assert!(load(capture_with_pods(&parts[..4])).unwrap().pods.all().is_err());
     }
 }
 
@@ -1115,13 +1165,13 @@ fn recognizes_dump_trailer_and_old_dump_format() {
         format!("{pods}\nCluster info dumped to standard output\n"),
         format!("---\n{pods}\nCluster info dumped to standard output\n"),
     ] {
-        assert_eq!(pods_of(&text), 1);
+        assert_eq!(count_pods(&text), 1);
     }
-    let old = fault(r#"{"selfLink": "/api/v1/nodes", "Items": [{"name": "n", "Spec": {}}]}"#);
+    let old = error_text(r#"{"selfLink": "/api/v1/nodes", "Items": [{"name": "n", "Spec": {}}]}"#);
     assert!(old.contains("kubectl cluster-info dump"), "{old}");
 }
 
-fn pods_of(text: &str) -> usize {
+fn count_pods(text: &str) -> usize {
     load(text).unwrap().pods.all().unwrap().len()
 }
 
@@ -1136,7 +1186,7 @@ fn unrelated_files_in_a_directory_are_skipped() {
     write("metrics.json", "up{job=\"a\"} 1\n");
     write("empty.yaml", "");
     let snapshot = read(&[directory.path().to_owned()], false).unwrap();
-    assert_eq!((snapshot.pods.seen().len(), snapshot.passed_over), (1, 4));
+    assert_eq!((snapshot.pods.loaded().len(), snapshot.skipped_inputs), (1, 4));
     // A broken file with an `apiVersion` may hold objects, so it is not skipped.
     write("cut.json", "{\"apiVersion\": \"v1\", \"kind\": \"PodList\", \"items\": [{");
     assert!(read(&[directory.path().to_owned()], false).is_err());
@@ -1146,15 +1196,16 @@ fn unrelated_files_in_a_directory_are_skipped() {
 fn comments_above_a_dump_are_skipped() {
     let pods = r#"{"apiVersion": "v1", "kind": "PodList", "items": [{"metadata": {"name": "a"}}]}"#;
     // Only the logs contain invalid UTF-8, and only the JSON reader tolerates it.
-    let dump = [b"# kubectl cluster-info dump\n\n".to_vec(), dump(&["app"], false)].concat();
-    assert_eq!(load(dump).unwrap().pods.seen().len(), 1);
-    assert_eq!(pods_of(&format!("# mine\n{pods}\n# the end\n")), 1);
-    assert_eq!(pods_of(&format!("// mine\n{pods}\n")), 1);
+    let dump =
+        [b"# kubectl cluster-info dump\n\n".to_vec(), cluster_dump(&["app"], false)].concat();
+    assert_eq!(load(dump).unwrap().pods.loaded().len(), 1);
+    assert_eq!(count_pods(&format!("# mine\n{pods}\n# the end\n")), 1);
+    assert_eq!(count_pods(&format!("// mine\n{pods}\n")), 1);
 }
 
 #[test]
 fn multi_namespace_list_is_complete_despite_event_lists() {
     let events = "{apiVersion: v1, kind: EventList, items: []}";
-    let pods = pod_list(&[daemon("dns", "n"), daemon("sdn", "m")]);
-    assert_eq!(load(captured(&[events, &pods])).unwrap().pods.all().unwrap().len(), 2);
+    let pods = pod_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]);
+    assert_eq!(load(capture_with_pods(&[events, &pods])).unwrap().pods.all().unwrap().len(), 2);
 }

@@ -11,11 +11,11 @@ use std::path::{Path, PathBuf};
 use flate2::read::MultiGzDecoder;
 use serde::Deserialize;
 
-use super::archive::{self, Format, UnpackBudget};
-use super::omissions::{self, Effect, Omission};
+use super::archive::{self, ArchiveFormat, UnpackBudget};
+use super::omissions::{self, Omission, OmissionEffect};
 use super::sink::Sink;
 use super::terminal::{self, TerminalLine};
-use super::{Limits, SNIFF_BYTES, encoding, io_error, name_of};
+use super::{SNIFF_BYTES, SizeLimits, encoding, input_name, io_error};
 use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 
@@ -23,14 +23,18 @@ use crate::cluster::kinds::Kind;
 const MAX_CONTAINER_DEPTH: u32 = 5;
 
 /// Reads one argument of `-f`.
-pub(super) fn read(input: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<(), InputError> {
+pub(super) fn read(
+    input: &Path,
+    limits: SizeLimits,
+    sink: &mut Sink<'_>,
+) -> Result<(), InputError> {
     let budget = UnpackBudget::new(limits);
     let mut walker = Walker { limits, budget: &budget, sink, files: 0, depth: 0 };
-    let name = name_of(input);
+    let name = input_name(input);
     let outcome = if input.as_os_str() == "-" {
         walker.read(&name, &mut budget.count_packed(io::stdin().lock()))
     } else if input.is_dir() {
-        walker.directory(input)
+        walker.read_directory(input)
     } else {
         let file = File::open(input).map_err(|error| io_error(&error));
         file.and_then(|file| walker.read(&name, &mut budget.count_packed(file)))
@@ -40,7 +44,7 @@ pub(super) fn read(input: &Path, limits: Limits, sink: &mut Sink<'_>) -> Result<
 }
 
 struct Walker<'a, 'l> {
-    limits: Limits,
+    limits: SizeLimits,
     budget: &'a UnpackBudget,
     sink: &'a mut Sink<'l>,
     /// Number of files found so far.
@@ -50,16 +54,16 @@ struct Walker<'a, 'l> {
 }
 
 impl Walker<'_, '_> {
-    fn directory(&mut self, root: &Path) -> Result<(), InputError> {
-        self.sink.folder = true;
+    fn read_directory(&mut self, root: &Path) -> Result<(), InputError> {
+        self.sink.is_directory = true;
         for path in self.files_below(root)? {
-            let name = name_of(&path);
+            let name = input_name(&path);
             match File::open(&path) {
                 Ok(file) => self.read(&name, &mut self.budget.count_packed(file))?,
                 Err(error) if is_manifest_name(&name) => {
                     return Err(io_error(&error).with_input(&name));
                 }
-                Err(error) => self.skip_unknown(&name, &io_error(&error).what),
+                Err(error) => self.skip_unknown(&name, &io_error(&error).message),
             }
         }
         Ok(())
@@ -71,7 +75,7 @@ impl Walker<'_, '_> {
         let mut found = Vec::new();
         let mut pending = vec![root.to_owned()];
         while let Some(directory) = pending.pop() {
-            let failed = |error: io::Error| io_error(&error).with_input(&name_of(&directory));
+            let failed = |error: io::Error| io_error(&error).with_input(&input_name(&directory));
             for entry in fs::read_dir(&directory).map_err(failed)? {
                 let entry = entry.map_err(failed)?;
                 let path = entry.path();
@@ -81,14 +85,14 @@ impl Walker<'_, '_> {
                 } else if path.is_file() {
                     found.push(path);
                 } else if path.is_dir() && !resolves_below(&path, root) {
-                    self.skip_unknown(&name_of(&path), "a link to a directory");
-                } else if !path.exists() && is_manifest_name(&name_of(&path)) {
-                    self.skip_unknown(&name_of(&path), "a broken link");
+                    self.skip_unknown(&input_name(&path), "a link to a directory");
+                } else if !path.exists() && is_manifest_name(&input_name(&path)) {
+                    self.skip_unknown(&input_name(&path), "a broken link");
                 }
             }
         }
         // The last of two equal objects wins, so a backup such as `pdb.yaml.bak` goes first.
-        found.sort_by_cached_key(|path| (is_manifest_name(&name_of(path)), path.clone()));
+        found.sort_by_cached_key(|path| (is_manifest_name(&input_name(path)), path.clone()));
         Ok(found)
     }
 
@@ -106,9 +110,9 @@ impl Walker<'_, '_> {
         let mut beginning = Vec::new();
         let outcome = match reader.take(SNIFF_BYTES).read_to_end(&mut beginning) {
             Err(error) => Err(io_error(&error)),
-            Ok(_) => match Format::detect(&beginning) {
+            Ok(_) => match ArchiveFormat::detect(&beginning) {
                 Some(format) => self.unpack(name, format, &mut beginning.chain(reader)),
-                None if self.sink.folder => self.folder_entry(name, &beginning, reader),
+                None if self.sink.is_directory => self.read_folder_entry(name, &beginning, reader),
                 None => self.parse(name, &beginning, reader),
             },
         };
@@ -122,13 +126,13 @@ impl Walker<'_, '_> {
         rest: &mut dyn Read,
     ) -> Result<(), InputError> {
         name.clone_into(&mut self.sink.file);
-        super::stream(&mut beginning.chain(rest), self.limits, self.sink)
+        super::read_stream(&mut beginning.chain(rest), self.limits, self.sink)
     }
 
     fn unpack(
         &mut self,
         name: &str,
-        format: Format,
+        format: ArchiveFormat,
         reader: &mut dyn Read,
     ) -> Result<(), InputError> {
         if self.depth == MAX_CONTAINER_DEPTH {
@@ -136,16 +140,16 @@ impl Walker<'_, '_> {
             return Err(InputError::new(what).with_hint("unpack it, and pass the result with -f"));
         }
         let (limits, budget) = (self.limits, self.budget);
-        let (nested, objects) = (self.sink.folder, self.sink.objects());
+        let (nested, objects) = (self.sink.is_directory, self.sink.object_count());
         self.depth += 1;
-        let mut member = |path: &str, content: &mut dyn Read| self.member(name, path, content);
+        let mut member = |path: &str, content: &mut dyn Read| self.read_member(name, path, content);
         let outcome = match format {
-            Format::Tar => archive::read_tar(reader, &mut member),
-            Format::Zip => archive::read_zip(reader, limits, budget, &mut member),
-            Format::Gzip => {
-                self.read(name, &mut budget.count_unpacked(Gzip(MultiGzDecoder::new(reader))))
+            ArchiveFormat::Tar => archive::read_tar(reader, &mut member),
+            ArchiveFormat::Zip => archive::read_zip(reader, limits, budget, &mut member),
+            ArchiveFormat::Gzip => {
+                self.read(name, &mut budget.count_unpacked(GzipReader(MultiGzDecoder::new(reader))))
             }
-            Format::Unsupported(format) => Err(InputError::new(format!(
+            ArchiveFormat::Unsupported(format) => Err(InputError::new(format!(
                 "compressed with {format}"
             ))
             .with_hint(
@@ -156,27 +160,29 @@ impl Walker<'_, '_> {
         budget.check()?;
         match outcome {
             // A bundle is still usable if a rotated log in it is cut or has another format.
-            Err(error) if nested && self.sink.objects() == objects && !is_manifest_name(name) => {
-                self.skip_unknown(name, &error.what);
+            Err(error)
+                if nested && self.sink.object_count() == objects && !is_manifest_name(name) =>
+            {
+                self.skip_unknown(name, &error.message);
                 Ok(())
             }
             outcome => outcome,
         }
     }
 
-    fn member(
+    fn read_member(
         &mut self,
         archive: &str,
         path: &str,
         content: &mut dyn Read,
     ) -> Result<(), InputError> {
-        self.sink.folder = true;
+        self.sink.is_directory = true;
         self.count_file()?;
         self.read(&format!("{archive}:{path}"), content)
     }
 
     /// Reads or skips a file in a directory or an archive.
-    fn folder_entry(
+    fn read_folder_entry(
         &mut self,
         name: &str,
         beginning: &[u8],
@@ -185,13 +191,13 @@ impl Walker<'_, '_> {
         let text = encoding::decode_lossy(beginning);
         let manifest = is_manifest_name(name);
         if !manifest && !looks_like_objects(&text) {
-            self.sink.summary.foreign += 1;
+            self.sink.summary.skipped += 1;
             self.inspect_skipped(name, &text);
             return Ok(());
         }
-        let objects = self.sink.objects();
+        let objects = self.sink.object_count();
         let outcome = self.parse(name, beginning, rest);
-        let loaded = self.sink.objects() > objects;
+        let loaded = self.sink.object_count() > objects;
         let Err(error) = outcome else {
             if !loaded {
                 self.inspect_skipped(name, &text);
@@ -206,14 +212,20 @@ impl Walker<'_, '_> {
         if loaded || manifest && !unrelated {
             return Err(error);
         }
-        self.sink.summary.foreign += 1;
+        self.sink.summary.skipped += 1;
         let kinds = omissions::kinds_in_text(&text);
         if unrelated || kinds.is_empty() {
             self.inspect_skipped(name, &text);
         } else {
             // Logs quote objects that need not exist any more.
-            let effect = if is_log_name(name) { Effect::IfAbsent } else { Effect::Partial };
-            self.sink.omit(Omission::skipped(name, "it is not valid YAML or JSON", kinds, effect));
+            let effect =
+                if is_log_name(name) { OmissionEffect::IfAbsent } else { OmissionEffect::Partial };
+            self.sink.record_omission(Omission::from_skipped_file(
+                name,
+                "it is not valid YAML or JSON",
+                kinds,
+                effect,
+            ));
         }
         Ok(())
     }
@@ -239,27 +251,35 @@ impl Walker<'_, '_> {
         let kinds = omissions::kinds_in_table(text);
         if !kinds.is_empty() {
             let why = "it is a table or a description, not YAML or JSON";
-            self.sink.omit(Omission::skipped(name, why, kinds, Effect::IfAbsent));
+            self.sink.record_omission(Omission::from_skipped_file(
+                name,
+                why,
+                kinds,
+                OmissionEffect::IfAbsent,
+            ));
         }
     }
 
     /// Skips a file whose content is unknown.
     fn skip_unknown(&mut self, name: &str, why: &str) {
         match is_log_name(name) {
-            true => self.sink.summary.foreign += 1,
-            false => {
-                self.sink.omit(Omission::skipped(name, why, BTreeSet::new(), Effect::IfAbsent))
-            }
+            true => self.sink.summary.skipped += 1,
+            false => self.sink.record_omission(Omission::from_skipped_file(
+                name,
+                why,
+                BTreeSet::new(),
+                OmissionEffect::IfAbsent,
+            )),
         }
     }
 }
 
 /// A gzip decoder whose errors say what to do about them.
-struct Gzip<R>(MultiGzDecoder<R>);
+struct GzipReader<R>(MultiGzDecoder<R>);
 
-impl<R: Read> Read for Gzip<R> {
+impl<R: Read> Read for GzipReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.0.read(buffer).map_err(|error| io::Error::other(archive::damaged(error)))
+        self.0.read(buffer).map_err(|error| io::Error::other(archive::damaged_archive_error(error)))
     }
 }
 

@@ -11,11 +11,11 @@ use serde_saphyr::budget::BudgetBreach;
 use serde_saphyr::options::NonFiniteFloatPolicy;
 use serde_saphyr::{Error, Options};
 
-use super::node::{Data, Node, TypeMismatch};
-use super::sink::{Head, Item, ListContext, MISSING_KIND_HINT, Sink};
+use super::node::{SpannedValue, TypeMismatch, ValueData};
+use super::sink::{Head, ListContext, MISSING_KIND_HINT, RawObject, Sink};
 use super::terminal::TerminalLine;
 use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START};
-use crate::cluster::input_error::{InputError, plain};
+use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Position;
@@ -29,17 +29,17 @@ const MAX_DEPTH: usize = 128;
 const MAX_ALIAS_EVENTS: usize = 200_000;
 
 /// The no-break space, which YAML does not treat as whitespace.
-const NO_BREAK: char = '\u{a0}';
+const NO_BREAK_SPACE: char = '\u{a0}';
 
 /// Feeds all documents in `text` to the sink.
 pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let documents = split_documents(text, sink);
     let mut line = (0_u32, 0);
     for (index, range) in documents.iter().enumerate() {
-        line = (line.0 + newlines(&text[line.1..range.start]), range.start);
+        line = (line.0 + count_newlines(&text[line.1..range.start]), range.start);
         let start = Position { line: 1 + line.0, column: 1 };
         let number = (documents.len() > 1).then(|| u32::try_from(index + 1).unwrap_or(u32::MAX));
-        document(&text[range.clone()], start, sink).map_err(|mut error| {
+        read_document(&text[range.clone()], start, sink).map_err(|mut error| {
             error.document = number;
             error
         })?;
@@ -47,7 +47,7 @@ pub(super) fn read(text: &str, sink: &mut Sink<'_>) -> Result<(), InputError> {
     Ok(())
 }
 
-fn newlines(text: &str) -> u32 {
+fn count_newlines(text: &str) -> u32 {
     u32::try_from(text.bytes().filter(|&byte| byte == b'\n').count()).unwrap_or(u32::MAX)
 }
 
@@ -78,7 +78,7 @@ fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
         };
         logs = bare.starts_with(LOGS_START);
         if let Some(line) = TerminalLine::parse(bare).filter(|_| !logs) {
-            sink.terminal_line(line);
+            sink.add_terminal_line(line);
             if content {
                 found.push(start..offset);
             }
@@ -117,7 +117,7 @@ fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
     found
 }
 
-fn options() -> Options {
+fn parser_options() -> Options {
     serde_saphyr::options! {
         budget: serde_saphyr::budget! {
             max_depth: MAX_DEPTH,
@@ -138,31 +138,42 @@ fn options() -> Options {
 
 /// Reads one document. If it fails and has misplaced no-break spaces, reports those instead,
 /// because they cause misleading errors and unrecognized keys.
-fn document(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputError> {
-    parse(text, start, sink).map_err(|error| no_break(text, start).unwrap_or(error))
+fn read_document(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputError> {
+    parse(text, start, sink).map_err(|error| no_break_space_error(text, start).unwrap_or(error))
 }
 
 fn parse(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputError> {
     let mut failed = None;
-    let seed = Document { text, start, sink, failed: &mut failed, spaces: text.contains(NO_BREAK) };
-    let parsed =
-        serde_saphyr::with_deserializer_from_str_with_options(text, options(), |deserializer| {
-            seed.deserialize(deserializer)
-        });
+    let seed = DocumentVisitor {
+        text,
+        start,
+        sink,
+        failed: &mut failed,
+        has_no_break_spaces: text.contains(NO_BREAK_SPACE),
+    };
+    let parsed = serde_saphyr::with_deserializer_from_str_with_options(
+        text,
+        parser_options(),
+        |deserializer| seed.deserialize(deserializer),
+    );
     let items = match (failed, parsed) {
         (Some(error), _) => return Err(error),
-        (None, Err(error)) => return Err(syntax(&error, text, start)),
+        (None, Err(error)) => return Err(syntax_error(&error, text, start)),
         (None, Ok(parsed)) => parsed,
     };
     let Some((fields, items)) = items else { return Ok(()) };
     sink.summary.documents += 1;
-    let line = 1 + text.lines().take_while(|line| is_empty(line)).count() as u64;
-    let whole = Located { node: Node { line, column: 1, data: Data::Object(fields) }, text, start };
-    sink.document(whole, items)
+    let line = 1 + text.lines().take_while(|line| is_empty_line(line)).count() as u64;
+    let whole = LocatedValue {
+        node: SpannedValue { line, column: 1, data: ValueData::Object(fields) },
+        text,
+        start,
+    };
+    sink.add_document(whole, items)
 }
 
 /// Converts a parser error into an input error. Rewords messages that would mention parser options.
-fn syntax(error: &serde_saphyr::Error, text: &str, start: Position) -> InputError {
+fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> InputError {
     let mut cause = error.without_snippet();
     while let Error::AliasError { error, .. } = cause {
         cause = error;
@@ -172,8 +183,8 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Position) -> InputErro
             let found = match (unexpected.as_str(), unexpected.strip_prefix("string ")) {
                 ("sequence", _) => "a list".to_owned(),
                 ("map", _) => "an object".to_owned(),
-                (_, Some(text)) => format!("the text {}", plain(text)),
-                (other, None) => plain(other),
+                (_, Some(text)) => format!("the text {}", sanitize(text)),
+                (other, None) => sanitize(other),
             };
             InputError::new(format!("expected {expected}, found {found}"))
                 .with_hint(MISSING_KIND_HINT)
@@ -188,19 +199,19 @@ fn syntax(error: &serde_saphyr::Error, text: &str, start: Position) -> InputErro
         }
         Error::DuplicateMappingKey { key, .. } => InputError::new(format!(
             "the field {} is there twice",
-            plain(key.as_deref().unwrap_or_default())
+            sanitize(key.as_deref().unwrap_or_default())
         )),
         other => {
             let message = other.to_string();
             let message =
                 message.split_once(" at line ").map_or(message.as_str(), |(message, _)| message);
-            InputError::new(format!("not YAML: {}", plain(message)))
+            InputError::new(format!("not YAML: {}", sanitize(message)))
         }
     };
     let place = error
         .location()
         .filter(|location| location.line() > 0)
-        .map_or(start, |location| start.plus(location.line(), location.column()));
+        .map_or(start, |location| start.resolve_relative(location.line(), location.column()));
     // The cause may be on the reported line or on an adjacent one.
     let lines = text.lines().skip((place.line - start.line).saturating_sub(1) as usize).take(3);
     let wrong = match lines.filter_map(paste_artifact_hint).next() {
@@ -234,16 +245,17 @@ fn paste_artifact_hint(line: &str) -> Option<&'static str> {
 }
 
 /// Returns an error for the first line with a no-break space in its indentation or after its key.
-fn no_break(text: &str, start: Position) -> Option<InputError> {
+fn no_break_space_error(text: &str, start: Position) -> Option<InputError> {
     let (index, line) = text.lines().enumerate().find(|(_, line)| {
         let field = line.trim_start_matches([' ', '-']);
         let value =
             field.split_once(':').filter(|(name, _)| !name.contains(' ')).map(|(_, value)| value);
-        field.starts_with(NO_BREAK) || value.is_some_and(|value| value.starts_with(NO_BREAK))
+        field.starts_with(NO_BREAK_SPACE)
+            || value.is_some_and(|value| value.starts_with(NO_BREAK_SPACE))
     })?;
-    let column = line.chars().position(|character| character == NO_BREAK)?;
+    let column = line.chars().position(|character| character == NO_BREAK_SPACE)?;
     let error = InputError::new("a no-break space (U+00A0) in place of a space")
-        .at(start.plus(index as u64 + 1, column as u64 + 1))
+        .at(start.resolve_relative(index as u64 + 1, column as u64 + 1))
         .with_hint(
             "text that is copied from a chat or a web page has them: replace them with spaces",
         );
@@ -251,34 +263,34 @@ fn no_break(text: &str, start: Position) -> Option<InputError> {
 }
 
 /// Returns whether a line is blank, a comment, a directive or a bare document marker.
-fn is_empty(line: &str) -> bool {
+fn is_empty_line(line: &str) -> bool {
     let line = line.strip_prefix("---").unwrap_or(line).trim_start();
     line.is_empty() || line.starts_with(['#', '%'])
 }
 
 /// A document's fields other than `items`, and its deferred items if it is a list.
-type Frame<'t> = (Vec<(String, Node)>, Option<Vec<Located<'t>>>);
+type TopLevelFields<'t> = (Vec<(String, SpannedValue)>, Option<Vec<LocatedValue<'t>>>);
 
 /// A visitor for the top level of a document, which streams `items` to the sink.
-struct Document<'t, 's, 'l> {
+struct DocumentVisitor<'t, 's, 'l> {
     text: &'t str,
     start: Position,
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
     /// Whether the document contains no-break spaces.
-    spaces: bool,
+    has_no_break_spaces: bool,
 }
 
-impl<'de, 't> DeserializeSeed<'de> for Document<'t, '_, '_> {
-    type Value = Option<Frame<'t>>;
+impl<'de, 't> DeserializeSeed<'de> for DocumentVisitor<'t, '_, '_> {
+    type Value = Option<TopLevelFields<'t>>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         deserializer.deserialize_any(self)
     }
 }
 
-impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
-    type Value = Option<Frame<'t>>;
+impl<'de, 't> Visitor<'de> for DocumentVisitor<'t, '_, '_> {
+    type Value = Option<TopLevelFields<'t>>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("a Kubernetes object")
@@ -290,13 +302,13 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
 
     /// Accepts a bare array of objects, as client libraries and `jq .items` print it.
     fn visit_seq<A: SeqAccess<'de>>(self, sequence: A) -> Result<Self::Value, A::Error> {
-        let items = Items {
+        let items = ItemsVisitor {
             text: self.text,
             start: self.start,
             sink: &mut *self.sink,
             failed: self.failed,
-            spaces: self.spaces,
-            around: ListContext::Nothing,
+            has_no_break_spaces: self.has_no_break_spaces,
+            around: ListContext::Untyped,
         };
         items.visit_seq(sequence)?;
         self.sink.summary.documents += 1;
@@ -309,25 +321,27 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
         let mut items = None;
         while let Some(key) = map.next_key::<String>()? {
             if key == "items" {
-                let head = Head::deserialize(&Node {
+                let head = Head::deserialize(&SpannedValue {
                     line: 1,
                     column: 1,
-                    data: Data::Object(fields.clone()),
+                    data: ValueData::Object(fields.clone()),
                 })
                 .unwrap_or_default();
-                let around = ListContext::of(&head);
-                items = map.next_value_seed(Items {
+                let around = ListContext::from_head(&head);
+                items = map.next_value_seed(ItemsVisitor {
                     text: self.text,
                     start: self.start,
                     sink: self.sink,
                     failed: self.failed,
-                    spaces: self.spaces,
+                    has_no_break_spaces: self.has_no_break_spaces,
                     around,
                 })?;
             } else {
-                let mut value: Node = map.next_value()?;
-                value.restore_text(self.text);
-                if self.spaces && (key.contains(NO_BREAK) || value.has_field(NO_BREAK)) {
+                let mut value: SpannedValue = map.next_value()?;
+                value.restore_overflowed_numbers(self.text);
+                if self.has_no_break_spaces
+                    && (key.contains(NO_BREAK_SPACE) || value.any_key_contains(NO_BREAK_SPACE))
+                {
                     return Err(A::Error::custom("a no-break space in the name of a field"));
                 }
                 fields.push((key, value));
@@ -337,25 +351,25 @@ impl<'de, 't> Visitor<'de> for Document<'t, '_, '_> {
     }
 }
 
-struct Items<'t, 's, 'l> {
+struct ItemsVisitor<'t, 's, 'l> {
     text: &'t str,
     start: Position,
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
-    spaces: bool,
+    has_no_break_spaces: bool,
     around: ListContext,
 }
 
-impl<'de, 't> DeserializeSeed<'de> for Items<'t, '_, '_> {
-    type Value = Option<Vec<Located<'t>>>;
+impl<'de, 't> DeserializeSeed<'de> for ItemsVisitor<'t, '_, '_> {
+    type Value = Option<Vec<LocatedValue<'t>>>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         deserializer.deserialize_any(self)
     }
 }
 
-impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
-    type Value = Option<Vec<Located<'t>>>;
+impl<'de, 't> Visitor<'de> for ItemsVisitor<'t, '_, '_> {
+    type Value = Option<Vec<LocatedValue<'t>>>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("a list of objects")
@@ -368,12 +382,14 @@ impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<Self::Value, A::Error> {
         let mut held = Vec::new();
-        while let Some(mut node) = sequence.next_element::<Node>()? {
-            node.restore_text(self.text);
-            if self.spaces && node.has_field(NO_BREAK) {
+        while let Some(mut node) = sequence.next_element::<SpannedValue>()? {
+            node.restore_overflowed_numbers(self.text);
+            if self.has_no_break_spaces && node.any_key_contains(NO_BREAK_SPACE) {
                 return Err(A::Error::custom("a no-break space in the name of a field"));
             }
-            match self.sink.item(Located { node, text: self.text, start: self.start }, &self.around)
+            match self
+                .sink
+                .add_item(LocatedValue { node, text: self.text, start: self.start }, &self.around)
             {
                 Ok(item) => held.extend(item),
                 Err(error) => {
@@ -387,50 +403,53 @@ impl<'de, 't> Visitor<'de> for Items<'t, '_, '_> {
 }
 
 /// A parsed value with its source document, for error excerpts.
-struct Located<'t> {
-    node: Node,
+struct LocatedValue<'t> {
+    node: SpannedValue,
     text: &'t str,
     start: Position,
 }
 
-impl Located<'_> {
-    fn mismatch(&self, kind: Option<Kind>, mismatch: &TypeMismatch) -> InputError {
-        let (line, column) = mismatch.place;
-        super::wrong_type(&self.node, kind, mismatch)
-            .at(self.start.plus(line, column))
+impl LocatedValue<'_> {
+    fn mismatch_error(&self, kind: Option<Kind>, mismatch: &TypeMismatch) -> InputError {
+        let (line, column) = mismatch.position;
+        super::wrong_type_error(&self.node, kind, mismatch)
+            .at(self.start.resolve_relative(line, column))
             .with_excerpt(self.text, self.start)
     }
 }
 
-impl Item for Located<'_> {
-    fn part<T: DeserializeOwned>(&self) -> Result<T, InputError> {
-        T::deserialize(&self.node).map_err(|mismatch| self.mismatch(None, &mismatch))
+impl RawObject for LocatedValue<'_> {
+    fn deserialize_part<T: DeserializeOwned>(&self) -> Result<T, InputError> {
+        T::deserialize(&self.node).map_err(|mismatch| self.mismatch_error(None, &mismatch))
     }
 
-    fn load(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError> {
-        listings.insert(kind, &self.node).map_err(|mismatch| self.mismatch(Some(kind), &mismatch))
+    fn load_into(self, kind: Kind, listings: &mut Listings) -> Result<(), InputError> {
+        listings
+            .insert(kind, &self.node)
+            .map_err(|mismatch| self.mismatch_error(Some(kind), &mismatch))
     }
 
-    fn list(self, sink: &mut Sink<'_>) -> Result<(), InputError> {
+    fn load_as_list(self, sink: &mut Sink<'_>) -> Result<(), InputError> {
         let Self { mut node, text, start } = self;
         let mut items = None;
-        if let Data::Object(fields) = &mut node.data
+        if let ValueData::Object(fields) = &mut node.data
             && let Some(index) = fields.iter().position(|(key, value)| {
-                key == "items" && matches!(value.data, Data::List(_) | Data::Null)
+                key == "items" && matches!(value.data, ValueData::List(_) | ValueData::Null)
             })
         {
             let nodes = match fields.swap_remove(index).1.data {
-                Data::List(nodes) => nodes,
+                ValueData::List(nodes) => nodes,
                 _ => Vec::new(),
             };
-            items = Some(nodes.into_iter().map(|node| Located { node, text, start }).collect());
+            items =
+                Some(nodes.into_iter().map(|node| LocatedValue { node, text, start }).collect());
         }
-        sink.document(Located { node, text, start }, items)
+        sink.add_document(LocatedValue { node, text, start }, items)
     }
 
     fn with_position(&self, error: InputError) -> InputError {
         error
-            .at(self.start.plus(self.node.line, self.node.column))
+            .at(self.start.resolve_relative(self.node.line, self.node.column))
             .with_excerpt(self.text, self.start)
     }
 }

@@ -7,18 +7,18 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde::de::value::Error;
 
-use super::Fault;
-use super::decode::{MAX_OBJECT, MIN_REPARSE_BYTES, Page, Receiver};
-use crate::cluster::connect::shown;
+use super::RequestError;
+use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
+use crate::cluster::connect::sanitize;
 use crate::cluster::objects::Pod;
 use crate::cluster::protobuf::fields::{LIST_META, POD};
-use crate::cluster::protobuf::wire::{Payload, field, number, try_field};
-use crate::cluster::protobuf::{MAGIC, Message, object};
+use crate::cluster::protobuf::wire::{Payload, read_field, read_varint, try_read_field};
+use crate::cluster::protobuf::{MAGIC, Message, message_deserializer};
 
 pub(super) const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
 
 /// The tag of the envelope's `raw` field: field number 2, length-delimited.
-const RAW: u8 = 2 << 3 | 2;
+const RAW_FIELD_TAG: u8 = 2 << 3 | 2;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -30,7 +30,7 @@ struct ListMeta {
 fn kind_of(mut bytes: &[u8]) -> Result<String, Error> {
     let mut kind = String::new();
     while !bytes.is_empty() {
-        if let (2, Payload::Bytes(text)) = field(&mut bytes)? {
+        if let (2, Payload::Bytes(text)) = read_field(&mut bytes)? {
             kind = String::from_utf8_lossy(text).into_owned();
         }
     }
@@ -46,10 +46,10 @@ pub(super) fn decode_object<'de, T: Deserialize<'de>>(
     let mut rest = bytes.strip_prefix(MAGIC)?;
     let (mut kind, mut found) = (String::new(), None);
     while !rest.is_empty() {
-        match field(&mut rest).ok()? {
+        match read_field(&mut rest).ok()? {
             (1, Payload::Bytes(bytes)) => kind = kind_of(bytes).ok()?,
             (2, Payload::Bytes(bytes)) => {
-                found = Some(T::deserialize(object(message, bytes)).ok()?)
+                found = Some(T::deserialize(message_deserializer(message, bytes)).ok()?)
             }
             _ => {}
         }
@@ -58,7 +58,7 @@ pub(super) fn decode_object<'de, T: Deserialize<'de>>(
 }
 
 /// The decoder's position in the response.
-enum State {
+enum BinaryState {
     Start,
     /// In the envelope, before or after the list.
     Envelope,
@@ -68,10 +68,10 @@ enum State {
 
 /// Decodes one page of pods incrementally.
 pub(super) struct BinaryDecoder {
-    page: Page,
+    page: ListPage,
     bytes: Vec<u8>,
     pub(super) wanted: usize,
-    state: State,
+    state: BinaryState,
     saw_kind: bool,
     saw_items: bool,
     token_known: bool,
@@ -80,10 +80,10 @@ pub(super) struct BinaryDecoder {
 impl BinaryDecoder {
     pub(super) fn new() -> Self {
         Self {
-            page: Page::default(),
+            page: ListPage::default(),
             bytes: Vec::new(),
             wanted: 0,
-            state: State::Start,
+            state: BinaryState::Start,
             saw_kind: false,
             saw_items: false,
             token_known: false,
@@ -91,97 +91,103 @@ impl BinaryDecoder {
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
-    pub(super) fn token(&self) -> Option<&Option<String>> {
-        self.token_known.then_some(&self.page.token)
+    pub(super) fn continue_token(&self) -> Option<&Option<String>> {
+        self.token_known.then_some(&self.page.continue_token)
     }
 
     /// Decodes all complete fields in `rest`, and returns the number of unconsumed bytes.
     fn advance(&mut self, mut rest: &[u8]) -> Result<usize, String> {
         loop {
             match self.state {
-                State::Start if rest.len() < MAGIC.len() => return Ok(rest.len()),
-                State::Start => {
+                BinaryState::Start if rest.len() < MAGIC.len() => return Ok(rest.len()),
+                BinaryState::Start => {
                     rest = rest
                         .strip_prefix(MAGIC)
                         .ok_or("the server sends neither JSON nor protobuf")?;
-                    self.state = State::Envelope;
+                    self.state = BinaryState::Envelope;
                 }
-                State::Envelope if rest.first() == Some(&RAW) => {
+                BinaryState::Envelope if rest.first() == Some(&RAW_FIELD_TAG) => {
                     let mut after = &rest[1..];
-                    let Some(length) = number(&mut after) else { return Ok(rest.len()) };
+                    let Some(length) = read_varint(&mut after) else { return Ok(rest.len()) };
                     if std::mem::replace(&mut self.saw_items, true) {
                         return Err("the server sends two lists in one answer".to_owned());
                     }
-                    self.state =
-                        State::List(usize::try_from(length).map_err(|error| error.to_string())?);
+                    self.state = BinaryState::List(
+                        usize::try_from(length).map_err(|error| error.to_string())?,
+                    );
                     rest = after;
                 }
-                State::Envelope => match try_field(&mut rest).map_err(|error| error.to_string())? {
-                    None => return Ok(rest.len()),
-                    Some((1, Payload::Bytes(kind))) => {
-                        let kind = kind_of(kind).map_err(|error| error.to_string())?;
-                        if kind != "PodList" {
+                BinaryState::Envelope => {
+                    match try_read_field(&mut rest).map_err(|error| error.to_string())? {
+                        None => return Ok(rest.len()),
+                        Some((1, Payload::Bytes(kind))) => {
+                            let kind = kind_of(kind).map_err(|error| error.to_string())?;
+                            if kind != "PodList" {
+                                return Err(format!(
+                                    "the server sends a {} instead of a PodList",
+                                    sanitize(&kind)
+                                ));
+                            }
+                            self.saw_kind = true;
+                        }
+                        // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding is
+                        // supported here.
+                        Some((3, Payload::Bytes(encoding))) if !encoding.is_empty() => {
                             return Err(format!(
-                                "the server sends a {} instead of a PodList",
-                                shown(&kind)
+                                "the list is encoded as {}",
+                                sanitize(&String::from_utf8_lossy(encoding))
                             ));
                         }
-                        self.saw_kind = true;
+                        Some(_) => {}
                     }
-                    // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding is
-                    // supported here.
-                    Some((3, Payload::Bytes(encoding))) if !encoding.is_empty() => {
-                        return Err(format!(
-                            "the list is encoded as {}",
-                            shown(&String::from_utf8_lossy(encoding))
-                        ));
-                    }
-                    Some(_) => {}
-                },
-                State::List(0) => {
+                }
+                BinaryState::List(0) => {
                     // The list has ended. If it had no continue token, this is the last page.
                     self.token_known = true;
-                    self.state = State::Envelope;
+                    self.state = BinaryState::Envelope;
                 }
-                State::List(left) => {
+                BinaryState::List(left) => {
                     let before = rest.len();
                     let inside = &mut &rest[..before.min(left)];
-                    match try_field(inside).map_err(|error| error.to_string())? {
+                    match try_read_field(inside).map_err(|error| error.to_string())? {
                         None if before >= left => {
                             return Err("an object goes on after the list's end".to_owned());
                         }
                         None => return Ok(before),
                         Some((1, Payload::Bytes(meta))) => {
-                            let meta = ListMeta::deserialize(object(&LIST_META, meta))
-                                .map_err(|error| error.to_string())?;
-                            self.page.token = meta.r#continue;
+                            let meta =
+                                ListMeta::deserialize(message_deserializer(&LIST_META, meta))
+                                    .map_err(|error| error.to_string())?;
+                            self.page.continue_token = meta.r#continue;
                             self.token_known = true;
                         }
                         Some((2, Payload::Bytes(pod))) => {
                             self.page.count += 1;
-                            let pod = Pod::deserialize(object(&POD, pod)).map_err(|error| {
-                                format!(
-                                    "object {} of a page cannot be read: {error}",
-                                    self.page.count
-                                )
-                            })?;
+                            let pod = Pod::deserialize(message_deserializer(&POD, pod)).map_err(
+                                |error| {
+                                    format!(
+                                        "object {} of a page cannot be read: {error}",
+                                        self.page.count
+                                    )
+                                },
+                            )?;
                             self.page.objects.pods.insert(pod);
                         }
                         Some(_) => {}
                     }
                     let done = before.min(left) - inside.len();
                     rest = &rest[done..];
-                    self.state = State::List(left - done);
+                    self.state = BinaryState::List(left - done);
                 }
             }
         }
     }
 }
 
-impl Receiver for BinaryDecoder {
-    type Output = Page;
+impl BodyReceiver for BinaryDecoder {
+    type Output = ListPage;
 
-    fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
+    fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String> {
         self.bytes.extend_from_slice(bytes);
         if self.bytes.len() < self.wanted {
             return Ok(());
@@ -190,11 +196,11 @@ impl Receiver for BinaryDecoder {
         let left = self.advance(&text)?;
         self.bytes = text;
         self.bytes.drain(..self.bytes.len() - left);
-        if left > MAX_OBJECT {
+        if left > MAX_OBJECT_BYTES {
             return Err(format!(
                 "object {} of a page is larger than {} MiB",
                 self.page.count + 1,
-                MAX_OBJECT >> 20
+                MAX_OBJECT_BYTES >> 20
             ));
         }
         // Wait for the buffer to double, to avoid quadratic work on a large object.
@@ -202,20 +208,20 @@ impl Receiver for BinaryDecoder {
         Ok(())
     }
 
-    fn finish(mut self) -> Result<Page, Fault> {
+    fn finish(mut self) -> Result<ListPage, RequestError> {
         let text = std::mem::take(&mut self.bytes);
-        let left = self.advance(&text).map_err(Fault::Malformed)?;
-        if left > 0 || !matches!(self.state, State::Envelope) || !self.saw_items {
-            return Err(Fault::Truncated(format!(
+        let left = self.advance(&text).map_err(RequestError::Malformed)?;
+        if left > 0 || !matches!(self.state, BinaryState::Envelope) || !self.saw_items {
+            return Err(RequestError::Truncated(format!(
                 "the list ends after {} objects of a page, {left} bytes into the next",
                 self.page.count
             )));
         }
         match self.saw_kind {
             true => Ok(self.page),
-            false => {
-                Err(Fault::Malformed("the server sends an object that is not a PodList".to_owned()))
-            }
+            false => Err(RequestError::Malformed(
+                "the server sends an object that is not a PodList".to_owned(),
+            )),
         }
     }
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use serde::Deserialize;
 
-use super::Fault;
+use super::RequestError;
 use super::binary::{BinaryDecoder, MEDIA_TYPE};
 use super::json::JsonDecoder;
 use crate::cluster::kinds::Kind;
@@ -11,68 +11,68 @@ use crate::cluster::listings::Listings;
 use crate::cluster::protobuf::MAGIC;
 
 /// Maximum size of one object in bytes, about ten times etcd's default limit of 1.5 MB.
-pub(super) const MAX_OBJECT: usize = 16 << 20;
+pub(super) const MAX_OBJECT_BYTES: usize = 16 << 20;
 
 /// Default size limit in bytes for responses that are not streamed, such as errors.
-pub(super) const MAX_DOCUMENT: usize = 1 << 20;
+pub(super) const MAX_DOCUMENT_BYTES: usize = 1 << 20;
 
 /// Minimum number of new bytes to buffer before parsing an incomplete object again.
 pub(super) const MIN_REPARSE_BYTES: usize = 64 << 10;
 
 /// A consumer of a streamed response body.
-pub(super) trait Receiver {
+pub(super) trait BodyReceiver {
     type Output;
 
     /// Returns the `Accept` header, with the preferred media type first.
-    fn accepts(&self) -> String {
+    fn accept_header(&self) -> String {
         "application/json".to_owned()
     }
 
     /// Consumes the next chunk. Fails with a message if the data is invalid.
-    fn take(&mut self, bytes: &Bytes) -> Result<(), String>;
+    fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String>;
 
     /// Returns the result after the last chunk.
-    fn finish(self) -> Result<Self::Output, Fault>;
+    fn finish(self) -> Result<Self::Output, RequestError>;
 }
 
 /// A receiver that buffers a small JSON response and parses it at the end.
-pub(super) struct Document<T> {
+pub(super) struct BufferedJson<T> {
     text: Vec<u8>,
-    largest: usize,
+    max_bytes: usize,
     output: std::marker::PhantomData<T>,
 }
 
-impl<T> Document<T> {
+impl<T> BufferedJson<T> {
     /// Creates a receiver that accepts at most `largest` bytes.
-    pub(super) fn up_to(largest: usize) -> Self {
-        Self { text: Vec::new(), largest, output: std::marker::PhantomData }
+    pub(super) fn with_limit(largest: usize) -> Self {
+        Self { text: Vec::new(), max_bytes: largest, output: std::marker::PhantomData }
     }
 }
 
-impl<T> Default for Document<T> {
+impl<T> Default for BufferedJson<T> {
     fn default() -> Self {
-        Self::up_to(MAX_DOCUMENT)
+        Self::with_limit(MAX_DOCUMENT_BYTES)
     }
 }
 
-impl<T: for<'de> Deserialize<'de>> Receiver for Document<T> {
+impl<T: for<'de> Deserialize<'de>> BodyReceiver for BufferedJson<T> {
     type Output = T;
 
-    fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
+    fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String> {
         self.text.extend_from_slice(bytes);
-        if self.text.len() > self.largest {
+        if self.text.len() > self.max_bytes {
             Err("its answer is too long".to_owned())
         } else {
             Ok(())
         }
     }
 
-    fn finish(self) -> Result<T, Fault> {
+    fn finish(self) -> Result<T, RequestError> {
         serde_json::from_slice(&self.text).map_err(|error| {
             if error.is_eof() {
-                Fault::Truncated(error.to_string())
+                RequestError::Truncated(error.to_string())
             } else {
-                Fault::Malformed(format!("its answer cannot be read: {error}"))
+                RequestError::Malformed(format!("its answer cannot be read: {error}"))
             }
         })
     }
@@ -80,20 +80,20 @@ impl<T: for<'de> Deserialize<'de>> Receiver for Document<T> {
 
 /// One page of a list.
 #[derive(Debug, Default)]
-pub(super) struct Page {
+pub(super) struct ListPage {
     pub(super) objects: Listings,
     pub(super) count: usize,
     /// The continue token. `None` on the last page.
-    pub(super) token: Option<String>,
+    pub(super) continue_token: Option<String>,
 }
 
 /// Decodes a page as JSON or protobuf, depending on its first byte.
 pub(super) struct ListDecoder {
     kind: Kind,
-    form: Encoding,
+    form: PageEncoding,
 }
 
-enum Encoding {
+enum PageEncoding {
     /// No data has arrived yet.
     Unknown,
     Json(JsonDecoder),
@@ -102,7 +102,7 @@ enum Encoding {
 
 /// Returns the `Accept` header for lists of `kind`. Only pods use protobuf: they are most of a
 /// cluster's data, which justifies maintaining a table of their fields.
-pub(super) fn accepts(kind: Kind) -> String {
+pub(super) fn list_accept_header(kind: Kind) -> String {
     match kind {
         Kind::Pod => format!("{MEDIA_TYPE}, application/json"),
         _ => "application/json".to_owned(),
@@ -111,45 +111,45 @@ pub(super) fn accepts(kind: Kind) -> String {
 
 impl ListDecoder {
     pub(super) fn new(kind: Kind) -> Self {
-        Self { kind, form: Encoding::Unknown }
+        Self { kind, form: PageEncoding::Unknown }
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
-    pub(super) fn token(&self) -> Option<&Option<String>> {
+    pub(super) fn continue_token(&self) -> Option<&Option<String>> {
         match &self.form {
-            Encoding::Unknown => None,
-            Encoding::Json(decoder) => decoder.token(),
-            Encoding::Binary(decoder) => decoder.token(),
+            PageEncoding::Unknown => None,
+            PageEncoding::Json(decoder) => decoder.continue_token(),
+            PageEncoding::Binary(decoder) => decoder.continue_token(),
         }
     }
 }
 
-impl Receiver for ListDecoder {
-    type Output = Page;
+impl BodyReceiver for ListDecoder {
+    type Output = ListPage;
 
-    fn accepts(&self) -> String {
-        accepts(self.kind)
+    fn accept_header(&self) -> String {
+        list_accept_header(self.kind)
     }
 
-    fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
-        if let (Encoding::Unknown, Some(first)) = (&self.form, bytes.first()) {
+    fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String> {
+        if let (PageEncoding::Unknown, Some(first)) = (&self.form, bytes.first()) {
             self.form = match self.kind == Kind::Pod && MAGIC.first() == Some(first) {
-                true => Encoding::Binary(BinaryDecoder::new()),
-                false => Encoding::Json(JsonDecoder::new(self.kind)),
+                true => PageEncoding::Binary(BinaryDecoder::new()),
+                false => PageEncoding::Json(JsonDecoder::new(self.kind)),
             };
         }
         match &mut self.form {
-            Encoding::Unknown => Ok(()),
-            Encoding::Json(decoder) => decoder.take(bytes),
-            Encoding::Binary(decoder) => decoder.take(bytes),
+            PageEncoding::Unknown => Ok(()),
+            PageEncoding::Json(decoder) => decoder.push_chunk(bytes),
+            PageEncoding::Binary(decoder) => decoder.push_chunk(bytes),
         }
     }
 
-    fn finish(self) -> Result<Page, Fault> {
+    fn finish(self) -> Result<ListPage, RequestError> {
         match self.form {
-            Encoding::Unknown => JsonDecoder::new(self.kind).finish(),
-            Encoding::Json(decoder) => decoder.finish(),
-            Encoding::Binary(decoder) => decoder.finish(),
+            PageEncoding::Unknown => JsonDecoder::new(self.kind).finish(),
+            PageEncoding::Json(decoder) => decoder.finish(),
+            PageEncoding::Binary(decoder) => decoder.finish(),
         }
     }
 }

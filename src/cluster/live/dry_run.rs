@@ -6,17 +6,17 @@ use http::{Method, Request, header, request};
 use kube::client::Body;
 use serde_json::{Value, json};
 
-use crate::cluster::answers::Denied;
+use crate::cluster::dry_run_results::Denial;
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{Reason, Scope};
+use crate::cluster::snapshot::{NotReadReason, Scope};
 
-use super::decode::Document;
-use super::fault::{Fault, Refusal};
-use super::paths::{encode, list_path};
-use super::{MAX_RETRIES, Reader};
+use super::decode::BufferedJson;
+use super::fault::{ErrorResponse, RequestError};
+use super::paths::{list_path, percent_encode};
+use super::{ApiReader, MAX_RETRIES};
 
 /// The query parameter that prevents the server from persisting a request.
-const ALL: &str = "dryRun=All";
+const DRY_RUN_QUERY: &str = "dryRun=All";
 
 /// A write request that always has `dryRun=All`.
 #[derive(Clone, Debug)]
@@ -29,14 +29,18 @@ pub struct DryRun {
 
 impl DryRun {
     fn new(method: Method, path: &str, body: Value) -> Self {
-        Self { method, path: format!("{path}?{ALL}"), body }
+        Self { method, path: format!("{path}?{DRY_RUN_QUERY}"), body }
     }
 
     /// Builds the eviction request that `kubectl drain` sends.
     pub fn eviction(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::POST,
-            &format!("{}/{}/eviction", Kind::Pod.path(Some(&encode(namespace))), encode(pod)),
+            &format!(
+                "{}/{}/eviction",
+                Kind::Pod.list_path(Some(&percent_encode(namespace))),
+                percent_encode(pod)
+            ),
             json!({
                 "apiVersion": "policy/v1",
                 "kind": "Eviction",
@@ -50,14 +54,18 @@ impl DryRun {
     pub fn deletion(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::DELETE,
-            &format!("{}/{}", Kind::Pod.path(Some(&encode(namespace))), encode(pod)),
+            &format!(
+                "{}/{}",
+                Kind::Pod.list_path(Some(&percent_encode(namespace))),
+                percent_encode(pod)
+            ),
             json!({"apiVersion": "v1", "kind": "DeleteOptions", "dryRun": ["All"]}),
         )
     }
 
     /// Builds a request that creates a pod.
     pub fn creation(namespace: &str, pod: Value) -> Self {
-        Self::new(Method::POST, &Kind::Pod.path(Some(&encode(namespace))), pod)
+        Self::new(Method::POST, &Kind::Pod.list_path(Some(&percent_encode(namespace))), pod)
     }
 }
 
@@ -85,7 +93,7 @@ impl ReadOnlyRequest<'_> {
     }
 
     /// Builds the HTTP request. `headers` adds the caller's headers.
-    pub(super) fn request(
+    pub(super) fn to_http(
         &self,
         headers: impl FnOnce(request::Builder) -> request::Builder,
     ) -> Result<Request<Body>, http::Error> {
@@ -102,32 +110,32 @@ impl ReadOnlyRequest<'_> {
 
 /// The result of a dry run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Tried {
+pub enum DryRunOutcome {
     /// The request is admitted, with this response body.
     Admitted(Value),
     /// The request is blocked only temporarily, for example by a PDB or a quota.
-    NotNow,
+    TemporarilyBlocked,
     /// Admission rejects the request.
-    Denied(Denied),
+    Denied(Denial),
     /// The object no longer exists.
     Gone,
     /// RBAC forbids the request in this namespace.
-    NoRight(String),
+    Forbidden(String),
     /// The dry run could not be performed, for the given reason.
-    Unasked(String),
+    Skipped(String),
 }
 
-impl Reader {
+impl ApiReader {
     /// Sends a dry run, and retries transient failures.
-    pub async fn dry_run(&self, dry_run: &DryRun) -> Tried {
+    pub async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
         let mut attempt = 0;
         loop {
             let answer =
-                self.send(ReadOnlyRequest::DryRun(dry_run), Document::<Value>::default()).await;
+                self.send(ReadOnlyRequest::DryRun(dry_run), BufferedJson::<Value>::default()).await;
             let fault = match answer {
-                Ok(stored) => return Tried::Admitted(stored),
+                Ok(stored) => return DryRunOutcome::Admitted(stored),
                 // Do not retry a rejection by the API server, because admission would repeat it.
-                Err(Fault::Refused(refusal)) if refusal.from_api_server => {
+                Err(RequestError::Refused(refusal)) if refusal.from_api_server => {
                     return classify_refusal(&refusal);
                 }
                 Err(fault) => fault,
@@ -135,8 +143,8 @@ impl Reader {
             match fault.retry_delay(attempt, self.retry_backoff, true) {
                 Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
                 _ => {
-                    return Tried::Unasked(match fault.reason() {
-                        Reason::Failed(message) => message,
+                    return DryRunOutcome::Skipped(match fault.not_read_reason() {
+                        NotReadReason::Failed(message) => message,
                         _ => "the server does not answer".to_owned(),
                     });
                 }
@@ -146,11 +154,11 @@ impl Reader {
     }
 
     /// Fetches an object with all of its fields. Returns `None` if it cannot be read.
-    pub async fn whole(&self, kind: Kind, namespace: &str, name: &str) -> Option<Value> {
+    pub async fn get_full_object(&self, kind: Kind, namespace: &str, name: &str) -> Option<Value> {
         let path = list_path(kind, &Scope::Namespace(namespace.to_owned()), None);
-        let named = encode(&format!("metadata.name={name}"));
+        let named = percent_encode(&format!("metadata.name={name}"));
         let path = format!("{path}&fieldSelector={named}");
-        let mut list = self.get_with_retries(&path, Document::<Value>::default).await.ok()?;
+        let mut list = self.get_with_retries(&path, BufferedJson::<Value>::default).await.ok()?;
         list["items"].as_array_mut()?.pop()
     }
 }
@@ -160,23 +168,23 @@ impl Reader {
 /// A rejection by a PDB or a quota implies that the rest of admission passed. Evictions run
 /// admission before the PDB check (`pkg/registry/core/pod/storage/eviction.go`), and quota is the
 /// last admission plugin (`k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go`).
-fn classify_refusal(refusal: &Refusal) -> Tried {
+fn classify_refusal(refusal: &ErrorResponse) -> DryRunOutcome {
     let message = refusal.message.as_str();
     // Drop the prefix with the pod's name, which is generated anew for each request.
     let said = message.split_once(" is forbidden: ").map_or(message, |(_, why)| why).to_owned();
     let several_budgets = message.contains("more than one PodDisruptionBudget");
     match refusal.status.as_u16() {
-        404 => Tried::Gone,
-        409 => Tried::NotNow,
+        404 => DryRunOutcome::Gone,
+        409 => DryRunOutcome::TemporarilyBlocked,
         403 if said.contains(" cannot create resource ") || said.contains(" cannot delete ") => {
-            Tried::NoRight(said)
+            DryRunOutcome::Forbidden(said)
         }
-        403 if said.starts_with("exceeded quota: ") => Tried::NotNow,
-        429 if refusal.budget => Tried::NotNow,
-        500 if several_budgets => Tried::NotNow,
+        403 if said.starts_with("exceeded quota: ") => DryRunOutcome::TemporarilyBlocked,
+        429 if refusal.blocked_by_pdb => DryRunOutcome::TemporarilyBlocked,
+        500 if several_budgets => DryRunOutcome::TemporarilyBlocked,
         // `k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go`
-        400 if message.contains("does not support dry run") => Tried::Unasked(said),
-        status => Tried::Denied(Denied { status, message: said }),
+        400 if message.contains("does not support dry run") => DryRunOutcome::Skipped(said),
+        status => DryRunOutcome::Denied(Denial { status, message: said }),
     }
 }
 
@@ -200,29 +208,30 @@ mod tests {
     #[test]
     fn refusals_are_classified() {
         let tried = |status: u16, budget: bool, message: &str| {
-            classify_refusal(&Refusal {
+            classify_refusal(&ErrorResponse {
                 status: StatusCode::from_u16(status).unwrap(),
                 message: message.to_owned(),
                 from_api_server: true,
-                named: false,
-                budget,
+                names_object: false,
+                blocked_by_pdb: budget,
                 retry_after: None,
             })
         };
-        let denied =
-            |status, message: &str| Tried::Denied(Denied { status, message: message.to_owned() });
+        let denied = |status, message: &str| {
+            DryRunOutcome::Denied(Denial { status, message: message.to_owned() })
+        };
         let webhook = "admission webhook \"guard.example\" denied the request: not now";
         for (status, budget, message, meaning) in [
-            (429, true, "Cannot evict pod as it would violate the pod's disruption budget.", Tried::NotNow),
+            (429, true, "Cannot evict pod as it would violate the pod's disruption budget.", DryRunOutcome::TemporarilyBlocked),
             (429, false, webhook, denied(429, webhook)),
             (500, false, webhook, denied(500, webhook)),
-            (500, false, "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.", Tried::NotNow),
-            (403, false, "pods \"web-x2\" is forbidden: exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3", Tried::NotNow),
+            (500, false, "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.", DryRunOutcome::TemporarilyBlocked),
+            (403, false, "pods \"web-x2\" is forbidden: exceeded quota: q, requested: pods=1, used: pods=3, limited: pods=3", DryRunOutcome::TemporarilyBlocked),
             (403, false, "pods \"web-x2\" is forbidden: failed quota: q: must specify cpu for: main", denied(403, "failed quota: q: must specify cpu for: main")),
             (403, false, "pods \"web-1\" is forbidden: User \"jane\" cannot create resource \"pods/eviction\" in API group \"\" in the namespace \"app\"",
-                Tried::NoRight("User \"jane\" cannot create resource \"pods/eviction\" in API group \"\" in the namespace \"app\"".to_owned())),
-            (400, false, "admission webhook \"old.example\" does not support dry run", Tried::Unasked("admission webhook \"old.example\" does not support dry run".to_owned())),
-            (404, false, "pods \"web-1\" not found", Tried::Gone),
+                DryRunOutcome::Forbidden("User \"jane\" cannot create resource \"pods/eviction\" in API group \"\" in the namespace \"app\"".to_owned())),
+            (400, false, "admission webhook \"old.example\" does not support dry run", DryRunOutcome::Skipped("admission webhook \"old.example\" does not support dry run".to_owned())),
+            (404, false, "pods \"web-1\" not found", DryRunOutcome::Gone),
         ] {
             assert_eq!(tried(status, budget, message), meaning, "{message}");
         }

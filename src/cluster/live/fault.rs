@@ -5,23 +5,23 @@ use std::time::Duration;
 use http::StatusCode;
 
 use crate::cluster::connect::ConnectError;
-use crate::cluster::snapshot::Reason;
+use crate::cluster::snapshot::NotReadReason;
 
 /// Limits of the exponential backoff between retries.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Backoff {
     /// The first delay. It doubles with each retry.
-    pub(super) first: Duration,
+    pub(super) initial: Duration,
     /// The maximum delay. It also caps `Retry-After`, so that a server cannot stall the client.
-    pub(super) longest: Duration,
+    pub(super) max: Duration,
 }
 
 pub(super) const DEFAULT_BACKOFF: Backoff =
-    Backoff { first: Duration::from_millis(500), longest: Duration::from_secs(10) };
+    Backoff { initial: Duration::from_millis(500), max: Duration::from_secs(10) };
 
 /// The failure of one request.
 #[derive(Debug)]
-pub(super) enum Fault {
+pub(super) enum RequestError {
     /// A connection or authentication error, which would affect every request.
     Connect(ConnectError),
     /// The response did not complete within this timeout.
@@ -29,28 +29,28 @@ pub(super) enum Fault {
     /// The response was truncated.
     Truncated(String),
     /// The server responded with a non-2xx status.
-    Refused(Refusal),
+    Refused(ErrorResponse),
     /// The response is malformed or has unexpected content.
     Malformed(String),
 }
 
 /// A non-2xx response.
 #[derive(Debug)]
-pub(super) struct Refusal {
+pub(super) struct ErrorResponse {
     pub(super) status: StatusCode,
     pub(super) message: String,
     /// Whether the body is a Kubernetes `Status`, meaning that it came from the API server and not
     /// from a proxy.
     pub(super) from_api_server: bool,
     /// Whether the status names an object, which shows that the resource type exists.
-    pub(super) named: bool,
+    pub(super) names_object: bool,
     /// Whether a PDB blocked an eviction.
-    pub(super) budget: bool,
+    pub(super) blocked_by_pdb: bool,
     pub(super) retry_after: Option<Duration>,
 }
 
-impl Fault {
-    pub(super) fn refused(&self, status: StatusCode) -> Option<&Refusal> {
+impl RequestError {
+    pub(super) fn response_with_status(&self, status: StatusCode) -> Option<&ErrorResponse> {
         match self {
             Self::Refused(refusal) if refusal.status == status => Some(refusal),
             _ => None,
@@ -65,37 +65,39 @@ impl Fault {
         reached: bool,
     ) -> Option<Duration> {
         let backoff =
-            retry_backoff.first.saturating_mul(1 << attempt.min(10)).min(retry_backoff.longest);
+            retry_backoff.initial.saturating_mul(1 << attempt.min(10)).min(retry_backoff.max);
         match self {
             Self::Truncated(_) => Some(backoff),
             // Report a failed first connection immediately. A later failure may be an API server
             // restart, so retry it.
             Self::Connect(ConnectError::Unreachable { .. }) if reached => Some(backoff),
-            Self::Refused(Refusal { status, retry_after, .. })
+            Self::Refused(ErrorResponse { status, retry_after, .. })
                 if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>
             {
-                Some(retry_after.map_or(backoff, |asked| asked.min(retry_backoff.longest)))
+                Some(retry_after.map_or(backoff, |asked| asked.min(retry_backoff.max)))
             }
             _ => None,
         }
     }
 
-    pub(super) fn reason(&self) -> Reason {
+    pub(super) fn not_read_reason(&self) -> NotReadReason {
         match self {
-            Self::Refused(Refusal {
-                status: StatusCode::FORBIDDEN, from_api_server: true, ..
-            }) => Reason::Forbidden,
-            Self::Refused(Refusal { status, message, .. }) => {
-                Reason::Failed(format!("the server answers {status}: {message}"))
+            Self::Refused(ErrorResponse {
+                status: StatusCode::FORBIDDEN,
+                from_api_server: true,
+                ..
+            }) => NotReadReason::Forbidden,
+            Self::Refused(ErrorResponse { status, message, .. }) => {
+                NotReadReason::Failed(format!("the server answers {status}: {message}"))
             }
-            Self::Connect(error) => Reason::Failed(error.to_string()),
-            Self::Timeout(limit) => {
-                Reason::Failed(format!("no whole answer within {limit:?} (--request-timeout)"))
-            }
+            Self::Connect(error) => NotReadReason::Failed(error.to_string()),
+            Self::Timeout(limit) => NotReadReason::Failed(format!(
+                "no whole answer within {limit:?} (--request-timeout)"
+            )),
             Self::Truncated(message) => {
-                Reason::Failed(format!("the connection broke off: {message}"))
+                NotReadReason::Failed(format!("the connection broke off: {message}"))
             }
-            Self::Malformed(message) => Reason::Failed(message.clone()),
+            Self::Malformed(message) => NotReadReason::Failed(message.clone()),
         }
     }
 }

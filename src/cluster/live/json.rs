@@ -4,9 +4,9 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::Fault;
-use super::decode::{MAX_OBJECT, MIN_REPARSE_BYTES, Page, Receiver};
-use crate::cluster::connect::shown;
+use super::RequestError;
+use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
+use crate::cluster::connect::sanitize;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::parse_first;
 
@@ -19,11 +19,11 @@ struct ListMeta {
 /// Decodes one page incrementally, and buffers only the text that is not yet parsed.
 pub(super) struct JsonDecoder {
     kind: Kind,
-    page: Page,
+    page: ListPage,
     pub(super) text: Vec<u8>,
     /// Buffer length at which to try parsing again.
-    pub(super) wanted: usize,
-    state: State,
+    pub(super) retry_at_len: usize,
+    state: JsonState,
     /// Whether the list's metadata, and thus its continue token, has been read.
     token_known: bool,
     saw_kind: bool,
@@ -31,7 +31,7 @@ pub(super) struct JsonDecoder {
 }
 
 /// The decoder's position in the list object.
-enum State {
+enum JsonState {
     /// Before the opening brace.
     Start,
     /// Before a member, a comma or the closing brace.
@@ -50,10 +50,10 @@ impl JsonDecoder {
     pub(super) fn new(kind: Kind) -> Self {
         Self {
             kind,
-            page: Page::default(),
+            page: ListPage::default(),
             text: Vec::new(),
-            wanted: 0,
-            state: State::Start,
+            retry_at_len: 0,
+            state: JsonState::Start,
             token_known: false,
             saw_kind: false,
             saw_items: false,
@@ -61,13 +61,13 @@ impl JsonDecoder {
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
-    pub(super) fn token(&self) -> Option<&Option<String>> {
-        self.token_known.then_some(&self.page.token)
+    pub(super) fn continue_token(&self) -> Option<&Option<String>> {
+        self.token_known.then_some(&self.page.continue_token)
     }
 
     /// Decodes all complete values in the buffer, and returns the number of bytes consumed.
     fn advance(&mut self) -> Result<usize, String> {
-        fn broken(error: serde_json::Error) -> String {
+        fn malformed_list_message(error: serde_json::Error) -> String {
             format!("the list is not as it should be: {error}")
         }
         let buffer = std::mem::take(&mut self.text);
@@ -93,36 +93,36 @@ impl JsonDecoder {
             let rest = &text[at..];
             let Some(byte) = rest.bytes().next() else { break Ok(at) };
             match (&mut self.state, byte) {
-                (State::Start, b'{') => {
-                    self.state = State::Member;
+                (JsonState::Start, b'{') => {
+                    self.state = JsonState::Member;
                     at += 1;
                 }
-                (State::Member, b'}') => {
-                    self.state = State::End;
+                (JsonState::Member, b'}') => {
+                    self.state = JsonState::End;
                     at += 1;
                 }
-                (State::Member | State::Items, b',') => at += 1,
-                (State::Member, b'"') => match parse_first(rest) {
+                (JsonState::Member | JsonState::Items, b',') => at += 1,
+                (JsonState::Member, b'"') => match parse_first(rest) {
                     Ok(Some((name, length))) => {
-                        self.state = State::Colon(name);
+                        self.state = JsonState::Colon(name);
                         at += length;
                     }
                     Ok(None) => break Ok(at),
-                    Err(error) => break Err(broken(error)),
+                    Err(error) => break Err(malformed_list_message(error)),
                 },
-                (State::Colon(name), b':') => {
-                    self.state = State::Value(std::mem::take(name));
+                (JsonState::Colon(name), b':') => {
+                    self.state = JsonState::Value(std::mem::take(name));
                     at += 1;
                 }
-                (State::Value(name), b'[') if name == "items" => {
+                (JsonState::Value(name), b'[') if name == "items" => {
                     if self.saw_items {
                         break Err("the list has its items twice".to_owned());
                     }
                     self.saw_items = true;
-                    self.state = State::Items;
+                    self.state = JsonState::Items;
                     at += 1;
                 }
-                (State::Value(name), _) => {
+                (JsonState::Value(name), _) => {
                     let length = match name.as_str() {
                         // Go encodes a nil slice as `null`.
                         "items" => parse_first::<()>(rest).map(|value| {
@@ -132,7 +132,7 @@ impl JsonDecoder {
                         "metadata" => parse_first::<Option<ListMeta>>(rest).map(|value| {
                             value.map(|(meta, length)| {
                                 self.token_known = true;
-                                self.page.token = meta
+                                self.page.continue_token = meta
                                     .and_then(|meta| meta.r#continue)
                                     .filter(|token| !token.is_empty());
                                 length
@@ -144,7 +144,7 @@ impl JsonDecoder {
                                 if kind != expected {
                                     break Err(format!(
                                         "the server sends a {} instead of a {expected}",
-                                        shown(&kind)
+                                        sanitize(&kind)
                                     ));
                                 }
                                 self.saw_kind = true;
@@ -158,18 +158,18 @@ impl JsonDecoder {
                     };
                     match length {
                         Ok(Some(length)) => {
-                            self.state = State::Member;
+                            self.state = JsonState::Member;
                             at += length;
                         }
                         Ok(None) => break Ok(at),
-                        Err(error) => break Err(broken(error)),
+                        Err(error) => break Err(malformed_list_message(error)),
                     }
                 }
-                (State::Items, b']') => {
-                    self.state = State::Member;
+                (JsonState::Items, b']') => {
+                    self.state = JsonState::Member;
                     at += 1;
                 }
-                (State::Items, _) => match self.page.objects.insert_first(self.kind, rest) {
+                (JsonState::Items, _) => match self.page.objects.insert_first(self.kind, rest) {
                     Ok(Some(length)) => {
                         self.page.count += 1;
                         at += length;
@@ -182,7 +182,10 @@ impl JsonDecoder {
                         ));
                     }
                 },
-                (State::Start | State::Member | State::Colon(_) | State::End, _) => {
+                (
+                    JsonState::Start | JsonState::Member | JsonState::Colon(_) | JsonState::End,
+                    _,
+                ) => {
                     break Err("the server sends something that is not a JSON list".to_owned());
                 }
             }
@@ -192,39 +195,39 @@ impl JsonDecoder {
     }
 }
 
-impl Receiver for JsonDecoder {
-    type Output = Page;
+impl BodyReceiver for JsonDecoder {
+    type Output = ListPage;
 
-    fn take(&mut self, bytes: &Bytes) -> Result<(), String> {
+    fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String> {
         self.text.extend_from_slice(bytes);
-        if self.text.len() < self.wanted {
+        if self.text.len() < self.retry_at_len {
             return Ok(());
         }
         let done = self.advance()?;
         self.text.drain(..done);
-        if self.text.len() > MAX_OBJECT {
+        if self.text.len() > MAX_OBJECT_BYTES {
             return Err(format!(
                 "object {} of a page is larger than {} MiB",
                 self.page.count + 1,
-                MAX_OBJECT >> 20
+                MAX_OBJECT_BYTES >> 20
             ));
         }
         // Wait for the buffer to double, to avoid quadratic work on a large object.
-        self.wanted = self.text.len() + self.text.len().max(MIN_REPARSE_BYTES);
+        self.retry_at_len = self.text.len() + self.text.len().max(MIN_REPARSE_BYTES);
         Ok(())
     }
 
-    fn finish(mut self) -> Result<Page, Fault> {
-        let done = self.advance().map_err(Fault::Malformed)?;
-        if !matches!(self.state, State::End) {
-            return Err(Fault::Truncated(format!(
+    fn finish(mut self) -> Result<ListPage, RequestError> {
+        let done = self.advance().map_err(RequestError::Malformed)?;
+        if !matches!(self.state, JsonState::End) {
+            return Err(RequestError::Truncated(format!(
                 "the list ends after {} objects of a page, {} bytes into the next",
                 self.page.count,
                 self.text.len() - done
             )));
         }
         if !self.saw_items || !self.saw_kind {
-            return Err(Fault::Malformed(format!(
+            return Err(RequestError::Malformed(format!(
                 "the server sends an object that is not a {}List",
                 self.kind.info().kind
             )));

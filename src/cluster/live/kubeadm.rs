@@ -2,10 +2,10 @@
 
 use serde::Deserialize;
 
-use super::decode::Document;
+use super::decode::BufferedJson;
 use super::dry_run::ReadOnlyRequest;
-use super::{Reader, encode};
-use crate::cluster::kubeadm::{ConfigMap, NAME};
+use super::{ApiReader, percent_encode};
+use crate::cluster::kubeadm::{CONFIG_MAP_NAME, ConfigMap};
 
 /// Maximum size in bytes of a response with one ConfigMap.
 const MAX_RESPONSE_BYTES: usize = 4 << 20;
@@ -15,10 +15,10 @@ struct ConfigMaps {
     items: Vec<ConfigMap>,
 }
 
-impl Reader {
+impl ApiReader {
     /// Returns whether a GET request for `path` succeeds, without retries.
-    pub async fn answers(&self, path: &str) -> bool {
-        self.send(ReadOnlyRequest::Get(path), Document::<serde::de::IgnoredAny>::default())
+    pub async fn responds_to(&self, path: &str) -> bool {
+        self.send(ReadOnlyRequest::Get(path), BufferedJson::<serde::de::IgnoredAny>::default())
             .await
             .is_ok()
     }
@@ -26,10 +26,12 @@ impl Reader {
     /// Returns kubeadm's `controlPlaneEndpoint`, or an empty string if it is unset. Returns `None`
     /// if the cluster does not use kubeadm, or if the ConfigMap cannot be read.
     pub async fn control_plane_endpoint(&self) -> Option<String> {
-        let selector = encode(&format!("metadata.name={NAME}"));
+        let selector = percent_encode(&format!("metadata.name={CONFIG_MAP_NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");
-        let found: ConfigMaps =
-            self.get_with_retries(&path, || Document::up_to(MAX_RESPONSE_BYTES)).await.ok()?;
-        found.items.iter().find_map(ConfigMap::endpoint)
+        let found: ConfigMaps = self
+            .get_with_retries(&path, || BufferedJson::with_limit(MAX_RESPONSE_BYTES))
+            .await
+            .ok()?;
+        found.items.iter().find_map(ConfigMap::control_plane_endpoint)
     }
 }

@@ -1,7 +1,7 @@
 //! Lists objects from a live API server, and decodes them as they stream in.
 //!
-//! [`Reader`] handles pagination, retries and error responses. `decode` selects the `json` or
-//! `binary` (protobuf) decoder for a page, `ahead` decodes pages in the background, and `fault`
+//! [`ApiReader`] handles pagination, retries and error responses. `decode` selects the `json` or
+//! `binary` (protobuf) decoder for a page, `background` decodes pages in the background, and `fault`
 //! decides which failures are retried.
 //!
 //! The reader sends only GET requests and the [`dry_run`] requests, which the server does not
@@ -13,7 +13,7 @@
 //! server answers consistent reads from the same cache, once that has caught up with etcd
 //! (`k8s.io/apiserver/pkg/storage/cacher`).
 
-mod ahead;
+mod background;
 mod binary;
 mod decode;
 pub mod dry_run;
@@ -36,18 +36,18 @@ use kube::client::Body;
 use serde::Deserialize;
 use tokio::task::JoinHandle;
 
-use self::ahead::BackgroundDecoder;
+use self::background::BackgroundDecoder;
 use self::binary::MEDIA_TYPE;
-use self::decode::{Document, ListDecoder, MAX_DOCUMENT, Page, Receiver};
+use self::decode::{BodyReceiver, BufferedJson, ListDecoder, ListPage, MAX_DOCUMENT_BYTES};
 use self::dry_run::ReadOnlyRequest;
-use self::fault::{Backoff, DEFAULT_BACKOFF, Fault, Refusal};
-use self::paths::{encode, list_path, without_pagination};
-use super::connect::{ConnectError, Connection, Unreachable, shown};
+use self::fault::{Backoff, DEFAULT_BACKOFF, ErrorResponse, RequestError};
+use self::paths::{list_path, percent_encode, without_pagination};
+use super::connect::{ConnectError, Connection, Unreachable, sanitize};
 use super::kinds::Kind;
 use super::listings::Listings;
-use super::progress::Progress;
+use super::progress::ProgressLine;
 use super::protobuf::fields::STATUS;
-use super::snapshot::{NotRead, Reason, Scope, ServerVersion, Snapshot, Source};
+use super::snapshot::{NotRead, NotReadReason, Scope, ServerVersion, Snapshot, SnapshotSource};
 
 /// Objects per page.
 ///
@@ -93,21 +93,21 @@ pub enum ListError {
 
 /// Reads lists over a connection, and collects request statistics.
 #[derive(Debug)]
-pub struct Reader {
+pub struct ApiReader {
     connection: Connection,
-    verbose: u8,
+    verbosity: u8,
     retry_backoff: Backoff,
-    requests: AtomicU64,
-    bytes: AtomicU64,
-    reached: AtomicBool,
+    request_count: AtomicU64,
+    bytes_received: AtomicU64,
+    server_reached: AtomicBool,
     date: OnceLock<Timestamp>,
     began: Instant,
-    lists: Mutex<Vec<Asked>>,
+    lists: Mutex<Vec<RequestStats>>,
 }
 
 /// Request statistics for one list or other resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asked {
+pub struct RequestStats {
     /// Path and query, without pagination parameters.
     pub path: String,
     /// Number of requests, including retries.
@@ -120,16 +120,16 @@ pub struct Asked {
     pub time: Duration,
 }
 
-impl Reader {
+impl ApiReader {
     /// Creates a reader. If `verbose` is 1 or more, it logs each request to standard error.
     pub fn new(connection: Connection, verbose: u8) -> Self {
         Self {
             connection,
-            verbose,
+            verbosity: verbose,
             retry_backoff: DEFAULT_BACKOFF,
-            requests: AtomicU64::new(0),
-            bytes: AtomicU64::new(0),
-            reached: AtomicBool::new(false),
+            request_count: AtomicU64::new(0),
+            bytes_received: AtomicU64::new(0),
+            server_reached: AtomicBool::new(false),
             date: OnceLock::new(),
             began: Instant::now(),
             lists: Mutex::default(),
@@ -137,26 +137,26 @@ impl Reader {
     }
 
     /// Returns the verbosity level. At 0, requests are not logged.
-    pub fn verbose(&self) -> u8 {
-        self.verbose
+    pub fn verbosity(&self) -> u8 {
+        self.verbosity
     }
 
     /// Returns the statistics of each list, in order of first request.
-    pub fn asked(&self) -> Vec<Asked> {
-        self.stats().clone()
+    pub fn request_stats(&self) -> Vec<RequestStats> {
+        self.lock_stats().clone()
     }
 
-    fn stats(&self) -> MutexGuard<'_, Vec<Asked>> {
+    fn lock_stats(&self) -> MutexGuard<'_, Vec<RequestStats>> {
         self.lists.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Adds `took` to the statistics of the list at `path`.
-    fn record_stats(&self, path: &str, took: &Asked) {
+    fn record_stats(&self, path: &str, took: &RequestStats) {
         let path = without_pagination(path);
-        let mut lists = self.stats();
+        let mut lists = self.lock_stats();
         let index = lists.iter().position(|list| list.path == path).unwrap_or_else(|| {
             let path = path.into_owned();
-            lists.push(Asked { path, ..Asked::default() });
+            lists.push(RequestStats { path, ..RequestStats::default() });
             lists.len() - 1
         });
         let list = &mut lists[index];
@@ -171,13 +171,13 @@ impl Reader {
     }
 
     /// Returns the total number of requests sent.
-    pub fn requests(&self) -> u64 {
-        self.requests.load(Ordering::Relaxed)
+    pub fn request_count(&self) -> u64 {
+        self.request_count.load(Ordering::Relaxed)
     }
 
     /// Returns the total response size after decompression.
-    pub fn bytes(&self) -> u64 {
-        self.bytes.load(Ordering::Relaxed)
+    pub fn bytes_received(&self) -> u64 {
+        self.bytes_received.load(Ordering::Relaxed)
     }
 
     /// Returns the API server's time, from the `Date` header of its first response.
@@ -185,18 +185,18 @@ impl Reader {
         self.date.get().copied()
     }
 
-    /// Starts a snapshot: fetches the server version, and reads `first` as [`Reader::read`] does.
+    /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`] does.
     ///
     /// # Errors
     /// Fails if the server is unreachable or rejects the credentials.
-    pub async fn begin(&self, first: &[(Kind, Scope)]) -> Result<Snapshot, ConnectError> {
+    pub async fn start_snapshot(&self, first: &[(Kind, Scope)]) -> Result<Snapshot, ConnectError> {
         let mut snapshot = Snapshot {
-            source: Source::Live,
+            source: SnapshotSource::Live,
             context: self.connection.context.clone(),
             server: Some(self.connection.server.clone()),
             ..Snapshot::default()
         };
-        let _progress = self.progress(format!("asking {}", shown(&self.connection.server)));
+        let _progress = self.show_progress(format!("asking {}", sanitize(&self.connection.server)));
         let (version, read) = tokio::join!(self.version(), self.read_scopes(first, &mut snapshot));
         snapshot.server_version = version?;
         // `/version` responded, so the server is reachable. Read again to record the failures per
@@ -218,21 +218,21 @@ impl Reader {
         struct Version {
             git_version: String,
         }
-        match self.get_with_retries("/version", Document::<Version>::default).await {
-            Ok(version) => Ok(Some(ServerVersion { git_version: shown(&version.git_version) })),
-            Err(Fault::Refused(refusal)) if refusal.status.is_client_error() => Ok(None),
-            Err(Fault::Connect(ConnectError::Impersonation { .. })) => Ok(None),
-            Err(Fault::Connect(error)) => Err(error),
-            Err(Fault::Timeout(limit)) => Err(self.connection.timeout_error(limit)),
-            Err(Fault::Malformed(message)) => {
+        match self.get_with_retries("/version", BufferedJson::<Version>::default).await {
+            Ok(version) => Ok(Some(ServerVersion { git_version: sanitize(&version.git_version) })),
+            Err(RequestError::Refused(refusal)) if refusal.status.is_client_error() => Ok(None),
+            Err(RequestError::Connect(ConnectError::Impersonation { .. })) => Ok(None),
+            Err(RequestError::Connect(error)) => Err(error),
+            Err(RequestError::Timeout(limit)) => Err(self.connection.timeout_error(limit)),
+            Err(RequestError::Malformed(message)) => {
                 Err(ConnectError::NotKubernetes { server: self.connection.server.clone(), message })
             }
-            Err(fault @ (Fault::Truncated(_) | Fault::Refused(_))) => {
+            Err(fault @ (RequestError::Truncated(_) | RequestError::Refused(_))) => {
                 Err(ConnectError::Unreachable {
                     server: self.connection.server.clone(),
                     how: Unreachable::Other,
-                    message: match fault.reason() {
-                        Reason::Failed(message) => message,
+                    message: match fault.not_read_reason() {
+                        NotReadReason::Failed(message) => message,
                         _ => String::new(),
                     },
                 })
@@ -253,7 +253,7 @@ impl Reader {
     ) -> Result<(), ConnectError> {
         let missing = wanted.iter().filter(|(kind, scope)| !into.objects.covered(*kind, scope));
         let kinds: BTreeSet<&str> = missing.map(|(kind, _)| kind.info().plural).collect();
-        let _progress = self.progress(format!("reading {}", Vec::from_iter(kinds).join(", ")));
+        let _progress = self.show_progress(format!("reading {}", Vec::from_iter(kinds).join(", ")));
         self.read_scopes(wanted, into).await
     }
 
@@ -273,23 +273,29 @@ impl Reader {
         let mut refused = None;
         while let Some((kind, scope, outcome)) = lists.next().await {
             match outcome {
-                Ok(list) => into.objects.absorb(list),
-                Err(ListError::NotRead(missing)) => into.objects.cover(kind, scope, Err(missing)),
+                Ok(list) => into.objects.merge(list),
+                Err(ListError::NotRead(missing)) => {
+                    into.objects.record_coverage(kind, scope, Err(missing))
+                }
                 // Impersonation may be allowed for some lists and denied for others.
                 Err(ListError::Connect(error @ ConnectError::Impersonation { .. })) => {
-                    let reason = Reason::Failed(error.to_string());
-                    into.objects.cover(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
+                    let reason = NotReadReason::Failed(error.to_string());
+                    into.objects.record_coverage(
+                        kind,
+                        scope.clone(),
+                        Err(NotRead { kind, scope, reason }),
+                    );
                     refused = Some(error);
                 }
                 Err(ListError::Connect(error)) => return Err(error),
             }
         }
         if let Some(error) = refused
-            && !self.reached()
+            && !self.server_reached()
         {
             return Err(error);
         }
-        into.objects.settle();
+        into.objects.sort_and_dedup();
         if into.observed_at.is_none() {
             into.observed_at = self.observed_at();
         }
@@ -297,8 +303,8 @@ impl Reader {
     }
 
     /// Shows a status line, unless requests are being logged.
-    fn progress(&self, what: String) -> Option<Progress> {
-        (self.verbose == 0).then(|| Progress::new(what, self.began))
+    fn show_progress(&self, what: String) -> Option<ProgressLine> {
+        (self.verbosity == 0).then(|| ProgressLine::new(what, self.began))
     }
 
     async fn read_scope(
@@ -322,33 +328,35 @@ impl Reader {
             Ok(list) => return Ok(list),
             Err(fault) => fault,
         };
-        if let Fault::Connect(error) = fault {
-            if !self.reached() {
+        if let RequestError::Connect(error) = fault {
+            if !self.server_reached() {
                 return Err(ListError::Connect(error));
             }
             return Err(ListError::NotRead(NotRead {
                 kind,
                 scope: scope.clone(),
-                reason: Reason::Failed(error.to_string()),
+                reason: NotReadReason::Failed(error.to_string()),
             }));
         }
-        if let Fault::Timeout(limit) = fault
-            && !self.reached()
+        if let RequestError::Timeout(limit) = fault
+            && !self.server_reached()
         {
             return Err(ListError::Connect(self.connection.timeout_error(limit)));
         }
-        let reason = match fault.refused(StatusCode::NOT_FOUND) {
-            Some(refusal) if !refusal.named => match self.confirm_not_served(kind, refusal).await {
-                Ok(()) => {
-                    let mut list = Listings::default();
-                    if selector.is_none() {
-                        list.cover(kind, scope.clone(), Ok(()));
+        let reason = match fault.response_with_status(StatusCode::NOT_FOUND) {
+            Some(refusal) if !refusal.names_object => {
+                match self.confirm_not_served(kind, refusal).await {
+                    Ok(()) => {
+                        let mut list = Listings::default();
+                        if selector.is_none() {
+                            list.record_coverage(kind, scope.clone(), Ok(()));
+                        }
+                        return Ok(list);
                     }
-                    return Ok(list);
+                    Err(message) => NotReadReason::Failed(message),
                 }
-                Err(message) => Reason::Failed(message),
-            },
-            _ => fault.reason(),
+            }
+            _ => fault.not_read_reason(),
         };
         Err(ListError::NotRead(NotRead { kind, scope: scope.clone(), reason }))
     }
@@ -359,7 +367,7 @@ impl Reader {
     /// example, servers before 1.30 have no admission policies in
     /// `admissionregistration.k8s.io/v1`. But a server with only `policy/v1beta1` may well have
     /// PDBs, so that is an error.
-    async fn confirm_not_served(&self, kind: Kind, refusal: &Refusal) -> Result<(), String> {
+    async fn confirm_not_served(&self, kind: Kind, refusal: &ErrorResponse) -> Result<(), String> {
         #[derive(Deserialize)]
         struct Groups {
             kind: String,
@@ -391,7 +399,7 @@ impl Reader {
             return Err(failed());
         }
         let groups = self
-            .get_with_retries("/apis", Document::<Groups>::default)
+            .get_with_retries("/apis", BufferedJson::<Groups>::default)
             .await
             .ok()
             .filter(|answer| answer.kind == "APIGroupList");
@@ -399,9 +407,9 @@ impl Reader {
             groups.ok_or_else(failed)?.groups.into_iter().find(|group| group.name == info.group);
         for Version { version } in group.into_iter().flat_map(|group| group.versions) {
             let group_version = format!("{}/{version}", info.group);
-            let path = format!("/apis/{}/{}", info.group, encode(&version));
+            let path = format!("/apis/{}/{}", info.group, percent_encode(&version));
             let resources = self
-                .get_with_retries(&path, Document::<Resources>::default)
+                .get_with_retries(&path, BufferedJson::<Resources>::default)
                 .await
                 .ok()
                 .filter(|answer| {
@@ -415,7 +423,7 @@ impl Reader {
                 return Err(failed());
             }
             if found {
-                let version = shown(&group_version);
+                let version = sanitize(&group_version);
                 return Err(format!(
                     "the server has {} in {version}, not in {}",
                     info.plural,
@@ -432,15 +440,16 @@ impl Reader {
         kind: Kind,
         scope: &Scope,
         selector: Option<&str>,
-    ) -> Result<Listings, Fault> {
+    ) -> Result<Listings, RequestError> {
         let base = list_path(kind, scope, selector);
         let mut restarts = 0;
         'anew: loop {
             let first = self.get_with_retries(&base, || ListDecoder::new(kind)).await?;
-            let mut next = first.token.clone();
+            let mut next = first.continue_token.clone();
             let mut gathered = PageAccumulator::default();
             gathered.add(first)?;
-            let mut decoding: VecDeque<(String, JoinHandle<Result<Page, Fault>>)> = VecDeque::new();
+            let mut decoding: VecDeque<(String, JoinHandle<Result<ListPage, RequestError>>)> =
+                VecDeque::new();
             for _ in 1..MAX_PAGES {
                 while decoding.len() >= if next.is_some() { MAX_DECODING_PAGES } else { 1 }
                     && let Some((path, page)) = decoding.pop_front()
@@ -449,38 +458,38 @@ impl Reader {
                         Ok(Ok(page)) => page,
                         // The truncation only showed during background decoding, so fetch the page
                         // again.
-                        Ok(Err(Fault::Truncated(_))) => {
+                        Ok(Err(RequestError::Truncated(_))) => {
                             self.get_with_retries(&path, || ListDecoder::new(kind)).await?
                         }
                         Ok(Err(fault)) => return Err(fault),
-                        Err(error) => return Err(Fault::Malformed(error.to_string())),
+                        Err(error) => return Err(RequestError::Malformed(error.to_string())),
                     };
                     if decoding.is_empty() {
-                        next.clone_from(&page.token);
+                        next.clone_from(&page.continue_token);
                     }
                     gathered.add(page)?;
                 }
                 let Some(token) = next else {
                     let objects = gathered.count;
-                    self.record_stats(&base, &Asked { objects, ..Asked::default() });
+                    self.record_stats(&base, &RequestStats { objects, ..RequestStats::default() });
                     if selector.is_none() {
-                        gathered.list.cover(kind, scope.clone(), Ok(()));
+                        gathered.list.record_coverage(kind, scope.clone(), Ok(()));
                     }
                     return Ok(gathered.list);
                 };
-                let path = format!("{base}&continue={}", encode(&token));
+                let path = format!("{base}&continue={}", percent_encode(&token));
                 let begun =
                     match self.get_with_retries(&path, || BackgroundDecoder::new(kind)).await {
                         Ok(begun) => begun,
                         // The 410 response offers a token to continue at a newer resource version. That
                         // could miss objects that moved in between, so restart instead.
-                        Err(fault) if fault.refused(StatusCode::GONE).is_some() => {
+                        Err(fault) if fault.response_with_status(StatusCode::GONE).is_some() => {
                             if restarts == MAX_RESTARTS {
                                 let message = format!(
                                     "the list expired before its last page, {} times",
                                     restarts + 1
                                 );
-                                return Err(Fault::Malformed(message));
+                                return Err(RequestError::Malformed(message));
                             }
                             restarts += 1;
                             continue 'anew;
@@ -490,29 +499,31 @@ impl Reader {
                 decoding.push_back((path, begun.page));
                 next = begun.token.await.unwrap_or_default();
                 if next.as_ref() == Some(&token) {
-                    return Err(Fault::Malformed(
+                    return Err(RequestError::Malformed(
                         "the server repeats a continue token, so the list would never end"
                             .to_owned(),
                     ));
                 }
             }
-            return Err(Fault::Malformed(format!("the list does not end after {MAX_PAGES} pages")));
+            return Err(RequestError::Malformed(format!(
+                "the list does not end after {MAX_PAGES} pages"
+            )));
         }
     }
 
     /// Sends a GET request, and retries transient failures.
-    async fn get_with_retries<R: Receiver>(
+    async fn get_with_retries<R: BodyReceiver>(
         &self,
         path: &str,
         receiver: impl Fn() -> R,
-    ) -> Result<R::Output, Fault> {
+    ) -> Result<R::Output, RequestError> {
         let mut attempt = 0;
         loop {
             let fault = match self.send(ReadOnlyRequest::Get(path), receiver()).await {
                 Ok(output) => return Ok(output),
                 Err(fault) => fault,
             };
-            match fault.retry_delay(attempt, self.retry_backoff, self.reached()) {
+            match fault.retry_delay(attempt, self.retry_backoff, self.server_reached()) {
                 Some(pause) if attempt < MAX_RETRIES => tokio::time::sleep(pause).await,
                 _ => return Err(fault),
             }
@@ -521,27 +532,27 @@ impl Reader {
     }
 
     /// Sends one request and reads the whole response, within the request timeout.
-    async fn send<R: Receiver>(
+    async fn send<R: BodyReceiver>(
         &self,
         sent: ReadOnlyRequest<'_>,
         receiver: R,
-    ) -> Result<R::Output, Fault> {
+    ) -> Result<R::Output, RequestError> {
         let started = Instant::now();
         let mut seen = (None, 0);
         let path = sent.path();
         let exchange = self.exchange(sent, receiver, &mut seen);
         let result = match self.connection.timeout {
-            Some(limit) => {
-                tokio::time::timeout(limit, exchange).await.unwrap_or(Err(Fault::Timeout(limit)))
-            }
+            Some(limit) => tokio::time::timeout(limit, exchange)
+                .await
+                .unwrap_or(Err(RequestError::Timeout(limit))),
             None => exchange.await,
         };
         let (status, bytes) = seen;
-        self.requests.fetch_add(1, Ordering::Relaxed);
-        self.bytes.fetch_add(bytes, Ordering::Relaxed);
+        self.request_count.fetch_add(1, Ordering::Relaxed);
+        self.bytes_received.fetch_add(bytes, Ordering::Relaxed);
         let (requests, time) = (1, started.elapsed());
-        self.record_stats(path, &Asked { requests, bytes, time, ..Asked::default() });
-        if self.verbose > 0 {
+        self.record_stats(path, &RequestStats { requests, bytes, time, ..RequestStats::default() });
+        if self.verbosity > 0 {
             let status = status
                 .map_or_else(|| "no answer".to_owned(), |status: StatusCode| status.to_string());
             let milliseconds = time.as_millis();
@@ -554,26 +565,28 @@ impl Reader {
         result
     }
 
-    async fn exchange<R: Receiver>(
+    async fn exchange<R: BodyReceiver>(
         &self,
         sent: ReadOnlyRequest<'_>,
         mut receiver: R,
         seen: &mut (Option<StatusCode>, u64),
-    ) -> Result<R::Output, Fault> {
+    ) -> Result<R::Output, RequestError> {
         let agent = concat!("kubectl-gpustack_ha/", env!("CARGO_PKG_VERSION"));
         let request = sent
-            .request(|request| {
-                request.header(header::ACCEPT, receiver.accepts()).header(header::USER_AGENT, agent)
+            .to_http(|request| {
+                request
+                    .header(header::ACCEPT, receiver.accept_header())
+                    .header(header::USER_AGENT, agent)
             })
             .map_err(|error| {
-                Fault::Malformed(format!("cannot ask for {}: {error}", sent.path()))
+                RequestError::Malformed(format!("cannot ask for {}: {error}", sent.path()))
             })?;
         let response = self
             .connection
             .client
             .send(request)
             .await
-            .map_err(|error| Fault::Connect(self.connection.transport_error(&error)))?;
+            .map_err(|error| RequestError::Connect(self.connection.transport_error(&error)))?;
         let status = response.status();
         seen.0 = Some(status);
         if let Some(date) = http_date(response.headers()) {
@@ -581,35 +594,37 @@ impl Reader {
         }
         let (head, mut body) = response.into_parts();
         if !status.is_success() {
-            return Err(self.refusal(status, &head.headers, &mut body, &mut seen.1).await);
+            return Err(self
+                .error_from_response(status, &head.headers, &mut body, &mut seen.1)
+                .await);
         }
         if !["application/json", MEDIA_TYPE].contains(&media_type(&head.headers).as_str()) {
             let sent = head.headers.get(header::CONTENT_TYPE).map_or_else(
                 || "no content type".into(),
                 |value| String::from_utf8_lossy(value.as_bytes()),
             );
-            let message = format!("it answers {} instead of JSON", shown(&sent));
+            let message = format!("it answers {} instead of JSON", sanitize(&sent));
             return Err(self.not_an_api_server(message));
         }
-        self.reached.store(true, Ordering::Relaxed);
+        self.server_reached.store(true, Ordering::Relaxed);
         while let Some(frame) = body.frame().await {
-            let frame = frame.map_err(|error| Fault::Truncated(root_cause(&error)))?;
+            let frame = frame.map_err(|error| RequestError::Truncated(root_cause(&error)))?;
             if let Ok(data) = frame.into_data() {
                 seen.1 += data.len() as u64;
-                receiver.take(&data).map_err(Fault::Malformed)?;
+                receiver.push_chunk(&data).map_err(RequestError::Malformed)?;
             }
         }
         receiver.finish()
     }
 
     /// Converts a non-2xx response into a fault.
-    async fn refusal(
+    async fn error_from_response(
         &self,
         status: StatusCode,
         headers: &HeaderMap,
         body: &mut Body,
         bytes: &mut u64,
-    ) -> Fault {
+    ) -> RequestError {
         #[derive(Deserialize)]
         struct Status {
             #[serde(default)]
@@ -634,7 +649,7 @@ impl Reader {
                 *bytes += data.len() as u64;
                 text.extend_from_slice(&data);
             }
-            if text.len() > MAX_DOCUMENT {
+            if text.len() > MAX_DOCUMENT_BYTES {
                 break;
             }
         }
@@ -655,13 +670,13 @@ impl Reader {
             .flat_map(|details| &details.causes)
             .any(|cause| cause.reason == "DisruptionBudget");
         let message = match &from_api_server {
-            Some(Status { message: Some(message), .. }) => shown(message),
+            Some(Status { message: Some(message), .. }) => sanitize(message),
             _ if text.is_empty() => "nothing more".to_owned(),
-            _ => shown(&String::from_utf8_lossy(&text)),
+            _ => sanitize(&String::from_utf8_lossy(&text)),
         };
         let server = || self.connection.server.clone();
         if status == StatusCode::UNAUTHORIZED {
-            return Fault::Connect(ConnectError::Unauthorized {
+            return RequestError::Connect(ConnectError::Unauthorized {
                 server: server(),
                 credential: self.connection.credential.clone(),
                 message,
@@ -671,29 +686,39 @@ impl Reader {
             && from_api_server.is_some()
             && message.contains("cannot impersonate")
         {
-            return Fault::Connect(ConnectError::Impersonation { server: server(), message });
+            return RequestError::Connect(ConnectError::Impersonation {
+                server: server(),
+                message,
+            });
         }
         if status.is_redirection() || message.contains("HTTP request to an HTTPS server") {
             return self.not_an_api_server(format!("it answers {status}: {message}"));
         }
         if from_api_server.is_some() {
-            self.reached.store(true, Ordering::Relaxed);
+            self.server_reached.store(true, Ordering::Relaxed);
         }
         let retry_after = headers
             .get(header::RETRY_AFTER)
             .and_then(|value| value.to_str().ok()?.trim().parse().ok())
             .map(Duration::from_secs);
         let from_api_server = from_api_server.is_some();
-        Fault::Refused(Refusal { status, message, from_api_server, named, budget, retry_after })
+        RequestError::Refused(ErrorResponse {
+            status,
+            message,
+            from_api_server,
+            names_object: named,
+            blocked_by_pdb: budget,
+            retry_after,
+        })
     }
 
     /// Returns the fault for a response that is not from an API server. It is fatal before the
     /// first valid response, and fails only the current list afterwards.
-    fn not_an_api_server(&self, message: String) -> Fault {
-        if self.reached() {
-            Fault::Malformed(message)
+    fn not_an_api_server(&self, message: String) -> RequestError {
+        if self.server_reached() {
+            RequestError::Malformed(message)
         } else {
-            Fault::Connect(ConnectError::NotKubernetes {
+            RequestError::Connect(ConnectError::NotKubernetes {
                 server: self.connection.server.clone(),
                 message,
             })
@@ -701,8 +726,8 @@ impl Reader {
     }
 
     /// Returns whether an API server has responded and accepted the credentials.
-    fn reached(&self) -> bool {
-        self.reached.load(Ordering::Relaxed)
+    fn server_reached(&self) -> bool {
+        self.server_reached.load(Ordering::Relaxed)
     }
 }
 
@@ -715,14 +740,14 @@ struct PageAccumulator {
 }
 
 impl PageAccumulator {
-    fn add(&mut self, page: Page) -> Result<(), Fault> {
-        self.list.absorb(page.objects);
+    fn add(&mut self, page: ListPage) -> Result<(), RequestError> {
+        self.list.merge(page.objects);
         self.count += page.count as u64;
         self.empty = if page.count == 0 { self.empty + 1 } else { 0 };
         if self.empty == MAX_EMPTY_PAGES {
             let message =
                 format!("the server sends empty pages without end ({MAX_EMPTY_PAGES} in a row)");
-            return Err(Fault::Malformed(message));
+            return Err(RequestError::Malformed(message));
         }
         Ok(())
     }
@@ -746,7 +771,7 @@ fn root_cause(error: &(dyn std::error::Error + 'static)) -> String {
         (*error).source()
     })
     .last();
-    shown(&last.map(ToString::to_string).unwrap_or_default())
+    sanitize(&last.map(ToString::to_string).unwrap_or_default())
 }
 
 #[cfg(test)]

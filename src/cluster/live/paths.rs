@@ -11,16 +11,16 @@ use super::PAGE_SIZE;
 /// Returns the path and query for the first page of a list.
 pub(super) fn list_path(kind: Kind, scope: &Scope, selector: Option<&str>) -> String {
     let mut path = match scope {
-        Scope::Namespace(namespace) => kind.path(Some(&encode(namespace))),
-        Scope::Cluster | Scope::Node(_) => kind.path(None),
+        Scope::Namespace(namespace) => kind.list_path(Some(&percent_encode(namespace))),
+        Scope::Cluster | Scope::Node(_) => kind.list_path(None),
     };
     // Writing to a string cannot fail.
     let _ = write!(path, "?limit={PAGE_SIZE}");
     if let Scope::Node(node) = scope {
-        let _ = write!(path, "&fieldSelector={}", encode(&format!("spec.nodeName={node}")));
+        let _ = write!(path, "&fieldSelector={}", percent_encode(&format!("spec.nodeName={node}")));
     }
     if let Some(selector) = selector {
-        let _ = write!(path, "&labelSelector={}", encode(selector));
+        let _ = write!(path, "&labelSelector={}", percent_encode(selector));
     }
     path
 }
@@ -39,7 +39,7 @@ pub(super) fn without_pagination(path: &str) -> Cow<'_, str> {
 }
 
 /// Percent-encodes a path segment or query value.
-pub(super) fn encode(text: &str) -> String {
+pub(super) fn percent_encode(text: &str) -> String {
     let mut encoded = String::with_capacity(text.len());
     for byte in text.bytes() {
         if byte.is_ascii_alphanumeric() || b"-_~.".contains(&byte) {

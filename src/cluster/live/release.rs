@@ -10,10 +10,10 @@ use flate2::read::GzDecoder;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::decode::Document;
-use super::{Fault, Reader, encode};
-use crate::cluster::connect::{ConnectError, shown};
-use crate::cluster::snapshot::Reason;
+use super::decode::BufferedJson;
+use super::{ApiReader, RequestError, percent_encode};
+use crate::cluster::connect::{ConnectError, sanitize};
+use crate::cluster::snapshot::NotReadReason;
 
 /// Maximum size in bytes of a response with one Secret, which etcd limits to 1.5 MB.
 const MAX_RESPONSE_BYTES: usize = 4 << 20;
@@ -35,7 +35,7 @@ pub enum ReleaseError {
     Missing { release: String, namespace: String },
     /// The request failed for another reason, or the Secret is malformed.
     #[error("{0}")]
-    Odd(String),
+    Other(String),
 }
 
 #[derive(Deserialize)]
@@ -77,7 +77,7 @@ struct Release {
     config: Value,
 }
 
-impl Reader {
+impl ApiReader {
     /// Returns the user-supplied values of the deployed revision of a release.
     ///
     /// # Errors
@@ -87,21 +87,25 @@ impl Reader {
         namespace: &str,
         release: &str,
     ) -> Result<Value, ReleaseError> {
-        let selector = encode(&format!("owner=helm,name={release},status=deployed"));
-        let path =
-            format!("/api/v1/namespaces/{}/secrets?labelSelector={selector}", encode(namespace));
-        let secrets: Secrets =
-            match self.get_with_retries(&path, || Document::up_to(MAX_RESPONSE_BYTES)).await {
-                Ok(secrets) => secrets,
-                Err(Fault::Connect(error)) => return Err(error.into()),
-                Err(fault) => {
-                    return Err(match fault.reason() {
-                        Reason::Forbidden => ReleaseError::Forbidden(namespace.to_owned()),
-                        Reason::Failed(message) => ReleaseError::Odd(message),
-                        reason => ReleaseError::Odd(format!("{reason:?}")),
-                    });
-                }
-            };
+        let selector = percent_encode(&format!("owner=helm,name={release},status=deployed"));
+        let path = format!(
+            "/api/v1/namespaces/{}/secrets?labelSelector={selector}",
+            percent_encode(namespace)
+        );
+        let secrets: Secrets = match self
+            .get_with_retries(&path, || BufferedJson::with_limit(MAX_RESPONSE_BYTES))
+            .await
+        {
+            Ok(secrets) => secrets,
+            Err(RequestError::Connect(error)) => return Err(error.into()),
+            Err(fault) => {
+                return Err(match fault.not_read_reason() {
+                    NotReadReason::Forbidden => ReleaseError::Forbidden(namespace.to_owned()),
+                    NotReadReason::Failed(message) => ReleaseError::Other(message),
+                    reason => ReleaseError::Other(format!("{reason:?}")),
+                });
+            }
+        };
         // An interrupted upgrade can leave several revisions marked as deployed. Helm uses the
         // latest (`pkg/action/upgrade.go`, `pkg/storage/storage.go`).
         let latest = secrets.items.into_iter().max_by_key(Secret::revision);
@@ -110,7 +114,7 @@ impl Reader {
             release: release.to_owned(),
             namespace: namespace.to_owned(),
         })?;
-        decode_values(&packed).map_err(|message| ReleaseError::Odd(shown(&message)))
+        decode_values(&packed).map_err(|message| ReleaseError::Other(sanitize(&message)))
     }
 }
 

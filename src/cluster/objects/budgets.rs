@@ -8,7 +8,7 @@ use super::{Condition, IntOrPercent, LabelSelector, Meta};
 slim! {
     /// A PodDisruptionBudget (PDB).
     struct PodDisruptionBudget {
-        /// The original API version. [`PodDisruptionBudget::upgrade`] clears it.
+        /// The original API version. [`PodDisruptionBudget::upgrade_to_v1`] clears it.
         api_version: String,
         metadata: Meta,
         spec: PodDisruptionBudgetSpec,
@@ -48,7 +48,7 @@ slim! {
 impl PodDisruptionBudget {
     /// Converts the PDB to `policy/v1` semantics. In `policy/v1beta1`, an empty selector matches no
     /// pods (`pkg/apis/policy/helper.go`).
-    pub fn upgrade(&mut self) {
+    pub fn upgrade_to_v1(&mut self) {
         let empty = |selector: &LabelSelector| *selector == LabelSelector::default();
         if std::mem::take(&mut self.api_version) == "policy/v1beta1"
             && self.spec.selector.as_ref().is_some_and(empty)

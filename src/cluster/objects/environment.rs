@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 /// The variables that override kured's drain flags (kubereboot/kured: `cmd/kured/main.go`,
 /// LoadFromEnv).
-const KEPT: [&str; 6] = [
+const RETAINED_VARIABLES: [&str; 6] = [
     "KURED_CONCURRENCY",
     "KURED_DRAIN_GRACE_PERIOD",
     "KURED_DRAIN_POD_SELECTOR",
@@ -20,7 +20,7 @@ const KEPT: [&str; 6] = [
 
 /// The kept variables of a container that have a literal value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
-pub struct Environment(Box<[Variable]>);
+pub struct ContainerEnv(Box<[Variable]>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 struct Variable {
@@ -28,7 +28,7 @@ struct Variable {
     value: CompactString,
 }
 
-impl Environment {
+impl ContainerEnv {
     /// Returns the value of a variable. If it is listed twice, the last one counts.
     pub fn get(&self, name: &str) -> Option<&str> {
         let mut variables = self.0.iter().rev();
@@ -36,40 +36,40 @@ impl Environment {
     }
 }
 
-impl<'de> Deserialize<'de> for Environment {
+impl<'de> Deserialize<'de> for ContainerEnv {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(match Part::deserialize(deserializer)? {
-            Part::Variables(variables) => Self(variables.into()),
+        Ok(match EnvValue::deserialize(deserializer)? {
+            EnvValue::Variables(variables) => Self(variables.into()),
             _ => Self::default(),
         })
     }
 }
 
 /// Any value in or of `env`. No shape is an error, because people often redact this field.
-enum Part {
+enum EnvValue {
     Null,
     Scalar(CompactString),
     Variables(Vec<Variable>),
 }
 
-impl<'de> Deserialize<'de> for Part {
+impl<'de> Deserialize<'de> for EnvValue {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(PartVisitor)
+        deserializer.deserialize_any(EnvValueVisitor)
     }
 }
 
-struct PartVisitor;
+struct EnvValueVisitor;
 
 macro_rules! visit_scalars {
     ($($method:ident: $type:ty),*) => {$(
-        fn $method<E>(self, value: $type) -> Result<Part, E> {
-            Ok(Part::Scalar(value.to_compact_string()))
+        fn $method<E>(self, value: $type) -> Result<EnvValue, E> {
+            Ok(EnvValue::Scalar(value.to_compact_string()))
         }
     )*};
 }
 
-impl<'de> Visitor<'de> for PartVisitor {
-    type Value = Part;
+impl<'de> Visitor<'de> for EnvValueVisitor {
+    type Value = EnvValue;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str("environment variables")
@@ -77,40 +77,42 @@ impl<'de> Visitor<'de> for PartVisitor {
 
     visit_scalars!(visit_str: &str, visit_bool: bool, visit_i64: i64, visit_u64: u64, visit_f64: f64);
 
-    fn visit_unit<E>(self) -> Result<Part, E> {
-        Ok(Part::Null)
+    fn visit_unit<E>(self) -> Result<EnvValue, E> {
+        Ok(EnvValue::Null)
     }
 
-    fn visit_none<E>(self) -> Result<Part, E> {
-        Ok(Part::Null)
+    fn visit_none<E>(self) -> Result<EnvValue, E> {
+        Ok(EnvValue::Null)
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Part, A::Error> {
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<EnvValue, A::Error> {
         let mut kept = Vec::new();
         while let Some(item) = items.next_element()? {
-            if let Part::Variables(variables) = item {
+            if let EnvValue::Variables(variables) = item {
                 kept.extend(variables);
             }
         }
-        Ok(Part::Variables(kept))
+        Ok(EnvValue::Variables(kept))
     }
 
-    fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Part, A::Error> {
-        let (mut name, mut value) = (Part::Null, Part::Null);
+    fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<EnvValue, A::Error> {
+        let (mut name, mut value) = (EnvValue::Null, EnvValue::Null);
         while let Some(key) = fields.next_key()? {
             match key {
-                Part::Scalar(key) if key == "name" => name = fields.next_value()?,
-                Part::Scalar(key) if key == "value" => value = fields.next_value()?,
+                EnvValue::Scalar(key) if key == "name" => name = fields.next_value()?,
+                EnvValue::Scalar(key) if key == "value" => value = fields.next_value()?,
                 _ => {
                     fields.next_value::<IgnoredAny>()?;
                 }
             }
         }
         Ok(match (name, value) {
-            (Part::Scalar(name), Part::Scalar(value)) if KEPT.contains(&name.as_str()) => {
-                Part::Variables(vec![Variable { name, value }])
+            (EnvValue::Scalar(name), EnvValue::Scalar(value))
+                if RETAINED_VARIABLES.contains(&name.as_str()) =>
+            {
+                EnvValue::Variables(vec![Variable { name, value }])
             }
-            _ => Part::Null,
+            _ => EnvValue::Null,
         })
     }
 }
@@ -123,7 +125,7 @@ mod tests {
 
     #[test]
     fn keeps_only_the_drain_settings_of_kured() {
-        let kept = |env| json!(serde_json::from_value::<Environment>(env).unwrap());
+        let kept = |env| json!(serde_json::from_value::<ContainerEnv>(env).unwrap());
         let timeout = json!({"name": "KURED_DRAIN_TIMEOUT", "value": "5m"});
         let env = json!([
             {"name": "KURED_NOTIFY_URL", "value": "secret"},

@@ -7,12 +7,12 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::cluster::shared::Shared;
 
 use super::StringMap;
-use super::managed::{ManagedFields, REMOVED};
+use super::managed_fields::{ManagedFields, REMOVED_HPA_VERSIONS};
 use super::slim::{is_zero, map_only, nullable};
 
 /// The annotation in which `kubectl apply` stores the manifest. Its value is reduced to a removed
 /// autoscaler API version or to [`SETS_REPLICAS`], if it contains either.
-pub const APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// The substring that shows that an applied manifest sets `replicas`.
 pub const SETS_REPLICAS: &str = "\"replicas\":";
@@ -20,14 +20,15 @@ pub const SETS_REPLICAS: &str = "\"replicas\":";
 /// The annotation on objects that OpenShift's cluster version operator applies from its release
 /// image. The operator reverts manual changes to them (openshift/cluster-version-operator:
 /// `docs/dev/operators.md`).
-pub const RELEASE: &str = "include.release.openshift.io/self-managed-high-availability";
+pub const OPENSHIFT_RELEASE_ANNOTATION: &str =
+    "include.release.openshift.io/self-managed-high-availability";
 
 /// Finding codes that the owners of a workload or a namespace accept, separated by commas.
-pub const ACCEPT: &str = "gpustack-ha/accept";
+pub const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
 
 /// Annotations that the rules read. All others are dropped, because some contain whole manifests,
 /// including any sensitive values.
-const ANNOTATIONS: &[&str] = &[
+const RETAINED_ANNOTATIONS: &[&str] = &[
     "argocd.argoproj.io/tracking-id",
     "batch.kubernetes.io/job-index-failure-count",
     "etcd.k3s.cattle.io/node-name",
@@ -38,10 +39,10 @@ const ANNOTATIONS: &[&str] = &[
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
     "controller.kubernetes.io/pod-deletion-cost",
-    ACCEPT,
+    ACCEPT_ANNOTATION,
     "karpenter.sh/do-not-disrupt",
-    APPLIED,
-    RELEASE,
+    LAST_APPLIED_ANNOTATION,
+    OPENSHIFT_RELEASE_ANNOTATION,
     "kubernetes.io/config.mirror",
     "machineconfiguration.openshift.io/desiredDrain",
     "machineconfiguration.openshift.io/lastAppliedDrain",
@@ -56,10 +57,12 @@ const ANNOTATIONS: &[&str] = &[
     "worker.gpustack.ai/elastic-boot-width",
 ];
 
-fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<StringMap>, D::Error> {
-    struct Read;
+fn deserialize_annotations<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> Result<Shared<StringMap>, D::Error> {
+    struct AnnotationsVisitor;
 
-    impl<'de> Visitor<'de> for Read {
+    impl<'de> Visitor<'de> for AnnotationsVisitor {
         type Value = StringMap;
 
         fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -80,13 +83,13 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
 
         fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<StringMap, A::Error> {
             let mut read = StringMap::new();
-            while let Some(Name(name)) = map.next_key()? {
+            while let Some(AnnotationKey(name)) = map.next_key()? {
                 match name {
-                    Some(APPLIED) => {
+                    Some(LAST_APPLIED_ANNOTATION) => {
                         let manifest: String = map.next_value()?;
-                        let mut parts = REMOVED.iter().chain([&SETS_REPLICAS]);
+                        let mut parts = REMOVED_HPA_VERSIONS.iter().chain([&SETS_REPLICAS]);
                         if let Some(part) = parts.find(|part| manifest.contains(**part)) {
-                            read.insert(APPLIED.into(), (*part).into());
+                            read.insert(LAST_APPLIED_ANNOTATION.into(), (*part).into());
                         }
                     }
                     Some(name) => {
@@ -102,15 +105,15 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
     }
 
     /// An annotation key; `None` if no rule reads it.
-    struct Name(Option<&'static str>);
+    struct AnnotationKey(Option<&'static str>);
 
-    impl<'de> Deserialize<'de> for Name {
+    impl<'de> Deserialize<'de> for AnnotationKey {
         fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
             deserializer.deserialize_identifier(Self(None))
         }
     }
 
-    impl Visitor<'_> for Name {
+    impl Visitor<'_> for AnnotationKey {
         type Value = Self;
 
         fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -118,18 +121,18 @@ fn annotations<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Shared<Stri
         }
 
         fn visit_str<E>(self, name: &str) -> Result<Self, E> {
-            Ok(Self(ANNOTATIONS.iter().copied().find(|read| *read == name)))
+            Ok(Self(RETAINED_ANNOTATIONS.iter().copied().find(|read| *read == name)))
         }
     }
 
-    deserializer.deserialize_option(Read).map(Shared::new)
+    deserializer.deserialize_option(AnnotationsVisitor).map(Shared::new)
 }
 
 map_only!(OwnerReference, ObjectMeta);
 
 /// Deserializes an owner's `apiVersion`, and maps the versions that Kubernetes 1.16 removed to
 /// `apps/v1`.
-fn served<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
+fn deserialize_api_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let version: String = nullable(deserializer)?;
     Ok(match version.as_str() {
         "extensions/v1beta1" | "apps/v1beta1" | "apps/v1beta2" => "apps/v1".to_owned(),
@@ -142,7 +145,7 @@ fn served<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error
 #[serde(rename_all = "camelCase", default, remote = "Self")]
 pub struct OwnerReference {
     /// Group and version, such as `apps/v1`.
-    #[serde(deserialize_with = "served", skip_serializing_if = "is_zero")]
+    #[serde(deserialize_with = "deserialize_api_version", skip_serializing_if = "is_zero")]
     pub api_version: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub kind: String,
@@ -250,7 +253,7 @@ pub struct ObjectMeta {
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub labels: Shared<StringMap>,
     /// Only the annotations that the rules read.
-    #[serde(deserialize_with = "annotations", skip_serializing_if = "is_zero")]
+    #[serde(deserialize_with = "deserialize_annotations", skip_serializing_if = "is_zero")]
     pub annotations: Shared<StringMap>,
     /// Incremented on each change of the spec.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
@@ -288,7 +291,7 @@ impl From<ObjectMeta> for Meta {
             namespace: std::mem::take(&mut written.namespace),
             others: match written.uid.is_empty() {
                 true => Shared::new(written),
-                false => Shared::alone(written),
+                false => Shared::unpooled(written),
             },
         }
     }
@@ -322,7 +325,7 @@ impl Meta {
     }
 
     /// Returns whether the object has a deletion timestamp.
-    pub fn terminating(&self) -> bool {
+    pub fn is_terminating(&self) -> bool {
         self.deletion_timestamp != Time::NONE
     }
 }

@@ -9,13 +9,13 @@
 
 mod affinity;
 mod budgets;
-mod calls;
 mod common;
 mod creation;
 mod devices;
 mod environment;
+mod extensions;
 mod leases;
-mod managed;
+mod managed_fields;
 mod meta;
 mod nodes;
 mod pod_spec;
@@ -36,13 +36,13 @@ use super::text_map::TextMap;
 
 pub use affinity::*;
 pub use budgets::*;
-pub use calls::*;
 pub use common::*;
 pub use creation::*;
 pub use devices::*;
-pub use environment::Environment;
+pub use environment::ContainerEnv;
+pub use extensions::*;
 pub use leases::*;
-pub use managed::{Cordon, ManagedFields};
+pub use managed_fields::{CordonRecord, ManagedFields};
 pub use meta::*;
 pub use nodes::*;
 pub use pod_spec::*;

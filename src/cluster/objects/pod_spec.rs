@@ -114,7 +114,7 @@ slim! {
         command: Shared<Vec<String>>,
         args: Shared<Vec<String>>,
         /// kured's drain settings. They are read from its DaemonSet, so live pods omit them.
-        env: super::Environment,
+        env: super::ContainerEnv,
         /// Declared ports.
         ports: Shared<Vec<ContainerPort>>,
         /// Requests and limits.
@@ -253,7 +253,7 @@ impl<'de> Deserialize<'de> for PullPolicy {
 
 impl Container {
     /// Returns whether this init container is a sidecar, which runs as long as the pod does.
-    pub fn restartable(&self) -> bool {
+    pub fn is_sidecar(&self) -> bool {
         self.restart_policy.as_deref() == Some("Always")
     }
 }

@@ -88,7 +88,7 @@ slim! {
 
 impl Pod {
     /// Returns whether the condition of type `kind` is `True`.
-    fn condition(&self, kind: &str) -> bool {
+    fn has_condition(&self, kind: &str) -> bool {
         self.status
             .conditions
             .iter()
@@ -97,13 +97,13 @@ impl Pod {
 
     /// Returns whether the Ready condition is `True` (`k8s.io/kubernetes/pkg/api/v1/pod/util.go`,
     /// IsPodReady).
-    pub fn ready(&self) -> bool {
-        self.condition("Ready")
+    pub fn is_ready(&self) -> bool {
+        self.has_condition("Ready")
     }
 
     /// Returns whether the pod is scheduled and its containers are about to start for the first
     /// time.
-    pub fn starting(&self) -> bool {
+    pub fn is_starting(&self) -> bool {
         let fresh = |status: &ContainerStatus| {
             let reason =
                 status.state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str());
@@ -112,12 +112,12 @@ impl Pod {
         };
         self.status.phase == "Pending"
             && self.node().is_some()
-            && !self.metadata.terminating()
+            && !self.metadata.is_terminating()
             && self.status.container_statuses.iter().all(fresh)
     }
 
     /// Returns whether the phase is `Succeeded` or `Failed`.
-    pub fn finished(&self) -> bool {
+    pub fn is_finished(&self) -> bool {
         matches!(self.status.phase.as_str(), "Succeeded" | "Failed")
     }
 
@@ -125,10 +125,10 @@ impl Pod {
     ///
     /// The mirror annotation decides. Files may lack it, so a Node as the owner also counts, as do
     /// kubeadm's labels and naming scheme (`cmd/kubeadm/app/util/staticpod/utils.go`).
-    pub fn mirror(&self) -> bool {
+    pub fn is_mirror(&self) -> bool {
         let labels = &self.metadata.labels;
         let manifest = || {
-            labels.text("tier") == Some("control-plane")
+            labels.get_str("tier") == Some("control-plane")
                 && labels.contains_key("component")
                 && self.node().is_some_and(|node| self.metadata.name.ends_with(node))
         };
@@ -170,19 +170,20 @@ pub struct PodStatus {
     pub start_time: Time,
     /// When the pod passed each stage of its startup.
     pub times: StartTimes,
-    others: Shared<SharedStatus>,
+    shared: Shared<SharedStatus>,
 }
 
 impl PodStatus {
     /// Returns an empty status for a simulated replacement of `old`. It keeps the start times, so
     /// that a later drain can still estimate how long the workload takes to start.
-    pub fn replacing(old: &Pod) -> Self {
-        let times = if old.status.restarted() { StartTimes::default() } else { old.status.times };
+    pub fn for_replacement(old: &Pod) -> Self {
+        let times =
+            if old.status.has_restarted() { StartTimes::default() } else { old.status.times };
         Self { times, ..Self::default() }
     }
 
     /// Returns whether any container has been restarted.
-    pub fn restarted(&self) -> bool {
+    pub fn has_restarted(&self) -> bool {
         let mut statuses = self.container_statuses.iter().chain(&self.init_container_statuses);
         statuses.any(|status| status.restart_count > 0)
     }
@@ -195,7 +196,7 @@ impl From<WrittenStatus> for PodStatus {
             pod_ip: written.pod_ip,
             start_time: written.start_time,
             times: StartTimes { containers_started, ..written.conditions.times },
-            others: Shared::new(SharedStatus {
+            shared: Shared::new(SharedStatus {
                 phase: written.phase,
                 conditions: written.conditions.list,
                 container_statuses: written.container_statuses.list,
@@ -210,7 +211,7 @@ impl From<WrittenStatus> for PodStatus {
 
 impl From<PodStatus> for WrittenStatus {
     fn from(held: PodStatus) -> Self {
-        let shared = (*held.others).clone();
+        let shared = (*held.shared).clone();
         Self {
             phase: shared.phase,
             conditions: TimedConditions { list: shared.conditions, times: held.times },
@@ -235,22 +236,22 @@ impl std::ops::Deref for PodStatus {
     type Target = SharedStatus;
 
     fn deref(&self) -> &SharedStatus {
-        &self.others
+        &self.shared
     }
 }
 
 impl std::ops::DerefMut for PodStatus {
     fn deref_mut(&mut self) -> &mut SharedStatus {
-        &mut self.others
+        &mut self.shared
     }
 }
 
 impl Pod {
     /// Interns the spec of a scheduled pod. An unscheduled pod gets its own allocation, because the
     /// identity of its spec is used to look up the pod.
-    pub fn asks(spec: PodSpec, node_name: &str) -> Shared<PodSpec> {
+    pub fn intern_spec(spec: PodSpec, node_name: &str) -> Shared<PodSpec> {
         match node_name.is_empty() {
-            true => Shared::alone(spec),
+            true => Shared::unpooled(spec),
             false => Shared::new(spec),
         }
     }
@@ -266,9 +267,9 @@ pub struct BoundSpec {
 
 impl<'de> Deserialize<'de> for BoundSpec {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Parts;
+        struct BoundSpecVisitor;
 
-        impl<'de> Visitor<'de> for Parts {
+        impl<'de> Visitor<'de> for BoundSpecVisitor {
             type Value = BoundSpec;
 
             fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -281,7 +282,10 @@ impl<'de> Deserialize<'de> for BoundSpec {
             ) -> Result<BoundSpec, D::Error> {
                 let mut spec = <PodSpec as Deserialize>::deserialize(deserializer)?;
                 let node_name = spec.node_name.take().unwrap_or_default();
-                Ok(BoundSpec { spec: Pod::asks(spec, &node_name), node_name: node_name.into() })
+                Ok(BoundSpec {
+                    spec: Pod::intern_spec(spec, &node_name),
+                    node_name: node_name.into(),
+                })
             }
 
             /// Reads the node name and the spec, which the protobuf decoder passes as a sequence.
@@ -289,18 +293,22 @@ impl<'de> Deserialize<'de> for BoundSpec {
                 let node_name: Shared<String> = parts.next_element()?.unwrap_or_default();
                 let spec: Shared<PodSpec> = parts.next_element()?.unwrap_or_default();
                 Ok(BoundSpec {
-                    spec: if node_name.is_empty() { Shared::alone((*spec).clone()) } else { spec },
+                    spec: if node_name.is_empty() {
+                        Shared::unpooled((*spec).clone())
+                    } else {
+                        spec
+                    },
                     node_name,
                 })
             }
         }
 
-        deserializer.deserialize_newtype_struct(BOUND, Parts)
+        deserializer.deserialize_newtype_struct(BOUND_SPEC_MARKER, BoundSpecVisitor)
     }
 }
 
 /// The newtype name that tells a deserializer to split the node name from a pod's `spec`.
-pub const BOUND: &str = "BoundSpec";
+pub const BOUND_SPEC_MARKER: &str = "BoundSpec";
 
 impl Serialize for BoundSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -89,7 +89,7 @@ fn next_field<'de, A: MapAccess<'de>>(
     keys: &'static [&str],
     seen: &mut u64,
 ) -> Result<Option<usize>, A::Error> {
-    while let Some(known) = map.next_key_seed(PlaceAmong(keys))? {
+    while let Some(known) = map.next_key_seed(KeyIndexSeed(keys))? {
         let Some(place) = known else {
             map.next_value::<IgnoredAny>()?;
             continue;
@@ -103,9 +103,9 @@ fn next_field<'de, A: MapAccess<'de>>(
     Ok(None)
 }
 
-struct PlaceAmong(&'static [&'static str]);
+struct KeyIndexSeed(&'static [&'static str]);
 
-impl<'de> DeserializeSeed<'de> for PlaceAmong {
+impl<'de> DeserializeSeed<'de> for KeyIndexSeed {
     type Value = Option<usize>;
 
     fn deserialize<D: Deserializer<'de>>(self, key: D) -> Result<Self::Value, D::Error> {
@@ -113,7 +113,7 @@ impl<'de> DeserializeSeed<'de> for PlaceAmong {
     }
 }
 
-impl Visitor<'_> for PlaceAmong {
+impl Visitor<'_> for KeyIndexSeed {
     type Value = Option<usize>;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {

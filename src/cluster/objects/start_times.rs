@@ -22,23 +22,23 @@ use super::{
 };
 
 /// The newtype name by which the protobuf reader recognizes a list with times in it.
-pub const TIMED: &str = "Timed";
+pub const TIMED_LIST_MARKER: &str = "Timed";
 
 /// Seconds since the Unix epoch, in four bytes because every pod has several.
-pub type Second = Option<NonZeroU32>;
+pub type UnixSeconds = Option<NonZeroU32>;
 
 /// When a pod last passed each stage of its start. A stage that it has not passed has no time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StartTimes {
-    pub scheduled: Second,
+    pub scheduled: UnixSeconds,
     /// When the last of its containers started.
-    pub containers_started: Second,
-    pub containers_ready: Second,
-    pub ready: Second,
+    pub containers_started: UnixSeconds,
+    pub containers_ready: UnixSeconds,
+    pub ready: UnixSeconds,
 }
 
 impl StartTimes {
-    fn of_condition(&mut self, kind: &str) -> Option<&mut Second> {
+    fn slot_for_condition(&mut self, kind: &str) -> Option<&mut UnixSeconds> {
         match kind {
             "PodScheduled" => Some(&mut self.scheduled),
             "ContainersReady" => Some(&mut self.containers_ready),
@@ -48,17 +48,17 @@ impl StartTimes {
     }
 
     fn record(&mut self, kind: &str, status: &str, time: Time) {
-        if let Some(stage) = self.of_condition(kind).filter(|_| status == "True") {
+        if let Some(stage) = self.slot_for_condition(kind).filter(|_| status == "True") {
             *stage = to_second(time);
         }
     }
 }
 
-fn to_second(time: Time) -> Second {
+fn to_second(time: Time) -> UnixSeconds {
     NonZeroU32::new(u32::try_from(time.get()?.as_second()).ok()?)
 }
 
-fn to_time(second: Second) -> Time {
+fn to_time(second: UnixSeconds) -> Time {
     let time = second.and_then(|second| Timestamp::from_second(second.get().into()).ok());
     time.map(Time::from).unwrap_or_default()
 }
@@ -118,7 +118,7 @@ pub struct TimedConditions {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct TimedContainers {
     pub list: Shared<Vec<ContainerStatus>>,
-    pub started: Second,
+    pub started: UnixSeconds,
 }
 
 /// A list that is split into a shared part and times.
@@ -153,7 +153,7 @@ impl TimedList for TimedConditions {
     }
 }
 
-fn last_start<'a>(states: impl Iterator<Item = &'a WrittenState>) -> Second {
+fn last_start<'a>(states: impl Iterator<Item = &'a WrittenState>) -> UnixSeconds {
     states.filter_map(|state| to_second(state.running.started_at)).max()
 }
 
@@ -199,13 +199,13 @@ impl<'de, T: TimedList> Visitor<'de> for TimedVisitor<T> {
 
 impl<'de> Deserialize<'de> for TimedConditions {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_newtype_struct(TIMED, TimedVisitor(PhantomData))
+        deserializer.deserialize_newtype_struct(TIMED_LIST_MARKER, TimedVisitor(PhantomData))
     }
 }
 
 impl<'de> Deserialize<'de> for TimedContainers {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_newtype_struct(TIMED, TimedVisitor(PhantomData))
+        deserializer.deserialize_newtype_struct(TIMED_LIST_MARKER, TimedVisitor(PhantomData))
     }
 }
 
@@ -213,7 +213,9 @@ impl Serialize for TimedConditions {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut times = self.times;
         serializer.collect_seq(self.list.iter().cloned().map(|condition| WrittenCondition {
-            last_transition_time: to_time(times.of_condition(&condition.kind).and_then(|at| *at)),
+            last_transition_time: to_time(
+                times.slot_for_condition(&condition.kind).and_then(|at| *at),
+            ),
             kind: condition.kind,
             status: condition.status,
             reason: condition.reason,

@@ -96,10 +96,10 @@ fn forget_computed<T: CopyOnWrite>(
     listing: &mut Listing<T>,
     template: fn(&mut T) -> &mut PodTemplate,
 ) {
-    listing.settle();
-    let mut workloads = listing.seen().to_vec();
+    listing.sort_and_dedup();
+    let mut workloads = listing.loaded().to_vec();
     workloads.iter_mut().for_each(|it| template(it).metadata.digest.forget_if_computed());
-    listing.exchange(workloads);
+    listing.upsert_all(workloads);
 }
 
 /// A pod template that gets a digest while it is read, unless it has one.

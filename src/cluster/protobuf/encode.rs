@@ -2,10 +2,10 @@
 
 use serde_json::{Map, Value as Json};
 
-use super::fields::NODE_NAME;
+use super::fields::NODE_NAME_FIELD;
 use super::{Field, Message};
 
-fn number(mut number: u64, out: &mut Vec<u8>) {
+fn write_varint(mut number: u64, out: &mut Vec<u8>) {
     while number >= 0x80 {
         out.push(number as u8 | 0x80);
         number >>= 7;
@@ -13,81 +13,93 @@ fn number(mut number: u64, out: &mut Vec<u8>) {
     out.push(number as u8);
 }
 
-fn bytes(field: u32, bytes: &[u8], out: &mut Vec<u8>) {
-    number(u64::from(field) << 3 | 2, out);
-    number(bytes.len() as u64, out);
+fn write_bytes_field(field: u32, bytes: &[u8], out: &mut Vec<u8>) {
+    write_varint(u64::from(field) << 3 | 2, out);
+    write_varint(bytes.len() as u64, out);
     out.extend_from_slice(bytes);
 }
 
-fn varint(field: u32, value: i64, out: &mut Vec<u8>) {
-    number(u64::from(field) << 3, out);
-    number(value.cast_unsigned(), out);
+fn write_varint_field(field: u32, value: i64, out: &mut Vec<u8>) {
+    write_varint(u64::from(field) << 3, out);
+    write_varint(value.cast_unsigned(), out);
 }
 
-fn quantity(json: &Json) -> String {
+fn quantity_text(json: &Json) -> String {
     json.as_str().map_or_else(|| json.to_string(), str::to_owned)
 }
 
 /// Encodes one field.
-fn write(field: u32, value: Field, json: &Json, out: &mut Vec<u8>) {
+fn write_field(field: u32, value: Field, json: &Json, out: &mut Vec<u8>) {
     let mut inner = Vec::new();
     match (value, json) {
         (_, Json::Null) => return,
-        (Field::Number, _) => return varint(field, json.as_i64().unwrap_or_default(), out),
-        (Field::Flag, _) => return varint(field, json.as_bool().unwrap_or_default().into(), out),
+        (Field::Number, _) => {
+            return write_varint_field(field, json.as_i64().unwrap_or_default(), out);
+        }
+        (Field::Flag, _) => {
+            return write_varint_field(field, json.as_bool().unwrap_or_default().into(), out);
+        }
         (Field::Text | Field::TextOrNone, _) => {
             inner.extend(json.as_str().unwrap_or_default().as_bytes())
         }
         (Field::Time, _) => {
             let time = json.as_str().unwrap_or_default().parse::<jiff::Timestamp>();
-            varint(1, time.map(|time| time.as_second()).unwrap_or_default(), &mut inner);
+            write_varint_field(
+                1,
+                time.map(|time| time.as_second()).unwrap_or_default(),
+                &mut inner,
+            );
         }
-        (Field::Quantity, _) => bytes(1, quantity(json).as_bytes(), &mut inner),
+        (Field::Quantity, _) => write_bytes_field(1, quantity_text(json).as_bytes(), &mut inner),
         (Field::IntOrText, Json::String(text)) => {
-            varint(1, 1, &mut inner);
-            bytes(3, text.as_bytes(), &mut inner);
+            write_varint_field(1, 1, &mut inner);
+            write_bytes_field(3, text.as_bytes(), &mut inner);
         }
-        (Field::IntOrText, _) => varint(2, json.as_i64().unwrap_or_default(), &mut inner),
-        (Field::Message(message) | Field::Inline(message), _) => inner = object(message, json),
+        (Field::IntOrText, _) => {
+            write_varint_field(2, json.as_i64().unwrap_or_default(), &mut inner)
+        }
+        (Field::Message(message) | Field::Inline(message), _) => {
+            inner = encode_object(message, json)
+        }
         (Field::List(value), _) => {
             let items = json.as_array().into_iter().flatten();
-            return items.for_each(|item| write(field, *value, item, out));
+            return items.for_each(|item| write_field(field, *value, item, out));
         }
         (Field::Map(value), _) => {
             for (name, json) in json.as_object().into_iter().flatten() {
                 let mut entry = Vec::new();
-                bytes(1, name.as_bytes(), &mut entry);
-                write(2, *value, json, &mut entry);
-                bytes(field, &entry, out);
+                write_bytes_field(1, name.as_bytes(), &mut entry);
+                write_field(2, *value, json, &mut entry);
+                write_bytes_field(field, &entry, out);
             }
             return;
         }
     }
-    bytes(field, &inner, out);
+    write_bytes_field(field, &inner, out);
 }
 
 /// Encodes a field that is not in the schema, under an unused field number.
-fn unread(field: u32, json: &Json, out: &mut Vec<u8>) {
+fn write_unknown_field(field: u32, json: &Json, out: &mut Vec<u8>) {
     match json {
         Json::Null => {}
-        Json::Bool(flag) => varint(field, (*flag).into(), out),
-        Json::Number(_) => varint(field, json.as_i64().unwrap_or_default(), out),
-        Json::String(text) => bytes(field, text.as_bytes(), out),
-        Json::Array(items) => items.iter().for_each(|item| unread(field, item, out)),
+        Json::Bool(flag) => write_varint_field(field, (*flag).into(), out),
+        Json::Number(_) => write_varint_field(field, json.as_i64().unwrap_or_default(), out),
+        Json::String(text) => write_bytes_field(field, text.as_bytes(), out),
+        Json::Array(items) => items.iter().for_each(|item| write_unknown_field(field, item, out)),
         Json::Object(fields) => {
             let mut inner = Vec::new();
             (0..).zip(fields).for_each(|(index, (name, json))| match name.as_str() {
                 // The API server embeds managed fields as raw JSON.
-                "fieldsV1" => bytes(7, json.to_string().as_bytes(), &mut inner),
-                _ => unread(index + 1, json, &mut inner),
+                "fieldsV1" => write_bytes_field(7, json.to_string().as_bytes(), &mut inner),
+                _ => write_unknown_field(index + 1, json, &mut inner),
             });
-            bytes(field, &inner, out);
+            write_bytes_field(field, &inner, out);
         }
     }
 }
 
 /// Encodes an object, including the fields that its schema lacks.
-pub fn object(message: &Message, json: &Json) -> Vec<u8> {
+pub fn encode_object(message: &Message, json: &Json) -> Vec<u8> {
     let nothing = Map::new();
     let json = json.as_object().unwrap_or(&nothing);
     let inline = |name: &str| {
@@ -104,15 +116,15 @@ pub fn object(message: &Message, json: &Json) -> Vec<u8> {
                 let fields = inner.fields.iter().filter_map(|(_, name, _)| {
                     Some(((*name).to_owned(), json.get(*name)?.clone()))
                 });
-                write(*number, *value, &Json::Object(fields.collect()), &mut out);
+                write_field(*number, *value, &Json::Object(fields.collect()), &mut out);
             }
-            _ => write(*number, *value, json.get(*name).unwrap_or(&Json::Null), &mut out),
+            _ => write_field(*number, *value, json.get(*name).unwrap_or(&Json::Null), &mut out),
         }
     }
     if message.name == "PodSpec"
         && let Some(node) = json.get("nodeName")
     {
-        write(NODE_NAME, Field::Text, node, &mut out);
+        write_field(NODE_NAME_FIELD, Field::Text, node, &mut out);
     }
     let known = |name: &str| {
         message.fields.iter().any(|(_, known, _)| *known == name)
@@ -120,28 +132,28 @@ pub fn object(message: &Message, json: &Json) -> Vec<u8> {
             || name == "nodeName"
     };
     let others = json.iter().filter(|(name, _)| !known(name));
-    (100..).zip(others).for_each(|(number, (_, json))| unread(number, json, &mut out));
+    (100..).zip(others).for_each(|(number, (_, json))| write_unknown_field(number, json, &mut out));
     out
 }
 
 /// Encodes one page of a list as a response body.
-pub fn page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
+pub fn encode_page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
     let (mut list, mut meta) = (Vec::new(), Vec::new());
-    bytes(2, b"99", &mut meta);
-    bytes(3, token.as_bytes(), &mut meta);
-    bytes(1, &meta, &mut list);
-    items.iter().for_each(|item| bytes(2, item, &mut list));
-    envelope(kind, &list)
+    write_bytes_field(2, b"99", &mut meta);
+    write_bytes_field(3, token.as_bytes(), &mut meta);
+    write_bytes_field(1, &meta, &mut list);
+    items.iter().for_each(|item| write_bytes_field(2, item, &mut list));
+    wrap_in_envelope(kind, &list)
 }
 
 /// Wraps an encoded object in the `runtime.Unknown` envelope.
-pub fn envelope(kind: &str, object: &[u8]) -> Vec<u8> {
+pub fn wrap_in_envelope(kind: &str, object: &[u8]) -> Vec<u8> {
     let (mut out, mut type_meta) = (b"k8s\0".to_vec(), Vec::new());
-    bytes(1, b"v1", &mut type_meta);
-    bytes(2, kind.as_bytes(), &mut type_meta);
-    bytes(1, &type_meta, &mut out);
-    bytes(2, object, &mut out);
-    bytes(3, b"", &mut out);
-    bytes(4, b"", &mut out);
+    write_bytes_field(1, b"v1", &mut type_meta);
+    write_bytes_field(2, kind.as_bytes(), &mut type_meta);
+    write_bytes_field(1, &type_meta, &mut out);
+    write_bytes_field(2, object, &mut out);
+    write_bytes_field(3, b"", &mut out);
+    write_bytes_field(4, b"", &mut out);
     out
 }

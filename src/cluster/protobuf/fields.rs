@@ -10,7 +10,7 @@ use super::Field::{
 use super::Message;
 
 /// The field number of `spec.nodeName`, which is decoded separately from the shared spec.
-pub const NODE_NAME: u32 = 10;
+pub const NODE_NAME_FIELD: u32 = 10;
 
 macro_rules! messages {
     ($($(#[$meta:meta])* $constant:ident = $name:ident { $($number:literal $field:literal: $value:expr,)* })*) => {

@@ -23,7 +23,7 @@ use serde::de::{
     DeserializeSeed, Deserializer, Error as _, IntoDeserializer, MapAccess, SeqAccess, Visitor,
 };
 
-use self::wire::{Payload, field};
+use self::wire::{Payload, read_field};
 
 /// The magic number that starts every protobuf response.
 pub const MAGIC: &[u8] = b"k8s\0";
@@ -78,13 +78,13 @@ pub enum Field {
 
 /// An encoded value and its type. Implements [`Deserializer`].
 #[derive(Clone, Copy)]
-pub struct Encoded<'de> {
+pub struct EncodedValue<'de> {
     value: Field,
     /// For a list or a map, the bytes of all its entries, including their tags.
     payload: Payload<'de>,
 }
 
-impl<'de> IntoDeserializer<'de, Error> for Encoded<'de> {
+impl<'de> IntoDeserializer<'de, Error> for EncodedValue<'de> {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -93,8 +93,8 @@ impl<'de> IntoDeserializer<'de, Error> for Encoded<'de> {
 }
 
 /// Returns a deserializer for an encoded message.
-pub fn object<'de>(message: &'static Message, bytes: &'de [u8]) -> Encoded<'de> {
-    Encoded { value: Field::Message(message), payload: Payload::Bytes(bytes) }
+pub fn message_deserializer<'de>(message: &'static Message, bytes: &'de [u8]) -> EncodedValue<'de> {
+    EncodedValue { value: Field::Message(message), payload: Payload::Bytes(bytes) }
 }
 
 impl Field {
@@ -110,19 +110,19 @@ impl Field {
     }
 }
 
-fn text(bytes: &[u8]) -> Result<&str, Error> {
+fn decode_utf8(bytes: &[u8]) -> Result<&str, Error> {
     std::str::from_utf8(bytes).map_err(Error::custom)
 }
 
-impl<'de> Encoded<'de> {
-    fn bytes(self) -> Result<&'de [u8], Error> {
+impl<'de> EncodedValue<'de> {
+    fn as_bytes(self) -> Result<&'de [u8], Error> {
         match self.payload {
             Payload::Bytes(bytes) => Ok(bytes),
             Payload::Number(_) => Err(Error::custom("a number where something else belongs")),
         }
     }
 
-    fn number(self) -> Result<i64, Error> {
+    fn as_number(self) -> Result<i64, Error> {
         match self.payload {
             Payload::Number(number) => Ok(number.cast_signed()),
             Payload::Bytes(_) => Err(Error::custom("no number where one belongs")),
@@ -131,9 +131,9 @@ impl<'de> Encoded<'de> {
 
     /// Finds a field by linear search, for use on small messages.
     fn find_field(self, number: u32) -> Result<Option<Payload<'de>>, Error> {
-        let mut rest = self.bytes()?;
+        let mut rest = self.as_bytes()?;
         while !rest.is_empty() {
-            let (found, payload) = field(&mut rest)?;
+            let (found, payload) = read_field(&mut rest)?;
             if found == number {
                 return Ok(Some(payload));
             }
@@ -143,7 +143,7 @@ impl<'de> Encoded<'de> {
 
     fn string_field(self, number: u32) -> Result<&'de str, Error> {
         match self.find_field(number)? {
-            Some(Payload::Bytes(bytes)) => text(bytes),
+            Some(Payload::Bytes(bytes)) => decode_utf8(bytes),
             _ => Ok(""),
         }
     }
@@ -156,14 +156,16 @@ impl<'de> Encoded<'de> {
     }
 }
 
-impl<'de> Deserializer<'de> for Encoded<'de> {
+impl<'de> Deserializer<'de> for EncodedValue<'de> {
     type Error = Error;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match self.value {
-            Field::Text | Field::TextOrNone => visitor.visit_borrowed_str(text(self.bytes()?)?),
-            Field::Number => visitor.visit_i64(self.number()?),
-            Field::Flag => visitor.visit_bool(self.number()? != 0),
+            Field::Text | Field::TextOrNone => {
+                visitor.visit_borrowed_str(decode_utf8(self.as_bytes()?)?)
+            }
+            Field::Number => visitor.visit_i64(self.as_number()?),
+            Field::Flag => visitor.visit_bool(self.as_number()? != 0),
             Field::Time => visitor.visit_i64(self.integer_field(1)?),
             Field::Quantity => visitor.visit_borrowed_str(self.string_field(1)?),
             // Type 0 is an integer (`k8s.io/apimachinery/pkg/util/intstr`).
@@ -171,17 +173,21 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
                 visitor.visit_i64(self.integer_field(2)?)
             }
             Field::IntOrText => visitor.visit_borrowed_str(self.string_field(3)?),
-            Field::Message(message) | Field::Inline(message) => visitor.visit_map(Fields {
+            Field::Message(message) | Field::Inline(message) => visitor.visit_map(MessageAccess {
                 message,
-                rest: self.bytes()?,
+                rest: self.as_bytes()?,
                 outer: None,
                 at: 0,
                 next: None,
             }),
-            Field::List(value) => visitor.visit_seq(Items { value: *value, rest: self.bytes()? }),
-            Field::Map(value) => {
-                visitor.visit_map(Entries { value: *value, rest: self.bytes()?, next: None })
+            Field::List(value) => {
+                visitor.visit_seq(RepeatedAccess { value: *value, rest: self.as_bytes()? })
             }
+            Field::Map(value) => visitor.visit_map(MapEntryAccess {
+                value: *value,
+                rest: self.as_bytes()?,
+                next: None,
+            }),
         }
     }
 
@@ -195,7 +201,7 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
         _variants: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Error> {
-        visitor.visit_enum(BorrowedStrDeserializer::new(text(self.bytes()?)?))
+        visitor.visit_enum(BorrowedStrDeserializer::new(decode_utf8(self.as_bytes()?)?))
     }
 
     /// Passes a [`Shared`](super::shared::Shared) value as a sequence of schema id, cache key and
@@ -206,16 +212,20 @@ impl<'de> Deserializer<'de> for Encoded<'de> {
         visitor: V,
     ) -> Result<V::Value, Error> {
         match name {
-            super::shared::NAME => visitor.visit_seq(SharedParts { whole: self, given: 0 }),
+            super::shared::SHARED_MARKER => {
+                visitor.visit_seq(SharedParts { whole: self, given: 0 })
+            }
             // Pass `nodeName` separately from the spec, so that pods on different nodes can share
             // one spec.
-            super::objects::BOUND => {
-                let node = self.find_field(fields::NODE_NAME)?.unwrap_or(Payload::Bytes(&[]));
-                let node = Encoded { value: Field::Text, payload: node };
+            super::objects::BOUND_SPEC_MARKER => {
+                let node = self.find_field(fields::NODE_NAME_FIELD)?.unwrap_or(Payload::Bytes(&[]));
+                let node = EncodedValue { value: Field::Text, payload: node };
                 visitor.visit_seq(SeqDeserializer::new([node, self].into_iter()))
             }
             // Pass the list twice: for its shared part, and for the times that differ in each pod.
-            super::objects::TIMED => visitor.visit_seq(SeqDeserializer::new([self; 2].into_iter())),
+            super::objects::TIMED_LIST_MARKER => {
+                visitor.visit_seq(SeqDeserializer::new([self; 2].into_iter()))
+            }
             _ => self.deserialize_any(visitor),
         }
     }
@@ -236,7 +246,7 @@ thread_local! {
 }
 
 struct SharedParts<'de> {
-    whole: Encoded<'de>,
+    whole: EncodedValue<'de>,
     given: u8,
 }
 
@@ -253,7 +263,7 @@ impl<'de> SeqAccess<'de> for SharedParts<'de> {
             2 => {
                 let mut kept = KEY_BUFFER.take();
                 kept.clear();
-                write_cache_key(self.whole.value, self.whole.bytes()?, &mut kept)?;
+                write_cache_key(self.whole.value, self.whole.as_bytes()?, &mut kept)?;
                 let result = seed.deserialize(BytesDeserializer::new(&kept));
                 KEY_BUFFER.set(kept);
                 result
@@ -278,7 +288,7 @@ fn write_cache_key(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), 
     let (mut rest, mut at) = (bytes, 0);
     while !rest.is_empty() {
         let whole = rest;
-        let (number, payload) = field(&mut rest)?;
+        let (number, payload) = read_field(&mut rest)?;
         let Some(value) = item.or_else(|| message.field(number, &mut at).map(|field| &field.2))
         else {
             continue;
@@ -313,27 +323,27 @@ fn write_cache_key(value: Field, bytes: &[u8], out: &mut Vec<u8>) -> Result<(), 
 /// Returns whether a volume has a type that no rule reads. Such volumes are left out of the cache
 /// key, because their names differ between pods.
 fn is_ignored_volume(volume: &[u8]) -> Result<bool, Error> {
-    let source = object(&fields::VOLUME, volume).find_field(2)?;
+    let source = message_deserializer(&fields::VOLUME, volume).find_field(2)?;
     let Some(Payload::Bytes(mut source)) = source.filter(|source| *source != Payload::Bytes(&[]))
     else {
         return Ok(true);
     };
-    let (kind, _) = field(&mut source)?;
+    let (kind, _) = read_field(&mut source)?;
     Ok(fields::VOLUME_SOURCE.field(kind, &mut 0).is_none())
 }
 
 /// Iterates over the fields of a message that are in its schema.
-struct Fields<'de> {
+struct MessageAccess<'de> {
     message: &'static Message,
     rest: &'de [u8],
     /// The parent message and its remaining bytes, while an inlined message is being read.
     outer: Option<(&'static Message, &'de [u8])>,
     /// The cursor for [`Message::field`].
     at: usize,
-    next: Option<Encoded<'de>>,
+    next: Option<EncodedValue<'de>>,
 }
 
-impl<'de> MapAccess<'de> for Fields<'de> {
+impl<'de> MapAccess<'de> for MessageAccess<'de> {
     type Error = Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
@@ -351,7 +361,7 @@ impl<'de> MapAccess<'de> for Fields<'de> {
                 }
                 continue;
             }
-            let (number, mut payload) = field(&mut self.rest)?;
+            let (number, mut payload) = read_field(&mut self.rest)?;
             let Some((_, name, value)) = self.message.field(number, &mut self.at) else {
                 continue;
             };
@@ -364,14 +374,14 @@ impl<'de> MapAccess<'de> for Fields<'de> {
                 }
                 (Field::List(_) | Field::Map(_), _) => {
                     let mut after = self.rest;
-                    while !after.is_empty() && field(&mut after)?.0 == number {
+                    while !after.is_empty() && read_field(&mut after)?.0 == number {
                         self.rest = after;
                     }
                     payload = Payload::Bytes(&whole[..whole.len() - self.rest.len()]);
                 }
                 _ => {}
             }
-            self.next = Some(Encoded { value: *value, payload });
+            self.next = Some(EncodedValue { value: *value, payload });
             return seed.deserialize(BorrowedStrDeserializer::new(name)).map(Some);
         }
     }
@@ -382,12 +392,12 @@ impl<'de> MapAccess<'de> for Fields<'de> {
     }
 }
 
-struct Items<'de> {
+struct RepeatedAccess<'de> {
     value: Field,
     rest: &'de [u8],
 }
 
-impl<'de> SeqAccess<'de> for Items<'de> {
+impl<'de> SeqAccess<'de> for RepeatedAccess<'de> {
     type Error = Error;
 
     fn next_element_seed<T: DeserializeSeed<'de>>(
@@ -397,20 +407,20 @@ impl<'de> SeqAccess<'de> for Items<'de> {
         if self.rest.is_empty() {
             return Ok(None);
         }
-        let (_, payload) = field(&mut self.rest)?;
+        let (_, payload) = read_field(&mut self.rest)?;
         let value = self.value;
-        seed.deserialize(Encoded { value, payload }).map(Some)
+        seed.deserialize(EncodedValue { value, payload }).map(Some)
     }
 }
 
 /// Iterates over a map, in which each entry is a message with a key and a value.
-struct Entries<'de> {
+struct MapEntryAccess<'de> {
     value: Field,
     rest: &'de [u8],
     next: Option<Payload<'de>>,
 }
 
-impl<'de> MapAccess<'de> for Entries<'de> {
+impl<'de> MapAccess<'de> for MapEntryAccess<'de> {
     type Error = Error;
 
     fn next_key_seed<K: DeserializeSeed<'de>>(
@@ -420,8 +430,8 @@ impl<'de> MapAccess<'de> for Entries<'de> {
         if self.rest.is_empty() {
             return Ok(None);
         }
-        let (_, payload) = field(&mut self.rest)?;
-        let entry = Encoded { value: self.value, payload };
+        let (_, payload) = read_field(&mut self.rest)?;
+        let entry = EncodedValue { value: self.value, payload };
         self.next = Some(entry.find_field(2)?.unwrap_or(Payload::Bytes(&[])));
         seed.deserialize(BorrowedStrDeserializer::new(entry.string_field(1)?)).map(Some)
     }
@@ -429,6 +439,6 @@ impl<'de> MapAccess<'de> for Entries<'de> {
     fn next_value_seed<V: DeserializeSeed<'de>>(&mut self, seed: V) -> Result<V::Value, Error> {
         let payload = self.next.take().ok_or_else(|| Error::custom("a value without a name"))?;
         let value = self.value;
-        seed.deserialize(Encoded { value, payload })
+        seed.deserialize(EncodedValue { value, payload })
     }
 }

@@ -6,30 +6,30 @@ use serde_json::{Value as Json, json};
 
 use super::encode;
 use super::fields::{ALL, CONDITION, POD};
-use super::{Field, Message, object};
+use super::{Field, Message, message_deserializer};
 use crate::cluster::objects::Pod;
 
 /// Returns a non-default sample value.
-fn sample(value: Field) -> Json {
+fn sample_value(value: Field) -> Json {
     match value {
         Field::Text | Field::TextOrNone | Field::IntOrText => json!("text"),
         Field::Number => json!(7),
         Field::Flag => json!(true),
         Field::Time => json!("2026-01-01T10:00:00Z"),
         Field::Quantity => json!("100m"),
-        Field::Message(message) | Field::Inline(message) => whole(message),
-        Field::List(value) => json!([sample(*value), sample(*value)]),
+        Field::Message(message) | Field::Inline(message) => full_object(message),
+        Field::List(value) => json!([sample_value(*value), sample_value(*value)]),
         Field::Map(value) => {
-            json!({"kubernetes.io/config.mirror": sample(*value), "name": sample(*value)})
+            json!({"kubernetes.io/config.mirror": sample_value(*value), "name": sample_value(*value)})
         }
     }
 }
 
 /// Builds an object with every field in the schema.
-fn whole(message: &Message) -> Json {
+fn full_object(message: &Message) -> Json {
     let mut fields = serde_json::Map::new();
     for (_, name, value) in message.fields {
-        match (value, sample(*value)) {
+        match (value, sample_value(*value)) {
             _ if *name == "operator" => _ = fields.insert((*name).to_owned(), json!("Exists")),
             _ if *name == "imagePullPolicy" => {
                 _ = fields.insert((*name).to_owned(), json!("Never"))
@@ -40,7 +40,7 @@ fn whole(message: &Message) -> Json {
     }
     if message.name == "PodStatus" {
         let condition = |kind| {
-            let mut condition = whole(&CONDITION);
+            let mut condition = full_object(&CONDITION);
             (condition["type"], condition["status"]) = (json!(kind), json!("True"));
             condition
         };
@@ -53,29 +53,29 @@ fn whole(message: &Message) -> Json {
 }
 
 /// Collects the paths of all scalar values.
-fn leaves(json: &Json, place: &str, found: &mut Vec<String>) {
+fn collect_leaf_paths(json: &Json, place: &str, found: &mut Vec<String>) {
     match json {
         Json::Object(fields) => fields.iter().for_each(|(name, json)| {
-            leaves(json, &format!("{place}/{}", name.replace('/', "~1")), found)
+            collect_leaf_paths(json, &format!("{place}/{}", name.replace('/', "~1")), found)
         }),
         Json::Array(items) => (0..)
             .zip(items)
-            .for_each(|(index, json)| leaves(json, &format!("{place}/{index}"), found)),
+            .for_each(|(index, json)| collect_leaf_paths(json, &format!("{place}/{index}"), found)),
         _ => found.push(place.to_owned()),
     }
 }
 
-fn decoded(json: &Json) -> Pod {
-    Pod::deserialize(object(&POD, &encode::object(&POD, json))).unwrap()
+fn round_trip(json: &Json) -> Pod {
+    Pod::deserialize(message_deserializer(&POD, &encode::encode_object(&POD, json))).unwrap()
 }
 
 #[test]
 fn a_pod_is_the_same_in_both_encodings() {
-    let mut json = whole(&POD);
-    assert_eq!(decoded(&json), serde_json::from_value(json.clone()).unwrap());
+    let mut json = full_object(&POD);
+    assert_eq!(round_trip(&json), serde_json::from_value(json.clone()).unwrap());
     // The decode cache is warm now, and must not hide any change.
     let mut places = Vec::new();
-    leaves(&json, "", &mut places);
+    collect_leaf_paths(&json, "", &mut places);
     for place in places {
         let leaf = json.pointer_mut(&place).unwrap();
         let other = match leaf {
@@ -87,7 +87,7 @@ fn a_pod_is_the_same_in_both_encodings() {
             _ => json!("In"),
         };
         let before = std::mem::replace(leaf, other);
-        assert_eq!(decoded(&json), serde_json::from_value(json.clone()).unwrap(), "{place}");
+        assert_eq!(round_trip(&json), serde_json::from_value(json.clone()).unwrap(), "{place}");
         *json.pointer_mut(&place).unwrap() = before;
     }
     // Skipped fields do not affect the result.
@@ -96,14 +96,14 @@ fn a_pod_is_the_same_in_both_encodings() {
         json!([{"manager": "kubelet", "fieldsV1": {"f:status": {}}}]);
     json["spec"]["containers"][0]["env"] = json!([{"name": "NAME", "value": "value"}]);
     json["spec"]["containers"][1]["livenessProbe"]["httpGet"]["port"] = json!(8080);
-    assert_eq!(decoded(&json), serde_json::from_value(json).unwrap());
-    assert_eq!(decoded(&json!({})), Pod::default());
+    assert_eq!(round_trip(&json), serde_json::from_value(json).unwrap());
+    assert_eq!(round_trip(&json!({})), Pod::default());
 }
 
 /// A field that is missing from the schemas would always be unset in live reads.
 #[test]
 fn no_field_of_a_pod_is_missing_in_the_tables() {
-    let pod = format!("{:#?}", decoded(&whole(&POD)));
+    let pod = format!("{:#?}", round_trip(&full_object(&POD)));
     // The stack of enclosing structs, each with the name of the field that holds it.
     let mut open = vec![(String::new(), String::new())];
     let (mut set, mut unset) = (BTreeSet::new(), BTreeSet::new());
@@ -146,11 +146,11 @@ fn fields_are_in_the_order_of_their_numbers() {
 proptest! {
     #[test]
     fn arbitrary_bytes_do_not_panic(bytes in prop::collection::vec(any::<u8>(), 0..200), at in any::<prop::sample::Index>()) {
-        let _ = Pod::deserialize(object(&POD, &bytes));
-        let mut pod = encode::object(&POD, &whole(&POD));
+        let _ = Pod::deserialize(message_deserializer(&POD, &bytes));
+        let mut pod = encode::encode_object(&POD, &full_object(&POD));
         let at = at.index(pod.len());
-        let _ = Pod::deserialize(object(&POD, &pod[..at]));
+        let _ = Pod::deserialize(message_deserializer(&POD, &pod[..at]));
         pod.splice(at..at, bytes);
-        let _ = Pod::deserialize(object(&POD, &pod));
+        let _ = Pod::deserialize(message_deserializer(&POD, &pod));
     }
 }

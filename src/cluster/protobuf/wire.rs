@@ -14,7 +14,7 @@ pub enum Payload<'de> {
 
 /// Consumes a varint. Returns `None` if it is incomplete or longer than ten bytes.
 #[inline]
-pub fn number(bytes: &mut &[u8]) -> Option<u64> {
+pub fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for (index, byte) in bytes.iter().take(10).enumerate() {
         number |= u64::from(byte & 0x7f) << (7 * index);
@@ -29,20 +29,20 @@ pub fn number(bytes: &mut &[u8]) -> Option<u64> {
 /// Consumes one field, and returns its number and value. Returns `None` and consumes nothing if the
 /// field is incomplete.
 #[inline]
-pub fn try_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
+pub fn try_read_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
     let mut rest = *bytes;
-    let Some(key) = number(&mut rest) else { return Ok(None) };
+    let Some(key) = read_varint(&mut rest) else { return Ok(None) };
     let id = u32::try_from(key >> 3).map_err(Error::custom)?;
     let length = match key & 7 {
         0 => {
-            let value = number(&mut rest);
+            let value = read_varint(&mut rest);
             if value.is_some() {
                 *bytes = rest;
             }
             return Ok(value.map(|value| (id, Payload::Number(value))));
         }
         1 => Some(8),
-        2 => number(&mut rest),
+        2 => read_varint(&mut rest),
         5 => Some(4),
         other => return Err(Error::custom(format!("a field has the unknown wire type {other}"))),
     };
@@ -56,6 +56,6 @@ pub fn try_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>
 
 /// Consumes one field, and fails if it is incomplete.
 #[inline]
-pub fn field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
-    try_field(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))
+pub fn read_field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
+    try_read_field(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use clap::{ArgAction, Args};
 
-use crate::cluster::connect::flags::go_duration;
+use crate::cluster::connect::flags::parse_go_duration;
 use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::selectors;
@@ -38,7 +38,7 @@ pub struct KubectlDrainFlags {
     pub grace_period: i64,
 
     /// When to give up on a node, such as 5m; 0: never
-    #[arg(long, default_value = "0s", value_parser = duration, value_name = "DURATION")]
+    #[arg(long, default_value = "0s", value_parser = parse_duration, value_name = "DURATION")]
     pub timeout: Duration,
 
     /// Delete pods instead of evicting them. This bypasses PodDisruptionBudgets
@@ -70,7 +70,7 @@ impl KubectlDrainFlags {
     ///
     /// # Errors
     /// Fails if the pod selector does not parse.
-    pub fn flags(&self) -> Result<DrainFlags, Failure> {
+    pub fn to_drain_flags(&self) -> Result<DrainFlags, Failure> {
         Ok(DrainFlags {
             force: self.force,
             ignore_daemonsets: self.ignore_daemonsets,
@@ -82,22 +82,22 @@ impl KubectlDrainFlags {
                 .pod_selector
                 .as_deref()
                 .filter(|text| !text.is_empty())
-                .map(selector)
+                .map(parse_selector)
                 .transpose()
                 .map_err(|error| Failure::usage(format!("--pod-selector: {error}"), None))?,
             skip_wait_for_delete_timeout: self.skip_wait_for_delete_timeout,
-            unlike_kubectl: None,
+            drainer_rule: None,
             in_parallel: false,
         })
     }
 
     /// Returns whether `--dry-run=server` was given.
-    pub fn asks_server(&self) -> bool {
+    pub fn is_server_dry_run(&self) -> bool {
         self.dry_run.as_deref() == Some("server")
     }
 
     /// Returns the flags as `kubectl drain` arguments, omitting those at kubectl's defaults.
-    pub fn words(&self) -> Vec<String> {
+    pub fn to_args(&self) -> Vec<String> {
         let mut words = Vec::new();
         let switches = [
             (self.force, "--force"),
@@ -132,10 +132,11 @@ impl KubectlDrainFlags {
 ///
 /// # Errors
 /// Fails on invalid selector syntax.
-pub fn selector(text: &str) -> Result<LabelSelector, String> {
+pub fn parse_selector(text: &str) -> Result<LabelSelector, String> {
     selectors::parse(text).map_err(|error| error.to_string())
 }
 
-pub(super) fn duration(text: &str) -> Result<Duration, String> {
-    go_duration(text).ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
+pub(super) fn parse_duration(text: &str) -> Result<Duration, String> {
+    parse_go_duration(text)
+        .ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
 }

@@ -2,8 +2,8 @@
 
 use crate::cluster::connect::ConnectError;
 use crate::cluster::input_error::InputError;
-use crate::document::kubectl::Kubectl;
-use crate::text::harmless;
+use crate::document::kubectl::CommandBuilder;
+use crate::text::escape;
 
 /// A user-facing error with an optional hint and an exit code.
 #[derive(Debug)]
@@ -15,59 +15,59 @@ pub struct Failure {
     /// Suggested fix.
     pub hint: Option<String>,
     /// Exit code: 2 for a usage error, 3 for unreadable input.
-    pub exit: u8,
+    pub exit_code: u8,
 }
 
 impl Failure {
     /// Creates a usage error (exit code 2).
     pub fn usage(message: impl Into<String>, hint: Option<String>) -> Self {
-        Self { message: message.into(), causes: Vec::new(), hint, exit: 2 }
+        Self { message: message.into(), causes: Vec::new(), hint, exit_code: 2 }
     }
 
     /// Creates an error for a cluster or file that cannot be read (exit code 3).
     pub fn unreadable(message: impl Into<String>, hint: Option<String>) -> Self {
-        Self { message: message.into(), causes: Vec::new(), hint, exit: 3 }
+        Self { message: message.into(), causes: Vec::new(), hint, exit_code: 3 }
     }
 
     /// Adds the connection flags to the kubectl commands in the hint, so that they target the same
     /// cluster.
-    pub fn repeating(mut self, kubectl: &Kubectl) -> Self {
+    pub fn with_connection_flags(mut self, kubectl: &CommandBuilder) -> Self {
         for verb in ["auth", "config", "get"] {
-            let plain = Kubectl::default().line([verb]);
+            let plain = CommandBuilder::default().command_line([verb]);
             self.hint = self.hint.map(|hint| {
-                hint.replace(&format!("{plain} "), &format!("{} ", kubectl.line([verb])))
+                hint.replace(&format!("{plain} "), &format!("{} ", kubectl.command_line([verb])))
             });
         }
-        let plain = format!("`{}`", Kubectl::default().snapshot());
+        let plain = format!("`{}`", CommandBuilder::default().snapshot());
         self.hint =
             self.hint.map(|hint| hint.replace(&plain, &format!("`{}`", kubectl.snapshot())));
         self
     }
 
     /// Formats the failure as an error for stderr.
-    pub fn text(&self) -> String {
-        self.labeled("error")
+    pub fn format_error(&self) -> String {
+        self.format_with_label("error")
     }
 
     /// Formats the failure as a warning, for a command that continues.
-    pub fn warning(&self) -> String {
-        self.labeled("warning")
+    pub fn format_warning(&self) -> String {
+        self.format_with_label("warning")
     }
 
-    fn labeled(&self, label: &str) -> String {
-        let mut lines = vec![format!("{label}: {}", clean(&self.message))];
-        lines.extend(self.causes.iter().map(|cause| format!("  caused by: {}", clean(cause))));
-        lines.extend(self.hint.iter().map(|hint| format!("hint: {}", clean(hint))));
+    fn format_with_label(&self, label: &str) -> String {
+        let mut lines = vec![format!("{label}: {}", sanitize(&self.message))];
+        lines.extend(self.causes.iter().map(|cause| format!("  caused by: {}", sanitize(cause))));
+        lines.extend(self.hint.iter().map(|hint| format!("hint: {}", sanitize(hint))));
         lines.join("\n")
     }
 }
 
 /// Sanitizes control characters while keeping line breaks.
-fn clean(text: &str) -> String {
-    text.lines().map(|line| harmless(line, false)).collect::<Vec<_>>().join("\n")
+fn sanitize(text: &str) -> String {
+    text.lines().map(|line| escape(line, false)).collect::<Vec<_>>().join("\n")
 }
 
-fn causes(error: &dyn std::error::Error) -> Vec<String> {
+fn cause_chain(error: &dyn std::error::Error) -> Vec<String> {
     let said = error.to_string();
     std::iter::successors(error.source(), |error| error.source())
         .map(ToString::to_string)
@@ -78,7 +78,7 @@ fn causes(error: &dyn std::error::Error) -> Vec<String> {
 impl From<InputError> for Failure {
     fn from(error: InputError) -> Self {
         Self {
-            causes: causes(&error),
+            causes: cause_chain(&error),
             hint: error.hint(),
             ..Self::unreadable(error.to_string(), None)
         }
@@ -88,7 +88,7 @@ impl From<InputError> for Failure {
 impl From<ConnectError> for Failure {
     fn from(error: ConnectError) -> Self {
         Self {
-            causes: causes(&error),
+            causes: cause_chain(&error),
             hint: error.hint(),
             ..Self::unreadable(error.to_string(), None)
         }

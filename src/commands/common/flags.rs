@@ -6,11 +6,11 @@ use std::time::Duration;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 
-use crate::document::accepted::{Accepted, Target};
+use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
 
-use crate::commands::common::answer::Given;
-use crate::commands::common::drain_flags::duration;
+use crate::commands::common::drain_flags::parse_duration;
+use crate::commands::common::pipeline::CommonFlags;
 
 /// Where the objects come from, besides a live cluster.
 #[derive(Args, Clone, Debug, Default)]
@@ -98,7 +98,7 @@ pub enum Format {
 impl Format {
     /// Returns whether the format shows remediations. Searching for them takes longer than the rest
     /// of the assessment.
-    pub fn shows_ways(self) -> bool {
+    pub fn shows_plans(self) -> bool {
         !matches!(self, Self::Name | Self::Prometheus)
     }
 }
@@ -130,12 +130,12 @@ pub enum FailOn {
 }
 
 /// Returns the `--fail-on` parser for commands that predict no drain and have no `--since`.
-pub fn verdict() -> impl TypedValueParser<Value = FailOn> {
+pub fn view_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
     fail_on_except(&[FailOn::New, FailOn::Blocked])
 }
 
 /// Returns the `--fail-on` parser for commands that predict a drain and have no `--since`.
-pub fn drain_verdict() -> impl TypedValueParser<Value = FailOn> {
+pub fn drain_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
     fail_on_except(&[FailOn::New])
 }
 
@@ -153,7 +153,7 @@ pub struct DowntimeFlags {
     ///
     /// A workload's outage that ends by itself within this time is only an info. Lost data, a lost
     /// quorum and an outage of unknown duration still count.
-    #[arg(long, value_parser = duration, value_name = "DURATION", help_heading = "Verdict")]
+    #[arg(long, value_parser = parse_duration, value_name = "DURATION", help_heading = "Verdict")]
     pub max_downtime: Option<Duration>,
 }
 
@@ -184,14 +184,14 @@ pub struct ViewFlags {
     pub watch: bool,
 
     /// Exit 1 on at-risk, unsafe or never
-    #[arg(long, value_parser = verdict(), value_name = "VERDICT", help_heading = "Verdict")]
+    #[arg(long, value_parser = view_fail_on_parser(), value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: Option<FailOn>,
 
     /// Ignore these findings in the verdict
     ///
     /// Separate several with commas.
-    #[arg(long, value_name = "CODE[=NAME]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// Where the objects come from.
     #[command(flatten)]
@@ -212,8 +212,8 @@ pub struct ViewFlags {
 
 impl ViewFlags {
     /// Returns the flags that the read-only pipeline needs.
-    pub fn given(&self) -> Given<'_> {
-        Given {
+    pub fn common_flags(&self) -> CommonFlags<'_> {
+        CommonFlags {
             source: &self.source,
             with: &self.with.with,
             release: self.install.release.as_deref(),
@@ -231,28 +231,28 @@ impl ViewFlags {
 ///
 /// # Errors
 /// Fails if the code is unknown or cannot be accepted, or if the name is empty.
-pub fn accepted(text: &str) -> Result<Accepted, String> {
+pub fn parse_accept(text: &str) -> Result<AcceptRule, String> {
     let (code, name) = match text.split_once('=') {
         Some((code, name)) => (code, Some(name.to_owned())),
         None => (text, None),
     };
-    let code = self::code(code)?;
+    let code = self::parse_code(code)?;
     if code == Code::NotAssessed {
         return Err("what is not known cannot be accepted: read it, or judge it by hand".to_owned());
     }
     if name.as_ref().is_some_and(String::is_empty) {
         return Err("a name is missing after `=`".to_owned());
     }
-    Ok(Accepted { code, target: name.map_or(Target::All, Target::Name) })
+    Ok(AcceptRule { code, target: name.map_or(Target::All, Target::Name) })
 }
 
 /// Parses a finding code.
 ///
 /// # Errors
 /// Fails if the code is unknown. The message suggests similar codes.
-pub fn code(text: &str) -> Result<Code, String> {
+pub fn parse_code(text: &str) -> Result<Code, String> {
     text.parse().map_err(|()| {
-        let like: Vec<&str> = Code::like(text).into_iter().map(Code::as_str).collect();
+        let like: Vec<&str> = Code::suggestions(text).into_iter().map(Code::as_str).collect();
         match like.as_slice() {
             [] => format!(
                 "there is no finding code `{text}`; `kubectl gpustack-ha explain` lists all"

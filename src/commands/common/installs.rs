@@ -3,7 +3,7 @@
 use std::io::{self, BufRead, IsTerminal, Write};
 
 use crate::gpustack::install::Install;
-use crate::text::harmless;
+use crate::text::escape;
 
 use crate::commands::common::failure::Failure;
 
@@ -11,13 +11,13 @@ use crate::commands::common::failure::Failure;
 ///
 /// # Errors
 /// Fails if there is no terminal or the user gives no answer.
-pub fn which(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
+pub fn prompt_for_install(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
     let list: Vec<String> = installs
         .iter()
         .map(|install| format!("--release {} -n {}", install.release, install.namespace))
         .collect();
     let chosen = if io::stdin().is_terminal() && io::stderr().is_terminal() {
-        choose(&list, &mut io::stdin().lock(), &mut io::stderr().lock())
+        prompt_for_number(&list, &mut io::stdin().lock(), &mut io::stderr().lock())
     } else {
         None
     };
@@ -32,13 +32,13 @@ pub fn which(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
 
 /// Prompts until the user enters a valid item number. Returns `None` on end of input or an I/O
 /// error.
-fn choose(
+fn prompt_for_number(
     items: &[String],
     answers: &mut impl BufRead,
     questions: &mut impl Write,
 ) -> Option<usize> {
     for (index, item) in items.iter().enumerate() {
-        writeln!(questions, "{:>3}  {}", index + 1, harmless(item, false)).ok()?;
+        writeln!(questions, "{:>3}  {}", index + 1, escape(item, false)).ok()?;
     }
     loop {
         write!(
@@ -61,14 +61,14 @@ fn choose(
 
 #[cfg(test)]
 mod tests {
-    use super::choose;
+    use super::prompt_for_number;
 
     #[test]
-    fn asks_until_the_answer_is_a_number_of_the_list() {
+    fn prompts_until_the_number_is_valid() {
         let items = ["--release a -n one".to_owned(), "--release b\u{1b}[2J -n two".to_owned()];
         let ask = |answers: &str| {
             let mut questions = Vec::new();
-            let chosen = choose(&items, &mut answers.as_bytes(), &mut questions);
+            let chosen = prompt_for_number(&items, &mut answers.as_bytes(), &mut questions);
             (chosen, String::from_utf8(questions).unwrap())
         };
         let (chosen, questions) = ask("0\nb\n3\n 2 \n");

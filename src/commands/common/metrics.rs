@@ -15,47 +15,47 @@ use tokio::time::timeout;
 
 use crate::render::page::Report;
 use crate::render::prometheus;
-use crate::text::harmless;
+use crate::text::escape;
 
 use crate::commands::common::failure::Failure;
 
 /// Timeout for a Pushgateway request.
-const PATIENCE: Duration = Duration::from_secs(30);
+const PUSH_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Maximum number of characters of a Pushgateway error response to show.
-const ANSWER: usize = 300;
+const MAX_ERROR_CHARS: usize = 300;
 
 /// Writes a document's metrics to a file or a Pushgateway, replacing the previous ones.
 ///
 /// # Errors
 /// Fails if the document has no metrics or delivery fails.
 pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Result<(), Failure> {
-    let Some(metrics) = document.metrics() else { return Err(none()) };
+    let Some(metrics) = document.metrics() else { return Err(no_metrics_error()) };
     let mut text = Vec::new();
     let failed = |error: String| {
-        let target = harmless(target, false);
+        let target = escape(target, false);
         Failure::unreadable(format!("cannot deliver the metrics to {target}: {error}"), None)
     };
     prometheus::write(&metrics, &mut text).map_err(|error| failed(error.to_string()))?;
     match target.split_once("://") {
-        Some(("http", _)) => put(command, target, text).await.map_err(failed),
+        Some(("http", _)) => push_to_gateway(command, target, text).await.map_err(failed),
         Some(_) => Err(Failure::usage(
             "metrics are written to a file, or pushed to an http:// address",
             None,
         )),
-        None => replace(Path::new(target), &text).map_err(|error| failed(error.to_string())),
+        None => replace_file(Path::new(target), &text).map_err(|error| failed(error.to_string())),
     }
 }
 
 /// Builds the error for a command that has no metrics.
-pub fn none() -> Failure {
+pub fn no_metrics_error() -> Failure {
     let hint = "ask `drain-preflight --each`, `verify` or `stuck`".to_owned();
     Failure::usage("there are no metrics of this", Some(hint))
 }
 
 /// Replaces a file atomically. The file is world-readable because node-exporter runs as another
 /// user.
-fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
+fn replace_file(path: &Path, text: &[u8]) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let mut file = NamedTempFile::new_in(folder.unwrap_or(Path::new(".")))?;
     file.write_all(text)?;
@@ -65,7 +65,7 @@ fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
 }
 
 /// Replaces the metrics of a Pushgateway group (`prometheus/pushgateway`, `README.md`, PUT).
-async fn put(command: &str, target: &str, text: Vec<u8>) -> Result<(), String> {
+async fn push_to_gateway(command: &str, target: &str, text: Vec<u8>) -> Result<(), String> {
     let address: Uri = target.parse().map_err(|error| format!("{error}"))?;
     let address = match address.path() {
         "" | "/" => format!("{}/metrics/job/gpustack-ha-{command}", target.trim_end_matches('/')),
@@ -87,9 +87,11 @@ async fn put(command: &str, target: &str, text: Vec<u8>) -> Result<(), String> {
         }
         let status = answer.status();
         let body = answer.into_body().collect().await.map_err(|error| error.to_string())?;
-        let said =
-            String::from_utf8_lossy(&body.to_bytes()).chars().take(ANSWER).collect::<String>();
-        Err(format!("{status}: {}", harmless(said.trim(), false)))
+        let said = String::from_utf8_lossy(&body.to_bytes())
+            .chars()
+            .take(MAX_ERROR_CHARS)
+            .collect::<String>();
+        Err(format!("{status}: {}", escape(said.trim(), false)))
     };
-    timeout(PATIENCE, exchange).await.unwrap_or_else(|_| Err("no answer in time".to_owned()))
+    timeout(PUSH_TIMEOUT, exchange).await.unwrap_or_else(|_| Err("no answer in time".to_owned()))
 }

@@ -1,9 +1,8 @@
 //! Code shared by the subcommands: flags, errors, output, and the steps that every read-only
-//! command runs through ([`answer`]).
+//! command runs through ([`pipeline`]).
 
-pub mod answer;
-pub mod by;
 pub mod drain_flags;
+pub mod drainer_flag;
 pub mod failure;
 pub mod flags;
 pub mod installs;
@@ -11,7 +10,8 @@ pub mod metrics;
 pub mod nodes;
 pub mod older_kubectl;
 pub mod output;
-pub mod rights;
+pub mod pipeline;
+pub mod rbac;
 pub mod since;
 pub mod watch;
 pub mod with;

@@ -1,9 +1,9 @@
 //! Resolves node names and selectors given on the command line.
 
-use crate::cluster::connect::closest;
+use crate::cluster::connect::closest_name;
 use crate::cluster::files;
 use crate::cluster::objects::LabelSelector;
-use crate::cluster::snapshot::{Reason, Snapshot};
+use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::kubernetes::selectors;
 
 use crate::commands::common::failure::Failure;
@@ -12,7 +12,7 @@ use crate::commands::common::failure::Failure;
 ///
 /// # Errors
 /// Fails if a name or the selector matches no node, or if no nodes could be read.
-pub fn named(
+pub fn resolve(
     names: &[String],
     selector: Option<&LabelSelector>,
     snapshot: &Snapshot,
@@ -20,12 +20,14 @@ pub fn named(
     let nodes = match snapshot.nodes.all() {
         Ok(nodes) => nodes,
         // The node list is unavailable, but pods name the nodes they run on.
-        Err(_) if selector.is_none() && !snapshot.nodes.seen().is_empty() => snapshot.nodes.seen(),
+        Err(_) if selector.is_none() && !snapshot.nodes.loaded().is_empty() => {
+            snapshot.nodes.loaded()
+        }
         Err(missing) => {
             return Err(Failure::unreadable(
                 format!("no nodes to drain: {missing}"),
                 match missing.reason {
-                    Reason::Forbidden => Some(
+                    NotReadReason::Forbidden => Some(
                         "permission to list nodes is needed: where a replacement fits is \
                             unknown without it"
                             .to_owned(),
@@ -56,7 +58,7 @@ pub fn named(
     if names.is_empty() {
         chosen.extend(nodes.iter().map(|node| node.metadata.name.clone()));
     }
-    for name in plain(names) {
+    for name in strip_kind_prefixes(names) {
         if snapshot.nodes.find("", &name).is_none() {
             if nodes.is_empty() {
                 return Err(Failure::unreadable(
@@ -64,15 +66,19 @@ pub fn named(
                     None,
                 ));
             }
-            let hint = match closest(&name, nodes.iter().map(|node| node.metadata.name.as_str())) {
-                Some(meant) => format!("did you mean {meant}?"),
-                None => format!(
-                    "there are: {}",
-                    crate::checks::listed(
-                        &nodes.iter().map(|node| node.metadata.name.clone()).collect::<Vec<_>>()
-                    )
-                ),
-            };
+            let hint =
+                match closest_name(&name, nodes.iter().map(|node| node.metadata.name.as_str())) {
+                    Some(meant) => format!("did you mean {meant}?"),
+                    None => format!(
+                        "there are: {}",
+                        crate::checks::join_names(
+                            &nodes
+                                .iter()
+                                .map(|node| node.metadata.name.clone())
+                                .collect::<Vec<_>>()
+                        )
+                    ),
+                };
             let what = match snapshot.nodes.all() {
                 Ok(_) => format!("there is no node {name}"),
                 Err(missing) => format!("{missing}, and no pod that is on {name}"),
@@ -87,7 +93,7 @@ pub fn named(
 }
 
 /// Strips the `node/`, `nodes/` or `no/` prefix from each name.
-pub fn plain(names: &[String]) -> Vec<String> {
+pub fn strip_kind_prefixes(names: &[String]) -> Vec<String> {
     let without = |name: &String| {
         let mut prefixes = ["node/", "nodes/", "no/"].iter();
         prefixes.find_map(|prefix| name.strip_prefix(prefix)).unwrap_or(name).to_owned()

@@ -5,16 +5,16 @@ use std::process::{Command, Stdio};
 use serde_json::Value;
 
 use crate::cluster::snapshot::Snapshot;
-use crate::text::harmless;
+use crate::text::escape;
 
 /// First kubectl minor version that treats only `apps/v1` DaemonSets as DaemonSets
 /// (`k8s.io/kubectl/pkg/drain/filters.go`, daemonSetFilter).
-const TELLS_DAEMON_SETS: u64 = 34;
+const DAEMON_SET_GROUP_CHECK_SINCE: u64 = 34;
 
 /// Warns on stderr if the installed kubectl would refuse to drain because a pod belongs to a
 /// DaemonSet of another API group. Older versions look for the controller in `apps/v1` and fail.
-pub fn note_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
-    let pods = nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
+pub fn warn_about_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
+    let pods = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut others = pods.filter(|pod| {
         let owner = pod.metadata.controller();
         owner.is_some_and(|owner| {
@@ -22,19 +22,21 @@ pub fn note_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
         })
     });
     let Some(pod) = others.next().filter(|_| !force) else { return };
-    if let Some(minor) = minor().filter(|minor| *minor < TELLS_DAEMON_SETS) {
+    if let Some(minor) =
+        kubectl_minor_version().filter(|minor| *minor < DAEMON_SET_GROUP_CHECK_SINCE)
+    {
         let (namespace, name) = pod.key();
         let text = format!(
             "note: the kubectl here is 1.{minor}, and refuses the node without --force: it \
                 looks for the DaemonSet of pod {namespace}/{name} in apps/v1; one from \
-                1.{TELLS_DAEMON_SETS} on evicts the pod, as predicted here"
+                1.{DAEMON_SET_GROUP_CHECK_SINCE} on evicts the pod, as predicted here"
         );
-        crate::tell!("{}", harmless(&text, false));
+        crate::tell!("{}", escape(&text, false));
     }
 }
 
 /// Returns the minor version of the kubectl on `PATH`.
-fn minor() -> Option<u64> {
+fn kubectl_minor_version() -> Option<u64> {
     let kubectl = which::which("kubectl").ok()?;
     let output = Command::new(kubectl)
         .args(["version", "--client", "-o", "json"])

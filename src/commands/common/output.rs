@@ -2,12 +2,12 @@
 
 use std::io::{self, BufWriter, Write};
 
-use crate::document::accepted::Accepted;
-use crate::render::accepted::Answer;
+use crate::document::accepted::AcceptRule;
+use crate::render::accepted::OutputDocument;
 use crate::render::page::Report;
 use crate::render::style::Style;
 use crate::render::{github, html, markdown, names, prometheus, terminal, yaml};
-use crate::text::{harmless, json};
+use crate::text::{escape, json};
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{Color, Format, OutputFlags};
@@ -23,19 +23,19 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
         return Err(Failure::usage("there is nothing to carry out, so no script", Some(hint)));
     }
     if flags.output == Format::Prometheus && document.metrics().is_none() {
-        return Err(metrics::none());
+        return Err(metrics::no_metrics_error());
     }
     let mut out = BufWriter::new(io::stdout().lock());
-    printed(write(document, flags, &mut out).and_then(|()| out.flush()))
+    check_write(write(document, flags, &mut out).and_then(|()| out.flush()))
 }
 
 /// Warns about each `--accept` that matches no finding, because it is misspelled or obsolete.
-pub fn note_unmatched(accept: &[Accepted], document: &impl Report) {
+pub fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
     for accepted in accept {
-        if !document.findings().into_iter().flatten().any(|finding| accepted.covers(finding)) {
+        if !document.findings().into_iter().flatten().any(|finding| accepted.matches(finding)) {
             crate::tell!(
                 "note: --accept {} matches no finding",
-                harmless(&accepted.to_string(), false)
+                escape(&accepted.to_string(), false)
             );
         }
     }
@@ -45,17 +45,17 @@ pub fn note_unmatched(accept: &[Accepted], document: &impl Report) {
 ///
 /// # Errors
 /// Fails on any write error except a broken pipe.
-pub fn printed(outcome: io::Result<()>) -> Result<(), Failure> {
+pub fn check_write(outcome: io::Result<()>) -> Result<(), Failure> {
     match outcome {
         // The reader closed the pipe early, as `head` does.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-        Err(error) => Err(unwritten(&error)),
+        Err(error) => Err(write_error(&error)),
         Ok(()) => Ok(()),
     }
 }
 
 /// Builds the error for output that cannot be written.
-pub fn unwritten(error: &io::Error) -> Failure {
+pub fn write_error(error: &io::Error) -> Failure {
     Failure::unreadable(format!("cannot write the answer: {error}"), None)
 }
 
@@ -71,8 +71,8 @@ pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -
     };
     let style = Style::detect(color, flags.ascii, !flags.no_headers);
     match flags.output {
-        Format::Json => json::write(&Answer::of(document), out),
-        Format::Yaml => yaml::write(&Answer::of(document), out),
+        Format::Json => json::write(&OutputDocument::wrap(document), out),
+        Format::Yaml => yaml::write(&OutputDocument::wrap(document), out),
         Format::Name => names::write(&document.names(), out),
         Format::Markdown => markdown::write(&document.page(false), style.ascii, out),
         Format::Github => github::write(&document.page(true), out),

@@ -6,36 +6,36 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::checks::assessed::Request;
+use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::render::page::Report;
 
-use crate::commands::common::answer::{Question, once};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::Format;
 use crate::commands::common::output;
+use crate::commands::common::pipeline::{ReadOnlyCommand, read_and_assess};
 
 /// Polling interval, chosen so that a change shows within two seconds.
-const PAUSE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Prints the result whenever it changes, until Ctrl-C.
 ///
 /// # Errors
 /// Fails if the first assessment fails or stdout cannot be written.
 pub async fn run(
-    question: &impl Question,
+    question: &impl ReadOnlyCommand,
     connection: &ConnectionFlags,
-    request: &Request,
+    request: &ViewOptions,
 ) -> Result<u8, Failure> {
-    let given = question.given();
+    let given = question.common_flags();
     if given.source.filename.iter().any(|file| file.as_os_str() == "-") {
         return Err(Failure::usage(
             "standard input cannot be watched",
             Some("give a file, or read the cluster".to_owned()),
         ));
     }
-    Progress::forbid();
+    ProgressLine::disable();
     let screen =
         io::stdout().is_terminal() && matches!(given.output.output, Format::Table | Format::Wide);
     let (mut shown, mut chosen, mut said): (Option<Vec<u8>>, _, _) = (None, None, String::new());
@@ -43,12 +43,12 @@ pub async fn run(
     let mut interrupt = pin!(tokio::signal::ctrl_c());
     loop {
         let turn = async {
-            let (document, _) = once(question, connection, request, &mut chosen).await?;
+            let (document, _) = read_and_assess(question, connection, request, &mut chosen).await?;
             let mut text = Vec::new();
             output::write(&document, given.output, &mut text)
-                .map_err(|error| output::unwritten(&error))?;
+                .map_err(|error| output::write_error(&error))?;
             // A terminal is redrawn as ages advance. Other output repeats only on a real change.
-            let essence = if screen { text.clone() } else { essence(&document)? };
+            let essence = if screen { text.clone() } else { fingerprint(&document)? };
             Ok::<_, Failure>((text, essence))
         };
         let text = tokio::select! {
@@ -59,8 +59,8 @@ pub async fn run(
             (Ok(found), _) => found,
             // After the first success, errors are not fatal: the API server may just be restarting.
             (Err(failure), Some(_)) => {
-                if said != failure.text() {
-                    said = failure.text();
+                if said != failure.format_error() {
+                    said = failure.format_error();
                     crate::tell!("{said}");
                 }
                 (Vec::new(), Vec::new())
@@ -84,15 +84,15 @@ pub async fn run(
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(PAUSE) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
             _ = &mut interrupt => return Ok(0),
         }
     }
 }
 
 /// Serializes a document without its time-dependent fields, for change detection.
-fn essence(document: &impl Report) -> Result<Vec<u8>, Failure> {
-    let unwritten = |error: serde_json::Error| output::unwritten(&io::Error::other(error));
+fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
+    let unwritten = |error: serde_json::Error| output::write_error(&io::Error::other(error));
     let mut value = serde_json::to_value(document).map_err(unwritten)?;
     if let Some(fields) = value.as_object_mut() {
         fields.remove("observedAt");

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::cluster::connect::Environment;
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::snapshot::{Assumed, Snapshot, Source};
+use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::document::finding::Verdict;
@@ -29,13 +29,13 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
 
 /// Returns what kubectl would take from the user's shell.
 pub fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
-    let namespace = context_namespace(snapshot, connection, &Environment::of_process());
+    let namespace = context_namespace(snapshot, connection, &Environment::from_process());
     Invocation::new(namespace, connection.namespace.clone())
 }
 
 /// Evaluates the changed cluster. With `predicts_drain`, the verdict is safe only if it is safe for
 /// every seed, because pod placement is random.
-pub(super) fn evaluate<D>(
+pub(super) fn evaluate_with_changes<D>(
     snapshot: &Snapshot,
     changes: &[String],
     connection: &ConnectionFlags,
@@ -53,13 +53,17 @@ pub(super) fn evaluate<D>(
     }
     for seed in 1..DRAIN_SEEDS {
         let mut other = changed(seed)?;
-        if other.pods.seen().iter().eq(cluster.pods.seen().iter())
-            && other.budgets.seen() == cluster.budgets.seen()
+        if other.pods.loaded().iter().eq(cluster.pods.loaded().iter())
+            && other.budgets.loaded() == cluster.budgets.loaded()
         {
             continue;
         }
         let what = "the worst outcome that this may lead to".to_owned();
-        other.assumed.push(Assumed { what, why: "follows from --with".to_owned(), given: true });
+        other.assumptions.push(Assumption {
+            what,
+            why: "follows from --with".to_owned(),
+            given: true,
+        });
         let answer = evaluate(&other)?;
         if answer.1 != Verdict::Safe {
             return Ok(answer);
@@ -75,7 +79,7 @@ fn context_namespace(
     flags: &ConnectionFlags,
     environment: &Environment,
 ) -> Option<String> {
-    let live = snapshot.source == Source::Live;
+    let live = snapshot.source == SnapshotSource::Live;
     let named = flags.context.as_deref().or(snapshot.context.as_deref());
     if named.is_none() && flags.kubeconfig.is_none() {
         // A live cluster without a context was reached with a pod's service account.

@@ -10,24 +10,24 @@ use tokio::process::{Child, Command};
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::commands::common::failure::Failure;
-use crate::text::shell::unquoted;
+use crate::text::shell::shell_unquote;
 
-use crate::commands::execution::say;
+use crate::commands::execution::log_progress;
 
 const PROGRAM: &str = "kubectl";
 
 /// A kubectl runner with fixed connection flags.
 #[derive(Clone, Debug)]
-pub struct Kubectl {
+pub struct KubectlRunner {
     flags: Vec<String>,
 }
 
-impl Kubectl {
+impl KubectlRunner {
     /// Creates a runner from the connection flags. Pins the resolved context, so that switching the
     /// kubeconfig's current context meanwhile has no effect.
     pub fn new(connection: &ConnectionFlags, context: Option<&str>) -> Self {
         let mut flags: Vec<String> =
-            connection.repeat().iter().map(|word| unquoted(word)).collect();
+            connection.to_shell_args().iter().map(|word| shell_unquote(word)).collect();
         for (flag, secret) in
             [("--token=", &connection.token), ("--password=", &connection.password)]
         {
@@ -56,9 +56,9 @@ impl Kubectl {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn call<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
+    pub fn output<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
         let words: Vec<String> = words.iter().map(|word| word.as_ref().to_owned()).collect();
-        self.command(&words).output().map_err(|error| missing(&error.to_string()))
+        self.command(&words).output().map_err(|error| kubectl_missing_error(&error.to_string()))
     }
 
     /// Runs a command and returns its stdout. Dropping the future kills the process.
@@ -68,11 +68,11 @@ impl Kubectl {
     pub async fn run(&self, words: &[String]) -> Result<String, Failure> {
         let mut command = Command::from(self.command(words));
         let output = command.kill_on_drop(true).output().await;
-        let output = output.map_err(|error| missing(&error.to_string()))?;
+        let output = output.map_err(|error| kubectl_missing_error(&error.to_string()))?;
         match output.status.success() {
-            true => Ok(said(&output.stdout)),
+            true => Ok(trimmed_output(&output.stdout)),
             false => Err(Failure::unreadable(
-                format!("kubectl {}: {}", words.join(" "), said(&output.stderr)),
+                format!("kubectl {}: {}", words.join(" "), trimmed_output(&output.stderr)),
                 None,
             )),
         }
@@ -82,16 +82,17 @@ impl Kubectl {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn start(&self, words: &[String]) -> Result<Child, Failure> {
+    pub fn spawn(&self, words: &[String]) -> Result<Child, Failure> {
         let mut command = Command::from(self.command(words));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
-        let mut child = command.spawn().map_err(|error| missing(&error.to_string()))?;
+        let mut child =
+            command.spawn().map_err(|error| kubectl_missing_error(&error.to_string()))?;
         let seen = Arc::new(Mutex::new(BTreeSet::new()));
         if let Some(out) = child.stdout.take() {
-            tokio::spawn(pass_on(out, Arc::clone(&seen)));
+            tokio::spawn(forward_output(out, Arc::clone(&seen)));
         }
         if let Some(errors) = child.stderr.take() {
-            tokio::spawn(pass_on(errors, seen));
+            tokio::spawn(forward_output(errors, seen));
         }
         Ok(child)
     }
@@ -101,11 +102,11 @@ impl Kubectl {
 ///
 /// # Errors
 /// Fails if kubectl is not on `PATH`.
-pub fn look_for_kubectl() -> Result<(), Failure> {
-    which::which(PROGRAM).map(|_| ()).map_err(|error| missing(&error.to_string()))
+pub fn require_kubectl() -> Result<(), Failure> {
+    which::which(PROGRAM).map(|_| ()).map_err(|error| kubectl_missing_error(&error.to_string()))
 }
 
-fn missing(error: &str) -> Failure {
+fn kubectl_missing_error(error: &str) -> Failure {
     Failure::unreadable(
         format!("cannot run kubectl, which does the work: {error}"),
         Some("install kubectl, or add its folder to PATH".to_owned()),
@@ -113,16 +114,16 @@ fn missing(error: &str) -> Failure {
 }
 
 /// Converts process output to trimmed text.
-pub fn said(bytes: &[u8]) -> String {
+pub fn trimmed_output(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).trim().to_owned()
 }
 
-async fn pass_on(stream: impl AsyncRead + Unpin, seen: Arc<Mutex<BTreeSet<String>>>) {
+async fn forward_output(stream: impl AsyncRead + Unpin, seen: Arc<Mutex<BTreeSet<String>>>) {
     let mut lines = BufReader::new(stream).lines();
     while let Ok(Some(line)) = lines.next_line().await {
         let new = seen.lock().is_ok_and(|mut seen| seen.insert(line.clone()));
         if new {
-            say(&line);
+            log_progress(&line);
         }
     }
 }

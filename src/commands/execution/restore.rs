@@ -12,85 +12,95 @@ use std::time::Duration;
 use tokio::process::Child;
 use tokio::sync::watch;
 
-use crate::cluster::progress::{self, Progress};
+use crate::cluster::progress::{self, ProgressLine};
 use crate::cluster::signals::{self, Signal};
 use crate::commands::common::failure::Failure;
 use crate::document::kubectl;
 
-use crate::commands::execution::child::{Kubectl, said};
-use crate::commands::execution::say;
-use crate::commands::execution::way_out::Words;
+use crate::commands::execution::child::{KubectlRunner, trimmed_output};
+use crate::commands::execution::executable_plan::KubectlArgs;
+use crate::commands::execution::log_progress;
 
 /// Delay in seconds before each attempt to undo or uncordon. Failures can be temporary, for example
 /// while a webhook that the drain evicted restarts.
-const ATTEMPTS: [u64; 5] = [0, 1, 2, 4, 8];
+const RETRY_DELAYS: [u64; 5] = [0, 1, 2, 4, 8];
 
 /// Timeout flag for cordon, uncordon and undo requests.
-const TIMEOUT: &str = "--request-timeout=10s";
+const REQUEST_TIMEOUT_FLAG: &str = "--request-timeout=10s";
 
 /// Rust's exit code for a panic that unwinds.
-const PANICKED: u8 = 101;
+const PANIC_EXIT_CODE: u8 = 101;
 
 /// What happens to the cordon when the command ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Afterwards {
+pub enum CordonPolicy {
     /// The node stays cordoned for the maintenance that follows.
-    Stays,
+    Keep,
     /// The node is uncordoned.
-    Uncordoned,
+    Uncordon,
 }
 
 /// A guard that records changes to the cluster and undoes them on drop.
 #[derive(Debug)]
-pub struct Changes {
-    shared: Arc<Shared>,
-    stopped: watch::Receiver<Option<Signal>>,
+pub struct RestoreGuard {
+    shared: Arc<GuardInner>,
+    signal_receiver: watch::Receiver<Option<Signal>>,
 }
 
 #[derive(Debug)]
-struct Shared {
-    kubectl: Kubectl,
-    pasted: kubectl::Kubectl,
-    afterwards: Afterwards,
-    state: Mutex<State>,
+struct GuardInner {
+    kubectl: KubectlRunner,
+    display_kubectl: kubectl::CommandBuilder,
+    cordon_policy: CordonPolicy,
+    state: Mutex<PendingRestore>,
     stop: watch::Sender<Option<Signal>>,
 }
 
 #[derive(Debug, Default)]
-struct State {
+struct PendingRestore {
     /// Nodes that this command may have cordoned.
     cordoned: Vec<String>,
     /// kubectl commands that undo the remediation.
-    undo: Vec<Words>,
+    undo: Vec<KubectlArgs>,
     /// Process ID of the running `kubectl drain`.
     child: Option<u32>,
     interrupts: usize,
 }
 
-impl Changes {
+impl RestoreGuard {
     /// Creates an empty guard, and installs its signal handler and panic hook.
-    pub fn begin(kubectl: Kubectl, pasted: kubectl::Kubectl, afterwards: Afterwards) -> Self {
+    pub fn install(
+        kubectl: KubectlRunner,
+        pasted: kubectl::CommandBuilder,
+        afterwards: CordonPolicy,
+    ) -> Self {
         // Timestamped log lines replace the progress indicator from here on.
-        Progress::forbid();
+        ProgressLine::disable();
         let (stop, stopped) = watch::channel(None);
         let state = Mutex::default();
-        let shared = Arc::new(Shared { kubectl, pasted, afterwards, state, stop });
+        let shared = Arc::new(GuardInner {
+            kubectl,
+            display_kubectl: pasted,
+            cordon_policy: afterwards,
+            state,
+            stop,
+        });
         let told = Arc::clone(&shared);
-        signals::tell(move |signal| told.asked_to_end(signal));
+        signals::set_handler(move |signal| told.handle_signal(signal));
         let told = Arc::clone(&shared);
         let print = panic::take_hook();
         // Release builds abort after the hook and others unwind. Exiting here makes both the same.
         panic::set_hook(Box::new(move |panic| {
             print(panic);
-            let _ = told.put_back();
-            told.abandon(PANICKED)
+            let _ = told.restore();
+            told.exit_without_restoring(PANIC_EXIT_CODE)
         }));
-        Self { shared, stopped }
+        Self { shared, signal_receiver: stopped }
     }
 
     /// Waits for a termination signal.
-    pub async fn stopped(&self) -> Signal {
-        let mut stopped = self.stopped.clone();
+    pub async fn wait_for_signal(&self) -> Signal {
+        let mut stopped = self.signal_receiver.clone();
         let asked = stopped.wait_for(Option::is_some).await.map(|signal| *signal);
         match asked {
             Ok(Some(signal)) => signal,
@@ -100,8 +110,8 @@ impl Changes {
     }
 
     /// Returns the termination signal, if one was received.
-    pub fn signal(&self) -> Option<Signal> {
-        *self.stopped.borrow()
+    pub fn received_signal(&self) -> Option<Signal> {
+        *self.signal_receiver.borrow()
     }
 
     /// Cordons the nodes.
@@ -110,27 +120,28 @@ impl Changes {
     /// Fails if a node is not cordoned afterwards.
     pub fn cordon(&self, nodes: &[String]) -> Result<(), Failure> {
         self.shared.state().cordoned = nodes.to_vec();
-        let words = [&["cordon".to_owned(), TIMEOUT.to_owned()], nodes].concat();
-        let output = self.shared.kubectl.call(&words)?;
-        let cordoned = self.shared.cordoned(nodes)?;
+        let words = [&["cordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes].concat();
+        let output = self.shared.kubectl.output(&words)?;
+        let cordoned = self.shared.still_cordoned(nodes)?;
         self.shared.state().cordoned.retain(|node| cordoned.contains(node));
         match nodes.iter().find(|node| !cordoned.contains(node)) {
-            Some(node) => {
-                Err(Failure::unreadable(refusal("cordoned", node, &said(&output.stderr)), None))
-            }
+            Some(node) => Err(Failure::unreadable(
+                explain_refusal("cordoned", node, &trimmed_output(&output.stderr)),
+                None,
+            )),
             None => Ok(()),
         }
     }
 
     /// Replaces the undo commands. Call this before making the changes that they undo.
-    pub fn will_undo(&self, undo: Vec<Words>) {
+    pub fn set_undo(&self, undo: Vec<KubectlArgs>) {
         self.shared.state().undo = undo;
     }
 
     /// Keeps the remediation in place, and returns the command lines that would undo it.
-    pub fn leave(&self) -> Vec<String> {
+    pub fn keep_changes(&self) -> Vec<String> {
         let undo = std::mem::take(&mut self.shared.state().undo);
-        undo.iter().map(|words| self.shared.pasted.line(words)).collect()
+        undo.iter().map(|words| self.shared.display_kubectl.command_line(words)).collect()
     }
 
     /// Runs a kubectl command and returns its stdout.
@@ -145,14 +156,14 @@ impl Changes {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn start(&self, words: &[String]) -> Result<Child, Failure> {
-        let child = self.shared.kubectl.start(words)?;
+    pub fn spawn_drain(&self, words: &[String]) -> Result<Child, Failure> {
+        let child = self.shared.kubectl.spawn(words)?;
         self.shared.state().child = child.id();
         Ok(child)
     }
 
     /// Records that `kubectl drain` has exited.
-    pub fn ended(&self) {
+    pub fn record_drain_exit(&self) {
         self.shared.state().child = None;
     }
 
@@ -161,28 +172,28 @@ impl Changes {
     ///
     /// # Errors
     /// Fails if a change could not be undone.
-    pub fn put_back(&self) -> Result<(), Failure> {
-        self.shared.put_back()
+    pub fn restore(&self) -> Result<(), Failure> {
+        self.shared.restore()
     }
 }
 
-impl Drop for Changes {
+impl Drop for RestoreGuard {
     fn drop(&mut self) {
-        if self.shared.put_back().is_err() {
-            self.shared.tell_left();
+        if self.shared.restore().is_err() {
+            self.shared.print_remaining_changes();
         }
-        signals::tell_nobody();
+        signals::clear_handler();
         drop(panic::take_hook());
     }
 }
 
-impl Shared {
-    fn state(&self) -> MutexGuard<'_, State> {
+impl GuardInner {
+    fn state(&self) -> MutexGuard<'_, PendingRestore> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn put_back(&self) -> Result<(), Failure> {
-        self.end_child();
+    fn restore(&self) -> Result<(), Failure> {
+        self.kill_child();
         let undone = self.undo();
         self.uncordon().and(undone)
     }
@@ -191,24 +202,26 @@ impl Shared {
     /// restarting.
     fn undo(&self) -> Result<(), Failure> {
         let mut left: Result<(), Failure> = Ok(());
-        for pause in ATTEMPTS {
+        for pause in RETRY_DELAYS {
             let undo = self.state().undo.clone();
             if undo.is_empty() {
                 return Ok(());
             }
             if let Err(failure) = &left {
-                say(&format!("{}; trying again in {pause} s", failure.message));
+                log_progress(&format!("{}; trying again in {pause} s", failure.message));
                 thread::sleep(Duration::from_secs(pause));
             }
             left = Ok(());
             for words in undo {
-                let line = self.pasted.line(&words);
-                let output = self.kubectl.call(&[&words[..], &[TIMEOUT.to_owned()]].concat())?;
+                let line = self.display_kubectl.command_line(&words);
+                let output = self
+                    .kubectl
+                    .output(&[&words[..], &[REQUEST_TIMEOUT_FLAG.to_owned()]].concat())?;
                 if output.status.success() {
-                    say(&format!("put back: {line}"));
+                    log_progress(&format!("put back: {line}"));
                     self.state().undo.retain(|other| *other != words);
                 } else {
-                    let why = said(&output.stderr);
+                    let why = trimmed_output(&output.stderr);
                     left = Err(Failure::unreadable(format!("{line}: {why}"), None));
                 }
             }
@@ -218,22 +231,23 @@ impl Shared {
 
     fn uncordon(&self) -> Result<(), Failure> {
         let nodes = self.state().cordoned.clone();
-        if nodes.is_empty() || self.afterwards == Afterwards::Stays {
+        if nodes.is_empty() || self.cordon_policy == CordonPolicy::Keep {
             return Ok(());
         }
-        let words = [&["uncordon".to_owned(), TIMEOUT.to_owned()], nodes.as_slice()].concat();
+        let words =
+            [&["uncordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes.as_slice()].concat();
         let mut left: Result<(), Failure> = Ok(());
-        for pause in ATTEMPTS {
+        for pause in RETRY_DELAYS {
             if let Err(failure) = &left {
-                say(&format!("{}; trying again in {pause} s", failure.message));
+                log_progress(&format!("{}; trying again in {pause} s", failure.message));
             }
             thread::sleep(Duration::from_secs(pause));
-            left = self.kubectl.call(&words).and_then(|output| {
-                let cordoned = self.cordoned(&nodes)?;
+            left = self.kubectl.output(&words).and_then(|output| {
+                let cordoned = self.still_cordoned(&nodes)?;
                 self.state().cordoned.clone_from(&cordoned);
                 match cordoned.first() {
                     Some(node) => Err(Failure::unreadable(
-                        refusal("uncordoned", node, &said(&output.stderr)),
+                        explain_refusal("uncordoned", node, &trimmed_output(&output.stderr)),
                         None,
                     )),
                     None => Ok(()),
@@ -241,10 +255,10 @@ impl Shared {
             });
             match &left {
                 Ok(()) => {
-                    say(&format!("uncordoned {}", nodes.join(", ")));
+                    log_progress(&format!("uncordoned {}", nodes.join(", ")));
                     break;
                 }
-                Err(failure) if is_final(&failure.message) => break,
+                Err(failure) if is_permanent_denial(&failure.message) => break,
                 Err(_) => {}
             }
         }
@@ -252,26 +266,27 @@ impl Shared {
     }
 
     /// Returns those of `nodes` that are currently cordoned.
-    fn cordoned(&self, nodes: &[String]) -> Result<Vec<String>, Failure> {
+    fn still_cordoned(&self, nodes: &[String]) -> Result<Vec<String>, Failure> {
         let columns = "-o=custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable";
-        let words = ["get", "nodes", "--no-headers", "--ignore-not-found", TIMEOUT, columns];
+        let words =
+            ["get", "nodes", "--no-headers", "--ignore-not-found", REQUEST_TIMEOUT_FLAG, columns];
         let words = [&words.map(str::to_owned)[..], nodes].concat();
-        let output = self.kubectl.call(&words)?;
+        let output = self.kubectl.output(&words)?;
         if !output.status.success() {
-            let why = said(&output.stderr);
+            let why = trimmed_output(&output.stderr);
             return Err(Failure::unreadable(
                 format!("cannot read whether {} is cordoned: {why}", nodes.join(", ")),
                 None,
             ));
         }
-        let lines = said(&output.stdout);
+        let lines = trimmed_output(&output.stdout);
         let rows = lines.lines().map(|line| Vec::from_iter(line.split_whitespace()));
         let cordoned = rows.filter(|row| row.last() == Some(&"true"));
         Ok(cordoned.filter_map(|row| row.first().map(|name| (*name).to_owned())).collect())
     }
 
     /// Kills kubectl so that it sends no more evictions.
-    fn end_child(&self) {
+    fn kill_child(&self) {
         let child = self.state().child.take();
         #[cfg(unix)]
         if let Some(id) = child.and_then(|id| rustix::process::Pid::from_raw(id.cast_signed())) {
@@ -284,54 +299,57 @@ impl Shared {
 
     /// Handles a signal. The first one starts an orderly shutdown, and a second Ctrl-C exits
     /// immediately. Other repeated signals do not, because a closing terminal sends several.
-    fn asked_to_end(&self, signal: Signal) {
+    fn handle_signal(&self, signal: Signal) {
         let interrupts = {
             let mut state = self.state();
             state.interrupts += usize::from(signal == Signal::Interrupt);
             state.interrupts
         };
         if signal == Signal::Interrupt && interrupts > 1 {
-            self.abandon(signal.exit());
+            self.exit_without_restoring(signal.exit_code());
         }
         if self.stop.borrow().is_none() {
-            say(match self.afterwards {
-                Afterwards::Uncordoned => {
+            log_progress(match self.cordon_policy {
+                CordonPolicy::Uncordon => {
                     "stopping: the node is uncordoned first (Ctrl-C again: it stays cordoned)"
                 }
-                Afterwards::Stays => "stopping (Ctrl-C again: without a report)",
+                CordonPolicy::Keep => "stopping (Ctrl-C again: without a report)",
             });
             self.stop.send_replace(Some(signal));
         }
     }
 
     /// Exits immediately, after printing the commands that undo the remaining changes.
-    fn abandon(&self, exit: u8) -> ! {
-        self.end_child();
-        self.tell_left();
-        progress::end(exit)
+    fn exit_without_restoring(&self, exit: u8) -> ! {
+        self.kill_child();
+        self.print_remaining_changes();
+        progress::clear_and_exit(exit)
     }
 
-    fn tell_left(&self) {
+    fn print_remaining_changes(&self) {
         for words in &self.state().undo {
-            say(&format!("not put back; to do it: {}", self.pasted.line(words)));
+            log_progress(&format!(
+                "not put back; to do it: {}",
+                self.display_kubectl.command_line(words)
+            ));
         }
         let nodes = self.state().cordoned.clone();
         if !nodes.is_empty() {
             let uncordon = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
-            let uncordon = self.pasted.line(uncordon);
-            say(&format!("still cordoned: {}. To uncordon: {uncordon}", nodes.join(", ")));
+            let uncordon = self.display_kubectl.command_line(uncordon);
+            log_progress(&format!("still cordoned: {}. To uncordon: {uncordon}", nodes.join(", ")));
         }
     }
 }
 
 /// Returns whether retrying is pointless, because RBAC, a policy or a webhook denied the request.
-fn is_final(refusal: &str) -> bool {
+fn is_permanent_denial(refusal: &str) -> bool {
     ["is forbidden:", "denied the request"].iter().any(|words| refusal.contains(words))
 }
 
 /// Explains why a cordon or uncordon had no effect, quoting the API server if kubectl printed its
 /// error.
-fn refusal(wanted: &str, node: &str, errors: &str) -> String {
+fn explain_refusal(wanted: &str, node: &str, errors: &str) -> String {
     let named = format!("node \"{node}\": ");
     let words = errors.lines().find_map(|line| line.split_once(&named).map(|(_, words)| words));
     match words.or(errors.lines().last()) {
@@ -353,10 +371,10 @@ mod tests {
 
     /// Environment variable that marks the panicking child process and names the fake kubectl's
     /// directory.
-    const PANICS_IN: &str = "GPUSTACK_HA_TEST_PANICS_IN";
+    const PANIC_CHILD_ENV_VAR: &str = "GPUSTACK_HA_TEST_PANICS_IN";
 
     /// A fake kubectl that records which node is cordoned.
-    const KUBECTL: &str = "#!/bin/sh\ncd \"$(dirname \"$0\")\"\ncase $1 in\n  cordon) echo \
+    const FAKE_KUBECTL: &str = "#!/bin/sh\ncd \"$(dirname \"$0\")\"\ncase $1 in\n  cordon) echo \
         \"$3 true\" > nodes ;;\n  uncordon) echo \"$3 <none>\" > nodes ;;\n  get) cat nodes \
         ;;\nesac\n";
 
@@ -364,16 +382,19 @@ mod tests {
     #[cfg(unix)]
     fn a_panic_leaves_no_cordon() {
         use std::os::unix::fs::PermissionsExt;
-        if std::env::var_os(PANICS_IN).is_some() {
-            let kubectl = Kubectl::new(&ConnectionFlags::default(), None);
-            let changes =
-                Changes::begin(kubectl, kubectl::Kubectl::default(), Afterwards::Uncordoned);
+        if std::env::var_os(PANIC_CHILD_ENV_VAR).is_some() {
+            let kubectl = KubectlRunner::new(&ConnectionFlags::default(), None);
+            let changes = RestoreGuard::install(
+                kubectl,
+                kubectl::CommandBuilder::default(),
+                CordonPolicy::Uncordon,
+            );
             changes.cordon(&["n1".to_owned()]).unwrap();
             panic!("as a defect does");
         }
         let folder = tempfile::tempdir().unwrap();
         let kubectl = folder.path().join("kubectl");
-        std::fs::write(&kubectl, KUBECTL).unwrap();
+        std::fs::write(&kubectl, FAKE_KUBECTL).unwrap();
         std::fs::set_permissions(&kubectl, std::fs::Permissions::from_mode(0o755)).unwrap();
         let path = format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap());
         let output = Command::new(std::env::current_exe().unwrap())
@@ -382,23 +403,25 @@ mod tests {
                 "commands::execution::restore::tests::a_panic_leaves_no_cordon",
                 "--nocapture",
             ])
-            .env(PANICS_IN, folder.path())
+            .env(PANIC_CHILD_ENV_VAR, folder.path())
             .env("PATH", path)
             .output()
             .unwrap();
         let said = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert_eq!(output.status.code(), Some(PANICKED.into()), "{said}");
+        assert_eq!(output.status.code(), Some(PANIC_EXIT_CODE.into()), "{said}");
         assert!(said.contains("as a defect does") && said.contains("uncordoned n1"), "{said}");
         let nodes = |folder: &Path| std::fs::read_to_string(folder.join("nodes")).unwrap();
         assert_eq!(nodes(folder.path()), "n1 <none>\n");
     }
 
     #[test]
-    fn a_refusal_is_told_in_the_servers_words() {
+    fn refusal_quotes_the_api_server() {
         let errors = "error: unable to cordon node \"n1\": nodes \"n1\" is forbidden: User \"eve\" \
             cannot patch resource \"nodes\"\nerror: unable to cordon node \"n2\": no";
-        assert!(refusal("cordoned", "n1", errors).ends_with("cannot patch resource \"nodes\""));
-        assert_eq!(refusal("cordoned", "n2", errors), "n2 is not cordoned: no");
-        assert!(refusal("uncordoned", "n1", "").contains("something undoes it"));
+        assert!(
+            explain_refusal("cordoned", "n1", errors).ends_with("cannot patch resource \"nodes\"")
+        );
+        assert_eq!(explain_refusal("cordoned", "n2", errors), "n2 is not cordoned: no");
+        assert!(explain_refusal("uncordoned", "n1", "").contains("something undoes it"));
     }
 }

@@ -4,22 +4,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::{Pod, Service};
-use crate::cluster::snapshot::{Reason, Scope, Snapshot, Source};
+use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::document::drain_report::LeaderMove;
 use crate::document::preflight::DrainPreflight;
-use crate::kubernetes::drain::{self, DrainFlags, Filtered};
+use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
 use crate::kubernetes::endpoints::PodRoute;
 
 /// Maximum number of namespaces whose pods are listed separately. Above it, one cluster-wide list
 /// is used.
-const NAMESPACES_EACH: usize = 8;
+const MAX_SEPARATE_NAMESPACES: usize = 8;
 
 /// The state tracked across polls of a running drain.
-pub struct Watch<'a> {
-    reader: &'a Reader,
+pub struct DrainMonitor<'a> {
+    reader: &'a ApiReader,
     before: &'a Snapshot,
     nodes: &'a [String],
     flags: &'a DrainFlags,
@@ -32,26 +32,26 @@ pub struct Watch<'a> {
     /// Leader changes seen so far.
     pub leaders: Vec<LeaderMove>,
     /// The latest successful poll.
-    pub last: Option<Look>,
+    pub last: Option<PollResult>,
 }
 
 /// The result of one poll.
 #[derive(Clone, Debug, Default)]
-pub struct Look {
+pub struct PollResult {
     /// Pods that kubectl has yet to remove, as `namespace/name`.
-    pub left: BTreeSet<String>,
+    pub remaining_pods: BTreeSet<String>,
     /// Services that have no ready endpoint although no outage was predicted.
-    pub unforeseen: Vec<String>,
+    pub unpredicted_outages: Vec<String>,
     /// Drained nodes that are no longer cordoned.
     pub uncordoned: Vec<String>,
     /// Fingerprint of PDB and pod state, compared between polls to detect progress.
     pub progress: Vec<(String, bool, bool)>,
 }
 
-impl<'a> Watch<'a> {
+impl<'a> DrainMonitor<'a> {
     /// Creates a watch whose baseline is a snapshot read just before the drain.
     pub fn new(
-        reader: &'a Reader,
+        reader: &'a ApiReader,
         snapshot: &'a Snapshot,
         document: &DrainPreflight,
         nodes: &'a [String],
@@ -62,7 +62,7 @@ impl<'a> Watch<'a> {
             document.unserved.iter().any(|row| row.service.as_deref() == Some(&name))
         };
         let answered =
-            snapshot.services.seen().iter().filter(|service| answered(service, snapshot));
+            snapshot.services.loaded().iter().filter(|service| is_serving(service, snapshot));
         let services: Vec<_> = answered.map(|service| (service, foretold(service))).collect();
         let rows = document.evictions.iter().map(|row| row.namespace.clone());
         let mut namespaces: BTreeSet<String> = rows.collect();
@@ -80,7 +80,7 @@ impl<'a> Watch<'a> {
             leaders: Vec::new(),
             last: None,
         };
-        watch.follow_leases(snapshot);
+        watch.track_leases(snapshot);
         watch
     }
 
@@ -88,10 +88,10 @@ impl<'a> Watch<'a> {
     ///
     /// # Errors
     /// Fails if the API server is unreachable, or listing nodes or pods fails.
-    pub async fn look(&mut self) -> Result<Look, Failure> {
+    pub async fn poll(&mut self) -> Result<PollResult, Failure> {
         let mut wanted = vec![(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)];
         let scopes = || self.namespaces.iter().cloned().map(Scope::Namespace);
-        match self.namespaces.len() > NAMESPACES_EACH {
+        match self.namespaces.len() > MAX_SEPARATE_NAMESPACES {
             true => wanted.push((Kind::Pod, Scope::Cluster)),
             false => {
                 wanted.extend(scopes().map(|scope| (Kind::Pod, scope)));
@@ -100,41 +100,50 @@ impl<'a> Watch<'a> {
         }
         wanted.extend(scopes().map(|scope| (Kind::Lease, scope)));
         wanted.extend(scopes().map(|scope| (Kind::PodDisruptionBudget, scope)));
-        let mut now = Snapshot { source: Source::Live, ..Snapshot::default() };
+        let mut now = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
         self.reader.read(&wanted, &mut now).await?;
         // A failed list must not be mistaken for deleted objects.
         for kind in [Kind::Node, Kind::Pod] {
             let failed =
                 now.objects.coverage(kind).filter_map(|(_, outcome)| outcome.as_ref().err());
-            if let Some(missing) =
-                failed.into_iter().find(|missing| matches!(missing.reason, Reason::Failed(_)))
+            if let Some(missing) = failed
+                .into_iter()
+                .find(|missing| matches!(missing.reason, NotReadReason::Failed(_)))
             {
                 return Err(Failure::unreadable(missing.to_string(), None));
             }
         }
-        self.follow_leases(&now);
-        let goes =
-            |pod: &&Pod| drain::filter(&now, pod, self.flags, now.observed_at) == Filtered::Remove;
+        self.track_leases(&now);
+        let goes = |pod: &&Pod| {
+            drain::filter_pod(&now, pod, self.flags, now.observed_at) == FilterResult::Remove
+        };
         let name = |pod: &Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
-        let here = self.nodes.iter().flat_map(|node| now.pods.seen_on(node));
+        let here = self.nodes.iter().flat_map(|node| now.pods.loaded_on_node(node));
         let unanswered = self
             .services
             .iter()
-            .filter(|(service, foretold)| !foretold && !answered(service, &now));
+            .filter(|(service, foretold)| !foretold && !is_serving(service, &now));
         let cordoned =
             |node: &&String| now.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
-        let budgets = now.budgets.seen().iter().map(|budget| {
+        let budgets = now.budgets.loaded().iter().map(|budget| {
             let name = format!(
                 "{}/{} {}",
                 budget.metadata.namespace, budget.metadata.name, budget.status.disruptions_allowed
             );
             (name, false, false)
         });
-        let pods =
-            now.pods.seen().iter().map(|pod| (name(pod), pod.ready(), pod.metadata.terminating()));
-        let look = Look {
-            left: here.filter(goes).filter(|pod| !self.is_new(pod)).map(name).collect(),
-            unforeseen: unanswered
+        let pods = now
+            .pods
+            .loaded()
+            .iter()
+            .map(|pod| (name(pod), pod.is_ready(), pod.metadata.is_terminating()));
+        let look = PollResult {
+            remaining_pods: here
+                .filter(goes)
+                .filter(|pod| !self.is_recreated(pod))
+                .map(name)
+                .collect(),
+            unpredicted_outages: unanswered
                 .map(|(service, _)| {
                     format!("{}/{}", service.metadata.namespace, service.metadata.name)
                 })
@@ -147,15 +156,15 @@ impl<'a> Watch<'a> {
     }
 
     /// Returns whether the pod replaced an earlier one with the same name, as StatefulSet pods do.
-    fn is_new(&self, pod: &Pod) -> bool {
+    fn is_recreated(&self, pod: &Pod) -> bool {
         let old = self.before.pods.find(&pod.metadata.namespace, &pod.metadata.name);
         let started = |pod: &Pod| pod.status.start_time.get();
         old.is_some_and(|old| started(old).is_some() && started(old) != started(pod))
     }
 
     /// Records changes of lease holders.
-    fn follow_leases(&mut self, now: &Snapshot) {
-        for lease in now.leases.seen() {
+    fn track_leases(&mut self, now: &Snapshot) {
+        for lease in now.leases.loaded() {
             let key = format!("{}/{}", lease.metadata.namespace, lease.metadata.name);
             let holder = lease.spec.holder_identity.clone();
             let before = self.holders.insert(key.clone(), holder.clone());
@@ -170,15 +179,15 @@ impl<'a> Watch<'a> {
                 Some((from, since)) => (from, since.elapsed().as_secs()),
                 None => (before, 0),
             };
-            crate::commands::execution::say(&format!("{key} is led by {holder}"));
+            crate::commands::execution::log_progress(&format!("{key} is led by {holder}"));
             self.leaders.push(LeaderMove { lease: key, from, to: holder, gap_seconds: gap });
         }
     }
 }
 
 /// Returns whether a pod is serving the Service.
-fn answered(service: &Service, snapshot: &Snapshot) -> bool {
-    let Some(route) = PodRoute::of(service).next() else { return true };
-    let pods = snapshot.pods.seen_in(&service.metadata.namespace).iter();
-    pods.filter(|pod| snapshot.node_answers(pod)).any(|pod| route.answers(pod))
+fn is_serving(service: &Service, snapshot: &Snapshot) -> bool {
+    let Some(route) = PodRoute::for_service(service).next() else { return true };
+    let pods = snapshot.pods.loaded_in_namespace(&service.metadata.namespace).iter();
+    pods.filter(|pod| snapshot.is_kubelet_responsive(pod)).any(|pod| route.is_serving(pod))
 }

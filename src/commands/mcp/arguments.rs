@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::commands::common::failure::Failure;
-use crate::text::harmless;
+use crate::text::escape;
 
 /// Maximum number of characters of an unknown argument's name to repeat in an error.
 const MAX_ECHOED_CHARS: usize = 60;
@@ -11,13 +11,13 @@ const MAX_ECHOED_CHARS: usize = 60;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Parameter {
     pub name: &'static str,
-    pub about: &'static str,
-    pub form: Form,
+    pub description: &'static str,
+    pub form: ParameterType,
 }
 
 /// The type of a parameter, and its place on the command line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum ParameterType {
     /// An optional array of strings, passed as positional arguments.
     Names,
     /// A required string, passed as a positional argument.
@@ -25,18 +25,18 @@ pub(super) enum Form {
 }
 
 /// Returns the JSON schema of a tool's arguments.
-pub(super) fn schema(parameters: &[Parameter]) -> Value {
+pub(super) fn input_schema(parameters: &[Parameter]) -> Value {
     let mut properties = Map::new();
-    for Parameter { name, about, form } in parameters {
+    for Parameter { name, description: about, form } in parameters {
         let property = match form {
-            Form::Names => {
+            ParameterType::Names => {
                 json!({"type": "array", "items": {"type": "string"}, "description": about})
             }
-            Form::Name => json!({"type": "string", "description": about}),
+            ParameterType::Name => json!({"type": "string", "description": about}),
         };
         properties.insert((*name).to_owned(), property);
     }
-    let required = parameters.iter().filter(|parameter| parameter.form == Form::Name);
+    let required = parameters.iter().filter(|parameter| parameter.form == ParameterType::Name);
     let required: Vec<&str> = required.map(|parameter| parameter.name).collect();
     json!({"type": "object", "properties": properties, "required": required, "additionalProperties": false})
 }
@@ -51,32 +51,39 @@ pub(super) fn validate(
     let mut given = arguments.as_object().into_iter().flat_map(Map::keys);
     if let Some(key) = given.find(|key| !parameters.iter().any(|known| known.name == *key)) {
         let key: String = key.chars().take(MAX_ECHOED_CHARS).collect();
-        let problem = format!("there is no argument `{}`", harmless(&key, false));
-        return Err(invalid(parameters, problem));
+        let problem = format!("there is no argument `{}`", escape(&key, false));
+        return Err(invalid_arguments_error(parameters, problem));
     }
     let mut words = Vec::new();
     for Parameter { name, form, .. } in parameters {
         match (form, &arguments[name]) {
             // Models often send null for an optional argument, and a string for a list of one.
-            (Form::Names, Value::Null) => {}
-            (Form::Names | Form::Name, Value::String(word)) => words.push(word.clone()),
-            (Form::Names, Value::Array(items)) if items.iter().all(Value::is_string) => {
+            (ParameterType::Names, Value::Null) => {}
+            (ParameterType::Names | ParameterType::Name, Value::String(word)) => {
+                words.push(word.clone())
+            }
+            (ParameterType::Names, Value::Array(items)) if items.iter().all(Value::is_string) => {
                 words.extend(items.iter().filter_map(Value::as_str).map(str::to_owned));
             }
-            (Form::Names, _) => {
-                return Err(invalid(parameters, format!("{name} are given by name")));
+            (ParameterType::Names, _) => {
+                return Err(invalid_arguments_error(
+                    parameters,
+                    format!("{name} are given by name"),
+                ));
             }
-            (Form::Name, _) => return Err(invalid(parameters, format!("`{name}` needs a string"))),
+            (ParameterType::Name, _) => {
+                return Err(invalid_arguments_error(parameters, format!("`{name}` needs a string")));
+            }
         }
     }
     Ok(words)
 }
 
 /// Builds an error whose hint shows the form of a valid call.
-fn invalid(parameters: &[Parameter], problem: String) -> Failure {
+fn invalid_arguments_error(parameters: &[Parameter], problem: String) -> Failure {
     let example = parameters.iter().map(|Parameter { name, form, .. }| match form {
-        Form::Names => format!("\"{name}\": [\"NAME\"]"),
-        Form::Name => format!("\"{name}\": \"{}\"", name.to_uppercase()),
+        ParameterType::Names => format!("\"{name}\": [\"NAME\"]"),
+        ParameterType::Name => format!("\"{name}\": \"{}\"", name.to_uppercase()),
     });
     let hint = format!("call this tool with {{{}}}", example.collect::<Vec<_>>().join(", "));
     Failure::usage(problem, Some(hint))

@@ -61,7 +61,7 @@ impl RpcError {
 
 /// The content of one line of input.
 #[derive(Debug)]
-pub(super) enum Frame {
+pub(super) enum InputFrame {
     Single(Value),
     /// An array of messages, which 2025-03-26 requires servers to accept.
     Batch(Vec<Value>),
@@ -69,7 +69,7 @@ pub(super) enum Frame {
 }
 
 /// Reads the next line that is not blank. Returns `None` at the end of the input.
-pub(super) fn read_frame(input: &mut impl BufRead) -> io::Result<Option<Frame>> {
+pub(super) fn read_frame(input: &mut impl BufRead) -> io::Result<Option<InputFrame>> {
     let mut line = Vec::new();
     while line.trim_ascii().is_empty() {
         line.clear();
@@ -79,32 +79,32 @@ pub(super) fn read_frame(input: &mut impl BufRead) -> io::Result<Option<Frame>> 
         if line.len() > MAX_MESSAGE_BYTES && !line.ends_with(b"\n") {
             input.skip_until(b'\n')?;
             let message = format!("a message can have at most {} MiB", MAX_MESSAGE_BYTES >> 20);
-            return Ok(Some(Frame::Invalid(RpcError::InvalidRequest(message))));
+            return Ok(Some(InputFrame::Invalid(RpcError::InvalidRequest(message))));
         }
     }
     Ok(Some(match serde_json::from_slice(&line) {
         Ok(Value::Array(batch)) if (1..=MAX_BATCH_MESSAGES).contains(&batch.len()) => {
-            Frame::Batch(batch)
+            InputFrame::Batch(batch)
         }
-        Ok(Value::Array(_)) => Frame::Invalid(RpcError::InvalidRequest(format!(
+        Ok(Value::Array(_)) => InputFrame::Invalid(RpcError::InvalidRequest(format!(
             "a batch must have 1 to {MAX_BATCH_MESSAGES} messages"
         ))),
-        Ok(message) => Frame::Single(message),
-        Err(error) => Frame::Invalid(RpcError::Parse(error.to_string())),
+        Ok(message) => InputFrame::Single(message),
+        Err(error) => InputFrame::Invalid(RpcError::Parse(error.to_string())),
     }))
 }
 
 /// A message, classified by the response that it needs.
 #[derive(Debug)]
-pub(super) enum Message<'a> {
-    Request(Request<'a>),
+pub(super) enum RpcMessage<'a> {
+    Request(RpcRequest<'a>),
     /// A notification or a response. Neither may be answered.
     OneWay,
     Invalid(&'a Value, RpcError),
 }
 
 #[derive(Debug)]
-pub(super) struct Request<'a> {
+pub(super) struct RpcRequest<'a> {
     pub id: &'a Value,
     pub method: &'a str,
     pub params: &'a Value,
@@ -112,7 +112,7 @@ pub(super) struct Request<'a> {
     stateless: bool,
 }
 
-impl<'a> Message<'a> {
+impl<'a> RpcMessage<'a> {
     pub(super) fn parse(message: &'a Value) -> Self {
         let id = message.get("id").filter(|id| id.is_string() || id.is_number());
         let problem = match (message["method"].as_str(), id) {
@@ -126,7 +126,7 @@ impl<'a> Message<'a> {
             (Some(method), Some(id)) => {
                 let params = &message["params"];
                 return match is_stateless(method, &params["_meta"]) {
-                    Ok(stateless) => Self::Request(Request { id, method, params, stateless }),
+                    Ok(stateless) => Self::Request(RpcRequest { id, method, params, stateless }),
                     Err(error) => Self::Invalid(id, error),
                 };
             }
@@ -153,7 +153,7 @@ fn is_stateless(method: &str, meta: &Value) -> Result<bool, RpcError> {
     }
 }
 
-impl Request<'_> {
+impl RpcRequest<'_> {
     /// Builds the response, adding the fields that the request's version requires of every result.
     pub(super) fn response(&self, mut result: Value) -> Value {
         if self.stateless {
@@ -164,7 +164,7 @@ impl Request<'_> {
     }
 
     /// Adds the cache hints to a result that is the same for all clients.
-    pub(super) fn cacheable(&self, mut result: Value) -> Value {
+    pub(super) fn with_cache_hints(&self, mut result: Value) -> Value {
         if self.stateless {
             result["ttlMs"] = json!(CACHE_MILLISECONDS);
             result["cacheScope"] = json!("public");
@@ -186,7 +186,7 @@ impl Request<'_> {
 
     /// Builds the result of `server/discover`.
     pub(super) fn discover_result(&self) -> Value {
-        self.cacheable(json!({
+        self.with_cache_hints(json!({
             "supportedVersions": supported_versions(),
             "capabilities": {"tools": {}},
             "instructions": INSTRUCTIONS,

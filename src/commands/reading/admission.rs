@@ -8,22 +8,22 @@ use std::time::Instant;
 use futures::StreamExt;
 use serde_json::{Value, json};
 
-use crate::cluster::answers::{Answers, Replacement, Unasked};
+use crate::cluster::dry_run_results::{CreationResult, DryRunResults, SkippedDryRun};
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
-use crate::cluster::live::dry_run::{DryRun, Tried};
+use crate::cluster::live::ApiReader;
+use crate::cluster::live::dry_run::{DryRun, DryRunOutcome};
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec};
-use crate::cluster::progress::Progress;
+use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::drain::{self, DrainFlags, Filtered};
-use crate::kubernetes::workloads::stateful_set::Made;
+use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
+use crate::kubernetes::workloads::stateful_set::Revision;
 use crate::kubernetes::workloads::{self, Owner, stateful_set};
 
 /// Maximum number of concurrent requests.
-const SIDE_BY_SIDE: usize = 6;
+const MAX_CONCURRENT_REQUESTS: usize = 6;
 
 /// Returns the verb and resource of each permission that the dry runs need.
-pub fn rights(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
+pub fn permissions(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
     match flags.disable_eviction {
         true => &[("create", "pods"), ("delete", "pods")],
         false => &[("create", "pods"), ("create", "pods/eviction")],
@@ -32,17 +32,22 @@ pub fn rights(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
 
 /// Dry-runs the eviction and replacement of each pod that the drain removes. Stores the responses
 /// in the snapshot, along with what could not be checked.
-pub async fn ask(reader: &Reader, snapshot: &mut Snapshot, nodes: &[String], flags: &DrainFlags) {
-    let _progress = (reader.verbose() == 0)
-        .then(|| Progress::new("having the API server try the drain", Instant::now()));
+pub async fn dry_run_drain(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    flags: &DrainFlags,
+) {
+    let _progress = (reader.verbosity() == 0)
+        .then(|| ProgressLine::new("having the API server try the drain", Instant::now()));
     let now = snapshot.observed_at;
     let removed: Vec<&Pod> = nodes
         .iter()
         .flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten())
-        .filter(|pod| drain::filter(snapshot, pod, flags, now) == Filtered::Remove)
-        .filter(|pod| !pod.finished() && !pod.metadata.terminating())
+        .filter(|pod| drain::filter_pod(snapshot, pod, flags, now) == FilterResult::Remove)
+        .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
         .collect();
-    let mut answers = Answers::default();
+    let mut answers = DryRunResults::default();
 
     let eviction = |pod: &&Pod| {
         let (namespace, name) = (pod.metadata.namespace.as_str(), pod.metadata.name.as_str());
@@ -52,42 +57,47 @@ pub async fn ask(reader: &Reader, snapshot: &mut Snapshot, nodes: &[String], fla
         }
     };
     let evictions = removed.iter().map(|pod| (*pod, eviction(pod))).collect();
-    for (pod, tried) in tried(reader, evictions, "evictions", &mut answers.unasked).await {
+    for (pod, tried) in send_dry_runs(reader, evictions, "evictions", &mut answers.skipped).await {
         match tried {
-            Tried::Admitted(_) | Tried::NotNow => answers.evicts(pod, Ok(())),
-            Tried::Denied(denied) => answers.evicts(pod, Err(denied)),
-            Tried::Gone | Tried::NoRight(_) | Tried::Unasked(_) => {}
+            DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => {
+                answers.record_eviction(pod, Ok(()))
+            }
+            DryRunOutcome::Denied(denied) => answers.record_eviction(pod, Err(denied)),
+            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {}
         }
     }
 
-    let (creations, alike) = creations(reader, snapshot, &removed).await;
-    for (pod, tried) in tried(reader, creations, "replacements", &mut answers.unasked).await {
+    let (creations, alike) = creation_requests(reader, snapshot, &removed).await;
+    for (pod, tried) in send_dry_runs(reader, creations, "replacements", &mut answers.skipped).await
+    {
         let replacement = match tried {
-            Tried::Admitted(stored) => {
+            DryRunOutcome::Admitted(stored) => {
                 match serde_json::from_str::<PodSpec>(&stored["spec"].to_string()) {
-                    Ok(spec) => Replacement::Admitted(Arc::new(spec)),
+                    Ok(spec) => CreationResult::Admitted(Arc::new(spec)),
                     Err(_) => continue,
                 }
             }
-            Tried::NotNow => Replacement::NoRoomNow,
-            Tried::Denied(denied) => Replacement::Denied(denied),
-            Tried::Gone | Tried::NoRight(_) | Tried::Unasked(_) => continue,
+            DryRunOutcome::TemporarilyBlocked => CreationResult::QuotaFull,
+            DryRunOutcome::Denied(denied) => CreationResult::Denied(denied),
+            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {
+                continue;
+            }
         };
-        for other in alike.get(&made_like(pod)).into_iter().flatten() {
-            answers.replaces(other, replacement.clone());
+        for other in alike.get(&replacement_key(pod)).into_iter().flatten() {
+            answers.record_replacement(other, replacement.clone());
         }
     }
-    snapshot.answers = Arc::new(answers);
+    snapshot.dry_runs = Arc::new(answers);
 }
 
 /// Sends the dry-run requests and returns the responses. One request per namespace goes first, and
 /// the rest are skipped in namespaces where it lacked permission.
-async fn tried<'a>(
-    reader: &Reader,
+async fn send_dry_runs<'a>(
+    reader: &ApiReader,
     requests: Vec<(&'a Pod, DryRun)>,
     what: &str,
-    unasked: &mut BTreeSet<Unasked>,
-) -> Vec<(&'a Pod, Tried)> {
+    unasked: &mut BTreeSet<SkippedDryRun>,
+) -> Vec<(&'a Pod, DryRunOutcome)> {
     let mut namespaces = BTreeSet::new();
     let (first, rest): (Vec<_>, Vec<_>) = requests
         .into_iter()
@@ -100,15 +110,15 @@ async fn tried<'a>(
             .collect();
         let asked =
             open.iter().map(|(pod, request)| async move { (*pod, reader.dry_run(request).await) });
-        let asked: Vec<(&Pod, Tried)> =
-            futures::stream::iter(asked).buffered(SIDE_BY_SIDE).collect().await;
+        let asked: Vec<(&Pod, DryRunOutcome)> =
+            futures::stream::iter(asked).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
         for (pod, tried) in asked {
             let namespace = pod.metadata.namespace.as_str();
-            if let Tried::NoRight(why) | Tried::Unasked(why) = &tried {
+            if let DryRunOutcome::Forbidden(why) | DryRunOutcome::Skipped(why) = &tried {
                 let what = format!("whether the API server admits {what} in namespace {namespace}");
-                unasked.insert(Unasked { what, why: why.clone() });
+                unasked.insert(SkippedDryRun { what, why: why.clone() });
             }
-            if matches!(tried, Tried::NoRight(_)) {
+            if matches!(tried, DryRunOutcome::Forbidden(_)) {
                 closed.insert(namespace.to_owned());
             }
             answered.push((pod, tried));
@@ -119,7 +129,7 @@ async fn tried<'a>(
 
 /// Returns a key shared by pods with identical replacements: the namespace, the controller's kind
 /// and name, and for a StatefulSet the pod's name.
-fn made_like(pod: &Pod) -> (String, String, String, String) {
+fn replacement_key(pod: &Pod) -> (String, String, String, String) {
     let owner = pod.metadata.controller();
     let (kind, name) =
         owner.map(|owner| (owner.kind.clone(), owner.name.clone())).unwrap_or_default();
@@ -129,22 +139,22 @@ fn made_like(pod: &Pod) -> (String, String, String, String) {
 
 /// Builds one create request per distinct replacement, and returns the pods that each represents.
 /// Skips pods of third-party controllers, whose replacements are unknown.
-async fn creations<'a>(
-    reader: &Reader,
+async fn creation_requests<'a>(
+    reader: &ApiReader,
     snapshot: &Snapshot,
     removed: &[&'a Pod],
 ) -> (Vec<(&'a Pod, DryRun)>, BTreeMap<(String, String, String, String), Vec<&'a Pod>>) {
     let mut alike: BTreeMap<_, Vec<&'a Pod>> = BTreeMap::new();
     for pod in removed {
-        let made = match workloads::owner(snapshot, pod) {
+        let made = match workloads::resolve_owner(snapshot, pod) {
             Owner::ReplicaSet { .. } | Owner::Job(_) => true,
             Owner::StatefulSet(set) => {
-                stateful_set::made_again(snapshot, set, pod) == Made::ByTemplate
+                stateful_set::replacement_revision(snapshot, set, pod) == Revision::Update
             }
             _ => false,
         };
         if made {
-            alike.entry(made_like(pod)).or_default().push(pod);
+            alike.entry(replacement_key(pod)).or_default().push(pod);
         }
     }
     let kind = |owner: &OwnerReference| match owner.kind.as_str() {
@@ -159,18 +169,21 @@ async fn creations<'a>(
     });
     let created = firsts.map(|(pod, owner)| async move {
         let namespace = pod.metadata.namespace.as_str();
-        let set = reader.whole(kind(owner), namespace, &owner.name).await?;
-        Some((pod, DryRun::creation(namespace, replacement(&set, owner, &pod.metadata.name))))
+        let set = reader.get_full_object(kind(owner), namespace, &owner.name).await?;
+        Some((
+            pod,
+            DryRun::creation(namespace, replacement_manifest(&set, owner, &pod.metadata.name)),
+        ))
     });
     let created: Vec<Option<(&Pod, DryRun)>> =
-        futures::stream::iter(created).buffered(SIDE_BY_SIDE).collect().await;
+        futures::stream::iter(created).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
     (created.into_iter().flatten().collect(), alike)
 }
 
 /// Builds the pod that a controller would create (`pkg/controller/controller_utils.go`,
 /// GetPodFromTemplate; `pkg/controller/statefulset/stateful_set_utils.go`, newStatefulSetPod). The
 /// name is always generated, because a StatefulSet's old pod still holds the real one.
-fn replacement(set: &Value, owner: &OwnerReference, pod: &str) -> Value {
+fn replacement_manifest(set: &Value, owner: &OwnerReference, pod: &str) -> Value {
     let template = &set["spec"]["template"];
     let mut metadata = json!({
         "generateName": format!("{}-", owner.name),
@@ -231,13 +244,13 @@ mod tests {
             },
             "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
         }});
-        let pod = replacement(&set, &owner("ReplicaSet"), "db-x2x5k");
+        let pod = replacement_manifest(&set, &owner("ReplicaSet"), "db-x2x5k");
         assert_eq!(pod["metadata"]["generateName"], "db-");
         assert_eq!(pod["metadata"]["annotations"], json!({"inject": "yes"}));
         assert_eq!(pod["metadata"]["ownerReferences"][0]["controller"], true);
         assert_eq!(pod["spec"], set["spec"]["template"]["spec"]);
 
-        let pod = replacement(&set, &owner("StatefulSet"), "db-3");
+        let pod = replacement_manifest(&set, &owner("StatefulSet"), "db-3");
         assert_eq!(pod["metadata"]["generateName"], "db-3-");
         let labels = json!({"app": "db", "apps.kubernetes.io/pod-index": "3", "statefulset.kubernetes.io/pod-name": "db-3"});
         assert_eq!(pod["metadata"]["labels"], labels);

@@ -1,13 +1,13 @@
 //! Reads the objects that show where the control plane runs.
 
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::control_plane;
 
 /// Returns the lists to request in the first batch, along with the nodes.
-pub fn first() -> [(Kind, Scope); 2] {
+pub fn initial_lists() -> [(Kind, Scope); 2] {
     [
         (Kind::Pod, Scope::Namespace("kube-system".to_owned())),
         (Kind::EndpointSlice, Scope::Namespace("default".to_owned())),
@@ -19,27 +19,30 @@ pub fn first() -> [(Kind, Scope); 2] {
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub async fn rest(reader: &Reader, snapshot: &mut Snapshot) -> Result<(), Failure> {
+pub async fn read_remaining(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<(), Failure> {
     if snapshot.namespaces.find("", "openshift-etcd").is_some()
-        || snapshot.pods.seen_in("kube-system").is_empty()
+        || snapshot.pods.loaded_in_namespace("kube-system").is_empty()
     {
         let openshift = [(Kind::Pod, Scope::Namespace("openshift-etcd".to_owned()))];
         reader.read(&openshift, snapshot).await?;
     }
-    of_installers(reader, snapshot).await
+    read_installer_data(reader, snapshot).await
 }
 
 /// Reads installer-specific data: k0s's etcd members and kubeadm's control plane endpoint.
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub async fn of_installers(reader: &Reader, snapshot: &mut Snapshot) -> Result<(), Failure> {
-    if control_plane::k0s(snapshot) {
+pub async fn read_installer_data(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+) -> Result<(), Failure> {
+    if control_plane::is_k0s(snapshot) {
         reader.read(&[(Kind::EtcdMember, Scope::Cluster)], snapshot).await?;
     } else if snapshot.nodes.all().is_ok() {
         // Only k0s has this kind. Mark it as read, so that other clusters need no permission for
         // it.
-        snapshot.objects.cover(Kind::EtcdMember, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(Kind::EtcdMember, Scope::Cluster, Ok(()));
     }
     snapshot.control_plane_endpoint = reader.control_plane_endpoint().await;
     Ok(())

@@ -6,21 +6,23 @@ use std::collections::BTreeSet;
 use crate::catalog::drainers;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::objects::PodSpec;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::rbac::Permissions;
 use crate::gpustack::models;
-use crate::kubernetes::drain::{self, DrainFlags, Filtered};
+use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
 use crate::kubernetes::workloads::{self, Owner};
-use crate::kubernetes::{control_plane, creation, preemption, scheduling};
+use crate::kubernetes::{control_plane, pod_admission, preemption, scheduling};
 use crate::simulation::trace;
 
-use crate::commands::reading::{account, begin, called_namespaces, one_namespace, parts};
+use crate::commands::reading::{
+    connect_and_read, extension_namespaces, fallback_namespace, print_request_stats, read_lists,
+};
 
 /// Returns the RBAC permissions needed to predict a drain.
-pub fn rights() -> Rights {
+pub fn permissions() -> Permissions {
     let kinds = [
         Kind::Node,
         Kind::Namespace,
@@ -61,23 +63,23 @@ pub fn rights() -> Rights {
         Kind::NodeClaim,
         Kind::Machine,
     ];
-    Rights {
+    Permissions {
         kinds: kinds.into_iter().collect(),
         // Scheduling a replacement depends on the pods of every node.
-        everywhere: &[Kind::Pod],
+        cluster_wide: &[Kind::Pod],
         secrets: false,
         kubeadm: true,
-        tries: &[],
+        dry_runs: &[],
     }
 }
 
 /// Maximum number of nodes whose pods are listed separately. Above it, one cluster-wide list is
 /// cheaper.
-const NODES_EACH: usize = 8;
+const MAX_SEPARATE_NODES: usize = 8;
 
 /// The drain to read objects for.
 #[derive(Clone, Copy, Debug)]
-pub struct Question<'a> {
+pub struct DrainQuery<'a> {
     /// Node names from the command line.
     pub names: &'a [String],
     /// Whether each node is assessed on its own (`--each`).
@@ -93,10 +95,10 @@ pub struct Question<'a> {
 /// Fails if the connection or `choose` fails.
 pub async fn read(
     connection: &ConnectionFlags,
-    question: &Question<'_>,
+    question: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
 ) -> Result<(Snapshot, Vec<String>), Failure> {
-    let (_, snapshot, nodes) = with_reader(connection, question, choose).await?;
+    let (_, snapshot, nodes) = read_with_reader(connection, question, choose).await?;
     Ok((snapshot, nodes))
 }
 
@@ -104,11 +106,11 @@ pub async fn read(
 ///
 /// # Errors
 /// Fails if the connection or `choose` fails.
-pub async fn with_reader(
+pub async fn read_with_reader(
     connection: &ConnectionFlags,
-    question: &Question<'_>,
+    question: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
-) -> Result<(Reader, Snapshot, Vec<String>), Failure> {
+) -> Result<(ApiReader, Snapshot, Vec<String>), Failure> {
     let mut first = vec![
         (Kind::Node, Scope::Cluster),
         (Kind::Namespace, Scope::Cluster),
@@ -123,13 +125,13 @@ pub async fn with_reader(
         (Kind::PriorityClass, Scope::Cluster),
     ];
     let pods = |nodes: &[String]| -> Vec<(Kind, Scope)> {
-        match nodes.len() > NODES_EACH {
+        match nodes.len() > MAX_SEPARATE_NODES {
             true => vec![(Kind::Pod, Scope::Cluster)],
             false => nodes.iter().map(|node| (Kind::Pod, Scope::Node(node.clone()))).collect(),
         }
     };
     first.extend(pods(question.names));
-    let (reader, mut snapshot) = begin(connection, &first).await?;
+    let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
     let nodes = choose(&snapshot)?;
     if question.names.is_empty() {
         reader.read(&pods(&nodes), &mut snapshot).await?;
@@ -144,18 +146,20 @@ pub async fn with_reader(
             ..question.flags.clone()
         },
     };
-    let question = &Question { flags: &flags, ..*question };
-    reader.read(&drainers::set_in(&snapshot, &nodes), &mut snapshot).await?;
-    let removed = removed_namespaces(&snapshot, &nodes, &flags);
+    let question = &DrainQuery { flags: &flags, ..*question };
+    reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
+    let removed = namespaces_of_removed_pods(&snapshot, &nodes, &flags);
     if snapshot.deployments.all().is_err() {
-        let namespace = one_namespace(connection);
+        let namespace = fallback_namespace(connection);
         crate::tell!(
             "note: not allowed to list deployments everywhere, so only in namespace {namespace}"
         );
         reader.read(&[(Kind::Deployment, Scope::Namespace(namespace))], &mut snapshot).await?;
     }
     read_namespaced(&reader, &mut snapshot, &nodes, question, removed).await?;
-    if !question.each && nodes.iter().any(|node| control_plane::may_belong(&snapshot, node)) {
+    if !question.each
+        && nodes.iter().any(|node| control_plane::looks_like_control_plane(&snapshot, node))
+    {
         // If listing a node's pods was refused, ask cluster-wide so that the error names the
         // permission that is needed.
         let refused = nodes.iter().any(|node| snapshot.pods.on_node(node).is_err());
@@ -164,14 +168,15 @@ pub async fn with_reader(
         let parts =
             [(Kind::Pod, pods), (Kind::EndpointSlice, Scope::Namespace("default".to_owned()))];
         reader.read(&parts, &mut snapshot).await?;
-        crate::commands::reading::control_plane::of_installers(&reader, &mut snapshot).await?;
+        crate::commands::reading::control_plane::read_installer_data(&reader, &mut snapshot)
+            .await?;
     }
-    account(&reader);
+    print_request_stats(&reader);
     Ok((reader, snapshot, nodes))
 }
 
 /// Returns the namespaces of the pods that the drain removes.
-fn removed_namespaces(
+fn namespaces_of_removed_pods(
     snapshot: &Snapshot,
     nodes: &[String],
     flags: &DrainFlags,
@@ -181,8 +186,8 @@ fn removed_namespaces(
         for pod in snapshot.pods.on_node(node).into_iter().flatten() {
             // A pod whose DaemonSet was not read yet may be removed.
             if matches!(
-                drain::filter(snapshot, pod, flags, snapshot.observed_at),
-                Filtered::Remove | Filtered::Unknown(_)
+                drain::filter_pod(snapshot, pod, flags, snapshot.observed_at),
+                FilterResult::Remove | FilterResult::Unknown(_)
             ) {
                 namespaces.insert(pod.metadata.namespace.to_string());
             }
@@ -192,10 +197,10 @@ fn removed_namespaces(
 }
 
 async fn read_namespaced(
-    reader: &Reader,
+    reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
-    question: &Question<'_>,
+    question: &DrainQuery<'_>,
     removed: BTreeSet<String>,
 ) -> Result<(), Failure> {
     let flags = question.flags;
@@ -206,23 +211,24 @@ async fn read_namespaced(
         let daemons = pods
             .filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet"));
         let daemons = daemons.map(|pod| pod.metadata.namespace.to_string()).collect();
-        parts(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
-        removed_namespaces(snapshot, nodes, flags)
+        read_lists(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
+        namespaces_of_removed_pods(snapshot, nodes, flags)
     };
     if removed.is_empty() {
         // Pods on other nodes show whether another replica of the model is serving.
-        let serves =
-            |node: &String| snapshot.pods.seen_on(node).any(|pod| models::of(pod).is_some());
+        let serves = |node: &String| {
+            snapshot.pods.loaded_on_node(node).any(|pod| models::parse_model_pod(pod).is_some())
+        };
         if nodes.iter().any(serves) {
             reader.read(&[(Kind::Pod, Scope::Cluster)], snapshot).await?;
         }
         return Ok(());
     }
-    let mut release = called_namespaces(snapshot);
+    let mut release = extension_namespaces(snapshot);
     release.extend(removed.iter().cloned());
     // Scheduling a replacement depends on the pods of every node.
     let mut whole = vec![Kind::Pod];
-    whole.extend(creation::policies(snapshot));
+    whole.extend(pod_admission::served_policy_kinds(snapshot));
     let owners = [
         Kind::ReplicaSet,
         Kind::ReplicationController,
@@ -236,19 +242,24 @@ async fn read_namespaced(
         Kind::Lease,
     ];
     let serving = [Kind::Service, Kind::EndpointSlice];
-    parts(reader, snapshot, &whole, &[(&owners, &removed), (&serving, &release)]).await?;
+    read_lists(reader, snapshot, &whole, &[(&owners, &removed), (&serving, &release)]).await?;
     if snapshot.pods.all().is_err() {
-        parts(reader, snapshot, &[], &[(&[Kind::Pod], &release)]).await?;
+        read_lists(reader, snapshot, &[], &[(&[Kind::Pod], &release)]).await?;
     }
     read_for_creation(reader, snapshot, nodes, &removed).await?;
     read_storage(reader, snapshot, nodes, flags).await?;
     if question.each {
         // Preemption victims differ per drained node, so cover every possible victim.
-        let mut priorities = snapshot.pods.seen().iter().map(|pod| preemption::priority(&pod.spec));
+        let mut priorities =
+            snapshot.pods.loaded().iter().map(|pod| preemption::pod_priority(&pod.spec));
         let first = priorities.next();
         if priorities.any(|other| Some(other) != first) {
-            let namespaces =
-                snapshot.pods.seen().iter().map(|pod| pod.metadata.namespace.to_string()).collect();
+            let namespaces = snapshot
+                .pods
+                .loaded()
+                .iter()
+                .map(|pod| pod.metadata.namespace.to_string())
+                .collect();
             return read_owners(reader, snapshot, &namespaces).await;
         }
         return Ok(());
@@ -259,14 +270,14 @@ async fn read_namespaced(
 /// Reads the objects related to pods that replacements may preempt. Repeats until no new namespace
 /// appears, because the victims depend on what has been read.
 async fn read_victims(
-    reader: &Reader,
+    reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
     flags: &DrainFlags,
 ) -> Result<(), Failure> {
     let mut known: BTreeSet<String> = BTreeSet::new();
     loop {
-        let namespaces: BTreeSet<String> = trace::victims(snapshot, nodes, flags)
+        let namespaces: BTreeSet<String> = trace::possible_victims(snapshot, nodes, flags)
             .into_iter()
             .map(|(namespace, _)| namespace)
             .filter(|namespace| !known.contains(namespace))
@@ -281,12 +292,12 @@ async fn read_victims(
 
 /// Reads the objects that determine what happens to preempted pods in these namespaces.
 async fn read_owners(
-    reader: &Reader,
+    reader: &ApiReader,
     snapshot: &mut Snapshot,
     namespaces: &BTreeSet<String>,
 ) -> Result<(), Failure> {
     let mut whole = vec![Kind::PodDisruptionBudget, Kind::RuntimeClass];
-    whole.extend(creation::policies(snapshot));
+    whole.extend(pod_admission::served_policy_kinds(snapshot));
     let kinds = [
         Kind::ReplicaSet,
         Kind::ReplicationController,
@@ -299,14 +310,14 @@ async fn read_owners(
         Kind::Service,
         Kind::EndpointSlice,
     ];
-    parts(reader, snapshot, &whole, &[(&kinds, namespaces)]).await
+    read_lists(reader, snapshot, &whole, &[(&kinds, namespaces)]).await
 }
 
 /// Returns whether a pod requests an extended resource that no node advertises. A DeviceClass may
 /// provide it.
-fn unlisted(snapshot: &Snapshot, spec: &PodSpec) -> bool {
+fn requests_unadvertised_resource(snapshot: &Snapshot, spec: &PodSpec) -> bool {
     let listed = |name: &str| {
-        let mut nodes = snapshot.nodes.seen().iter();
+        let mut nodes = snapshot.nodes.loaded().iter();
         nodes.any(|node| node.status.allocatable.iter().any(|(listed, _)| listed.as_str() == name))
     };
     let asked = scheduling::requests(spec);
@@ -315,7 +326,7 @@ fn unlisted(snapshot: &Snapshot, spec: &PodSpec) -> bool {
 
 /// Reads the objects behind the evicted pods' volumes and resource claims, if they have any.
 async fn read_storage(
-    reader: &Reader,
+    reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
     flags: &DrainFlags,
@@ -323,10 +334,13 @@ async fn read_storage(
     let (mut claims, mut devices, mut disks, mut made) =
         (BTreeSet::new(), BTreeSet::new(), false, false);
     for pod in nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten()) {
-        if matches!(drain::filter(snapshot, pod, flags, snapshot.observed_at), Filtered::Keep(_)) {
+        if matches!(
+            drain::filter_pod(snapshot, pod, flags, snapshot.observed_at),
+            FilterResult::Keep(_)
+        ) {
             continue;
         }
-        let owner = workloads::owner(snapshot, pod);
+        let owner = workloads::resolve_owner(snapshot, pod);
         let namespace: &String = &pod.metadata.namespace;
         if matches!(owner, Owner::StatefulSet(set) if !set.spec.volume_claim_templates.is_empty()) {
             claims.insert(namespace.clone());
@@ -346,24 +360,24 @@ async fn read_storage(
                     || volume.portworx_volume.is_some()
                     || volume.csi.is_some();
             }
-            if !spec.resource_claims.is_empty() || unlisted(snapshot, spec) {
+            if !spec.resource_claims.is_empty() || requests_unadvertised_resource(snapshot, spec) {
                 devices.insert(namespace.clone());
             }
         }
     }
     if !devices.is_empty() {
-        parts(reader, snapshot, &[Kind::DeviceClass], &[(&[Kind::ResourceClaim], &devices)])
+        read_lists(reader, snapshot, &[Kind::DeviceClass], &[(&[Kind::ResourceClaim], &devices)])
             .await?;
     }
     if !claims.is_empty() {
         let claimed = [(&[Kind::PersistentVolumeClaim][..], &claims)];
-        parts(reader, snapshot, &[Kind::PersistentVolume], &claimed).await?;
+        read_lists(reader, snapshot, &[Kind::PersistentVolume], &claimed).await?;
         made |= claims.iter().any(|namespace| match snapshot.claims.in_namespace(namespace) {
             Ok(claims) => claims.iter().any(|claim| claim.spec.volume_name.is_empty()),
             Err(_) => true,
         });
         disks |= snapshot.volumes.all().map_or(true, |volumes| {
-            volumes.iter().any(|volume| scheduling::driver(volume).is_some())
+            volumes.iter().any(|volume| scheduling::csi_driver(volume).is_some())
         });
     }
     if claims.is_empty() && !disks {
@@ -386,7 +400,7 @@ async fn read_storage(
         ]);
     }
     reader.read(&wanted, snapshot).await?;
-    let mut drivers = snapshot.csi_nodes.seen().iter().flat_map(|node| &node.spec.drivers);
+    let mut drivers = snapshot.csi_nodes.loaded().iter().flat_map(|node| &node.spec.drivers);
     if drivers.any(|driver| driver.allocatable.count.is_some()) {
         // A node's volume limit counts the volumes of all its pods, in any namespace.
         reader.read(&[(Kind::PersistentVolumeClaim, Scope::Cluster)], snapshot).await?;
@@ -402,7 +416,7 @@ async fn read_storage(
 
 /// Reads the ServiceAccounts and RuntimeClasses that replacements need in order to be admitted.
 async fn read_for_creation(
-    reader: &Reader,
+    reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
     removed: &BTreeSet<String>,
@@ -412,16 +426,17 @@ async fn read_for_creation(
     let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
     for pod in pods.filter(|pod| removed.contains(pod.metadata.namespace.as_str())) {
         // The template can name a different account or class than the pod, as during a rollout.
-        let owner = workloads::owner(snapshot, pod);
+        let owner = workloads::resolve_owner(snapshot, pod);
         for spec in
             std::iter::once(&*pod.spec).chain(owner.template().map(|template| &*template.spec))
         {
-            if spec.service_account_name.as_deref().is_some_and(creation::named_account) {
+            if spec.service_account_name.as_deref().is_some_and(pod_admission::uses_custom_account)
+            {
                 accounts.insert(pod.metadata.namespace.to_string());
             }
             runtimes |= named(&spec.runtime_class_name);
         }
     }
     let whole: &[Kind] = if runtimes { &[Kind::RuntimeClass] } else { &[] };
-    parts(reader, snapshot, whole, &[(&[Kind::ServiceAccount], &accounts)]).await
+    read_lists(reader, snapshot, whole, &[(&[Kind::ServiceAccount], &accounts)]).await
 }

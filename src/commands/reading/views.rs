@@ -7,12 +7,14 @@ use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::rbac::Permissions;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::install::{self, Found};
+use crate::gpustack::install::{self, Installations};
 use crate::kubernetes::{host_ports, surge};
 
-use crate::commands::reading::{account, begin, control_plane, one_namespace, parts};
+use crate::commands::reading::{
+    connect_and_read, control_plane, fallback_namespace, print_request_stats, read_lists,
+};
 
 /// The kinds that can stall a rollout, besides nodes and pods. They are read only if all workloads
 /// are checked.
@@ -21,7 +23,7 @@ const ROLLOUT_LIMITS: [Kind; 4] =
 
 /// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
-pub struct Wanted {
+pub struct ReadSpec {
     /// Cluster-scoped kinds.
     pub cluster: &'static [Kind],
     /// Kinds to list in the installation's namespaces.
@@ -29,12 +31,12 @@ pub struct Wanted {
     /// Whether to read other pods that may hold a host port that a component needs.
     pub ports: bool,
     /// Whether to read all namespaces (`-A`).
-    pub all: bool,
+    pub all_namespaces: bool,
     /// Whether to also read the cluster's control plane.
-    pub cluster_too: bool,
+    pub include_control_plane: bool,
 }
 
-impl Wanted {
+impl ReadSpec {
     /// Returns the kinds to list cluster-wide if all workloads are checked.
     fn of_all_workloads(&self) -> impl Iterator<Item = Kind> {
         let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
@@ -42,23 +44,26 @@ impl Wanted {
     }
 
     /// Returns the RBAC permissions needed to read these objects.
-    pub fn rights(&self) -> Rights {
+    pub fn permissions(&self) -> Permissions {
         let kinds = self.cluster.iter().chain(self.namespaced).copied();
-        Rights {
+        Permissions {
             kinds: kinds
                 .chain([Kind::Deployment])
-                .chain(self.of_all_workloads().filter(|_| self.all || self.cluster_too))
                 .chain(
-                    self.cluster_too
+                    self.of_all_workloads()
+                        .filter(|_| self.all_namespaces || self.include_control_plane),
+                )
+                .chain(
+                    self.include_control_plane
                         .then_some([Kind::EndpointSlice, Kind::EtcdMember])
                         .into_iter()
                         .flatten(),
                 )
                 .collect(),
-            everywhere: if self.ports { &[Kind::Pod] } else { &[] },
+            cluster_wide: if self.ports { &[Kind::Pod] } else { &[] },
             secrets: false,
-            kubeadm: self.cluster_too,
-            tries: &[],
+            kubeadm: self.include_control_plane,
+            dry_runs: &[],
         }
     }
 }
@@ -70,22 +75,22 @@ impl Wanted {
 pub async fn read(
     connection: &ConnectionFlags,
     release: Option<&str>,
-    wanted: &Wanted,
+    wanted: &ReadSpec,
 ) -> Result<Snapshot, Failure> {
     let mut first: Vec<(Kind, Scope)> =
         wanted.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     first.push((Kind::Deployment, Scope::Cluster));
-    if wanted.all {
+    if wanted.all_namespaces {
         first.extend(wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)));
     }
-    if wanted.cluster_too {
-        first.extend(control_plane::first());
+    if wanted.include_control_plane {
+        first.extend(control_plane::initial_lists());
     }
-    let (reader, mut snapshot) = begin(connection, &first).await?;
-    if wanted.cluster_too {
-        control_plane::rest(&reader, &mut snapshot).await?;
+    let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
+    if wanted.include_control_plane {
+        control_plane::read_remaining(&reader, &mut snapshot).await?;
     }
-    let namespace = one_namespace(connection);
+    let namespace = fallback_namespace(connection);
     if snapshot.deployments.all().is_err() {
         if connection.namespace.is_none() {
             crate::tell!(
@@ -96,18 +101,22 @@ pub async fn read(
         let here = Scope::Namespace(namespace.clone());
         reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
     }
-    let found = install::find(&snapshot, release, namespace_of(&snapshot, connection).as_deref());
+    let found =
+        install::find(&snapshot, release, search_namespace(&snapshot, connection).as_deref());
     // Without GPUStack, the answer is about all workloads.
-    if !wanted.all && matches!(found, Found::None) && connection.namespace.is_none() {
+    if !wanted.all_namespaces
+        && matches!(found, Installations::None)
+        && connection.namespace.is_none()
+    {
         let all: Vec<_> = wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
-        account(&reader);
+        print_request_stats(&reader);
         return Ok(snapshot);
     }
     let mut namespaces: BTreeSet<String> = match found {
-        Found::One(install) => vec![install],
-        Found::Several(installs) => installs,
-        Found::None | Found::Unknown(_) => Vec::new(),
+        Installations::One(install) => vec![install],
+        Installations::Several(installs) => installs,
+        Installations::None | Installations::Unknown(_) => Vec::new(),
     }
     .iter()
     .flat_map(|install| {
@@ -123,34 +132,34 @@ pub async fn read(
     if namespaces.is_empty() {
         namespaces.insert(namespace);
     }
-    parts(&reader, &mut snapshot, &[], &[(wanted.namespaced, &namespaces)]).await?;
+    read_lists(&reader, &mut snapshot, &[], &[(wanted.namespaced, &namespaces)]).await?;
     if wanted.ports {
-        let kinds = neighbours(&snapshot, &namespaces);
+        let kinds = port_conflict_lists(&snapshot, &namespaces);
         reader.read(&kinds, &mut snapshot).await?;
     }
-    account(&reader);
+    print_request_stats(&reader);
     Ok(snapshot)
 }
 
 /// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto
 /// any node, and otherwise the pods on nodes where a pod with a host port is not Ready.
-fn neighbours(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, Scope)> {
-    let mut deployments = snapshot.deployments.seen().iter().filter(|deployment| {
+fn port_conflict_lists(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, Scope)> {
+    let mut deployments = snapshot.deployments.loaded().iter().filter(|deployment| {
         namespaces.contains(deployment.metadata.namespace.as_str())
-            && ComponentId::of(deployment).is_some()
+            && ComponentId::from_deployment(deployment).is_some()
     });
     let surges = deployments.any(|deployment| {
         surge::fenceposts(deployment).is_some_and(|(surge, _)| surge > 0)
-            && !host_ports::bound(&deployment.spec.template.spec).is_empty()
+            && !host_ports::bound_ports(&deployment.spec.template.spec).is_empty()
     });
     if surges {
         return vec![(Kind::Pod, Scope::Cluster)];
     }
-    let pods = snapshot.pods.seen().iter().filter(|pod| {
+    let pods = snapshot.pods.loaded().iter().filter(|pod| {
         namespaces.contains(pod.metadata.namespace.as_str())
-            && !pod.ready()
-            && !pod.finished()
-            && !host_ports::bound(&pod.spec).is_empty()
+            && !pod.is_ready()
+            && !pod.is_finished()
+            && !host_ports::bound_ports(&pod.spec).is_empty()
     });
     let nodes: BTreeSet<&str> = pods.filter_map(|pod| pod.node()).collect();
     nodes.into_iter().map(|node| (Kind::Pod, Scope::Node(node.to_owned()))).collect()
@@ -158,10 +167,10 @@ fn neighbours(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Vec<(Kind, 
 
 /// Returns the namespace to search for the installation: `-n`, or GPUStack's default if a
 /// cluster-wide search is forbidden. `None` means all namespaces.
-pub fn namespace_of(snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+pub fn search_namespace(snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
     let everywhere = snapshot.deployments.all().is_ok();
     let usual = || {
-        let namespace = one_namespace(connection);
+        let namespace = fallback_namespace(connection);
         snapshot.deployments.in_namespace(&namespace).is_ok().then_some(namespace)
     };
     connection.namespace.clone().or_else(|| if everywhere { None } else { usual() })

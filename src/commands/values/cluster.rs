@@ -2,7 +2,7 @@
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
-use crate::cluster::live::Reader;
+use crate::cluster::live::ApiReader;
 use crate::cluster::live::release::ReleaseError;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
@@ -10,9 +10,9 @@ use crate::commands::common::flags::SourceFlags;
 use crate::commands::common::installs;
 use crate::commands::reading;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::install::{self, Found, Install};
+use crate::gpustack::install::{self, Install, Installations};
 use crate::render::yaml;
-use crate::values::source::Source;
+use crate::values::source::SourceFile;
 
 /// Kinds that the `values` commands list.
 pub const KINDS: [Kind; 4] = [
@@ -29,14 +29,14 @@ pub const KINDS: [Kind; 4] = [
 pub async fn read(
     source: &SourceFlags,
     connection: &ConnectionFlags,
-) -> Result<(Option<Reader>, Snapshot), Failure> {
+) -> Result<(Option<ApiReader>, Snapshot), Failure> {
     if !source.filename.is_empty() {
         return Ok((None, reading::from_files(source)?));
     }
     let (reader, mut snapshot) =
-        reading::begin(connection, &KINDS.map(|kind| (kind, Scope::Cluster))).await?;
+        reading::connect_and_read(connection, &KINDS.map(|kind| (kind, Scope::Cluster))).await?;
     if snapshot.deployments.all().is_err() {
-        let here = Scope::Namespace(reading::one_namespace(connection));
+        let here = Scope::Namespace(reading::fallback_namespace(connection));
         reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
     }
     Ok((Some(reader), snapshot))
@@ -46,16 +46,16 @@ pub async fn read(
 ///
 /// # Errors
 /// Fails if there are several and the user picks none.
-pub fn install<'a>(
+pub fn find_install<'a>(
     snapshot: &'a Snapshot,
     release: Option<&str>,
     connection: &ConnectionFlags,
 ) -> Result<Option<Install<'a>>, Failure> {
-    let namespace = reading::views::namespace_of(snapshot, connection);
+    let namespace = reading::views::search_namespace(snapshot, connection);
     match install::find(snapshot, release, namespace.as_deref()) {
-        Found::One(install) => Ok(Some(install)),
-        Found::Several(found) => installs::which(found).map(Some),
-        Found::None | Found::Unknown(_) => Ok(None),
+        Installations::One(install) => Ok(Some(install)),
+        Installations::Several(found) => installs::prompt_for_install(found).map(Some),
+        Installations::None | Installations::Unknown(_) => Ok(None),
     }
 }
 
@@ -63,12 +63,12 @@ pub fn install<'a>(
 ///
 /// # Errors
 /// Fails if the release does not exist or its Secret cannot be read.
-pub async fn installed(
-    reader: &Reader,
+pub async fn installed_values(
+    reader: &ApiReader,
     install: Option<&Install<'_>>,
     release: Option<&str>,
     connection: &ConnectionFlags,
-) -> Result<Source, Failure> {
+) -> Result<SourceFile, Failure> {
     let Some(release) = release.or(install.map(|install| install.release)) else {
         let hint = "say which release it is, with --release NAME and -n NAMESPACE".to_owned();
         return Err(Failure::unreadable(
@@ -78,8 +78,8 @@ pub async fn installed(
     };
     let namespace = match (&connection.namespace, install) {
         (Some(namespace), _) => namespace.clone(),
-        (None, Some(install)) => namespace_of(install).to_owned(),
-        (None, None) => reading::one_namespace(connection),
+        (None, Some(install)) => release_namespace(install).to_owned(),
+        (None, None) => reading::fallback_namespace(connection),
     };
     let by_hand =
         format!("helm get values {release} -n {namespace} | kubectl gpustack-ha values lint -");
@@ -95,12 +95,15 @@ pub async fn installed(
         yaml::write(&values, &mut text)
             .map_err(|error| Failure::unreadable(error.to_string(), None))?;
     }
-    Ok(Source::text(&format!("release {release} ({namespace})"), String::from_utf8_lossy(&text)))
+    Ok(SourceFile::from_text(
+        &format!("release {release} ({namespace})"),
+        String::from_utf8_lossy(&text),
+    ))
 }
 
 /// Returns the release's namespace. Prefers a component other than the worker, because
 /// `namespaceOverride` moves only the worker.
-fn namespace_of<'a>(install: &Install<'a>) -> &'a str {
+fn release_namespace<'a>(install: &Install<'a>) -> &'a str {
     let other = install.components.iter().find(|(id, _)| *id != ComponentId::Worker);
     other.map_or(install.namespace, |(_, deployment)| deployment.metadata.namespace.as_str())
 }

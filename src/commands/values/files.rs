@@ -7,39 +7,39 @@ use std::path::Path;
 use tempfile::NamedTempFile;
 
 use crate::commands::common::failure::Failure;
-use crate::values::source::{Source, Unreadable};
+use crate::values::source::{ReadError, SourceFile};
 
 /// Maximum size of a values file, in bytes.
-const LARGEST: u64 = 64 << 20;
+const MAX_FILE_BYTES: u64 = 64 << 20;
 
 /// Reads a values file, or stdin for `-`.
 ///
 /// # Errors
 /// Fails if the file cannot be read or is not text.
-pub fn open(path: &Path) -> Result<Source, Unreadable> {
+pub fn read_source(path: &Path) -> Result<SourceFile, ReadError> {
     let (name, bytes) = if path.as_os_str() == "-" {
-        ("standard input".to_owned(), read(io::stdin().lock()))
+        ("standard input".to_owned(), read_limited(io::stdin().lock()))
     } else {
-        (path.display().to_string(), File::open(path).and_then(read))
+        (path.display().to_string(), File::open(path).and_then(read_limited))
     };
-    let bytes = bytes.map_err(|error| Unreadable {
+    let bytes = bytes.map_err(|error| ReadError {
         name: name.clone(),
         place: None,
-        what: match error.kind() {
+        message: match error.kind() {
             io::ErrorKind::NotFound => "no such file".to_owned(),
             io::ErrorKind::IsADirectory => "it is a directory, and helm takes files".to_owned(),
             _ => error.to_string(),
         },
         hint: None,
     })?;
-    Source::decode(&name, &bytes)
+    SourceFile::decode(&name, &bytes)
 }
 
-fn read(reader: impl Read) -> io::Result<Vec<u8>> {
+fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    reader.take(LARGEST + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > LARGEST {
-        return Err(io::Error::other(format!("over the limit of {} MiB", LARGEST >> 20)));
+    reader.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > MAX_FILE_BYTES {
+        return Err(io::Error::other(format!("over the limit of {} MiB", MAX_FILE_BYTES >> 20)));
     }
     Ok(bytes)
 }
@@ -54,17 +54,17 @@ pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
             let hint = "name another file, or write over this one with --force".to_owned();
             Failure::usage(format!("{} exists", path.display()), Some(hint))
         } else {
-            unwritten(path, &error)
+            write_error(path, &error)
         }
     })?;
-    file.write_all(bytes).map_err(|error| unwritten(path, &error))
+    file.write_all(bytes).map_err(|error| write_error(path, &error))
 }
 
 /// Replaces a file atomically, keeping its permissions. For a symlink, replaces the target.
 ///
 /// # Errors
 /// Fails if the file cannot be written.
-pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let written = || {
         let path = fs::canonicalize(path)?;
         let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
@@ -75,9 +75,9 @@ pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
         file.persist(path)?;
         Ok(())
     };
-    written().map_err(|error: io::Error| unwritten(path, &error))
+    written().map_err(|error: io::Error| write_error(path, &error))
 }
 
-fn unwritten(path: &Path, error: &io::Error) -> Failure {
+fn write_error(path: &Path, error: &io::Error) -> Failure {
     Failure::unreadable(format!("cannot write {}: {error}", path.display()), None)
 }

@@ -6,9 +6,9 @@ use std::path::PathBuf;
 use similar::TextDiff;
 
 use crate::commands::common::failure::Failure;
-use crate::text::harmless;
-use crate::values::fix::Mended;
-use crate::values::source::Source;
+use crate::text::escape;
+use crate::values::fix::FixResult;
+use crate::values::source::SourceFile;
 
 use crate::commands::values::files;
 
@@ -17,12 +17,17 @@ use crate::commands::values::files;
 ///
 /// # Errors
 /// Fails if a file cannot be written.
-pub fn offer(paths: &[PathBuf], old: &[Source], new: &Mended, yes: bool) -> Result<bool, Failure> {
-    let Mended { sources: new, withheld } = new;
+pub fn offer_fixes(
+    paths: &[PathBuf],
+    old: &[SourceFile],
+    new: &FixResult,
+    yes: bool,
+) -> Result<bool, Failure> {
+    let FixResult { sources: new, withheld } = new;
     for why in withheld {
-        crate::tell!("note: {}", harmless(why, false));
+        crate::tell!("note: {}", escape(why, false));
     }
-    let changed: Vec<(&PathBuf, &Source)> = paths
+    let changed: Vec<(&PathBuf, &SourceFile)> = paths
         .iter()
         .zip(old)
         .zip(new)
@@ -35,33 +40,33 @@ pub fn offer(paths: &[PathBuf], old: &[Source], new: &Mended, yes: bool) -> Resu
         }
         return Ok(true);
     }
-    let text: String = old.iter().zip(new).map(|(old, new)| difference(old, new)).collect();
-    crate::commands::common::output::printed(io::stdout().lock().write_all(text.as_bytes()))?;
-    if !yes && !agreed() {
+    let text: String = old.iter().zip(new).map(|(old, new)| unified_diff(old, new)).collect();
+    crate::commands::common::output::check_write(io::stdout().lock().write_all(text.as_bytes()))?;
+    if !yes && !confirm() {
         crate::tell!("note: nothing was written; --yes writes it");
         return Ok(false);
     }
     for (path, source) in changed {
-        files::replace(path, &source.encode())?;
-        crate::tell!("note: wrote {}", harmless(&source.name, false));
+        files::replace_atomically(path, &source.encode())?;
+        crate::tell!("note: wrote {}", escape(&source.name, false));
     }
     Ok(true)
 }
 
 /// Returns a unified diff, as `diff -u` prints it.
-fn difference(old: &Source, new: &Source) -> String {
+fn unified_diff(old: &SourceFile, new: &SourceFile) -> String {
     let diff = TextDiff::from_lines(&old.text, &new.text)
         .unified_diff()
         .header(&old.name, &new.name)
         .to_string();
-    diff.lines().map(|line| format!("{}\n", harmless(line, false))).collect()
+    diff.lines().map(|line| format!("{}\n", escape(line, false))).collect()
 }
 
-fn agreed() -> bool {
+fn confirm() -> bool {
     if !io::stdin().is_terminal() || !io::stderr().is_terminal() {
         return false;
     }
-    crate::text::aside::question("Write this? [y/N] ");
+    crate::text::stderr::write_prompt("Write this? [y/N] ");
     let mut answer = String::new();
     let read = io::stdin().lock().read_line(&mut answer);
     read.is_ok() && matches!(answer.trim(), "y" | "Y" | "yes")

@@ -8,13 +8,13 @@ use clap::Args;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{InstallFlags, SourceFlags};
-use crate::commands::common::rights;
+use crate::commands::common::rbac;
 use crate::commands::reading;
-use crate::document::kubectl::Kubectl;
-use crate::gpustack::install::{Install, Mode};
-use crate::values::generate::{Site, generate};
+use crate::document::kubectl::CommandBuilder;
+use crate::gpustack::install::{Install, InstallMode};
+use crate::values::generate::{TargetCluster, generate};
 
-use crate::commands::values::{cluster, files, nodes as count};
+use crate::commands::values::{cluster, files, parse_node_count as count};
 
 /// Arguments of `values generate`.
 #[derive(Args, Clone, Debug)]
@@ -51,42 +51,47 @@ pub struct GenerateArgs {
 /// output file exists or cannot be written.
 pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
-        let kubectl = Kubectl::new(connection.repeat());
-        return rights::print(
+        let kubectl = CommandBuilder::new(connection.to_shell_args());
+        return rbac::print_roles(
             "values-generate",
-            &crate::commands::values::rights(false),
+            &crate::commands::values::permissions(false),
             connection.namespace.as_deref(),
             &kubectl,
         );
     }
     let site = match args.nodes {
-        Some(nodes) => Site::of_size(nodes),
-        None => site(args, connection).await?,
+        Some(nodes) => TargetCluster::with_nodes(nodes),
+        None => read_site(args, connection).await?,
     };
     let text = generate(&site);
     match &args.output_file {
-        None => crate::commands::common::output::printed(
+        None => crate::commands::common::output::check_write(
             io::stdout().lock().write_all(text.as_bytes()),
         )?,
-        Some(path) if args.force && path.exists() => files::replace(path, text.as_bytes())?,
+        Some(path) if args.force && path.exists() => {
+            files::replace_atomically(path, text.as_bytes())?
+        }
         Some(path) => files::create(path, text.as_bytes())?,
     }
     Ok(0)
 }
 
-async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site, Failure> {
+async fn read_site(
+    args: &GenerateArgs,
+    connection: &ConnectionFlags,
+) -> Result<TargetCluster, Failure> {
     let (reader, snapshot) = cluster::read(&args.source, connection).await?;
     if let Some(reader) = &reader {
-        reading::account(reader);
+        reading::print_request_stats(reader);
     }
-    let install = cluster::install(&snapshot, args.install.release.as_deref(), connection)?;
-    if let Some(why) = install.as_ref().and_then(unreachable_by_values) {
+    let install = cluster::find_install(&snapshot, args.install.release.as_deref(), connection)?;
+    if let Some(why) = install.as_ref().and_then(why_values_do_not_apply) {
         return Err(Failure::unreadable(
             "no values file would reach this installation",
             Some(why.to_owned()),
         ));
     }
-    let site = Site::of(&snapshot, install.as_ref()).map_err(|missing| {
+    let site = TargetCluster::from_snapshot(&snapshot, install.as_ref()).map_err(|missing| {
         let hint = "say how many take replicas with --nodes N".to_owned();
         Failure::unreadable(format!("cannot count the nodes: {missing}"), Some(hint))
     })?;
@@ -100,13 +105,15 @@ async fn site(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<Site,
 }
 
 /// Returns the reason why Helm values cannot configure the installation, if any.
-fn unreachable_by_values(install: &Install<'_>) -> Option<&'static str> {
+fn why_values_do_not_apply(install: &Install<'_>) -> Option<&'static str> {
     match install.mode {
-        Mode::Chart => None,
-        Mode::Outside => Some(
+        InstallMode::Chart => None,
+        InstallMode::Outside => Some(
             "its worker runs outside the cluster and is called by one address: run one replica of \
                 it",
         ),
-        Mode::Image => Some("GPUStack itself renders the worker, and the worker installs the rest"),
+        InstallMode::Image => {
+            Some("GPUStack itself renders the worker, and the worker installs the rest")
+        }
     }
 }

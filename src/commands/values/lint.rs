@@ -5,30 +5,30 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
-use crate::checks::{assessed, finding, object};
+use crate::checks::{new_finding, object_ref, results};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
-use crate::commands::common::answer::exit;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{
-    FailOn, InstallFlags, OutputFlags, SourceFlags, accepted, verdict,
+    FailOn, InstallFlags, OutputFlags, SourceFlags, parse_accept, view_fail_on_parser,
 };
-use crate::commands::common::rights;
+use crate::commands::common::pipeline::exit;
+use crate::commands::common::rbac;
 use crate::commands::reading;
-use crate::document::accepted::Accepted;
+use crate::document::accepted::AcceptRule;
 use crate::document::finding::{Certainty, Finding, Location, NotAssessed, Remedy, Verdict};
-use crate::document::kubectl::Kubectl;
-use crate::document::values_lint::{Checked, Summary, ValuesLint};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::values_lint::{LintCoverage, LintSummary, ValuesLint};
 use crate::gpustack::install::Install;
-use crate::gpustack::setting::{Home, version};
-use crate::values::chart::{Evidence, Of, Release};
-use crate::values::fix::{harmless, mended};
-use crate::values::lint::{Fault, Nodes, lint_all};
+use crate::gpustack::setting::{ValuesLocation, parse_chart_version};
+use crate::values::chart::{ChartEvidence, ChartKind, ReleaseInfo};
+use crate::values::fix::{fix_all, safe_fixes};
+use crate::values::lint::{Fault, NodeInfo, lint_all};
 use crate::values::reader::Values;
-use crate::values::releases::releases;
-use crate::values::source::{Source, Unreadable};
+use crate::values::releases::read_releases;
+use crate::values::source::{ReadError, SourceFile};
 
-use crate::commands::values::{cluster, files, fix, nodes as count};
+use crate::commands::values::{cluster, files, fix, parse_node_count as count};
 
 /// Arguments of `values lint`.
 #[derive(Args, Clone, Debug)]
@@ -84,12 +84,12 @@ pub struct LintArgs {
     pub yes: bool,
 
     /// Exit 1 on at-risk, unsafe or never
-    #[arg(long, value_parser = verdict(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
+    #[arg(long, value_parser = view_fail_on_parser(), default_value = "at-risk", value_name = "VERDICT", help_heading = "Verdict")]
     pub fail_on: FailOn,
 
     /// Ignore these findings in the verdict
-    #[arg(long, value_name = "CODE[=KEY]", value_parser = accepted, value_delimiter = ',', help_heading = "Verdict")]
-    pub accept: Vec<Accepted>,
+    #[arg(long, value_name = "CODE[=KEY]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// Where nodes are read from.
     #[command(flatten)]
@@ -121,19 +121,22 @@ pub enum ChartName {
 /// Fails if no file is given, Helm would reject a file, or the cluster cannot be read.
 pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
-        let kubectl = Kubectl::new(connection.repeat());
-        return rights::print(
+        let kubectl = CommandBuilder::new(connection.to_shell_args());
+        return rbac::print_roles(
             "values-lint",
-            &crate::commands::values::rights(args.installed),
+            &crate::commands::values::permissions(args.installed),
             connection.namespace.as_deref(),
             &kubectl,
         );
     }
     if args.files.is_empty() && !args.installed {
-        return Err(no_file(args));
+        return Err(no_file_error(args));
     }
-    let mut sources =
-        args.files.iter().map(|file| files::open(file)).collect::<Result<Vec<_>, Unreadable>>()?;
+    let mut sources = args
+        .files
+        .iter()
+        .map(|file| files::read_source(file))
+        .collect::<Result<Vec<_>, ReadError>>()?;
     let asked = args.installed || args.cluster.is_some() || !args.source.filename.is_empty();
     let (reader, snapshot) = match asked {
         true => cluster::read(&args.source, connection)
@@ -144,7 +147,7 @@ pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Fa
     let release = args.install.release.as_deref();
     // Without `--installed`, files are linted independently of any installation.
     let install = match &snapshot {
-        Some(snapshot) if args.installed => cluster::install(snapshot, release, connection)?,
+        Some(snapshot) if args.installed => cluster::find_install(snapshot, release, connection)?,
         _ => None,
     };
     if let Some(reader) = &reader {
@@ -152,63 +155,64 @@ pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Fa
             // The files override the installed values, as they would in an upgrade.
             sources.insert(
                 0,
-                cluster::installed(reader, install.as_ref(), release, connection).await?,
+                cluster::installed_values(reader, install.as_ref(), release, connection).await?,
             );
         }
-        reading::account(reader);
+        reading::print_request_stats(reader);
     }
-    let nodes = nodes(args, snapshot.as_ref())?;
-    let known = known(args, install.as_ref());
+    let nodes = available_nodes(args, snapshot.as_ref())?;
+    let known = known_release(args, install.as_ref());
     if args.fix {
-        return mend(args, sources, &known, nodes);
+        return fix_files(args, sources, &known, nodes);
     }
-    let releases = releases(sources, &known)?;
-    let document = document(args, &releases, &known, nodes, snapshot.as_ref(), install.as_ref());
+    let releases = read_releases(sources, &known)?;
+    let document =
+        build_document(args, &releases, &known, nodes, snapshot.as_ref(), install.as_ref());
     crate::commands::common::output::print(&document, &args.output)?;
-    crate::commands::common::output::note_unmatched(&args.accept, &document);
+    crate::commands::common::output::warn_unmatched_accepts(&args.accept, &document);
     Ok(exit(document.verdict, Some(args.fail_on)))
 }
 
 /// Returns what the flags and the installation say about the release, before any file is read.
-fn known(args: &LintArgs, install: Option<&Install<'_>>) -> Release {
-    let installed = install.and_then(Install::home).unwrap_or_default();
-    let version = args.chart_version.as_deref().map_or(installed.version, version);
-    Release {
-        of: match install {
+fn known_release(args: &LintArgs, install: Option<&Install<'_>>) -> ReleaseInfo {
+    let installed = install.and_then(Install::values_location).unwrap_or_default();
+    let version = args.chart_version.as_deref().map_or(installed.version, parse_chart_version);
+    ReleaseInfo {
+        chart: match install {
             None => match args.chart {
-                None => Of::Unknown,
-                Some(ChartName::Operator) => Of::Operator,
-                Some(ChartName::Gpustack) => Of::Gpustack,
+                None => ChartKind::Unknown,
+                Some(ChartName::Operator) => ChartKind::Operator,
+                Some(ChartName::Gpustack) => ChartKind::Gpustack,
             },
-            Some(install) if install.carried => Of::Gpustack,
-            Some(_) => Of::Operator,
+            Some(install) if install.is_subchart => ChartKind::Gpustack,
+            Some(_) => ChartKind::Operator,
         },
         name: install.map(|install| install.release.to_owned()).or(args.install.release.clone()),
-        home: Home { version, ..Home::default() },
-        ..Release::default()
+        location: ValuesLocation { version, ..ValuesLocation::default() },
+        ..ReleaseInfo::default()
     }
 }
 
 /// Offers the fixes, and returns the exit code for the files as they are afterwards.
-fn mend(
+fn fix_files(
     args: &LintArgs,
-    sources: Vec<Source>,
-    known: &Release,
-    nodes: Nodes<'_>,
+    sources: Vec<SourceFile>,
+    known: &ReleaseInfo,
+    nodes: NodeInfo<'_>,
 ) -> Result<u8, Failure> {
     if args.files.iter().any(|file| !Path::is_file(file)) {
         let hint = "save it to a file first".to_owned();
         return Err(Failure::usage("--fix changes files alone", Some(hint)));
     }
-    let new = mended(sources.clone(), known, nodes)?;
-    let done = fix::offer(&args.files, &sources, &new, args.yes)?;
+    let new = fix_all(sources.clone(), known, nodes)?;
+    let done = fix::offer_fixes(&args.files, &sources, &new, args.yes)?;
     let new = new.sources;
-    let releases = releases(if done { new } else { sources }, known)?;
-    let findings = findings(args, &releases, lint_all(&releases, nodes));
-    Ok(exit(Verdict::of(&findings), Some(args.fail_on)))
+    let releases = read_releases(if done { new } else { sources }, known)?;
+    let findings = faults_to_findings(args, &releases, lint_all(&releases, nodes));
+    Ok(exit(Verdict::from_findings(&findings), Some(args.fail_on)))
 }
 
-fn no_file(args: &LintArgs) -> Failure {
+fn no_file_error(args: &LintArgs) -> Failure {
     let hint = if args.source.filename.is_empty() {
         "name the values files, - for standard input, or --installed for those of the running \
             release"
@@ -219,15 +223,18 @@ fn no_file(args: &LintArgs) -> Failure {
 }
 
 /// Returns the nodes to check replica counts against, from `--nodes` or the snapshot.
-fn nodes<'a>(args: &LintArgs, snapshot: Option<&'a Snapshot>) -> Result<Nodes<'a>, Failure> {
+fn available_nodes<'a>(
+    args: &LintArgs,
+    snapshot: Option<&'a Snapshot>,
+) -> Result<NodeInfo<'a>, Failure> {
     let Some(snapshot) = snapshot else {
-        return Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count));
+        return Ok(args.nodes.map_or(NodeInfo::Unknown, NodeInfo::Count));
     };
     match snapshot.nodes.all() {
-        Ok(_) => Ok(args.nodes.map_or(Nodes::Of(snapshot), Nodes::Count)),
+        Ok(_) => Ok(args.nodes.map_or(NodeInfo::Snapshot(snapshot), NodeInfo::Count)),
         // The user asked only for the installed values, so unreadable nodes are not an error.
         Err(_) if args.installed && args.cluster.is_none() => {
-            Ok(args.nodes.map_or(Nodes::Unknown, Nodes::Count))
+            Ok(args.nodes.map_or(NodeInfo::Unknown, NodeInfo::Count))
         }
         Err(missing) => Err(Failure::unreadable(
             format!("cannot count the nodes: {missing}"),
@@ -237,34 +244,36 @@ fn nodes<'a>(args: &LintArgs, snapshot: Option<&'a Snapshot>) -> Result<Nodes<'a
 }
 
 /// Converts faults to findings, most severe first.
-fn findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Finding> {
-    let sources = sources(releases);
-    let mut findings: Vec<Finding> = faults.into_iter().map(|fault| told(sources, fault)).collect();
+fn faults_to_findings(args: &LintArgs, releases: &[Values], faults: Vec<Fault>) -> Vec<Finding> {
+    let sources = shared_sources(releases);
+    let mut findings: Vec<Finding> =
+        faults.into_iter().map(|fault| fault_to_finding(sources, fault)).collect();
     for finding in &mut findings {
-        finding.accepted = args.accept.iter().any(|accepted| accepted.covers(finding));
+        finding.accepted = args.accept.iter().any(|accepted| accepted.matches(finding));
     }
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     findings
 }
 
 /// Returns the source files, which all releases share.
-fn sources(releases: &[Values]) -> &[Source] {
+fn shared_sources(releases: &[Values]) -> &[SourceFile] {
     releases.first().map(|values| &*values.sources).unwrap_or_default()
 }
 
-fn document(
+fn build_document(
     args: &LintArgs,
     releases: &[Values],
-    known: &Release,
-    nodes: Nodes<'_>,
+    known: &ReleaseInfo,
+    nodes: NodeInfo<'_>,
     snapshot: Option<&Snapshot>,
     install: Option<&Install<'_>>,
 ) -> ValuesLint {
     let faults = lint_all(releases, nodes);
-    let fixable = harmless(sources(releases), known, nodes, &faults).len();
-    let findings = findings(args, releases, faults);
+    let fixable = safe_fixes(shared_sources(releases), known, nodes, &faults).len();
+    let findings = faults_to_findings(args, releases, faults);
     let mut not_assessed = Vec::new();
-    let more: BTreeSet<&String> = releases.iter().flat_map(|values| &values.release.more).collect();
+    let more: BTreeSet<&String> =
+        releases.iter().flat_map(|values| &values.release.other_sources).collect();
     not_assessed.extend(more.into_iter().map(|more| {
         NotAssessed {
             what: format!("values from {more}"),
@@ -274,9 +283,9 @@ fn document(
             missing_right: None,
         }
     }));
-    let parent = releases.iter().find(|values| !values.release.beside.entries.is_empty());
+    let parent = releases.iter().find(|values| !values.release.parent_values.entries.is_empty());
     not_assessed.extend(parent.map(|values| unchecked_keys(&values.release)));
-    if matches!(nodes, Nodes::Unknown) {
+    if matches!(nodes, NodeInfo::Unknown) {
         not_assessed.push(NotAssessed {
             what: "replicas against nodes".to_owned(),
             why: "how many nodes take them is not known: --nodes N says so, and --cluster counts \
@@ -287,29 +296,29 @@ fn document(
         });
     }
     let empty = Snapshot::default();
-    let header = assessed::header("ValuesLint", snapshot.unwrap_or(&empty), install);
+    let header = results::build_header("ValuesLint", snapshot.unwrap_or(&empty), install);
     let document = ValuesLint {
         header,
-        files: sources(releases).iter().map(|source| source.name.clone()).collect(),
-        headline: Summary::default(),
-        verdict: Verdict::of(&findings),
+        files: shared_sources(releases).iter().map(|source| source.name.clone()).collect(),
+        headline: LintSummary::default(),
+        verdict: Verdict::from_findings(&findings),
         findings,
         not_assessed,
         fixable,
     };
     let is_empty = releases.iter().all(|values| values.root.entries.is_empty());
-    document.summarized(match parent.map(|values| values.release.of) {
-        Some(Of::Gpustack) => Checked::PartOfGpustack,
-        Some(_) => Checked::PartOfUmbrella,
-        None if is_empty => Checked::Nothing,
-        None => Checked::Everything,
+    document.summarize(match parent.map(|values| values.release.chart) {
+        Some(ChartKind::Gpustack) => LintCoverage::PartOfGpustack,
+        Some(_) => LintCoverage::PartOfUmbrella,
+        None if is_empty => LintCoverage::Nothing,
+        None => LintCoverage::Everything,
     })
 }
 
 /// Says that the parent chart's own keys are not checked, and why it was taken to be the chart.
-fn unchecked_keys(release: &Release) -> NotAssessed {
+fn unchecked_keys(release: &ReleaseInfo) -> NotAssessed {
     let why = match release.evidence {
-        Evidence::Suggests(key) => format!(
+        ChartEvidence::Suggests(key) => format!(
             "the file does not name its chart, and `{key}` is a key of GPUStack's own. If it is \
                 for the operator's chart, add --chart operator"
         ),
@@ -324,10 +333,10 @@ fn unchecked_keys(release: &Release) -> NotAssessed {
 }
 
 /// Converts a lint fault to a finding with a source location.
-fn told(sources: &[Source], fault: Fault) -> Finding {
-    let source = &sources[fault.at.file];
-    let excerpt = source.excerpt(fault.at.start, fault.at.end);
-    let object = object("Values", "", &fault.path);
+fn fault_to_finding(sources: &[SourceFile], fault: Fault) -> Finding {
+    let source = &sources[fault.span.file];
+    let excerpt = source.excerpt(fault.span.start, fault.span.end);
+    let object = object_ref("Values", "", &fault.path);
     Finding {
         evidence: Some(fault.renders)
             .filter(|renders| !renders.is_empty())
@@ -335,7 +344,7 @@ fn told(sources: &[Source], fault: Fault) -> Finding {
             .into_iter()
             .collect(),
         consequence: fault.consequence,
-        remedy: Remedy::new(fault.advice).values_key(fault.setting),
+        remedy: Remedy::new(fault.advice).with_values_key(fault.setting),
         location: Some(Location {
             file: source.name.clone(),
             line: excerpt.line,
@@ -343,6 +352,6 @@ fn told(sources: &[Source], fault: Fault) -> Finding {
             excerpt,
         }),
         values_key: Some(fault.path),
-        ..finding(fault.code, fault.severity, Certainty::Certain, object, fault.message)
+        ..new_finding(fault.code, fault.severity, Certainty::Certain, object, fault.message)
     }
 }

@@ -12,10 +12,10 @@ mod lint;
 use clap::{Args, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::values::source::Unreadable;
+use crate::values::source::ReadError;
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::rights::Rights;
+use crate::commands::common::rbac::Permissions;
 
 /// Arguments of `values`.
 #[derive(Args, Clone, Debug)]
@@ -45,25 +45,25 @@ pub async fn run(args: &ValuesArgs, connection: &ConnectionFlags) -> Result<u8, 
     }
 }
 
-impl From<Unreadable> for Failure {
-    fn from(error: Unreadable) -> Self {
+impl From<ReadError> for Failure {
+    fn from(error: ReadError) -> Self {
         Self::unreadable(error.to_string(), error.hint)
     }
 }
 
 /// Returns the RBAC permissions of the `values` commands. `installed` adds the release's Secret.
-fn rights(installed: bool) -> Rights {
-    Rights {
+fn permissions(installed: bool) -> Permissions {
+    Permissions {
         kinds: cluster::KINDS.into(),
-        everywhere: &[],
+        cluster_wide: &[],
         secrets: installed,
         kubeadm: false,
-        tries: &[],
+        dry_runs: &[],
     }
 }
 
 /// Parses a node count, which must be at least 1.
-fn nodes(text: &str) -> Result<usize, String> {
+fn parse_node_count(text: &str) -> Result<usize, String> {
     text.parse()
         .ok()
         .filter(|count| *count > 0)

@@ -3,17 +3,17 @@
 //! `k8s.io/component-helpers/nodedeclaredfeatures/features`). During a rolling upgrade, only some
 //! nodes have them.
 
-use super::{Decision, NodeChoice, NodeState, Plugin, Undecided};
+use super::{Decision, FilterPlugin, NodeConstraints, NodeState, Undecided};
 use crate::cluster::objects::PodSpec;
-use crate::cluster::snapshot::NODE_STATUS;
+use crate::cluster::snapshot::MISSING_NODE_STATUS;
 
-const PLUGIN: Plugin = Plugin::new("NodeDeclaredFeatures");
+const PLUGIN: FilterPlugin = FilterPlugin::new("NodeDeclaredFeatures");
 
 /// Feature declared by kubelets that can restart all of a pod's containers when one exits.
 const RESTART_ALL_FEATURE: &str = "RestartAllContainersOnContainerExits";
 
 /// Returns the kubelet feature that a pod needs, if any.
-pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
+pub(super) fn required_feature(spec: &PodSpec) -> Option<&'static str> {
     let mut rules = spec
         .containers
         .iter()
@@ -23,18 +23,18 @@ pub(super) fn needed(spec: &PodSpec) -> Option<&'static str> {
 }
 
 /// Rejects a node that does not declare the feature that the pod needs.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
+pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
     let declared = &node.node.status.declared_features;
     match choice.feature {
         Some(needed) if !declared.iter().any(|feature| feature == needed) => {
             // Some input files omit node status.
             if node.allocatable.is_empty() {
                 return Decision::Unknown(Undecided {
-                    missing: Some(NODE_STATUS),
-                    ..NODE_STATUS.to_string().into()
+                    missing: Some(MISSING_NODE_STATUS),
+                    ..MISSING_NODE_STATUS.to_string().into()
                 });
             }
-            PLUGIN.refuses("node(s) didn't match Pod's required features")
+            PLUGIN.reject("node(s) didn't match Pod's required features")
         }
         _ => Decision::Fits,
     }

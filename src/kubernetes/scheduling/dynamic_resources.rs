@@ -5,13 +5,14 @@
 //! the result is unknown for a claim that still needs allocation.
 
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, combine,
+    Decision, Filter, FilterPlugin, IncomingPod, NodeSet, NodeState, Placement, Undecided,
+    combine_decisions,
 };
 use crate::cluster::objects::{NodeSelector, PodSpec, ResourceClaim};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors::matches_node;
 
-const PLUGIN: Plugin = Plugin::new("DynamicResources");
+const PLUGIN: FilterPlugin = FilterPlugin::new("DynamicResources");
 
 /// Prefix of an extended resource that names a device class (`k8s.io/api/resource/v1/types.go`,
 /// ResourceDeviceClassPrefix).
@@ -20,7 +21,7 @@ const DEVICE_CLASS_PREFIX: &str = "deviceclass.resource.kubernetes.io/";
 const NOT_MODELLED: &str = "which devices are free is not modelled";
 
 /// Returns whether a resource is provided by a DeviceClass rather than reported by nodes.
-pub(super) fn from_device_class(resource: &str) -> bool {
+pub(super) fn is_device_class_resource(resource: &str) -> bool {
     resource.starts_with(DEVICE_CLASS_PREFIX)
 }
 
@@ -30,19 +31,19 @@ fn requests_device_class(spec: &PodSpec) -> bool {
         .flat_map(|container| {
             container.resources.requests.keys().chain(container.resources.limits.keys())
         })
-        .any(|name| from_device_class(name))
+        .any(|name| is_device_class_resource(name))
 }
 
 /// PreFilter state for a pod's ResourceClaims.
 pub(super) struct DynamicResources<'a> {
     /// The PreFilter result.
-    before: Decision,
+    pre_filter: Decision,
     /// Node selectors of the pod's allocated claims.
     selectors: Vec<&'a NodeSelector>,
 }
 
 impl<'a> DynamicResources<'a> {
-    pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
+    pub(super) fn new(placement: &Placement<'a>, incoming: &IncomingPod<'a>) -> Self {
         let mut selectors = Vec::new();
         let mut results = Vec::new();
         for claim in &incoming.spec.resource_claims {
@@ -61,12 +62,12 @@ impl<'a> DynamicResources<'a> {
                     format!("where resource claim {name} can be used"),
                     &missing,
                 )),
-                Ok(None) => PLUGIN.refuses(format!(
+                Ok(None) => PLUGIN.reject(format!(
                     "could not find ResourceClaim \"{}/{name}\"",
                     incoming.namespace
                 )),
-                Ok(Some(claim)) if claim.metadata.terminating() => {
-                    PLUGIN.refuses(format!("resourceclaim {name:?} is being deleted"))
+                Ok(Some(claim)) if claim.metadata.is_terminating() => {
+                    PLUGIN.reject(format!("resourceclaim {name:?} is being deleted"))
                 }
                 Ok(Some(claim)) => match &claim.status.allocation {
                     Some(allocation) if stays_allocated(placement, claim) => {
@@ -82,25 +83,25 @@ impl<'a> DynamicResources<'a> {
                 format!("where its device class is allocated: {NOT_MODELLED}").into(),
             ));
         }
-        Self { before: combine(results.into_iter()), selectors }
+        Self { pre_filter: combine_decisions(results.into_iter()), selectors }
     }
 
     /// Returns the PreFilter result, which applies to every node.
-    pub(super) fn before(&self) -> Decision {
-        self.before.clone()
+    pub(super) fn pre_filter(&self) -> Decision {
+        self.pre_filter.clone()
     }
 }
 
 impl<'a> Filter<'a> for DynamicResources<'a> {
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet {
-        NodeSet::first_of(if self.selectors.is_empty() { 0 } else { placement.size() })
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet {
+        NodeSet::first_n(if self.selectors.is_empty() { 0 } else { placement.node_count() })
     }
 
     fn filter(&self, node: &NodeState<'a>) -> Decision {
         if self.selectors.iter().all(|selector| matches_node(selector, node.node)) {
             Decision::Fits
         } else {
-            PLUGIN.refuses("resourceclaim not available on the node")
+            PLUGIN.reject("resourceclaim not available on the node")
         }
     }
 }
@@ -140,7 +141,7 @@ fn check_unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
         match snapshot.device_classes.get("", class) {
             Ok(Some(_)) => Decision::Fits,
             Ok(None) => {
-                PLUGIN.refuses(format!("request {request}: device class {class} does not exist"))
+                PLUGIN.reject(format!("request {request}: device class {class} does not exist"))
             }
             Err(missing) => Decision::Unknown(Undecided::unread(
                 format!("whether device class {class} exists"),
@@ -151,19 +152,19 @@ fn check_unallocated(snapshot: &Snapshot, claim: &ResourceClaim) -> Decision {
     let free = Decision::Unknown(
         format!("where resource claim {} is allocated: {NOT_MODELLED}", claim.metadata.name).into(),
     );
-    combine(missing.chain([free]))
+    combine_decisions(missing.chain([free]))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, without};
+    use super::super::testing::{cluster, cluster_without, filter_results};
     use crate::cluster::kinds::Kind;
 
     const POD: &str = "{spec: {resourceClaims: [{name: gpu, resourceClaimName: c}]}}";
     const ELSEWHERE: &str = "resourceclaim not available on the node";
 
     #[test]
-    fn claims() {
+    fn filters_by_allocated_claims() {
         let on_b = "allocation: {nodeSelector: {nodeSelectorTerms: [{matchFields: [{key: \
             metadata.name, operator: In, values: [b]}]}]}}";
         let request = "spec: {devices: {requests: [{name: r, exactly: {deviceClassName: k}}]}}";
@@ -245,18 +246,21 @@ mod tests {
             ["? where its device class is allocated: which devices are free is not modelled"]
         );
         assert_eq!(
-            filter_results(&without(&[Kind::ResourceClaim], "node a"), POD),
+            filter_results(&cluster_without(&[Kind::ResourceClaim], "node a"), POD),
             ["? where resource claim c can be used: resourceclaims.resource.k8s.io in \
                     namespace d were not read"]
         );
         let claim = "node a\nresourceclaim d/c {spec: {devices: {requests: [{name: r, exactly: \
             {deviceClassName: k}}]}}}";
         assert_eq!(
-            filter_results(&without(&[Kind::DeviceClass], claim), POD),
+            filter_results(&cluster_without(&[Kind::DeviceClass], claim), POD),
             ["? whether device class k exists: deviceclasses.resource.k8s.io were not read"]
         );
         assert_eq!(
-            filter_results(&without(&[Kind::ResourceClaim, Kind::DeviceClass], "node a"), "{}"),
+            filter_results(
+                &cluster_without(&[Kind::ResourceClaim, Kind::DeviceClass], "node a"),
+                "{}"
+            ),
             ["fits"]
         );
     }

@@ -6,7 +6,7 @@
 use crate::cluster::objects::PodSpec;
 
 /// Returns whether the pod has scheduling gates.
-pub fn gated(spec: &PodSpec) -> bool {
+pub fn is_gated(spec: &PodSpec) -> bool {
     !spec.scheduling_gates.is_empty()
 }
 
@@ -17,6 +17,6 @@ pub fn other_scheduler(spec: &PodSpec) -> Option<&str> {
 
 /// Returns whether the pod is gang-scheduled. API servers without the feature drop these fields, so
 /// no version check is needed.
-pub fn grouped(spec: &PodSpec) -> bool {
+pub fn is_gang_scheduled(spec: &PodSpec) -> bool {
     spec.scheduling_group.is_some() || spec.workload_ref.is_some()
 }

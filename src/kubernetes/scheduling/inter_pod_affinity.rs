@@ -11,15 +11,16 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{
     LabelSelector, PodAffinityTerm, PodSpec, SelectorOperator, StringMap,
 };
-use crate::kubernetes::selectors::{empty, matches};
+use crate::kubernetes::selectors::{is_empty, matches};
 
 use super::label_keys::merge_label_keys;
-use super::refusal::EXISTING_ANTI_AFFINITY;
+use super::rejection::EXISTING_ANTI_AFFINITY;
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Occupant, Placement, Plugin, Undecided, combine,
+    Decision, Filter, FilterPlugin, IncomingPod, NodeSet, NodeState, Occupant, Placement,
+    Undecided, combine_decisions,
 };
 
-const PLUGIN: Plugin = Plugin::new("InterPodAffinity");
+const PLUGIN: FilterPlugin = FilterPlugin::new("InterPodAffinity");
 
 /// Label that the API server sets on every namespace (`pkg/apis/core/v1/defaults.go`,
 /// SetDefaults_Namespace).
@@ -27,14 +28,14 @@ const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
 
 /// A three-valued match result. `Unknown` describes the missing data.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Match {
+enum TermMatch {
     Yes,
     No,
     Unknown(Undecided),
 }
 
 /// An affinity term, resolved against the pod that declares it.
-struct Term<'a> {
+struct AffinityTerm<'a> {
     spec: &'a PodAffinityTerm,
     /// The selector with the pod's label keys merged in, as at creation
     /// (`pkg/registry/core/pod/strategy.go`, mutatePodAffinity).
@@ -43,27 +44,27 @@ struct Term<'a> {
     namespace: &'a str,
 }
 
-fn terms<'a>(
+fn resolve_terms<'a>(
     specs: &'a [PodAffinityTerm],
     namespace: &'a str,
     labels: &StringMap,
-) -> Vec<Term<'a>> {
-    specs.iter().map(|spec| Term::new(spec, namespace, labels)).collect()
+) -> Vec<AffinityTerm<'a>> {
+    specs.iter().map(|spec| AffinityTerm::new(spec, namespace, labels)).collect()
 }
 
-fn affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
+fn required_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
     &spec.affinity.pod_affinity.required_during_scheduling_ignored_during_execution
 }
 
 /// Returns the topology key, weight and selector of each preferred term, for scoring against pods
 /// in the same namespace. Anti-affinity has negative weights.
-pub(super) fn preferred<'a>(pod: &Incoming<'a>) -> Vec<(&'a str, i64, LabelSelector)> {
+pub(super) fn preferred_terms<'a>(pod: &IncomingPod<'a>) -> Vec<(&'a str, i64, LabelSelector)> {
     let affinity = &pod.spec.affinity;
     let mut found = Vec::new();
     for (group, sign) in [(&affinity.pod_affinity, 1), (&affinity.pod_anti_affinity, -1)] {
         for weighted in &group.preferred_during_scheduling_ignored_during_execution {
             let specs = std::slice::from_ref(&weighted.pod_affinity_term);
-            let selectors = terms(specs, pod.namespace, pod.labels)
+            let selectors = resolve_terms(specs, pod.namespace, pod.labels)
                 .into_iter()
                 .filter_map(|term| term.selector);
             found.extend(selectors.map(|selector| {
@@ -79,27 +80,27 @@ pub(super) fn preferred<'a>(pod: &Incoming<'a>) -> Vec<(&'a str, i64, LabelSelec
 }
 
 /// Returns whether a pod has required pod affinity.
-pub fn wants_company(spec: &PodSpec) -> bool {
-    !affinity(spec).is_empty()
+pub fn has_required_affinity(spec: &PodSpec) -> bool {
+    !required_affinity(spec).is_empty()
 }
 
 /// Returns whether `placed` matches the required affinity of the Pending pod `waits`, in which case
 /// its arrival makes the scheduler retry that pod (`plugin.go`, isSchedulableAfterPodChange).
-pub fn wants_to_be_near(
+pub fn satisfies_affinity_of(
     placement: &Placement<'_>,
     waits: &Occupant<'_>,
     placed: &Occupant<'_>,
 ) -> bool {
-    let terms = terms(affinity(waits.spec), waits.namespace, waits.labels);
-    matches_all_terms(&terms, placement, placed.namespace, placed.labels) == Match::Yes
+    let terms = resolve_terms(required_affinity(waits.spec), waits.namespace, waits.labels);
+    matches_all_terms(&terms, placement, placed.namespace, placed.labels) == TermMatch::Yes
 }
 
 /// Returns a pod's required anti-affinity terms.
-pub(super) fn anti_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
+pub(super) fn required_anti_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
     &spec.affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution
 }
 
-impl<'a> Term<'a> {
+impl<'a> AffinityTerm<'a> {
     fn new(spec: &'a PodAffinityTerm, namespace: &'a str, labels: &StringMap) -> Self {
         let selector = spec.label_selector.as_ref().map(|selector| {
             let with =
@@ -116,29 +117,36 @@ impl<'a> Term<'a> {
 
     /// Returns whether the term matches a pod (`k8s.io/kube-scheduler/framework/types.go`,
     /// AffinityTerm.Matches).
-    fn matches_pod(&self, placement: &Placement<'_>, namespace: &str, labels: &StringMap) -> Match {
+    fn matches_pod(
+        &self,
+        placement: &Placement<'_>,
+        namespace: &str,
+        labels: &StringMap,
+    ) -> TermMatch {
         if !self.selector.as_ref().is_some_and(|selector| matches(selector, labels)) {
-            return Match::No;
+            return TermMatch::No;
         }
         match &self.spec.namespace_selector {
-            _ if self.spec.namespaces.iter().any(|listed| listed == namespace) => Match::Yes,
-            None if self.spec.namespaces.is_empty() && self.namespace == namespace => Match::Yes,
-            None => Match::No,
-            Some(selector) if empty(selector) => Match::Yes,
+            _ if self.spec.namespaces.iter().any(|listed| listed == namespace) => TermMatch::Yes,
+            None if self.spec.namespaces.is_empty() && self.namespace == namespace => {
+                TermMatch::Yes
+            }
+            None => TermMatch::No,
+            Some(selector) if is_empty(selector) => TermMatch::Yes,
             Some(selector) => match placement.snapshot.namespaces.get("", namespace) {
                 Ok(Some(found)) => {
                     let mut labels = Cow::Borrowed(&found.metadata.labels);
                     if !labels.contains_key(NAMESPACE_NAME_LABEL) {
                         labels.to_mut().insert(NAMESPACE_NAME_LABEL.into(), namespace.into());
                     }
-                    if matches(selector, &labels) { Match::Yes } else { Match::No }
+                    if matches(selector, &labels) { TermMatch::Yes } else { TermMatch::No }
                 }
-                Ok(None) => Match::Unknown(
+                Ok(None) => TermMatch::Unknown(
                     format!("the labels of namespace {namespace}: it is not there").into(),
                 ),
                 Err(unread) => {
                     let what = format!("the labels of namespace {namespace}");
-                    Match::Unknown(Undecided::unread(what, &unread))
+                    TermMatch::Unknown(Undecided::unread(what, &unread))
                 }
             },
         }
@@ -147,17 +155,17 @@ impl<'a> Term<'a> {
 
 /// Returns whether a pod matches every term (podMatchesAllAffinityTerms).
 fn matches_all_terms(
-    terms: &[Term<'_>],
+    terms: &[AffinityTerm<'_>],
     placement: &Placement<'_>,
     namespace: &str,
     labels: &StringMap,
-) -> Match {
-    let mut result = Match::Yes;
+) -> TermMatch {
+    let mut result = TermMatch::Yes;
     for term in terms {
         match term.matches_pod(placement, namespace, labels) {
-            Match::No => return Match::No,
-            Match::Unknown(reason) => result = Match::Unknown(reason),
-            Match::Yes => {}
+            TermMatch::No => return TermMatch::No,
+            TermMatch::Unknown(reason) => result = TermMatch::Unknown(reason),
+            TermMatch::Yes => {}
         }
     }
     result
@@ -166,14 +174,14 @@ fn matches_all_terms(
 /// Topology domains (label key and value) that contain a matching pod. An uncertain match has the
 /// reason as its value.
 #[derive(Default)]
-struct Domains<'a>(BTreeMap<(&'a str, &'a str), Option<Undecided>>);
+struct MatchedDomains<'a>(BTreeMap<(&'a str, &'a str), Option<Undecided>>);
 
-impl<'a> Domains<'a> {
-    fn record(&mut self, node: &NodeState<'a>, key: &'a str, holds: &Match) {
+impl<'a> MatchedDomains<'a> {
+    fn record(&mut self, node: &NodeState<'a>, key: &'a str, holds: &TermMatch) {
         let reason = match holds {
-            Match::No => return,
-            Match::Yes => None,
-            Match::Unknown(reason) => Some(reason.clone()),
+            TermMatch::No => return,
+            TermMatch::Yes => None,
+            TermMatch::Unknown(reason) => Some(reason.clone()),
         };
         if let Some(value) = node.node.metadata.labels.get(key) {
             let present = self.0.entry((key, value)).or_insert_with(|| reason.clone());
@@ -183,23 +191,25 @@ impl<'a> Domains<'a> {
         }
     }
 
-    fn holds(&self, key: &str, value: &str) -> Match {
+    fn lookup(&self, key: &str, value: &str) -> TermMatch {
         match self.0.get(&(key, value)) {
-            None => Match::No,
-            Some(None) => Match::Yes,
-            Some(Some(reason)) => Match::Unknown(reason.clone()),
+            None => TermMatch::No,
+            Some(None) => TermMatch::Yes,
+            Some(Some(reason)) => TermMatch::Unknown(reason.clone()),
         }
     }
 
     /// Rejects a node that is in one of the domains.
-    fn refuse(&self, node: &NodeState<'_>, words: &str) -> Decision {
+    fn reject_if_inside(&self, node: &NodeState<'_>, words: &str) -> Decision {
         if self.0.is_empty() {
             return Decision::Fits;
         }
-        combine(node.node.metadata.labels.iter().map(|(key, value)| match self.holds(key, value) {
-            Match::Yes => PLUGIN.refuses_for_pods(words),
-            Match::No => Decision::Fits,
-            Match::Unknown(reason) => Decision::Unknown(reason),
+        combine_decisions(node.node.metadata.labels.iter().map(|(key, value)| {
+            match self.lookup(key, value) {
+                TermMatch::Yes => PLUGIN.reject_resolvable(words),
+                TermMatch::No => Decision::Fits,
+                TermMatch::Unknown(reason) => Decision::Unknown(reason),
+            }
         }))
     }
 }
@@ -224,7 +234,7 @@ impl<'a> AntiAffinityIndex<'a> {
     }
 
     /// Replaces a node's entries with those of its new state.
-    pub(super) fn exchange(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
+    pub(super) fn replace_node(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
         for (label, place) in Self::entries(old) {
             if let Some(known) = self.0.get_mut(&label) {
                 known.remove(&(node, place));
@@ -238,8 +248,9 @@ impl<'a> AntiAffinityIndex<'a> {
     /// Returns the index key and position for each anti-affinity term of the node's pods.
     fn entries(state: &NodeState<'a>) -> impl Iterator<Item = (Option<Label<'a>>, usize)> {
         state.occupants().enumerate().flat_map(|(place, pod)| {
-            let selectors =
-                anti_affinity(pod.spec).iter().filter_map(|term| term.label_selector.as_ref());
+            let selectors = required_anti_affinity(pod.spec)
+                .iter()
+                .filter_map(|term| term.label_selector.as_ref());
             selectors.map(move |selector| {
                 let label = selector.match_labels.iter().next();
                 (label.map(|(key, value)| (key.as_str(), value.as_str())), place)
@@ -257,35 +268,47 @@ impl<'a> AntiAffinityIndex<'a> {
 
 /// PreFilter state: the domains in which the pod's terms, or those of existing pods, match.
 pub(super) struct InterPodAffinity<'a> {
-    affinity: Vec<Term<'a>>,
-    anti: Vec<Term<'a>>,
+    affinity: Vec<AffinityTerm<'a>>,
+    anti: Vec<AffinityTerm<'a>>,
     /// Domains with a pod that matches every affinity term.
-    wanted: Domains<'a>,
+    affinity_domains: MatchedDomains<'a>,
     /// Whether the pod matches its own affinity terms.
-    own: Match,
+    matches_itself: TermMatch,
     /// Domains with a pod that matches an anti-affinity term.
-    anti_affinity: Domains<'a>,
+    anti_affinity: MatchedDomains<'a>,
     /// Domains with a pod whose anti-affinity matches the incoming pod.
-    existing_anti_affinity: Domains<'a>,
+    existing_anti_affinity: MatchedDomains<'a>,
     /// Set if some pods or nodes were not read.
     unread: Option<Undecided>,
 }
 
 impl<'a> InterPodAffinity<'a> {
     /// Scans the pods that this pod's terms may match, and those whose terms may match it.
-    pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
-        let unread = placement.nodes_known().and_then(|()| placement.pods_known()).err();
-        let own: Vec<&PodAffinityTerm> =
-            affinity(incoming.spec).iter().chain(anti_affinity(incoming.spec)).collect();
-        let affinity = terms(affinity(incoming.spec), incoming.namespace, incoming.labels);
+    pub(super) fn new(placement: &Placement<'a>, incoming: &IncomingPod<'a>) -> Self {
+        let unread = placement.check_nodes_read().and_then(|()| placement.check_pods_read()).err();
+        let own: Vec<&PodAffinityTerm> = required_affinity(incoming.spec)
+            .iter()
+            .chain(required_anti_affinity(incoming.spec))
+            .collect();
+        let affinity =
+            resolve_terms(required_affinity(incoming.spec), incoming.namespace, incoming.labels);
 
         let mut this = Self {
-            own: matches_all_terms(&affinity, placement, incoming.namespace, incoming.labels),
+            matches_itself: matches_all_terms(
+                &affinity,
+                placement,
+                incoming.namespace,
+                incoming.labels,
+            ),
             affinity,
-            anti: terms(anti_affinity(incoming.spec), incoming.namespace, incoming.labels),
-            wanted: Domains::default(),
-            anti_affinity: Domains::default(),
-            existing_anti_affinity: Domains::default(),
+            anti: resolve_terms(
+                required_anti_affinity(incoming.spec),
+                incoming.namespace,
+                incoming.labels,
+            ),
+            affinity_domains: MatchedDomains::default(),
+            anti_affinity: MatchedDomains::default(),
+            existing_anti_affinity: MatchedDomains::default(),
             unread: unread.map(|unread| Undecided::unread("affinity between pods", &unread)),
         };
         // A namespace selector can match pods in any namespace, so scan all pods. The first
@@ -302,14 +325,14 @@ impl<'a> InterPodAffinity<'a> {
         for (node, pod) in placement.newer_with_anti_affinity() {
             this.record_existing_anti_affinity(placement, node, &pod, incoming);
         }
-        let first = &placement.first;
+        let first = &placement.initial;
         for (node, place) in first.anti_affinity.candidates(incoming.labels) {
-            let (pod, _) = &first.nodes[node].read[place];
+            let (pod, _) = &first.nodes[node].snapshot_pods[place];
             if placement.is_unmodified(node, pod) {
                 this.record_existing_anti_affinity(
                     placement,
                     &first.nodes[node],
-                    &Occupant::of(pod),
+                    &Occupant::from_pod(pod),
                     incoming,
                 );
             }
@@ -338,7 +361,7 @@ impl<'a> InterPodAffinity<'a> {
     ) {
         let matched = matches_all_terms(&self.affinity, placement, pod.namespace, pod.labels);
         for term in &self.affinity {
-            self.wanted.record(node, &term.spec.topology_key, &matched);
+            self.affinity_domains.record(node, &term.spec.topology_key, &matched);
         }
         for term in &self.anti {
             let matched = term.matches_pod(placement, pod.namespace, pod.labels);
@@ -352,7 +375,7 @@ impl<'a> InterPodAffinity<'a> {
         placement: &Placement<'_>,
         node: &NodeState<'a>,
         pod: &Occupant<'a>,
-        incoming: &Incoming<'_>,
+        incoming: &IncomingPod<'_>,
     ) {
         // Most terms apply only to their own namespace, which is cheaper to compare than labels.
         let reaches = |spec: &&PodAffinityTerm| {
@@ -360,25 +383,25 @@ impl<'a> InterPodAffinity<'a> {
                 || !spec.namespaces.is_empty()
                 || spec.namespace_selector.is_some()
         };
-        for spec in anti_affinity(pod.spec).iter().filter(reaches) {
-            let term = Term::new(spec, pod.namespace, pod.labels);
+        for spec in required_anti_affinity(pod.spec).iter().filter(reaches) {
+            let term = AffinityTerm::new(spec, pod.namespace, pod.labels);
             let matched = term.matches_pod(placement, incoming.namespace, incoming.labels);
             self.existing_anti_affinity.record(node, &spec.topology_key, &matched);
         }
     }
 
     fn check_affinity(&self, node: &NodeState<'_>) -> Decision {
-        let refused = || PLUGIN.refuses("node(s) didn't match pod affinity rules");
+        let refused = || PLUGIN.reject("node(s) didn't match pod affinity rules");
         let mut missing = false;
         let mut unknown = None;
         for term in &self.affinity {
-            let Some(value) = node.node.metadata.labels.text(&term.spec.topology_key) else {
+            let Some(value) = node.node.metadata.labels.get_str(&term.spec.topology_key) else {
                 return refused();
             };
-            match self.wanted.holds(&term.spec.topology_key, value) {
-                Match::Yes => {}
-                Match::No => missing = true,
-                Match::Unknown(reason) => unknown = Some(reason),
+            match self.affinity_domains.lookup(&term.spec.topology_key, value) {
+                TermMatch::Yes => {}
+                TermMatch::No => missing = true,
+                TermMatch::Unknown(reason) => unknown = Some(reason),
             }
         }
         if let Some(unread) = self.unread.as_ref().filter(|_| missing) {
@@ -386,18 +409,24 @@ impl<'a> InterPodAffinity<'a> {
             return Decision::Unknown(unread.clone());
         }
         match unknown {
-            _ if missing && self.wanted.0.values().any(Option::is_none) => refused(),
+            _ if missing && self.affinity_domains.0.values().any(Option::is_none) => refused(),
             // If no pod matches anywhere, upstream admits a pod that matches its own terms, so that
             // the first pod of a group can be scheduled (satisfyPodAffinity).
-            _ if missing && self.wanted.0.is_empty() => match &self.own {
-                Match::Yes => Decision::Fits,
-                Match::No => refused(),
-                Match::Unknown(reason) => Decision::Unknown(reason.clone()),
+            _ if missing && self.affinity_domains.0.is_empty() => match &self.matches_itself {
+                TermMatch::Yes => Decision::Fits,
+                TermMatch::No => refused(),
+                TermMatch::Unknown(reason) => Decision::Unknown(reason.clone()),
             },
-            _ if missing && self.own == Match::No => refused(),
+            _ if missing && self.matches_itself == TermMatch::No => refused(),
             Some(reason) => Decision::Unknown(reason),
             None if missing => Decision::Unknown(
-                self.wanted.0.values().flatten().next().cloned().unwrap_or_else(|| "".into()),
+                self.affinity_domains
+                    .0
+                    .values()
+                    .flatten()
+                    .next()
+                    .cloned()
+                    .unwrap_or_else(|| "".into()),
             ),
             None => Decision::Fits,
         }
@@ -405,16 +434,16 @@ impl<'a> InterPodAffinity<'a> {
 }
 
 impl<'a> Filter<'a> for InterPodAffinity<'a> {
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet {
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet {
         if !self.affinity.is_empty() || self.unread.is_some() {
-            return NodeSet::first_of(placement.size());
+            return NodeSet::first_n(placement.node_count());
         }
         // Without affinity terms, only nodes in anti-affinity domains can be rejected.
         let domains = self.anti_affinity.0.keys().chain(self.existing_anti_affinity.0.keys());
         placement.nodes_in_domains(domains.copied())
     }
 
-    fn telling_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
+    fn equivalence_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
         let closed = [&self.anti_affinity.0, &self.existing_anti_affinity.0];
         let known = closed.iter().flat_map(|domains| domains.values()).all(Option::is_none);
         let nodes =
@@ -425,11 +454,12 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
     /// Requires a pod that matches all affinity terms in each term's domain, and no anti-affinity
     /// match in either direction.
     fn filter(&self, node: &NodeState<'a>) -> Decision {
-        combine(
+        combine_decisions(
             [
                 self.check_affinity(node),
-                self.anti_affinity.refuse(node, "node(s) didn't match pod anti-affinity rules"),
-                self.existing_anti_affinity.refuse(node, EXISTING_ANTI_AFFINITY),
+                self.anti_affinity
+                    .reject_if_inside(node, "node(s) didn't match pod anti-affinity rules"),
+                self.existing_anti_affinity.reject_if_inside(node, EXISTING_ANTI_AFFINITY),
                 self.unread.clone().map_or(Decision::Fits, Decision::Unknown),
             ]
             .into_iter(),
@@ -439,7 +469,7 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, partial};
+    use super::super::testing::{cluster, filter_results, partial_cluster};
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
 
@@ -447,7 +477,7 @@ mod tests {
     const ANTI: &str = "node(s) didn't match pod anti-affinity rules";
     const EXISTING: &str = "node(s) didn't satisfy existing pods anti-affinity rules";
 
-    fn with(kind: &str, terms: &str) -> String {
+    fn pod_with_terms(kind: &str, terms: &str) -> String {
         format!(
             "{{metadata: {{labels: {{app: x, rev: '1'}}}}, spec: {{affinity: {{{kind}: \
                 {{requiredDuringSchedulingIgnoredDuringExecution: [{terms}]}}}}}}}}"
@@ -463,13 +493,13 @@ mod tests {
         namespace o {metadata: {labels: {team: t}}}
     ";
 
-    fn there(pods: &str) -> crate::cluster::snapshot::Snapshot {
+    fn cluster_with_pods(pods: &str) -> crate::cluster::snapshot::Snapshot {
         cluster(&format!("{NODES}{pods}"))
     }
 
     #[test]
-    fn anti_affinity() {
-        let snapshot = there(
+    fn enforces_anti_affinity() {
+        let snapshot = cluster_with_pods(
             "pod d/1 @a {metadata: {labels: {app: x, rev: '0'}, deletionTimestamp: \
                 2026-01-01T00:00:00Z}}\npod o/1 @c {metadata: {labels: {app: x, rev: '1'}}}",
         );
@@ -527,7 +557,10 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                filter_results(&snapshot, &with("podAntiAffinity", &format!("{{{term}}}"))),
+                filter_results(
+                    &snapshot,
+                    &pod_with_terms("podAntiAffinity", &format!("{{{term}}}"))
+                ),
                 expected,
                 "{term}"
             );
@@ -537,7 +570,10 @@ mod tests {
     #[test]
     fn existing_pods_have_anti_affinity_too() {
         let existing_anti_affinity = |place: &str, term: &str| {
-            there(&format!("pod {place} {}", with("podAntiAffinity", &format!("{{{term}}}"))))
+            cluster_with_pods(&format!(
+                "pod {place} {}",
+                pod_with_terms("podAntiAffinity", &format!("{{{term}}}"))
+            ))
         };
         let app = "labelSelector: {matchLabels: {app: x}}";
         let incoming = "{metadata: {labels: {app: x, rev: '1'}}}";
@@ -596,7 +632,7 @@ mod tests {
     }
 
     #[test]
-    fn affinity() {
+    fn enforces_affinity() {
         let app = |value: &str| format!("labelSelector: {{matchLabels: {{app: {value}}}}}");
         let other = "pod d/1 @a {metadata: {labels: {app: y, tier: w}}}\npod o/1 @c {metadata: \
             {labels: {app: z}}}";
@@ -658,7 +694,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                filter_results(&there(pods), &with("podAffinity", &terms)),
+                filter_results(&cluster_with_pods(pods), &pod_with_terms("podAffinity", &terms)),
                 expected,
                 "{pods} | {terms}"
             );
@@ -667,15 +703,15 @@ mod tests {
 
     #[test]
     fn unread_namespaces_or_pods_give_unknown() {
-        let mut snapshot = partial(
+        let mut snapshot = partial_cluster(
             "node a\npod o/1 @a {metadata: {labels: {app: x}}}\npod d/1 @a {metadata: {labels: \
                 {app: y}}}",
         );
         for kind in [Kind::Node, Kind::Pod] {
-            snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
+            snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
         let selected = |kind: &str, app: &str| {
-            with(
+            pod_with_terms(
                 kind,
                 &format!(
                     "{{topologyKey: host, namespaceSelector: {{matchLabels: {{team: t}}}}, \
@@ -692,7 +728,7 @@ mod tests {
         assert_eq!(filter_results(&snapshot, &every), [ANTI]);
         assert_eq!(filter_results(&snapshot, &selected("podAffinity", "x")), [labels]);
         assert_eq!(filter_results(&snapshot, &selected("podAffinity", "z")), [AFFINITY]);
-        let both = with(
+        let both = pod_with_terms(
             "podAntiAffinity",
             "{topologyKey: host, namespaceSelector: {matchLabels: {team: t}}, labelSelector: {}}, \
                 {topologyKey: host, labelSelector: {matchLabels: {app: y}}}",
@@ -700,9 +736,10 @@ mod tests {
         assert_eq!(filter_results(&snapshot, &both), [ANTI]);
 
         // Outside the domain of a possible match, only a self-matching pod may fit.
-        let mut snapshot = partial("node a\nnode b\npod o/1 @a {metadata: {labels: {app: x}}}");
+        let mut snapshot =
+            partial_cluster("node a\nnode b\npod o/1 @a {metadata: {labels: {app: x}}}");
         for kind in [Kind::Node, Kind::Pod] {
-            snapshot.objects.cover(kind, Scope::Cluster, Ok(()));
+            snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
         let wants = selected("podAffinity", "x");
         assert_eq!(filter_results(&snapshot, &wants), [labels, labels]);
@@ -712,11 +749,11 @@ mod tests {
         );
 
         // A pod that was not read might satisfy the term.
-        let mut snapshot = partial("node a\npod d/1 @a {metadata: {labels: {app: y}}}");
-        snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
-        snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
+        let mut snapshot = partial_cluster("node a\npod d/1 @a {metadata: {labels: {app: y}}}");
+        snapshot.objects.record_coverage(Kind::Node, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         let wants = |app: &str| {
-            with(
+            pod_with_terms(
                 "podAffinity",
                 &format!("{{topologyKey: host, labelSelector: {{matchLabels: {{app: {app}}}}}}}"),
             )

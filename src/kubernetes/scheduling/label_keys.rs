@@ -17,7 +17,7 @@ pub(super) fn merge_label_keys<'s>(
 ) -> Cow<'s, LabelSelector> {
     let mut merged = Cow::Borrowed(selector);
     for key in keys {
-        if let Some(value) = labels.text(key)
+        if let Some(value) = labels.get_str(key)
             && !selector.match_expressions.iter().any(|present| &present.key == key)
         {
             let requirement =

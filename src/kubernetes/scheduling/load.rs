@@ -5,20 +5,20 @@ use std::rc::Rc;
 
 use foldhash::HashMap;
 
-use super::resources_fit::{self, Amounts};
-use super::{Incoming, NodeSet, NodeState, Placement};
+use super::resources_fit::{self, SchedulerAmounts};
+use super::{IncomingPod, NodeSet, NodeState, Placement};
 use crate::cluster::ids::NodeId;
 
 /// The total requests of a group of pods.
 #[derive(Clone, Debug, Default)]
 pub struct Load<'a> {
     pods: i128,
-    pub(super) requests: Amounts<'a>,
+    pub(super) requests: SchedulerAmounts<'a>,
 }
 
 impl<'a> Load<'a> {
     /// Returns the load of one pod.
-    pub fn of(pod: &Incoming<'a>) -> Self {
+    pub fn for_pod(pod: &IncomingPod<'a>) -> Self {
         Self { pods: 1, requests: resources_fit::pod_requests(pod.spec, None) }
     }
 
@@ -31,14 +31,14 @@ impl<'a> Load<'a> {
     /// Adds `other` to this load `times` times.
     pub fn add(&mut self, other: &Self, times: usize) {
         for _ in 0..times {
-            resources_fit::add(&mut self.requests, &other.requests);
+            resources_fit::add_requests(&mut self.requests, &other.requests);
             self.pods = self.pods.saturating_add(other.pods);
         }
     }
 
     /// Returns the free capacity needed for each resource. The resource `None` is pod slots. An
     /// amount of `None` is unknown, and no capacity satisfies it.
-    fn wanted(&self) -> impl Iterator<Item = (Option<&'a str>, Option<i128>)> {
+    fn required_capacity(&self) -> impl Iterator<Item = (Option<&'a str>, Option<i128>)> {
         let requests = self.requests.iter().map(|(name, wanted)| {
             // A zero request fits even on an overcommitted node.
             let wanted = wanted.map(|wanted| if wanted > 0 { wanted } else { i128::MIN });
@@ -53,14 +53,14 @@ pub(super) type NodesByFreeCapacity = HashMap<Option<String>, Rc<BTreeSet<(Optio
 
 impl NodeState<'_> {
     /// Returns the free capacity of a resource (`None` is pod slots), or `None` if it is unknown.
-    pub(super) fn left(&self, resource: Option<&str>) -> Option<i128> {
+    pub(super) fn free_capacity(&self, resource: Option<&str>) -> Option<i128> {
         let Some(name) = resource else {
             return self
                 .allocatable
                 .get("pods")
                 .copied()
                 .flatten()
-                .map(|most| most.saturating_sub(self.count()));
+                .map(|most| most.saturating_sub(self.pod_count()));
         };
         let room = self.allocatable.get(name).copied().unwrap_or(Some(0));
         let used = self.requested.get(name).copied().unwrap_or(Some(0));
@@ -74,12 +74,12 @@ const FAST_PATH_NODES: usize = 8;
 impl Placement<'_> {
     /// Returns whether each of these nodes has enough free capacity for the whole load. Returns
     /// false if that is unknown.
-    pub fn have_room_for(&self, nodes: &NodeSet, load: &Load<'_>) -> bool {
-        load.wanted().all(|(resource, wanted)| {
+    pub fn each_has_room_for(&self, nodes: &NodeSet, load: &Load<'_>) -> bool {
+        load.required_capacity().all(|(resource, wanted)| {
             let Some(wanted) = wanted else { return nodes.is_empty() };
             let enough = |left: Option<i128>| left.is_some_and(|left| left >= wanted);
             let mut changed = self.changed.iter().filter(|(node, _)| nodes.contains(**node));
-            changed.all(|(_, state)| enough(state.left(resource)))
+            changed.all(|(_, state)| enough(state.free_capacity(resource)))
                 && self
                     .nodes_by_free_capacity(resource)
                     .iter()
@@ -89,15 +89,17 @@ impl Placement<'_> {
     }
 
     /// Returns whether `pod` no longer fits on the node after the load `there` is added to it.
-    pub fn closes(&self, node: NodeId, there: &Load<'_>, pod: &Load<'_>) -> bool {
+    pub fn crowds_out(&self, node: NodeId, there: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
-        pod.wanted().any(|(resource, wanted)| {
+        pod.required_capacity().any(|(resource, wanted)| {
             let taken = match resource {
                 None => Some(there.pods),
                 Some(name) => there.requests.get(name).copied().unwrap_or(Some(0)),
             };
-            let left =
-                state.left(resource).zip(taken).map(|(left, taken)| left.saturating_sub(taken));
+            let left = state
+                .free_capacity(resource)
+                .zip(taken)
+                .map(|(left, taken)| left.saturating_sub(taken));
             left.zip(wanted).is_some_and(|(left, wanted)| left < wanted)
         })
     }
@@ -118,13 +120,13 @@ impl Placement<'_> {
         others: &Load<'_>,
     ) -> bool {
         // Fixed-point representation of 100%.
-        const WHOLE: i128 = 1 << 20;
+        const FULL_SHARE: i128 = 1 << 20;
         let requested = |resource: Option<&str>| match resource {
             None => Some(others.pods),
             Some(name) => others.requests.get(name).copied().unwrap_or(Some(0)),
         };
         let asked: Vec<_> = pod
-            .wanted()
+            .required_capacity()
             .map(|(resource, wanted)| (resource, wanted, requested(resource)))
             .collect();
         let there = |node: NodeId| domains.iter().any(|nodes| nodes.contains(node));
@@ -144,7 +146,7 @@ impl Placement<'_> {
                 let enough = wanted
                     .zip(*requested)
                     .map(|(wanted, requested)| wanted.saturating_add(requested));
-                let left = self.node(node).left(*resource);
+                let left = self.node(node).free_capacity(*resource);
                 left.zip(enough).is_some_and(|(left, enough)| left >= enough)
             })
         };
@@ -158,7 +160,7 @@ impl Placement<'_> {
         {
             return true;
         }
-        let wholes = |count| WHOLE.saturating_mul(i128::try_from(count).unwrap_or(i128::MAX));
+        let wholes = |count| FULL_SHARE.saturating_mul(i128::try_from(count).unwrap_or(i128::MAX));
         let mut scarce = BTreeSet::new();
         let mut shares: Vec<i128> = vec![0; domains.len()];
         let nodes = domains
@@ -169,14 +171,14 @@ impl Placement<'_> {
             let mut least = None;
             for (resource, wanted, requested) in &asked {
                 let (Some(wanted), Some(requested), Some(left)) =
-                    (*wanted, *requested, self.node(node).left(*resource))
+                    (*wanted, *requested, self.node(node).free_capacity(*resource))
                 else {
                     return false;
                 };
                 let fills = left.saturating_sub(wanted).saturating_add(1);
                 if fills <= requested {
                     scarce.insert(*resource);
-                    let share = fills.max(0).saturating_mul(WHOLE) / requested.max(1);
+                    let share = fills.max(0).saturating_mul(FULL_SHARE) / requested.max(1);
                     least = Some(least.map_or(share, |least: i128| least.min(share)));
                 }
             }
@@ -202,10 +204,10 @@ impl Placement<'_> {
         &self,
         resource: Option<&str>,
     ) -> Rc<BTreeSet<(Option<i128>, NodeId)>> {
-        let mut known = self.first.nodes_by_free_capacity.borrow_mut();
+        let mut known = self.initial.nodes_by_free_capacity.borrow_mut();
         let sorted = known.entry(resource.map(str::to_owned)).or_insert_with(|| {
-            let nodes = self.ids().zip(&self.first.nodes);
-            Rc::new(nodes.map(|(node, state)| (state.left(resource), node)).collect())
+            let nodes = self.ids().zip(&self.initial.nodes);
+            Rc::new(nodes.map(|(node, state)| (state.free_capacity(resource), node)).collect())
         });
         sorted.clone()
     }
@@ -238,10 +240,11 @@ mod tests {
         let mut placement = Placement::new(&snapshot);
         let (two, nothing, odd) = (pod(&requests("2")), pod(&requests("0")), pod(&requests("x")));
         let room =
-            |placement: &Placement<'_>, nodes: &[usize], pod: &Incoming<'_>, count: usize| {
+            |placement: &Placement<'_>, nodes: &[usize], pod: &IncomingPod<'_>, count: usize| {
                 let mut load = Load::default();
-                load.add(&Load::of(pod), count);
-                placement.have_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
+                load.add(&Load::for_pod(pod), count);
+                placement
+                    .each_has_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
             };
         let two = incoming(&two);
         assert!(room(&placement, &[0, 1], &two, 2) && !room(&placement, &[0, 1], &two, 3));
@@ -309,12 +312,12 @@ mod tests {
             let mut all = Load::default();
             let made: Vec<_> = others.iter().map(asks).collect();
             for other in &made {
-                all.add(&Load::of(&incoming(other)), 1);
+                all.add(&Load::for_pod(&incoming(other)), 1);
             }
             let takes = |index: &usize| nodes[*index][0] >= pod[0] && nodes[*index][1] >= pod[1];
             let free: NodeSet = (0..nodes.len()).filter(takes).map(NodeId::from).collect();
             let asked = asks(&pod);
-            let keeps = placement.keeps_room_for(&Load::of(&incoming(&asked)), std::slice::from_ref(&free), 0, &all);
+            let keeps = placement.keeps_room_for(&Load::for_pod(&incoming(&asked)), std::slice::from_ref(&free), 0, &all);
             let kept_out = can_be_kept_out(&mut nodes.clone(), pod, &others);
             prop_assert!(!(keeps && kept_out));
             // The check is conservative, but must succeed if the pod fits and there are no other

@@ -3,7 +3,7 @@
 //! Each filter plugin has its own file (`pkg/scheduler/framework/plugins`), and they run in the
 //! order of `pkg/scheduler/apis/config/v1/default_plugins.go`. A [`Placement`] records which pods
 //! are on which nodes. [`decide_all`] and its variants run the filters against it and give a
-//! [`Decision`] for each node. [`Preferences`] scores the nodes that pass.
+//! [`Decision`] for each node. [`ScoringInputs`] scores the nodes that pass.
 //!
 //! A simulation schedules the same pods against many similar placements, so filters fall into two
 //! groups:
@@ -19,13 +19,13 @@
 
 mod declared_features;
 mod dynamic_resources;
-mod following;
 mod gates;
+mod incremental;
 mod inter_pod_affinity;
 mod label_keys;
 pub mod load;
 mod node_affinity;
-mod node_choice;
+mod node_constraints;
 mod node_name;
 pub(crate) mod node_ports;
 mod node_set;
@@ -33,7 +33,7 @@ mod node_state;
 mod node_unschedulable;
 mod placement;
 mod prepared;
-mod refusal;
+mod rejection;
 mod resources_fit;
 mod scores;
 mod taint_toleration;
@@ -55,25 +55,25 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::versions::NUMERIC_TOLERATIONS;
 
 use self::dynamic_resources::DynamicResources;
-use self::inter_pod_affinity::{InterPodAffinity, anti_affinity};
+use self::inter_pod_affinity::{InterPodAffinity, required_anti_affinity};
 use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
 
-pub use self::gates::{gated, grouped, other_scheduler};
-pub use self::inter_pod_affinity::{wants_company, wants_to_be_near};
-pub use self::node_choice::NodeChoice;
+pub use self::gates::{is_gang_scheduled, is_gated, other_scheduler};
+pub use self::inter_pod_affinity::{has_required_affinity, satisfies_affinity_of};
+pub use self::node_constraints::NodeConstraints;
 pub use self::node_set::NodeSet;
-pub use self::node_state::{Incoming, NodeState, Occupant};
+pub use self::node_state::{IncomingPod, NodeState, Occupant};
 pub use self::placement::Placement;
-pub use self::prepared::Prepared;
-pub use self::refusal::{Plugin, Refusal, Undecided};
+pub use self::prepared::PreparedPod;
+pub use self::rejection::{FilterPlugin, Rejection, Undecided};
 pub use self::resources_fit::requests;
-pub use self::scores::Preferences;
-pub use self::taint_toleration::{CORDON, Written};
-pub use self::topology_spread::{SpreadCounts, broken_spreads, spread_counts};
-pub use self::volume_limits::{driver, drivers};
-pub use self::volumes::{SingleNode, single_node, storage_unread};
+pub use self::scores::ScoringInputs;
+pub use self::taint_toleration::{CORDON_TAINT, DisplayTaint};
+pub use self::topology_spread::{SpreadCounts, spread_counts, violated_spreads};
+pub use self::volume_limits::{csi_driver, pod_csi_drivers};
+pub use self::volumes::{SingleAttachVolume, single_attach_volume, unread_storage_lists};
 
 /// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -81,13 +81,13 @@ pub enum Decision {
     /// Every filter passes.
     Fits,
     /// A filter certainly rejects the node.
-    Refused(Refusal),
+    Refused(Rejection),
     /// No filter certainly rejects the node, but something was not read or is not modeled.
     Unknown(Undecided),
 }
 
 /// Returns the first rejection, or else the first unknown, or else `Fits`. Stops at a rejection.
-fn combine(decisions: impl Iterator<Item = Decision>) -> Decision {
+fn combine_decisions(decisions: impl Iterator<Item = Decision>) -> Decision {
     let mut result = Decision::Fits;
     for decision in decisions {
         match (&decision, &result) {
@@ -101,10 +101,10 @@ fn combine(decisions: impl Iterator<Item = Decision>) -> Decision {
 
 /// Returns whether a pod has volumes or devices that constrain its placement or that of other pods,
 /// or is gang-scheduled.
-pub fn wants_more_than_room(spec: &PodSpec) -> bool {
+pub fn has_non_resource_needs(spec: &PodSpec) -> bool {
     !spec.volumes.iter().all(is_unconstrained_volume)
         || !spec.resource_claims.is_empty()
-        || grouped(spec)
+        || is_gang_scheduled(spec)
 }
 
 /// Returns whether a volume has no source that the scheduler's filters check.
@@ -121,16 +121,16 @@ fn is_unconstrained_volume(volume: &Volume) -> bool {
 
 /// Returns whether a pod has required affinity, anti-affinity or spread constraints, which make its
 /// placement depend on other pods beyond the capacity they use.
-pub fn minds_others(spec: &PodSpec) -> bool {
+pub fn depends_on_other_pods(spec: &PodSpec) -> bool {
     let hard =
         |constraint: &TopologySpreadConstraint| constraint.when_unsatisfiable == "DoNotSchedule";
-    wants_company(spec)
-        || !anti_affinity(spec).is_empty()
+    has_required_affinity(spec)
+        || !required_anti_affinity(spec).is_empty()
         || spec.topology_spread_constraints.iter().any(hard)
 }
 
 /// Returns a copy of the node without its cordon and its transient `node.kubernetes.io/*` taints.
-fn lasting(node: &Node) -> Node {
+fn without_transient_state(node: &Node) -> Node {
     let mut lasting = Node { spec: node.spec.clone(), ..Node::default() };
     lasting.metadata.name.clone_from(&node.metadata.name);
     lasting.metadata.labels.clone_from(&node.metadata.labels);
@@ -143,27 +143,30 @@ fn lasting(node: &Node) -> Node {
 
 /// Decides whether a node could run the pod if it were empty and uncordoned, from its taints and
 /// the pod's node constraints. Transient condition taints are ignored.
-pub fn suits(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Decision {
+pub fn could_ever_run(snapshot: &Snapshot, node: &Node, choice: &NodeConstraints) -> Decision {
     if let Err(unread) = snapshot.nodes.all() {
-        return Decision::Unknown(Undecided::without(unread));
+        return Decision::Unknown(Undecided::from_unread(unread));
     }
-    let node = lasting(node);
+    let node = without_transient_state(node);
     let state = NodeState::new(&node);
     let filters: [&dyn Fn() -> Decision; _] = [
         &|| node_name::filter(&state, choice),
-        &|| taint_toleration::filter(&state, choice, NUMERIC_TOLERATIONS.holds(snapshot)),
+        &|| taint_toleration::filter(&state, choice, NUMERIC_TOLERATIONS.is_enabled(snapshot)),
         &|| node_affinity::filter(&state, choice),
         &|| declared_features::filter(&state, choice),
     ];
-    combine(filters.iter().map(|filter| filter()))
+    combine_decisions(filters.iter().map(|filter| filter()))
 }
 
 /// Returns the permanent taint that keeps such a pod off the node.
-pub fn repelling(snapshot: &Snapshot, node: &Node, choice: &NodeChoice) -> Option<Taint> {
-    let node = lasting(node);
+pub fn blocking_taint(snapshot: &Snapshot, node: &Node, choice: &NodeConstraints) -> Option<Taint> {
+    let node = without_transient_state(node);
     let state = NodeState::new(&node);
-    let (tolerance, taint) =
-        taint_toleration::least_tolerated(&state, choice, NUMERIC_TOLERATIONS.holds(snapshot))?;
+    let (tolerance, taint) = taint_toleration::least_tolerated(
+        &state,
+        choice,
+        NUMERIC_TOLERATIONS.is_enabled(snapshot),
+    )?;
     let refuses = tolerance == Tolerance::No && node_name::filter(&state, choice) == Decision::Fits;
     refuses.then(|| taint.clone())
 }
@@ -178,8 +181,8 @@ type Requests = BTreeMap<String, Option<i128>>;
 pub type Decisions = BTreeMap<Decision, NodeSet>;
 
 /// Like [`decide_all`], but returns one decision per node, in the order of [`Placement::nodes`].
-pub fn decide(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Decision> {
-    let mut decisions = vec![Decision::Fits; placement.size()];
+pub fn decide_per_node(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Vec<Decision> {
+    let mut decisions = vec![Decision::Fits; placement.node_count()];
     for (decision, nodes) in decide_all(placement, incoming) {
         for node in nodes.iter() {
             decisions[node].clone_from(&decision);
@@ -191,50 +194,54 @@ pub fn decide(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<Decisio
 /// Runs the filters for a pod on every node.
 ///
 /// The first rejecting filter, in scheduler order, provides the message. A certain rejection takes
-/// precedence over an unknown result. Scheduling gates are ignored (see [`gated`]).
-pub fn decide_all(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Decisions {
-    decide_all_of(placement, &Prepared::new(incoming))
+/// precedence over an unknown result. Scheduling gates are ignored (see [`is_gated`]).
+pub fn decide_all(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Decisions {
+    decide_all_prepared(placement, &PreparedPod::new(incoming))
 }
 
-/// Like [`decide_all`], for a [`Prepared`] pod.
-pub fn decide_all_of(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
+/// Like [`decide_all`], for a [`PreparedPod`] pod.
+pub fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
     match external_scheduler_decision(pod.incoming.spec) {
-        Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
+        Some(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
         None => match Filters::new(placement, pod) {
-            Ok(filters) => filters.on_all(true),
-            Err(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
+            Ok(filters) => filters.run_on_all_nodes(true),
+            Err(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
         },
     }
 }
 
 /// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
-pub fn taking(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
+pub fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
     pod.cached_decisions(placement, || match external_scheduler_decision(pod.incoming.spec) {
-        Some(of_all) => Decisions::from([(of_all, NodeSet::first_of(placement.size()))]),
+        Some(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
         None => passing_nodes(placement, pod),
     })
 }
 
 /// Returns the nodes that pass or may pass the default filters, regardless of the pod's scheduler.
-/// This shares its cache with [`taking`], so call only one of the two for a given pod.
-pub fn fitting(placement: &Placement<'_>, pod: &Prepared<'_>) -> Rc<Decisions> {
+/// This shares its cache with [`feasible_nodes`], so call only one of the two for a given pod.
+pub fn feasible_nodes_any_scheduler(
+    placement: &Placement<'_>,
+    pod: &PreparedPod<'_>,
+) -> Rc<Decisions> {
     pod.cached_decisions(placement, || passing_nodes(placement, pod))
 }
 
-fn passing_nodes(placement: &Placement<'_>, pod: &Prepared<'_>) -> Decisions {
-    Filters::new(placement, pod).map_or_else(|_| Decisions::new(), |filters| filters.on_all(false))
+fn passing_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
+    Filters::new(placement, pod)
+        .map_or_else(|_| Decisions::new(), |filters| filters.run_on_all_nodes(false))
 }
 
 /// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not
 /// affect this pod.
-pub fn nodes_decide_alone(placement: &Placement<'_>, pod: &Prepared<'_>) -> bool {
+pub fn only_node_local_filters_apply(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> bool {
     external_scheduler_decision(pod.incoming.spec).is_none()
-        && Filters::new(placement, pod).is_ok_and(|filters| filters.concerned().is_empty())
+        && Filters::new(placement, pod).is_ok_and(|filters| filters.affected_nodes().is_empty())
 }
 
 /// Returns the nodes in `nodes` that lack capacity for the pod only because of the pods on them.
-pub fn full(placement: &Placement<'_>, pod: &Prepared<'_>, nodes: &NodeSet) -> NodeSet {
-    let classes = placement.snapshot.device_classes.seen();
+pub fn full_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>, nodes: &NodeSet) -> NodeSet {
+    let classes = placement.snapshot.device_classes.loaded();
     let is_full = |node: &NodeId| {
         let decision = resources_fit::filter(placement.node(*node), &pod.requests, classes);
         matches!(decision, Decision::Refused(refusal) if refusal.resolvable)
@@ -244,16 +251,16 @@ pub fn full(placement: &Placement<'_>, pod: &Prepared<'_>, nodes: &NodeSet) -> N
 
 /// Returns whether [`decide_all`] would find a node for the pod, stopping at the first one. With
 /// `or_may`, unknown results count as fits.
-pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: bool) -> bool {
+pub fn fits_anywhere(placement: &Placement<'_>, incoming: &IncomingPod<'_>, or_may: bool) -> bool {
     let takes = |decision: &Decision| match decision {
         Decision::Fits => true,
         Decision::Unknown(_) => or_may,
         Decision::Refused(_) => false,
     };
     if let Some(of_all) = external_scheduler_decision(incoming.spec) {
-        return placement.size() > 0 && takes(&of_all);
+        return placement.node_count() > 0 && takes(&of_all);
     }
-    let pod = Prepared::new(incoming);
+    let pod = PreparedPod::new(incoming);
     let Ok(filters) = Filters::new(placement, &pod) else {
         return false;
     };
@@ -262,17 +269,24 @@ pub fn finds_place(placement: &Placement<'_>, incoming: &Incoming<'_>, or_may: b
         let unchanged = nodes.iter().filter(move |node| !placement.changed_ids.contains(*node));
         unchanged.map(move |node| (alone.clone(), node))
     });
-    let changed = placement.changed.iter().map(|(node, state)| (filters.alone(state), *node));
+    let changed =
+        placement.changed.iter().map(|(node, state)| (filters.run_node_local(state), *node));
     open.chain(changed).any(|(alone, node)| takes(&filters.with_cross_node_filters(alone, node)))
 }
 
 /// Like [`decide_all`], for a single node.
-pub fn decide_on(placement: &Placement<'_>, incoming: &Incoming<'_>, node: NodeId) -> Decision {
+pub fn decide_on_node(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    node: NodeId,
+) -> Decision {
     if let Some(of_all) = external_scheduler_decision(incoming.spec) {
         return of_all;
     }
-    match Filters::new(placement, &Prepared::new(incoming)) {
-        Ok(filters) => filters.with_cross_node_filters(filters.alone(placement.node(node)), node),
+    match Filters::new(placement, &PreparedPod::new(incoming)) {
+        Ok(filters) => {
+            filters.with_cross_node_filters(filters.run_node_local(placement.node(node)), node)
+        }
         Err(of_all) => of_all,
     }
 }
@@ -283,21 +297,22 @@ fn external_scheduler_decision(spec: &PodSpec) -> Option<Decision> {
     if let Some(scheduler) = other_scheduler(spec) {
         return Some(Decision::Unknown(format!("what scheduler {scheduler} decides").into()));
     }
-    grouped(spec).then(|| Decision::Unknown("when the scheduler places its group of pods".into()))
+    is_gang_scheduled(spec)
+        .then(|| Decision::Unknown("when the scheduler places its group of pods".into()))
 }
 
 /// A cross-node filter, with the state it precomputed for one pod. Unlike the filters in
-/// [`Filters::alone`], its results are not cached, so it may read anything.
+/// [`Filters::run_node_local`], its results are not cached, so it may read anything.
 trait Filter<'a> {
     /// Returns the nodes that this filter might not pass. It is not run on any other node.
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet;
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet;
 
     /// Evaluates one node.
     fn filter(&self, node: &NodeState<'a>) -> Decision;
 
     /// Optional optimization. Returns sets such that nodes with the same membership in all of them
     /// get the same decision, so only one node per class is evaluated.
-    fn telling_sets(&self, _: &Placement<'_>) -> Option<Vec<NodeSet>> {
+    fn equivalence_sets(&self, _: &Placement<'_>) -> Option<Vec<NodeSet>> {
         None
     }
 }
@@ -305,23 +320,23 @@ trait Filter<'a> {
 /// All filters, with their PreFilter state for one pod.
 struct Filters<'f, 'a> {
     placement: &'f Placement<'a>,
-    pod: &'f Prepared<'a>,
+    pod: &'f PreparedPod<'a>,
     all_pods: Result<(), NotRead>,
     /// The PreFilter result, which applies to every node.
-    before: Decision,
+    pre_filter: Decision,
     /// The unknown decision to use if Nodes were not read, and are known only by name from pods.
     nodes_unread: Option<Decision>,
     /// Cross-node filters, each with the nodes that it affects.
-    others: Vec<(NodeSet, Box<dyn Filter<'a> + 'f>)>,
+    cross_node: Vec<(NodeSet, Box<dyn Filter<'a> + 'f>)>,
 }
 
 impl<'f, 'a: 'f> Filters<'f, 'a> {
     /// Runs PreFilter. Returns the rejection as the error if it rules out every node.
-    fn new(placement: &'f Placement<'a>, pod: &'f Prepared<'a>) -> Result<Self, Decision> {
+    fn new(placement: &'f Placement<'a>, pod: &'f PreparedPod<'a>) -> Result<Self, Decision> {
         let incoming = &pod.incoming;
         let volumes = PodVolumes::new(placement, incoming);
         let resources = DynamicResources::new(placement, incoming);
-        let before = combine([resources.before(), volumes.before()].into_iter());
+        let before = combine_decisions([resources.pre_filter(), volumes.pre_filter()].into_iter());
         if let Decision::Refused(_) = before {
             return Err(before);
         }
@@ -331,61 +346,61 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             Box::new(InterPodAffinity::new(placement, incoming)),
             Box::new(resources),
             #[cfg(test)]
-            Box::new(testing::Obeyed::new(incoming)),
+            Box::new(testing::TestFilter::new(incoming)),
         ];
-        let others = filters.into_iter().map(|filter| (filter.concerned(placement), filter));
+        let others = filters.into_iter().map(|filter| (filter.affected_nodes(placement), filter));
         let others = others.filter(|(concerned, _)| !concerned.is_empty());
-        let unread = placement.nodes_known().err();
+        let unread = placement.check_nodes_read().err();
         Ok(Self {
             placement,
             pod,
-            all_pods: placement.pods_known(),
-            before,
+            all_pods: placement.check_pods_read(),
+            pre_filter: before,
             // These filters need node labels, which are unavailable if Nodes were not read.
-            others: if unread.is_none() { others.collect() } else { Vec::new() },
-            nodes_unread: unread.map(|unread| Decision::Unknown(Undecided::without(unread))),
+            cross_node: if unread.is_none() { others.collect() } else { Vec::new() },
+            nodes_unread: unread.map(|unread| Decision::Unknown(Undecided::from_unread(unread))),
         })
     }
 
     /// Combines a node's node-local result with PreFilter and the cross-node filters.
     fn with_cross_node_filters(&self, alone: Decision, node: NodeId) -> Decision {
-        let others = self.others.iter().filter(|(concerned, _)| concerned.contains(node));
+        let others = self.cross_node.iter().filter(|(concerned, _)| concerned.contains(node));
         let others = others.map(|(_, filter)| filter.filter(self.placement.node(node)));
-        combine([self.before.clone(), alone].into_iter().chain(others))
+        combine_decisions([self.pre_filter.clone(), alone].into_iter().chain(others))
     }
 
     /// Returns the nodes whose decision may differ from their node-local result.
-    fn concerned(&self) -> NodeSet {
-        if self.before != Decision::Fits {
-            return NodeSet::first_of(self.placement.size());
+    fn affected_nodes(&self) -> NodeSet {
+        if self.pre_filter != Decision::Fits {
+            return NodeSet::first_n(self.placement.node_count());
         }
         let mut nodes = NodeSet::default();
-        self.others.iter().for_each(|(concerned, _)| nodes.add(concerned));
+        self.cross_node.iter().for_each(|(concerned, _)| nodes.union_with(concerned));
         nodes
     }
 
     /// Runs the node-local filters, which read only the node and its pods.
-    fn alone(&self, node: &NodeState<'_>) -> Decision {
-        let choice = &self.pod.choice;
+    fn run_node_local(&self, node: &NodeState<'_>) -> Decision {
+        let choice = &self.pod.constraints;
         if let Some(unread) = &self.nodes_unread {
             let by_pods = [
                 node_unschedulable::filter(node, choice),
                 node_name::filter(node, choice),
                 node_ports::filter(node, &self.pod.ports),
             ];
-            return combine(by_pods.into_iter().chain([unread.clone()]));
+            return combine_decisions(by_pods.into_iter().chain([unread.clone()]));
         }
         let filters: [&dyn Fn() -> Decision; _] = [
             &|| node_unschedulable::filter(node, choice),
             &|| node_name::filter(node, choice),
-            &|| taint_toleration::filter(node, choice, self.placement.comparisons),
+            &|| taint_toleration::filter(node, choice, self.placement.numeric_tolerations),
             &|| node_affinity::filter(node, choice),
             &|| node_ports::filter(node, &self.pod.ports),
             &|| {
                 resources_fit::filter(
                     node,
                     &self.pod.requests,
-                    self.placement.snapshot.device_classes.seen(),
+                    self.placement.snapshot.device_classes.loaded(),
                 )
             },
             &|| declared_features::filter(node, choice),
@@ -400,28 +415,36 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                 },
             },
         ];
-        combine(filters.iter().map(|filter| filter()))
+        combine_decisions(filters.iter().map(|filter| filter()))
     }
 
     /// Returns the node-local results for the initial placement. They are cached per pod, and
     /// shared between pods with the same requirements.
     fn initial_node_local_results(&self) -> Rc<Decisions> {
-        let first = &self.placement.first;
-        let known =
-            self.pod.alone.at_first.get().filter(|(origin, _)| Rc::ptr_eq(origin, &first.origin));
+        let first = &self.placement.initial;
+        let known = self
+            .pod
+            .node_local
+            .initial
+            .get()
+            .filter(|(origin, _)| Rc::ptr_eq(origin, &first.origin));
         if let Some((_, known)) = known {
             return known.clone();
         }
         let ask = || {
             let mut decisions = Decisions::new();
             for (index, node) in NodeId::all(first.nodes.len()).zip(&first.nodes) {
-                decisions.entry(self.alone(node)).or_default().insert(index);
+                decisions.entry(self.run_node_local(node)).or_default().insert(index);
             }
             Rc::new(decisions)
         };
         let ask_again = |(seen, mut known): (usize, Rc<Decisions>)| {
             for node in first.changed_since_generation(seen).iter() {
-                prepared::put(Rc::make_mut(&mut known), node, self.alone(&first.nodes[node]));
+                prepared::set_decision(
+                    Rc::make_mut(&mut known),
+                    node,
+                    self.run_node_local(&first.nodes[node]),
+                );
             }
             known
         };
@@ -430,7 +453,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             true => {
                 let requests =
                     self.pod.requests.iter().map(|(name, amount)| ((*name).to_owned(), *amount));
-                let read = (self.pod.choice.clone(), requests.collect::<Requests>());
+                let read = (self.pod.constraints.clone(), requests.collect::<Requests>());
                 let mut known = first.decisions.borrow_mut();
                 let decisions = known.remove(&read).map_or_else(ask, ask_again);
                 if known.len() >= MAX_CACHE_ENTRIES {
@@ -441,32 +464,34 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             }
             false => ask(),
         };
-        self.pod.alone.at_first.get_or_init(|| (first.origin.clone(), decisions.clone()));
+        self.pod.node_local.initial.get_or_init(|| (first.origin.clone(), decisions.clone()));
         decisions
     }
 
     /// Returns the node-local results for the current placement.
-    fn alone_on_all(&self) -> Decisions {
+    fn node_local_results(&self) -> Decisions {
         let mut decisions = (*self.initial_node_local_results()).clone();
         for (index, node) in &self.placement.changed {
-            prepared::put(&mut decisions, *index, self.alone(node));
+            prepared::set_decision(&mut decisions, *index, self.run_node_local(node));
         }
         decisions
     }
 
     /// Runs all filters on all nodes. Rejected nodes are omitted unless `refusals` is set.
-    fn on_all(&self, refusals: bool) -> Decisions {
+    fn run_on_all_nodes(&self, refusals: bool) -> Decisions {
         let alone = match refusals {
-            true => self.alone_on_all(),
-            false => self.pod.latest(self.placement, &self.initial_node_local_results(), |node| {
-                self.alone(node)
-            }),
+            true => self.node_local_results(),
+            false => self.pod.latest_node_local(
+                self.placement,
+                &self.initial_node_local_results(),
+                |node| self.run_node_local(node),
+            ),
         };
-        let concerned = self.concerned();
+        let concerned = self.affected_nodes();
         if concerned.is_empty() {
             return alone;
         }
-        let telling = self.telling_sets();
+        let telling = self.equivalence_sets();
         let mut decisions = Decisions::new();
         for (alone, nodes) in alone {
             let (settled, mut open) = match &alone {
@@ -474,20 +499,20 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                 _ => nodes.split(&concerned),
             };
             if !settled.is_empty() {
-                decisions.entry(alone.clone()).or_default().add(&settled);
+                decisions.entry(alone.clone()).or_default().union_with(&settled);
             }
 
             while let Some(node) = open.iter().next() {
                 let decision = self.with_cross_node_filters(alone.clone(), node);
                 let alike = match &telling {
-                    Some(sets) => {
-                        sets.iter().fold(open.clone(), |alike, set| alike.as_in(node, set))
-                    }
+                    Some(sets) => sets
+                        .iter()
+                        .fold(open.clone(), |alike, set| alike.retain_same_membership(node, set)),
                     None => NodeSet::from_iter([node]),
                 };
                 open.subtract(&alike);
                 if refusals || !matches!(decision, Decision::Refused(_)) {
-                    decisions.entry(decision).or_default().add(&alike);
+                    decisions.entry(decision).or_default().union_with(&alike);
                 }
             }
         }
@@ -496,10 +521,10 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
 
     /// Returns the sets that distinguish nodes for any cross-node filter, or `None` if one of the
     /// filters provides none.
-    fn telling_sets(&self) -> Option<Vec<NodeSet>> {
+    fn equivalence_sets(&self) -> Option<Vec<NodeSet>> {
         let mut sets = Vec::new();
-        for (concerned, filter) in &self.others {
-            sets.extend(filter.telling_sets(self.placement)?);
+        for (concerned, filter) in &self.cross_node {
+            sets.extend(filter.equivalence_sets(self.placement)?);
             sets.push(concerned.clone());
         }
         Some(sets)
@@ -508,10 +533,12 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::testing::{cluster, filter_results, filter_results_on, incoming, partial, pod};
+    use super::testing::{
+        cluster, filter_results, filter_results_on, incoming, partial_cluster, pod,
+    };
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::cluster::snapshot::{Reason, Scope};
+    use crate::cluster::snapshot::{NotReadReason, Scope};
 
     const CLUSTER: &str = r#"
         node a
@@ -532,17 +559,20 @@ mod tests {
         let nodes = |decisions: &Decisions| {
             let mut nodes = NodeSet::default();
             let fits = decisions.iter().filter(|(decision, _)| **decision == Decision::Fits);
-            fits.for_each(|(_, those)| nodes.add(those));
+            fits.for_each(|(_, those)| nodes.union_with(those));
             nodes.iter().map(usize::from).collect::<Vec<_>>()
         };
         for (pod, expected) in [(&refused, vec![]), (&taken, vec![0, 2])] {
             let incoming = incoming(pod);
             assert_eq!(nodes(&decide_all(&placement, &incoming)), expected);
-            assert_eq!(nodes(&taking(&placement, &Prepared::new(&incoming))), expected);
-            assert_eq!(nodes(&fitting(&placement, &Prepared::new(&incoming))), expected);
-            assert_eq!(finds_place(&placement, &incoming, true), !expected.is_empty());
+            assert_eq!(nodes(&feasible_nodes(&placement, &PreparedPod::new(&incoming))), expected);
+            assert_eq!(
+                nodes(&feasible_nodes_any_scheduler(&placement, &PreparedPod::new(&incoming))),
+                expected
+            );
+            assert_eq!(fits_anywhere(&placement, &incoming, true), !expected.is_empty());
             for node in 0..3 {
-                let fits = decide_on(&placement, &incoming, node.into()) == Decision::Fits;
+                let fits = decide_on_node(&placement, &incoming, node.into()) == Decision::Fits;
                 assert_eq!(fits, expected.contains(&node), "{node}");
             }
         }
@@ -583,8 +613,12 @@ mod tests {
             }
             let (snapshot, pod) = (cluster(&text), pod(&any_pod(rng)));
             let (placement, incoming) = (Placement::new(&snapshot), incoming(&pod));
-            let alone = placement.ids().map(|node| decide_on(&placement, &incoming, node));
-            assert_eq!(decide(&placement, &incoming), Vec::from_iter(alone), "seed {seed}");
+            let alone = placement.ids().map(|node| decide_on_node(&placement, &incoming, node));
+            assert_eq!(
+                decide_per_node(&placement, &incoming),
+                Vec::from_iter(alone),
+                "seed {seed}"
+            );
         }
     }
 
@@ -612,7 +646,7 @@ mod tests {
         assert_eq!(filter_results_on(&after, LARGE), ["fits", "fits"]);
         after.cordon(0.into());
         let small = pod(SMALL);
-        let Incoming { namespace, labels, spec } = incoming(&small);
+        let IncomingPod { namespace, labels, spec } = incoming(&small);
         for _ in 0..3 {
             after
                 .bind(1.into(), Occupant { namespace, name: "", labels, spec, terminating: false });
@@ -629,7 +663,7 @@ mod tests {
             filter_results_on(&before, LARGE),
             ["Insufficient cpu", "node(s) were unschedulable"]
         );
-        assert_eq!((before.index("b"), before.index("c")), (Some(1.into()), None));
+        assert_eq!((before.node_id("b"), before.node_id("c")), (Some(1.into()), None));
     }
 
     #[test]
@@ -693,10 +727,11 @@ mod tests {
 
     #[test]
     fn pods_that_were_not_read_make_everything_unknown_but_refusals() {
-        let refused = NotRead { kind: Kind::Pod, scope: Scope::Cluster, reason: Reason::Forbidden };
-        let mut snapshot = partial(CLUSTER);
-        snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
-        snapshot.objects.cover(Kind::Pod, Scope::Cluster, Err(refused));
+        let refused =
+            NotRead { kind: Kind::Pod, scope: Scope::Cluster, reason: NotReadReason::Forbidden };
+        let mut snapshot = partial_cluster(CLUSTER);
+        snapshot.objects.record_coverage(Kind::Node, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(Kind::Pod, Scope::Cluster, Err(refused));
         assert_eq!(
             filter_results(&snapshot, LARGE),
             ["Insufficient cpu", "node(s) were unschedulable"]
@@ -708,7 +743,7 @@ mod tests {
                 "node(s) were unschedulable"
             ]
         );
-        snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
+        snapshot.objects.record_coverage(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         assert_eq!(
             filter_results(&snapshot, SMALL),
             ["? affinity between pods: not allowed to list pods", "node(s) were unschedulable"]
@@ -716,9 +751,9 @@ mod tests {
     }
 
     #[test]
-    fn gates_and_schedulers() {
-        assert!(gated(&pod("{spec: {schedulingGates: [{name: x}]}}").spec));
-        assert!(!gated(&PodSpec::default()));
+    fn detects_gates_and_other_schedulers() {
+        assert!(is_gated(&pod("{spec: {schedulingGates: [{name: x}]}}").spec));
+        assert!(!is_gated(&PodSpec::default()));
         assert_eq!(other_scheduler(&pod("{spec: {schedulerName: ''}}").spec), None);
     }
 }

@@ -1,16 +1,16 @@
 //! The NodeAffinity filter: `nodeSelector` and required node affinity
 //! (`pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go`).
 
-use super::{Decision, NodeChoice, NodeState, Plugin};
+use super::{Decision, FilterPlugin, NodeConstraints, NodeState};
 
-const PLUGIN: Plugin = Plugin::new("NodeAffinity");
+const PLUGIN: FilterPlugin = FilterPlugin::new("NodeAffinity");
 
 /// Rejects a node unless both the node selector and the required node affinity match it.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
+pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
     if choice.matches(node.node) {
         Decision::Fits
     } else {
-        PLUGIN.refuses("node(s) didn't match Pod's node affinity/selector")
+        PLUGIN.reject("node(s) didn't match Pod's node affinity/selector")
     }
 }
 

@@ -2,10 +2,10 @@
 //! (`pkg/scheduler/framework/plugins/nodeports/node_ports.go`, `pkg/scheduler/util/utils.go`
 //! GetHostPorts, `k8s.io/kube-scheduler/framework/types.go` HostPortInfo).
 
-use super::{Decision, NodeState, Plugin};
+use super::{Decision, FilterPlugin, NodeState};
 use crate::cluster::objects::{Container, PodSpec};
 
-pub(crate) const PLUGIN: Plugin = Plugin::new("NodePorts");
+pub(crate) const PLUGIN: FilterPlugin = FilterPlugin::new("NodePorts");
 
 /// A host port as the scheduler sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,15 +19,15 @@ pub(crate) struct HostPort<'a> {
 }
 
 /// Returns the containers that run for the pod's lifetime: sidecars and regular containers.
-pub(crate) fn lasting(spec: &PodSpec) -> impl Iterator<Item = &Container> {
-    let sidecars = spec.init_containers.iter().filter(|container| container.restartable());
+pub(crate) fn long_running_containers(spec: &PodSpec) -> impl Iterator<Item = &Container> {
+    let sidecars = spec.init_containers.iter().filter(|container| container.is_sidecar());
     sidecars.chain(&spec.containers)
 }
 
 /// Returns a pod's declared host ports. With `hostNetwork`, every container port defaults to a host
 /// port (`pkg/apis/core/v1/defaults.go`, defaultHostNetworkPorts).
-pub(crate) fn declared(spec: &PodSpec) -> Vec<HostPort<'_>> {
-    let ports = lasting(spec)
+pub(crate) fn declared_ports(spec: &PodSpec) -> Vec<HostPort<'_>> {
+    let ports = long_running_containers(spec)
         .flat_map(|container| container.ports.iter().map(move |port| (container, port)));
     ports
         .map(|(container, port)| HostPort {
@@ -44,16 +44,18 @@ pub(crate) fn declared(spec: &PodSpec) -> Vec<HostPort<'_>> {
         .collect()
 }
 
-fn conflict(a: &HostPort<'_>, b: &HostPort<'_>) -> bool {
+fn ports_conflict(a: &HostPort<'_>, b: &HostPort<'_>) -> bool {
     let overlap = a.address == b.address || a.address == "0.0.0.0" || b.address == "0.0.0.0";
     a.port == b.port && a.protocol == b.protocol && overlap
 }
 
 /// Rejects a node on which a requested port is in use. Terminating pods still hold their ports.
 pub(super) fn filter(node: &NodeState<'_>, wanted: &[HostPort<'_>]) -> Decision {
-    let mut held = node.claims().flat_map(|claims| &claims.ports);
-    if !wanted.is_empty() && held.any(|held| wanted.iter().any(|wanted| conflict(wanted, held))) {
-        PLUGIN.refuses_for_pods("node(s) didn't have free ports for the requested pod ports")
+    let mut held = node.pod_usages().flat_map(|claims| &claims.ports);
+    if !wanted.is_empty()
+        && held.any(|held| wanted.iter().any(|wanted| ports_conflict(wanted, held)))
+    {
+        PLUGIN.reject_resolvable("node(s) didn't have free ports for the requested pod ports")
     } else {
         Decision::Fits
     }
@@ -67,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ports() {
+    fn rejects_used_host_ports() {
         let held = |spec: &str| {
             cluster(&format!(
                 "node a\npod d/x @a {{metadata: {{deletionTimestamp: 2026-01-01T00:00:00Z}}, \
@@ -144,8 +146,8 @@ mod tests {
             let addresses = ["0.0.0.0", "::", "127.0.0.1", "10.0.0.1"];
             let a = HostPort { container: "", address: addresses[a], protocol: "TCP", port: ports.0 };
             let b = HostPort { container: "", address: addresses[b], protocol: "TCP", port: ports.1 };
-            prop_assert_eq!(conflict(&a, &b), conflict(&b, &a));
-            prop_assert!(conflict(&a, &a));
+            prop_assert_eq!(ports_conflict(&a, &b), ports_conflict(&b, &a));
+            prop_assert!(ports_conflict(&a, &a));
         }
     }
 }

@@ -13,7 +13,7 @@ const BITS: usize = u64::BITS as usize;
 
 impl NodeSet {
     /// Returns the set of the first `count` nodes.
-    pub fn first_of(count: usize) -> Self {
+    pub fn first_n(count: usize) -> Self {
         let mut words = vec![u64::MAX; count / BITS];
         words.extend((!count.is_multiple_of(BITS)).then(|| (1 << (count % BITS)) - 1));
         Self { words }
@@ -49,12 +49,12 @@ impl NodeSet {
     }
 
     /// Iterates over the nodes in ascending order.
-    pub fn iter(&self) -> Nodes<'_> {
-        Nodes { words: &self.words, index: 0, word: self.words.first().copied().unwrap_or(0) }
+    pub fn iter(&self) -> NodeSetIter<'_> {
+        NodeSetIter { words: &self.words, index: 0, word: self.words.first().copied().unwrap_or(0) }
     }
 
     /// Adds all nodes of another set.
-    pub fn add(&mut self, other: &Self) {
+    pub fn union_with(&mut self, other: &Self) {
         if self.words.len() < other.words.len() {
             self.words.resize(other.words.len(), 0);
         }
@@ -83,7 +83,7 @@ impl NodeSet {
     }
 
     /// Keeps the nodes whose membership in `other` is the same as that of `node`.
-    pub fn as_in(mut self, node: NodeId, other: &Self) -> Self {
+    pub fn retain_same_membership(mut self, node: NodeId, other: &Self) -> Self {
         if other.contains(node) {
             self.words.truncate(other.words.len());
             self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);
@@ -103,14 +103,14 @@ impl NodeSet {
 
 /// An iterator over a [`NodeSet`].
 #[derive(Clone, Debug)]
-pub struct Nodes<'s> {
+pub struct NodeSetIter<'s> {
     words: &'s [u64],
     index: usize,
     /// The unvisited bits of the word at `index`.
     word: u64,
 }
 
-impl Nodes<'_> {
+impl NodeSetIter<'_> {
     /// Advances to the next word. Returns false at the end.
     fn next_word(&mut self) -> bool {
         self.index += 1;
@@ -119,7 +119,7 @@ impl Nodes<'_> {
     }
 }
 
-impl Iterator for Nodes<'_> {
+impl Iterator for NodeSetIter<'_> {
     type Item = NodeId;
 
     fn next(&mut self) -> Option<NodeId> {
@@ -186,12 +186,12 @@ mod tests {
                 assert_eq!(with, one.intersection(&other).copied().collect());
                 for node in NodeId::all(300) {
                     assert_eq!(
-                        set.clone().as_in(node, &second),
+                        set.clone().retain_same_membership(node, &second),
                         if other.contains(&node) { with.clone() } else { without.clone() }
                     );
                 }
                 let mut both = set.clone();
-                both.add(&second);
+                both.union_with(&second);
                 assert_eq!(both, one.union(&other).copied().collect());
                 for node in &other {
                     both.remove(*node);

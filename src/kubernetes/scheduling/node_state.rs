@@ -8,11 +8,11 @@ use crate::cluster::objects::{
     Condition, ContainerStatus, Node, Pod, PodSpec, PodStatus, ResourceList, StringMap,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::node_lifecycle::Health;
+use crate::kubernetes::node_lifecycle::NodeHealth;
 
-use super::inter_pod_affinity::anti_affinity;
+use super::inter_pod_affinity::required_anti_affinity;
 use super::node_ports::HostPort;
-use super::resources_fit::Amounts;
+use super::resources_fit::SchedulerAmounts;
 use super::{node_ports, resources_fit, scores};
 
 /// The filters' view of a pod on a node. Finished pods are never occupants.
@@ -29,28 +29,28 @@ pub struct Occupant<'a> {
 
 impl<'a> Occupant<'a> {
     /// Creates the occupant for a pod in the snapshot.
-    pub fn of(pod: &'a Pod) -> Self {
+    pub fn from_pod(pod: &'a Pod) -> Self {
         Self {
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,
             labels: &pod.metadata.labels,
             spec: &pod.spec,
-            terminating: pod.metadata.terminating(),
+            terminating: pod.metadata.is_terminating(),
         }
     }
 }
 
 /// A pod to be scheduled, usually built from its owner's template.
 #[derive(Clone, Copy, Debug)]
-pub struct Incoming<'a> {
+pub struct IncomingPod<'a> {
     pub namespace: &'a str,
     pub labels: &'a StringMap,
     pub spec: &'a PodSpec,
 }
 
-impl<'a> Incoming<'a> {
+impl<'a> IncomingPod<'a> {
     /// Treats an existing pod as if it had to be scheduled.
-    pub fn of(pod: &'a Pod) -> Self {
+    pub fn from_pod(pod: &'a Pod) -> Self {
         Self { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
     }
 }
@@ -58,7 +58,7 @@ impl<'a> Incoming<'a> {
 /// The resources and host ports that a pod uses on its node, computed once per pod.
 #[derive(Debug)]
 pub(super) struct PodUsage<'a> {
-    pub(super) requests: Amounts<'a>,
+    pub(super) requests: SchedulerAmounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
 }
 
@@ -66,7 +66,7 @@ impl<'a> PodUsage<'a> {
     pub(super) fn new(spec: &'a PodSpec, status: Option<&'a PodStatus>) -> Self {
         Self {
             requests: resources_fit::pod_requests(spec, status),
-            ports: node_ports::declared(spec),
+            ports: node_ports::declared_ports(spec),
         }
     }
 }
@@ -79,12 +79,12 @@ pub(super) type UsageKey =
 /// Cache of parsed pod usage and node allocatable, shared between identical objects.
 #[derive(Clone, Debug, Default)]
 pub(super) struct UsageCache<'a> {
-    pub(super) claims: HashMap<UsageKey, Rc<PodUsage<'a>>>,
-    pub(super) allocatable: HashMap<*const ResourceList, Rc<Amounts<'a>>>,
+    pub(super) pod_usage: HashMap<UsageKey, Rc<PodUsage<'a>>>,
+    pub(super) allocatable: HashMap<*const ResourceList, Rc<SchedulerAmounts<'a>>>,
 }
 
 impl<'a> UsageCache<'a> {
-    pub(super) fn claims(&mut self, pod: &'a Pod) -> Rc<PodUsage<'a>> {
+    pub(super) fn pod_usage(&mut self, pod: &'a Pod) -> Rc<PodUsage<'a>> {
         let status = &pod.status;
         let statuses = [&status.container_statuses, &status.init_container_statuses];
         let ground = (
@@ -93,24 +93,29 @@ impl<'a> UsageCache<'a> {
             &raw const *status.conditions,
         );
         let claims = || Rc::new(PodUsage::new(&pod.spec, Some(status)));
-        self.claims.entry(ground).or_insert_with(claims).clone()
+        self.pod_usage.entry(ground).or_insert_with(claims).clone()
     }
 
-    pub(super) fn node(&mut self, node: &'a Node) -> NodeState<'a> {
+    pub(super) fn empty_node_state(&mut self, node: &'a Node) -> NodeState<'a> {
         let allocatable = &*node.status.allocatable;
         let known = self.allocatable.entry(&raw const *allocatable);
-        NodeState::with(
+        NodeState::with_allocatable(
             node,
-            known.or_insert_with(|| Rc::new(resources_fit::allocatable(allocatable))).clone(),
+            known.or_insert_with(|| Rc::new(resources_fit::parse_allocatable(allocatable))).clone(),
         )
     }
 
     /// Builds the state of a node with its unfinished pods.
-    pub(super) fn occupied(&mut self, snapshot: &'a Snapshot, node: &'a Node) -> NodeState<'a> {
-        let pods = || snapshot.pods.seen_on(&node.metadata.name).filter(|pod| !pod.finished());
-        let mut state = self.node(node);
-        state.read.reserve_exact(pods().count());
-        pods().for_each(|pod| state.add_pod(pod, self.claims(pod)));
+    pub(super) fn node_state_with_pods(
+        &mut self,
+        snapshot: &'a Snapshot,
+        node: &'a Node,
+    ) -> NodeState<'a> {
+        let pods =
+            || snapshot.pods.loaded_on_node(&node.metadata.name).filter(|pod| !pod.is_finished());
+        let mut state = self.empty_node_state(node);
+        state.snapshot_pods.reserve_exact(pods().count());
+        pods().for_each(|pod| state.add_snapshot_pod(pod, self.pod_usage(pod)));
         state.update_score_inputs();
         state
     }
@@ -121,13 +126,13 @@ impl<'a> UsageCache<'a> {
 pub struct NodeState<'a> {
     pub(super) node: &'a Node,
     pub(super) cordoned: bool,
-    pub(super) health: Health,
+    pub(super) health: NodeHealth,
     /// Pods that the snapshot has on this node, with their usage.
-    pub(super) read: Vec<(&'a Pod, Rc<PodUsage<'a>>)>,
+    pub(super) snapshot_pods: Vec<(&'a Pod, Rc<PodUsage<'a>>)>,
     /// Pods that were bound or modified since.
     pub(super) newer: Vec<(Occupant<'a>, Rc<PodUsage<'a>>)>,
-    pub(super) allocatable: Rc<Amounts<'a>>,
-    pub(super) requested: Amounts<'a>,
+    pub(super) allocatable: Rc<SchedulerAmounts<'a>>,
+    pub(super) requested: SchedulerAmounts<'a>,
     /// Requested and allocatable amounts of each scored resource.
     pub(super) scored: [(i64, i64); 2],
     /// Whether any snapshot pod on this node has, or had, required anti-affinity.
@@ -139,18 +144,21 @@ pub struct NodeState<'a> {
 impl<'a> NodeState<'a> {
     /// Creates the state of an empty node, cordoned if `spec.unschedulable` is set.
     pub fn new(node: &'a Node) -> Self {
-        Self::with(node, Rc::new(resources_fit::allocatable(&node.status.allocatable)))
+        Self::with_allocatable(
+            node,
+            Rc::new(resources_fit::parse_allocatable(&node.status.allocatable)),
+        )
     }
 
-    pub(super) fn with(node: &'a Node, allocatable: Rc<Amounts<'a>>) -> Self {
+    pub(super) fn with_allocatable(node: &'a Node, allocatable: Rc<SchedulerAmounts<'a>>) -> Self {
         Self {
             node,
             cordoned: node.spec.unschedulable,
-            health: Health::Unchanged,
-            read: Vec::new(),
+            health: NodeHealth::Unchanged,
+            snapshot_pods: Vec::new(),
             newer: Vec::new(),
             allocatable,
-            requested: Amounts::new(),
+            requested: SchedulerAmounts::new(),
             scored: Default::default(),
             has_anti_affinity: false,
             newer_with_anti_affinity: Vec::new(),
@@ -159,7 +167,7 @@ impl<'a> NodeState<'a> {
 
     /// Recomputes the scoring inputs. Must be called after the node's pods change.
     pub(super) fn update_score_inputs(&mut self) {
-        self.scored = scores::RESOURCES.map(|resource| self.usage(resource));
+        self.scored = scores::SCORED_RESOURCES.map(|resource| self.usage(resource));
     }
 
     pub fn node(&self) -> &'a Node {
@@ -171,35 +179,35 @@ impl<'a> NodeState<'a> {
     }
 
     /// Returns whether the node is cordoned, in the snapshot or by [`NodeState::cordon`].
-    pub fn cordoned(&self) -> bool {
+    pub fn is_cordoned(&self) -> bool {
         self.cordoned
     }
 
     /// Returns whether the node has failed in the simulation.
     pub fn has_failed(&self) -> bool {
-        self.health != Health::Unchanged
+        self.health != NodeHealth::Unchanged
     }
 
     /// Returns the pods on the node.
     pub fn occupants(&self) -> impl Iterator<Item = Occupant<'a>> {
         let newer = self.newer.iter().map(|(occupant, _)| *occupant);
-        self.read.iter().map(|(pod, _)| Occupant::of(pod)).chain(newer)
+        self.snapshot_pods.iter().map(|(pod, _)| Occupant::from_pod(pod)).chain(newer)
     }
 
     /// Returns the number of pods on the node.
-    pub(super) fn count(&self) -> i128 {
-        i128::try_from(self.read.len() + self.newer.len()).unwrap_or(i128::MAX)
+    pub(super) fn pod_count(&self) -> i128 {
+        i128::try_from(self.snapshot_pods.len() + self.newer.len()).unwrap_or(i128::MAX)
     }
 
     /// Returns the usage of each pod on the node.
-    pub(super) fn claims(&self) -> impl Iterator<Item = &PodUsage<'a>> {
+    pub(super) fn pod_usages(&self) -> impl Iterator<Item = &PodUsage<'a>> {
         let newer = self.newer.iter().map(|(_, claims)| &**claims);
-        self.read.iter().map(|(_, claims)| &**claims).chain(newer)
+        self.snapshot_pods.iter().map(|(_, claims)| &**claims).chain(newer)
     }
 
     /// Returns whether a snapshot pod is still on the node, unmodified.
-    pub(super) fn has(&self, pod: &Pod) -> bool {
-        self.read.iter().any(|(there, _)| std::ptr::eq(*there, pod))
+    pub(super) fn has_unmodified(&self, pod: &Pod) -> bool {
+        self.snapshot_pods.iter().any(|(there, _)| std::ptr::eq(*there, pod))
     }
 
     /// Returns whether a pod on the node uses a PVC. Terminating pods count.
@@ -222,7 +230,7 @@ impl<'a> NodeState<'a> {
     /// Returns the requested and allocatable amounts of a resource, in the filters' units. Unknown
     /// amounts are 0.
     pub fn usage(&self, resource: &str) -> (i64, i64) {
-        let amount = |amounts: &Amounts<'_>| {
+        let amount = |amounts: &SchedulerAmounts<'_>| {
             amounts.get(resource).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
         };
         (amount(&self.requested).unwrap_or(0), amount(&self.allocatable).unwrap_or(0))
@@ -230,61 +238,67 @@ impl<'a> NodeState<'a> {
 
     /// Adds a pod to the node.
     pub fn add(&mut self, occupant: Occupant<'a>) {
-        self.add_with(occupant, resources_fit::pod_requests(occupant.spec, None));
+        self.add_with_requests(occupant, resources_fit::pod_requests(occupant.spec, None));
     }
 
-    pub(super) fn add_with(&mut self, occupant: Occupant<'a>, requests: Amounts<'a>) {
-        let claims = Rc::new(PodUsage { requests, ports: node_ports::declared(occupant.spec) });
-        resources_fit::add(&mut self.requested, &claims.requests);
-        self.put(occupant, claims);
+    pub(super) fn add_with_requests(
+        &mut self,
+        occupant: Occupant<'a>,
+        requests: SchedulerAmounts<'a>,
+    ) {
+        let claims =
+            Rc::new(PodUsage { requests, ports: node_ports::declared_ports(occupant.spec) });
+        resources_fit::add_requests(&mut self.requested, &claims.requests);
+        self.push_occupant(occupant, claims);
     }
 
-    fn put(&mut self, occupant: Occupant<'a>, claims: Rc<PodUsage<'a>>) {
+    fn push_occupant(&mut self, occupant: Occupant<'a>, claims: Rc<PodUsage<'a>>) {
         self.newer.push((occupant, claims));
-        if !anti_affinity(occupant.spec).is_empty() {
+        if !required_anti_affinity(occupant.spec).is_empty() {
             self.newer_with_anti_affinity.push(occupant);
         }
     }
 
     /// Adds a snapshot pod with its precomputed usage.
-    pub(super) fn add_pod(&mut self, pod: &'a Pod, claims: Rc<PodUsage<'a>>) {
-        resources_fit::add(&mut self.requested, &claims.requests);
-        self.has_anti_affinity |= !anti_affinity(&pod.spec).is_empty();
-        self.read.push((pod, claims));
+    pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, claims: Rc<PodUsage<'a>>) {
+        resources_fit::add_requests(&mut self.requested, &claims.requests);
+        self.has_anti_affinity |= !required_anti_affinity(&pod.spec).is_empty();
+        self.snapshot_pods.push((pod, claims));
     }
 
     /// Adds pods from a later snapshot to the node's snapshot pods.
-    pub(super) fn join(&mut self, pods: Vec<&'a Pod>, known: &mut UsageCache<'a>) {
-        for pod in pods.into_iter().filter(|pod| !pod.finished()) {
-            let claims = known.claims(pod);
-            resources_fit::add(&mut self.requested, &claims.requests);
-            self.read.push((pod, claims));
+    pub(super) fn extend_snapshot_pods(&mut self, pods: Vec<&'a Pod>, known: &mut UsageCache<'a>) {
+        for pod in pods.into_iter().filter(|pod| !pod.is_finished()) {
+            let claims = known.pod_usage(pod);
+            resources_fit::add_requests(&mut self.requested, &claims.requests);
+            self.snapshot_pods.push((pod, claims));
         }
         self.update_score_inputs();
     }
 
     /// Removes a pod and returns it, or `None` if it was not on the node.
     pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Occupant<'a>> {
-        let (removed, claims) = self.take(namespace, name)?;
-        if !resources_fit::subtract(&mut self.requested, &claims.requests) {
+        let (removed, claims) = self.take_occupant(namespace, name)?;
+        if !resources_fit::subtract_requests(&mut self.requested, &claims.requests) {
             // An unknown or saturated total cannot be decremented, so recompute it.
-            let mut requested = Amounts::new();
-            self.claims().for_each(|claims| resources_fit::add(&mut requested, &claims.requests));
+            let mut requested = SchedulerAmounts::new();
+            self.pod_usages()
+                .for_each(|claims| resources_fit::add_requests(&mut requested, &claims.requests));
             self.requested = requested;
         }
         Some(removed)
     }
 
-    pub(super) fn take(
+    pub(super) fn take_occupant(
         &mut self,
         namespace: &str,
         name: &str,
     ) -> Option<(Occupant<'a>, Rc<PodUsage<'a>>)> {
         let read =
             |(pod, _): &(&Pod, _)| pod.metadata.name == name && pod.metadata.namespace == namespace;
-        if let Some(index) = self.read.iter().position(read) {
-            let (pod, claims) = self.read.remove(index);
-            return Some((Occupant::of(pod), claims));
+        if let Some(index) = self.snapshot_pods.iter().position(read) {
+            let (pod, claims) = self.snapshot_pods.remove(index);
+            return Some((Occupant::from_pod(pod), claims));
         }
         let meant = |pod: &Occupant<'_>| pod.name == name && pod.namespace == namespace;
         if let Some(index) = self.newer_with_anti_affinity.iter().position(meant) {
@@ -296,10 +310,10 @@ impl<'a> NodeState<'a> {
 
     /// Marks a pod as terminating. Returns false if it is not on the node.
     pub fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
-        let taken = self.take(namespace, name);
+        let taken = self.take_occupant(namespace, name);
         let Some((occupant, claims)) = taken else { return false };
         let terminating = true;
-        self.put(Occupant { terminating, ..occupant }, claims);
+        self.push_occupant(Occupant { terminating, ..occupant }, claims);
         true
     }
 

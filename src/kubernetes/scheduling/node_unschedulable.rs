@@ -1,16 +1,17 @@
 //! The NodeUnschedulable filter
 //! (`pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go`).
 
-use super::taint_toleration::{CORDON, Tolerance, tolerance};
-use super::{Decision, NodeChoice, NodeState, Plugin};
+use super::taint_toleration::{CORDON_TAINT, Tolerance, tolerance};
+use super::{Decision, FilterPlugin, NodeConstraints, NodeState};
 
-const PLUGIN: Plugin = Plugin::new("NodeUnschedulable");
+const PLUGIN: FilterPlugin = FilterPlugin::new("NodeUnschedulable");
 
 /// Rejects a cordoned node unless the pod tolerates the cordon taint.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice) -> Decision {
-    if !node.cordoned() || tolerance(&choice.tolerations, &CORDON, false) == Tolerance::Yes {
+pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
+    if !node.is_cordoned() || tolerance(&choice.tolerations, &CORDON_TAINT, false) == Tolerance::Yes
+    {
         Decision::Fits
     } else {
-        PLUGIN.refuses("node(s) were unschedulable")
+        PLUGIN.reject("node(s) were unschedulable")
     }
 }

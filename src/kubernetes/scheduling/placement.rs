@@ -14,14 +14,14 @@ use foldhash::{HashMap, HashSet};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::kubernetes::by_label::LabelIndex;
-use crate::kubernetes::node_lifecycle::Health;
+use crate::kubernetes::label_index::LabelIndex;
+use crate::kubernetes::node_lifecycle::NodeHealth;
 use crate::kubernetes::selectors::matches;
-use crate::kubernetes::versions::{NUMERIC_TOLERATIONS, Version};
+use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
 
-use super::inter_pod_affinity::{AntiAffinityIndex, anti_affinity};
+use super::inter_pod_affinity::{AntiAffinityIndex, required_anti_affinity};
 use super::load::{Load, NodesByFreeCapacity};
-use super::node_choice::NodeChoice;
+use super::node_constraints::NodeConstraints;
 use super::node_state::{NodeState, Occupant, PodUsage, UsageCache};
 use super::topology_spread::EligibilityCache;
 use super::{Decisions, MAX_CACHE_ENTRIES, NodeSet, Requests, scores};
@@ -38,15 +38,15 @@ pub(super) struct InitialState<'a> {
     /// For each label key, the nodes with each value.
     pub(super) domains: RefCell<HashMap<String, Rc<HashMap<String, NodeSet>>>>,
     /// For each label key, the domain number of each node.
-    pub(super) domain_numbers: RefCell<HashMap<String, Rc<scores::Domains>>>,
+    pub(super) domain_numbers: RefCell<HashMap<String, Rc<scores::DomainNumbers>>>,
     /// Nodes that are Ready.
     pub(super) ready: NodeSet,
     /// Names of nodes whose kubelet is unreachable.
-    silent: HashSet<&'a str>,
+    unreachable: HashSet<&'a str>,
     /// Nodes that are cordoned in the snapshot.
     pub(super) cordoned: NodeSet,
     /// Nodes with a `NoExecute` taint.
-    pub(super) evicting: NodeSet,
+    pub(super) no_execute: NodeSet,
     /// Nodes that are being deleted.
     pub(super) deleted: NodeSet,
     /// Nodes with a `PreferNoSchedule` taint.
@@ -54,9 +54,9 @@ pub(super) struct InitialState<'a> {
     /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceCell<HashMap<String, NodeSet>>,
     pub(super) decisions: RefCell<DecisionCache>,
-    /// The nodes changed by each call to [`Placement::follow`]. Its length is the generation.
+    /// The nodes changed by each call to [`Placement::advance_to`]. Its length is the generation.
     pub(super) generations: Vec<NodeSet>,
-    pub(super) known: UsageCache<'a>,
+    pub(super) usage_cache: UsageCache<'a>,
     pub(super) nodes_by_free_capacity: RefCell<NodesByFreeCapacity>,
     /// Whether the nodes start with the snapshot's pods, rather than empty.
     pub(super) occupied: bool,
@@ -64,11 +64,11 @@ pub(super) struct InitialState<'a> {
     /// Each node's resource score by pod requests, with the generation at which it was computed.
     resource_scores: RefCell<ResourceScoreCache>,
     pub(super) eligibility: RefCell<EligibilityCache>,
-    pub(super) history: RefCell<History>,
+    pub(super) history: RefCell<ChangeLog>,
 }
 
 /// Node-local filter results by pod requirements, with the generation at which they were computed.
-type DecisionCache = HashMap<(NodeChoice, Requests), (usize, Rc<Decisions>)>;
+type DecisionCache = HashMap<(NodeConstraints, Requests), (usize, Rc<Decisions>)>;
 
 type ResourceScoreCache = HashMap<[i64; 2], (usize, Rc<Vec<i16>>)>;
 
@@ -84,17 +84,17 @@ pub(super) struct NamespacePods {
 
 impl InitialState<'_> {
     /// Returns a pod's node index, unless the pod is unscheduled, finished or terminating.
-    pub(super) fn home(&self, pod: &Pod) -> Option<u32> {
+    pub(super) fn node_of_pod(&self, pod: &Pod) -> Option<u32> {
         let node = *self.by_name.get(pod.node()?)?;
         u32::try_from(usize::from(node))
             .ok()
-            .filter(|_| !pod.finished() && !pod.metadata.terminating())
+            .filter(|_| !pod.is_finished() && !pod.metadata.is_terminating())
     }
 
     /// Returns the nodes that changed since generation `seen`.
     pub(super) fn changed_since_generation(&self, seen: usize) -> NodeSet {
         let mut nodes = NodeSet::default();
-        self.generations[seen..].iter().for_each(|generations| nodes.add(generations));
+        self.generations[seen..].iter().for_each(|generations| nodes.union_with(generations));
         nodes
     }
 }
@@ -104,32 +104,32 @@ const MAX_HISTORY_LEN: usize = 1 << 18;
 
 /// The change log shared by all clones of a placement.
 #[derive(Clone, Debug, Default)]
-pub(super) struct History {
+pub(super) struct ChangeLog {
     /// For each change, the node and the placement's previous version. A change's own version is
     /// its 1-based position among all changes.
     changes: Vec<(NodeId, usize)>,
     /// Number of earlier changes that were discarded.
-    forgotten: usize,
+    discarded: usize,
 }
 
-impl History {
+impl ChangeLog {
     /// Records a change and returns its version.
     fn record(&mut self, node: NodeId, before: usize) -> usize {
         if self.changes.len() == MAX_HISTORY_LEN {
-            self.forgotten += MAX_HISTORY_LEN;
+            self.discarded += MAX_HISTORY_LEN;
             self.changes.clear();
         }
         self.changes.push((node, before));
-        self.forgotten + self.changes.len()
+        self.discarded + self.changes.len()
     }
 
     /// Returns the nodes that changed between two versions, or `None` if `before` is not an
     /// ancestor of `now` or was discarded.
-    fn between(&self, before: usize, now: usize) -> Option<NodeSet> {
+    fn changed_between(&self, before: usize, now: usize) -> Option<NodeSet> {
         let mut nodes = NodeSet::default();
         let mut at = now;
         while at > before {
-            let (node, earlier) = self.changes[at.checked_sub(self.forgotten + 1)?];
+            let (node, earlier) = self.changes[at.checked_sub(self.discarded + 1)?];
             nodes.insert(node);
             at = earlier;
         }
@@ -141,7 +141,7 @@ impl History {
 #[derive(Clone, Debug)]
 pub struct Placement<'a> {
     pub(super) snapshot: &'a Snapshot,
-    pub(super) first: Rc<InitialState<'a>>,
+    pub(super) initial: Rc<InitialState<'a>>,
     /// Nodes that differ from the initial state.
     pub(super) changed: BTreeMap<NodeId, Rc<NodeState<'a>>>,
     /// The keys of `changed`, as a bitset.
@@ -149,13 +149,13 @@ pub struct Placement<'a> {
     /// Version of the last change. Placements with the same origin and version are equal.
     pub(super) version: usize,
     /// For each namespace, the nodes that have or had a newly bound or modified pod from it.
-    newer_in: HashMap<&'a str, NodeSet>,
+    newer_in_namespace: HashMap<&'a str, NodeSet>,
     /// Nodes with a newly bound or modified pod that has required anti-affinity.
     with_anti_affinity: NodeSet,
     /// Whether the scheduler may support numeric tolerations.
-    pub(super) comparisons: bool,
+    pub(super) numeric_tolerations: bool,
     /// The Kubernetes version whose scheduler is modeled.
-    pub(super) release: Version,
+    pub(super) release: KubernetesVersion,
 }
 
 /// Placeholder for the nodes that no pod names, used when Nodes were not read.
@@ -170,25 +170,25 @@ static PLACEHOLDER_NODE: LazyLock<Node> = LazyLock::new(|| {
 impl<'a> Placement<'a> {
     /// Builds the placement of a snapshot's nodes and their unfinished pods.
     pub fn new(snapshot: &'a Snapshot) -> Self {
-        Self::of(snapshot, true)
+        Self::from_snapshot(snapshot, true)
     }
 
     /// Builds a placement of a snapshot's nodes without any pods.
-    pub fn vacant(snapshot: &'a Snapshot) -> Self {
-        Self::of(snapshot, false)
+    pub fn without_pods(snapshot: &'a Snapshot) -> Self {
+        Self::from_snapshot(snapshot, false)
     }
 
-    pub(super) fn of(snapshot: &'a Snapshot, occupied: bool) -> Self {
+    pub(super) fn from_snapshot(snapshot: &'a Snapshot, occupied: bool) -> Self {
         let mut known = UsageCache::default();
-        let mut nodes = Vec::with_capacity(snapshot.nodes.seen().len());
-        for node in snapshot.nodes.seen() {
+        let mut nodes = Vec::with_capacity(snapshot.nodes.loaded().len());
+        for node in snapshot.nodes.loaded() {
             nodes.push(match occupied {
-                true => known.occupied(snapshot, node),
-                false => known.node(node),
+                true => known.node_state_with_pods(snapshot, node),
+                false => known.empty_node_state(node),
             });
         }
         if snapshot.nodes.all().is_err() && !nodes.is_empty() {
-            nodes.push(known.node(&PLACEHOLDER_NODE));
+            nodes.push(known.empty_node_state(&PLACEHOLDER_NODE));
         }
         let nodes_where = |is: &dyn Fn(&NodeState<'_>) -> bool| {
             NodeId::all(nodes.len()).filter(|node| is(&nodes[*node])).collect()
@@ -200,19 +200,23 @@ impl<'a> Placement<'a> {
             domains: RefCell::default(),
             domain_numbers: RefCell::default(),
             drivers: OnceCell::new(),
-            ready: nodes_where(&|node| node.node.ready()),
-            silent: nodes.iter().filter(|node| !node.node.answers()).map(NodeState::name).collect(),
+            ready: nodes_where(&|node| node.node.is_ready()),
+            unreachable: nodes
+                .iter()
+                .filter(|node| !node.node.is_reachable())
+                .map(NodeState::name)
+                .collect(),
             cordoned: nodes_where(&|node| node.node.spec.unschedulable),
-            deleted: nodes_where(&|node| node.node.metadata.terminating()),
+            deleted: nodes_where(&|node| node.node.metadata.is_terminating()),
             prefer_no_schedule: nodes_where(&|node| {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "PreferNoSchedule")
             }),
-            evicting: nodes_where(&|node| {
+            no_execute: nodes_where(&|node| {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "NoExecute")
             }),
             decisions: RefCell::default(),
             generations: Vec::new(),
-            known,
+            usage_cache: known,
             nodes_by_free_capacity: RefCell::default(),
             occupied,
             read: RefCell::default(),
@@ -226,16 +230,16 @@ impl<'a> Placement<'a> {
 
     /// Creates an unmodified placement from an initial state.
     pub(super) fn from_initial_state(snapshot: &'a Snapshot, first: Rc<InitialState<'a>>) -> Self {
-        let release = Version::of(snapshot);
+        let release = KubernetesVersion::from_snapshot(snapshot);
         Self {
             snapshot,
-            first,
+            initial: first,
             changed: BTreeMap::new(),
             changed_ids: NodeSet::default(),
             version: 0,
-            newer_in: HashMap::default(),
+            newer_in_namespace: HashMap::default(),
             with_anti_affinity: NodeSet::default(),
-            comparisons: release.has(NUMERIC_TOLERATIONS),
+            numeric_tolerations: release.enables(NUMERIC_TOLERATIONS),
             release,
         }
     }
@@ -246,18 +250,18 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns the number of nodes.
-    pub fn size(&self) -> usize {
-        self.first.nodes.len()
+    pub fn node_count(&self) -> usize {
+        self.initial.nodes.len()
     }
 
     /// Returns the IDs of all nodes.
     pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
-        NodeId::all(self.size())
+        NodeId::all(self.node_count())
     }
 
     /// Returns a node's current state.
     pub fn node(&self, node: NodeId) -> &NodeState<'a> {
-        self.changed_state(node).unwrap_or(&self.first.nodes[node])
+        self.changed_state(node).unwrap_or(&self.initial.nodes[node])
     }
 
     /// Returns a node's state if it differs from the initial one.
@@ -273,41 +277,41 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns the nodes that are Ready.
-    pub fn ready(&self) -> &NodeSet {
-        &self.first.ready
+    pub fn ready_nodes(&self) -> &NodeSet {
+        &self.initial.ready
     }
 
     /// Returns whether every node's kubelet is reachable.
-    pub fn all_answer(&self) -> bool {
-        self.first.silent.is_empty()
+    pub fn all_reachable(&self) -> bool {
+        self.initial.unreachable.is_empty()
     }
 
     /// Returns whether the named node exists and its kubelet is unreachable.
-    pub fn is_silent(&self, node: &str) -> bool {
-        self.first.silent.contains(node)
+    pub fn is_unreachable(&self, node: &str) -> bool {
+        self.initial.unreachable.contains(node)
     }
 
     /// Returns the nodes that are cordoned in the snapshot.
-    pub fn cordoned_before(&self) -> &NodeSet {
-        &self.first.cordoned
+    pub fn initially_cordoned(&self) -> &NodeSet {
+        &self.initial.cordoned
     }
 
     /// Returns the nodes with a `NoExecute` taint.
-    pub fn evicting(&self) -> &NodeSet {
-        &self.first.evicting
+    pub fn no_execute_nodes(&self) -> &NodeSet {
+        &self.initial.no_execute
     }
 
     /// Returns the nodes that are being deleted.
-    pub fn deleted(&self) -> &NodeSet {
-        &self.first.deleted
+    pub fn deleting_nodes(&self) -> &NodeSet {
+        &self.initial.deleted
     }
 
     /// Returns the nodes on which a CSI driver is registered.
-    pub fn with_driver(&self, driver: &str) -> NodeSet {
-        let drivers = self.first.drivers.get_or_init(|| {
+    pub fn nodes_with_driver(&self, driver: &str) -> NodeSet {
+        let drivers = self.initial.drivers.get_or_init(|| {
             let mut drivers: HashMap<String, NodeSet> = HashMap::default();
-            for node in self.snapshot.csi_nodes.seen() {
-                let Some(index) = self.index(&node.metadata.name) else { continue };
+            for node in self.snapshot.csi_nodes.loaded() {
+                let Some(index) = self.node_id(&node.metadata.name) else { continue };
                 for driver in &node.spec.drivers {
                     drivers.entry(driver.name.clone()).or_default().insert(index);
                 }
@@ -319,11 +323,11 @@ impl<'a> Placement<'a> {
 
     /// Groups nodes by the value of a label, omitting those without it.
     pub fn domains(&self, key: &str) -> Rc<HashMap<String, NodeSet>> {
-        let mut known = self.first.domains.borrow_mut();
+        let mut known = self.initial.domains.borrow_mut();
         let domains = known.entry(key.to_owned()).or_insert_with(|| {
             let mut domains: HashMap<String, NodeSet> = HashMap::default();
-            for (index, node) in self.ids().zip(&self.first.nodes) {
-                if let Some(value) = node.node.metadata.labels.text(key) {
+            for (index, node) in self.ids().zip(&self.initial.nodes) {
+                if let Some(value) = node.node.metadata.labels.get_str(key) {
                     domains.entry(value.to_owned()).or_default().insert(index);
                 }
             }
@@ -333,16 +337,16 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns each node's domain number for a topology key.
-    pub(super) fn domain_numbers(&self, key: &str) -> Rc<scores::Domains> {
-        let mut known = self.first.domain_numbers.borrow_mut();
+    pub(super) fn domain_numbers(&self, key: &str) -> Rc<scores::DomainNumbers> {
+        let mut known = self.initial.domain_numbers.borrow_mut();
         let domain_numbers = known.entry(key.to_owned()).or_insert_with(|| {
             let domains = self.domains(key);
-            let mut of = vec![None; self.size()];
+            let mut of = vec![None; self.node_count()];
             for (number, nodes) in (0..).zip(domains.values()) {
                 nodes.iter().for_each(|node| of[node] = Some(number));
             }
-            let one_per_node = domains.len() == self.size();
-            Rc::new(scores::Domains { of, count: domains.len(), one_per_node })
+            let one_per_node = domains.len() == self.node_count();
+            Rc::new(scores::DomainNumbers { by_node: of, count: domains.len(), one_per_node })
         });
         domain_numbers.clone()
     }
@@ -355,7 +359,7 @@ impl<'a> Placement<'a> {
         let mut nodes = NodeSet::default();
         for (key, value) in labels {
             if let Some(domain) = self.domains(key).get(value) {
-                nodes.add(domain);
+                nodes.union_with(domain);
             }
         }
         nodes
@@ -375,13 +379,15 @@ impl<'a> Placement<'a> {
         indexes.sort_unstable();
         indexes.dedup();
         let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index.into()));
-        let first = pods.filter(|pod| !pod.finished()).filter_map(|pod| {
-            let node = self.index(pod.node()?).filter(|node| self.is_unmodified(*node, pod))?;
-            Some((node, Occupant::of(pod)))
+        let first = pods.filter(|pod| !pod.is_finished()).filter_map(|pod| {
+            let node = self.node_id(pod.node()?).filter(|node| self.is_unmodified(*node, pod))?;
+            Some((node, Occupant::from_pod(pod)))
         });
         let like =
             |pod: &Occupant<'_>| selectors.iter().any(|selector| matches(selector, pod.labels));
-        first.chain(self.newer_in(namespace).into_iter().filter(|(_, pod)| like(pod))).collect()
+        first
+            .chain(self.newer_in_namespace(namespace).into_iter().filter(|(_, pod)| like(pod)))
+            .collect()
     }
 
     /// Returns the node of each matching pod in a namespace, excluding finished and terminating
@@ -399,13 +405,13 @@ impl<'a> Placement<'a> {
                 };
                 let changed = self.changed_state(node);
                 if changed.is_none_or(|state| {
-                    state.has(self.snapshot.pods.at((read.first + place).into()))
+                    state.has_unmodified(self.snapshot.pods.at((read.first + place).into()))
                 }) {
                     nodes.push(node);
                 }
             }
         }
-        let newer = self.newer_in(namespace).into_iter();
+        let newer = self.newer_in_namespace(namespace).into_iter();
         let newer = newer.filter(|(_, pod)| !pod.terminating && matches(selector, pod.labels));
         nodes.extend(newer.map(|(node, _)| node));
         nodes
@@ -413,7 +419,7 @@ impl<'a> Placement<'a> {
 
     /// Returns each node's resource score in the initial state, for a pod with these requests.
     pub(super) fn resource_scores(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
-        let first = &self.first;
+        let first = &self.initial;
         let mut known = first.resource_scores.borrow_mut();
         if known.len() >= MAX_CACHE_ENTRIES {
             known.clear();
@@ -432,15 +438,17 @@ impl<'a> Placement<'a> {
 
     /// Returns a namespace's pods that were bound or modified since the initial state, with their
     /// nodes.
-    fn newer_in(&self, namespace: &str) -> Vec<(NodeId, Occupant<'a>)> {
-        let nodes = match self.first.occupied {
-            true => self.newer_in.get(namespace).cloned().unwrap_or_default(),
+    fn newer_in_namespace(&self, namespace: &str) -> Vec<(NodeId, Occupant<'a>)> {
+        let nodes = match self.initial.occupied {
+            true => self.newer_in_namespace.get(namespace).cloned().unwrap_or_default(),
             false => self.changed.keys().copied().collect(),
         };
         let mut pods = Vec::new();
         for node in nodes.iter() {
             let state = self.node(node);
-            let newer = self.added(state).chain(state.newer.iter().map(|(occupant, _)| *occupant));
+            let newer = self
+                .added_snapshot_pods(state)
+                .chain(state.newer.iter().map(|(occupant, _)| *occupant));
             pods.extend(newer.filter(|pod| pod.namespace == namespace).map(|pod| (node, pod)));
         }
         pods
@@ -452,7 +460,9 @@ impl<'a> Placement<'a> {
     ) -> impl Iterator<Item = (&NodeState<'a>, Occupant<'a>)> {
         self.with_anti_affinity.iter().flat_map(|node| {
             let state = self.node(node);
-            let added = self.added(state).filter(|pod| !anti_affinity(pod.spec).is_empty());
+            let added = self
+                .added_snapshot_pods(state)
+                .filter(|pod| !required_anti_affinity(pod.spec).is_empty());
             added
                 .chain(state.newer_with_anti_affinity.iter().copied())
                 .map(move |occupant| (state, occupant))
@@ -461,44 +471,44 @@ impl<'a> Placement<'a> {
 
     /// Returns a node's snapshot pods if the placement started empty, since they were all added
     /// later.
-    fn added(&self, state: &NodeState<'a>) -> impl Iterator<Item = Occupant<'a>> {
-        let read = if self.first.occupied { &[][..] } else { &state.read };
-        read.iter().map(|(pod, _)| Occupant::of(pod))
+    fn added_snapshot_pods(&self, state: &NodeState<'a>) -> impl Iterator<Item = Occupant<'a>> {
+        let read = if self.initial.occupied { &[][..] } else { &state.snapshot_pods };
+        read.iter().map(|(pod, _)| Occupant::from_pod(pod))
     }
 
     /// Returns whether a snapshot pod is still on its node, unmodified.
     pub(super) fn is_unmodified(&self, node: NodeId, pod: &Pod) -> bool {
-        self.changed_state(node).is_none_or(|state| state.has(pod))
+        self.changed_state(node).is_none_or(|state| state.has_unmodified(pod))
     }
 
     /// Returns the index of a namespace's snapshot pods, or `None` if the placement started empty.
     fn namespace_pods(&self, namespace: &str) -> Option<RefMut<'_, NamespacePods>> {
         let read = || {
-            let pods = self.snapshot.pods.seen_in(namespace);
+            let pods = self.snapshot.pods.loaded_in_namespace(namespace);
             NamespacePods {
-                first: self.snapshot.pods.range(namespace).start,
+                first: self.snapshot.pods.namespace_range(namespace).start,
                 by_label: LabelIndex::new(pods.iter().map(|pod| &*pod.metadata.labels)),
-                nodes: pods.iter().map(|pod| self.first.home(pod)).collect(),
+                nodes: pods.iter().map(|pod| self.initial.node_of_pod(pod)).collect(),
             }
         };
         let known = || {
-            RefMut::map(self.first.read.borrow_mut(), |all| {
+            RefMut::map(self.initial.read.borrow_mut(), |all| {
                 all.entry(namespace.to_owned()).or_insert_with(read)
             })
         };
-        self.first.occupied.then(known)
+        self.initial.occupied.then(known)
     }
 
     /// Returns a node's index in [`Placement::nodes`].
-    pub fn index(&self, node: &str) -> Option<NodeId> {
-        self.first.by_name.get(node).copied()
+    pub fn node_id(&self, node: &str) -> Option<NodeId> {
+        self.initial.by_name.get(node).copied()
     }
 
     /// Checks that all nodes were read.
     ///
     /// # Errors
     /// Returns the reason if they were not.
-    pub fn nodes_known(&self) -> Result<(), NotRead> {
+    pub fn check_nodes_read(&self) -> Result<(), NotRead> {
         self.snapshot.nodes.all().map(|_| ())
     }
 
@@ -506,21 +516,21 @@ impl<'a> Placement<'a> {
     ///
     /// # Errors
     /// Returns the reason if they were not.
-    pub fn pods_known(&self) -> Result<(), NotRead> {
+    pub fn check_pods_read(&self) -> Result<(), NotRead> {
         self.snapshot.pods.all().map(|_| ())
     }
 
-    pub(super) fn namespace_known(&self, namespace: &str) -> Result<(), NotRead> {
+    pub(super) fn check_namespace_read(&self, namespace: &str) -> Result<(), NotRead> {
         self.snapshot.pods.in_namespace(namespace).map(|_| ())
     }
 
     /// Modifies a copy of a node's state, then updates the indexes and the version.
-    pub(super) fn change<T>(
+    pub(super) fn modify_node<T>(
         &mut self,
         node: NodeId,
         change: impl FnOnce(&mut NodeState<'a>) -> T,
     ) -> Option<T> {
-        let first = self.first.nodes.get(usize::from(node))?;
+        let first = self.initial.nodes.get(usize::from(node))?;
         let state = self.changed.entry(node).or_insert_with(|| Rc::new(first.clone()));
         self.changed_ids.insert(node);
         let state = Rc::make_mut(state);
@@ -528,71 +538,73 @@ impl<'a> Placement<'a> {
         state.update_score_inputs();
         // A change appends at most one pod, so only the last can be new.
         if let Some((pod, _)) = state.newer.last() {
-            self.newer_in.entry(pod.namespace).or_default().insert(node);
+            self.newer_in_namespace.entry(pod.namespace).or_default().insert(node);
         }
         match state.newer_with_anti_affinity.is_empty()
-            && (self.first.occupied || !state.has_anti_affinity)
+            && (self.initial.occupied || !state.has_anti_affinity)
         {
             true => self.with_anti_affinity.remove(node),
             false => self.with_anti_affinity.insert(node),
         }
-        self.version = self.first.history.borrow_mut().record(node, self.version);
+        self.version = self.initial.history.borrow_mut().record(node, self.version);
         Some(result)
     }
 
     /// Returns the nodes that changed since `version`, or `None` if this placement never had that
     /// version or the log no longer has it.
     pub(super) fn changed_since(&self, version: usize) -> Option<NodeSet> {
-        self.first.history.borrow().between(version, self.version)
+        self.initial.history.borrow().changed_between(version, self.version)
     }
 
     /// Binds a pod to a node.
     pub fn bind(&mut self, node: NodeId, occupant: Occupant<'a>) {
-        self.change(node, |state| state.add(occupant));
+        self.modify_node(node, |state| state.add(occupant));
     }
 
     /// Binds a pod to a node without parsing its requests again.
-    pub fn bind_with(&mut self, node: NodeId, occupant: Occupant<'a>, load: &Load<'a>) {
-        self.change(node, |state| state.add_with(occupant, load.requests.clone()));
+    pub fn bind_with_requests(&mut self, node: NodeId, occupant: Occupant<'a>, load: &Load<'a>) {
+        self.modify_node(node, |state| state.add_with_requests(occupant, load.requests.clone()));
     }
 
     /// Binds a namespace's pods to the nodes that they have in the snapshot.
     pub fn bind_namespace(&mut self, namespace: &str) {
         let snapshot = self.snapshot;
-        for pod in snapshot.pods.seen_in(namespace).iter().filter(|pod| !pod.finished()) {
-            if let Some(node) = pod.node().and_then(|node| self.index(node)) {
+        for pod in
+            snapshot.pods.loaded_in_namespace(namespace).iter().filter(|pod| !pod.is_finished())
+        {
+            if let Some(node) = pod.node().and_then(|node| self.node_id(node)) {
                 let claims = Rc::new(PodUsage::new(&pod.spec, Some(&pod.status)));
-                self.change(node, |state| state.add_pod(pod, claims));
+                self.modify_node(node, |state| state.add_snapshot_pod(pod, claims));
             }
         }
     }
 
     /// Removes a deleted pod from a node. Returns `None` if it was not there.
     pub fn remove(&mut self, node: NodeId, namespace: &str, name: &str) -> Option<Occupant<'a>> {
-        self.change(node, |state| state.remove(namespace, name)).flatten()
+        self.modify_node(node, |state| state.remove(namespace, name)).flatten()
     }
 
     /// Marks a pod as terminating, as after an accepted eviction. Returns false if it was not
     /// there.
     pub fn terminate(&mut self, node: NodeId, namespace: &str, name: &str) -> bool {
-        self.change(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
+        self.modify_node(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
     }
 
-    pub fn set_health(&mut self, node: NodeId, health: Health) {
-        self.change(node, |state| state.health = health);
+    pub fn set_health(&mut self, node: NodeId, health: NodeHealth) {
+        self.modify_node(node, |state| state.health = health);
     }
 
     /// Returns the nodes whose object was deleted in the simulation.
     pub(super) fn removed_nodes(&self) -> NodeSet {
-        let removed = self.changed.iter().filter(|(_, state)| state.health == Health::Deleted);
+        let removed = self.changed.iter().filter(|(_, state)| state.health == NodeHealth::Deleted);
         removed.map(|(node, _)| *node).collect()
     }
 
     pub fn cordon(&mut self, node: NodeId) {
-        self.change(node, NodeState::cordon);
+        self.modify_node(node, NodeState::cordon);
     }
 
     pub fn uncordon(&mut self, node: NodeId) {
-        self.change(node, NodeState::uncordon);
+        self.modify_node(node, NodeState::uncordon);
     }
 }

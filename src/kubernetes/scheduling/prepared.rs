@@ -5,18 +5,18 @@ use std::rc::Rc;
 
 use super::load::Load;
 use super::node_ports::{self, HostPort};
-use super::resources_fit::Amounts;
-use super::{Decision, Decisions, Incoming, NodeChoice, NodeSet, NodeState, Placement};
+use super::resources_fit::SchedulerAmounts;
+use super::{Decision, Decisions, IncomingPod, NodeConstraints, NodeSet, NodeState, Placement};
 use crate::cluster::ids::NodeId;
 
 /// A pod to be scheduled, with its parsed requirements and cached filter results.
 #[derive(Debug)]
-pub struct Prepared<'a> {
-    pub(super) incoming: Incoming<'a>,
-    pub(super) choice: NodeChoice,
-    pub(super) requests: Amounts<'a>,
+pub struct PreparedPod<'a> {
+    pub(super) incoming: IncomingPod<'a>,
+    pub(super) constraints: NodeConstraints,
+    pub(super) requests: SchedulerAmounts<'a>,
     pub(super) ports: Vec<HostPort<'a>>,
-    pub(super) alone: Rc<NodeLocalCache>,
+    pub(super) node_local: Rc<NodeLocalCache>,
     /// The most recent result of all filters.
     cached: RefCell<Option<CachedDecisions>>,
 }
@@ -25,7 +25,7 @@ pub struct Prepared<'a> {
 #[derive(Debug, Default)]
 pub(super) struct NodeLocalCache {
     /// Results for the initial state, with that state's identity token.
-    pub(super) at_first: OnceCell<(Rc<()>, Rc<Decisions>)>,
+    pub(super) initial: OnceCell<(Rc<()>, Rc<Decisions>)>,
     /// Results for up to two recent placements: the one before the drain and one derived from it.
     latest: RefCell<Vec<NodeLocalDecisions>>,
 }
@@ -46,44 +46,44 @@ struct NodeLocalDecisions {
     decisions: Decisions,
 }
 
-impl<'a> Prepared<'a> {
+impl<'a> PreparedPod<'a> {
     /// Parses a pod's scheduling requirements.
-    pub fn new(incoming: &Incoming<'a>) -> Self {
-        Self::with(incoming, &Load::of(incoming))
+    pub fn new(incoming: &IncomingPod<'a>) -> Self {
+        Self::with_requests(incoming, &Load::for_pod(incoming))
     }
 
-    /// Like [`Prepared::new`], for a pod whose requests are already parsed.
-    pub fn with(incoming: &Incoming<'a>, load: &Load<'a>) -> Self {
+    /// Like [`PreparedPod::new`], for a pod whose requests are already parsed.
+    pub fn with_requests(incoming: &IncomingPod<'a>, load: &Load<'a>) -> Self {
         Self {
             incoming: *incoming,
-            choice: NodeChoice::of(incoming.spec),
+            constraints: NodeConstraints::from_spec(incoming.spec),
             requests: load.requests.clone(),
-            ports: node_ports::declared(incoming.spec),
-            alone: Rc::default(),
+            ports: node_ports::declared_ports(incoming.spec),
+            node_local: Rc::default(),
             cached: RefCell::default(),
         }
     }
 
     /// Prepares the pod as if it requested no resources.
-    pub fn weightless(incoming: &Incoming<'a>) -> Self {
-        Self { requests: Amounts::new(), ..Self::new(incoming) }
+    pub fn without_requests(incoming: &IncomingPod<'a>) -> Self {
+        Self { requests: SchedulerAmounts::new(), ..Self::new(incoming) }
     }
 
     /// Shares the node-local cache of the first pod in `others` that has the same requirements.
-    pub fn among<'o>(self, others: impl Iterator<Item = &'o Self>) -> Self
+    pub fn sharing_cache_with<'o>(self, others: impl Iterator<Item = &'o Self>) -> Self
     where
         'a: 'o,
     {
-        let mut others = others.filter(|other| self.asks_the_same_of_a_node(other));
-        let alone = others.next().map(|other| other.alone.clone());
-        Self { alone: alone.unwrap_or_default(), ..self }
+        let mut others = others.filter(|other| self.has_same_requirements(other));
+        let alone = others.next().map(|other| other.node_local.clone());
+        Self { node_local: alone.unwrap_or_default(), ..self }
     }
 
     /// Returns whether node-local filters give both pods the same results. Host ports are rare, so
     /// pods that have any are simply treated as different.
-    pub fn asks_the_same_of_a_node(&self, other: &Self) -> bool {
+    pub fn has_same_requirements(&self, other: &Self) -> bool {
         let without_ports = self.ports.is_empty() && other.ports.is_empty();
-        without_ports && self.requests == other.requests && self.choice == other.choice
+        without_ports && self.requests == other.requests && self.constraints == other.constraints
     }
 
     /// Returns the cached result for this placement version, or computes it with `ask`.
@@ -92,7 +92,7 @@ impl<'a> Prepared<'a> {
         placement: &Placement<'_>,
         ask: impl FnOnce() -> Decisions,
     ) -> Rc<Decisions> {
-        let origin = &placement.first.origin;
+        let origin = &placement.initial.origin;
         if let Some(cached) = &*self.cached.borrow()
             && Rc::ptr_eq(&cached.origin, origin)
             && cached.version == placement.version
@@ -110,14 +110,14 @@ impl<'a> Prepared<'a> {
 
     /// Returns the current node-local results without rejections, calling `ask` only for nodes that
     /// changed since a cached version.
-    pub(super) fn latest<'n>(
+    pub(super) fn latest_node_local<'n>(
         &self,
         placement: &Placement<'n>,
         first: &Decisions,
         ask: impl Fn(&NodeState<'n>) -> Decision,
     ) -> Decisions {
-        let origin = &placement.first.origin;
-        let mut latest = self.alone.latest.borrow_mut();
+        let origin = &placement.initial.origin;
+        let mut latest = self.node_local.latest.borrow_mut();
         latest.retain(|known| Rc::ptr_eq(&known.origin, origin));
         // The newest cached version is the closest, if it is an ancestor of this placement.
         let known = latest
@@ -140,7 +140,7 @@ impl<'a> Prepared<'a> {
                 unknown => decisions.entry(unknown).or_default().insert(node),
             }
         }
-        decisions.entry(Decision::Fits).or_default().add(&fits);
+        decisions.entry(Decision::Fits).or_default().union_with(&fits);
         decisions.retain(|decision, nodes| {
             !nodes.is_empty() && !matches!(decision, Decision::Refused(_))
         });
@@ -155,7 +155,7 @@ impl<'a> Prepared<'a> {
 }
 
 /// Moves a node to the group with this decision.
-pub(super) fn put(decisions: &mut Decisions, node: NodeId, decision: Decision) {
+pub(super) fn set_decision(decisions: &mut Decisions, node: NodeId, decision: Decision) {
     if decisions.get(&decision).is_some_and(|nodes| nodes.contains(node)) {
         return;
     }

@@ -8,29 +8,29 @@ use std::collections::BTreeMap;
 
 use litemap::LiteMap;
 
-use super::dynamic_resources::from_device_class;
-use super::{Decision, NodeState, Plugin, Refusal, Undecided};
+use super::dynamic_resources::is_device_class_resource;
+use super::{Decision, FilterPlugin, NodeState, Rejection, Undecided};
 use crate::cluster::objects::{
     Container, ContainerStatus, DeviceClass, PodSpec, PodStatus, QuantityText, ResourceList,
 };
-use crate::cluster::snapshot::NODE_STATUS;
+use crate::cluster::snapshot::MISSING_NODE_STATUS;
 use crate::kubernetes::quantity::Quantity;
 
-const PLUGIN: Plugin = Plugin::new("NodeResourcesFit").with_pods();
+const PLUGIN: FilterPlugin = FilterPlugin::new("NodeResourcesFit").with_retry_on_pod_deletion();
 
 /// Exact amounts by resource. `None` marks an invalid quantity.
 type QuantityMap<'a> = BTreeMap<&'a str, Option<Quantity>>;
 
 /// Amounts in the scheduler's units: millicores for `cpu` and whole units otherwise. `None` marks
 /// an unknown amount.
-pub(super) type Amounts<'a> = LiteMap<&'a str, Option<i128>>;
+pub(super) type SchedulerAmounts<'a> = LiteMap<&'a str, Option<i128>>;
 
-fn quantity(text: &QuantityText) -> Option<Quantity> {
+fn parse_quantity(text: &QuantityText) -> Option<Quantity> {
     text.try_into().ok()
 }
 
 fn parse_list(resources: &ResourceList) -> QuantityMap<'_> {
-    resources.iter().map(|(name, text)| (name.as_str(), quantity(text))).collect()
+    resources.iter().map(|(name, text)| (name.as_str(), parse_quantity(text))).collect()
 }
 
 fn merge<'a>(
@@ -55,7 +55,7 @@ fn container_requests<'a>(
 ) -> QuantityMap<'a> {
     let mut requests = parse_list(&container.resources.requests);
     for (name, text) in &container.resources.limits {
-        requests.entry(name).or_insert_with(|| quantity(text));
+        requests.entry(name).or_insert_with(|| parse_quantity(text));
     }
     let status = statuses.iter().find(|status| status.name == container.name);
     if let Some((status, applied)) =
@@ -83,7 +83,10 @@ pub fn requests(spec: &PodSpec) -> Vec<(String, i64)> {
 /// plus the sidecars started before it. Pod-level requests override that, and overhead is added.
 /// During an in-place resize, the larger of the desired and current values is used, unless the
 /// resize is infeasible.
-pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>) -> Amounts<'a> {
+pub(super) fn pod_requests<'a>(
+    spec: &'a PodSpec,
+    status: Option<&'a PodStatus>,
+) -> SchedulerAmounts<'a> {
     let infeasible = status.is_some_and(|status| {
         let resize =
             status.conditions.iter().find(|condition| condition.kind == "PodResizePending");
@@ -102,7 +105,7 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
     let mut sidecars = QuantityMap::new();
     let mut largest = QuantityMap::new();
     for container in &spec.init_containers {
-        if container.restartable() {
+        if container.is_sidecar() {
             let requests = container_requests(container, init_statuses, infeasible);
             merge(&mut total, &requests, Quantity::plus);
             merge(&mut sidecars, &requests, Quantity::plus);
@@ -129,7 +132,7 @@ pub(super) fn pod_requests<'a>(spec: &'a PodSpec, status: Option<&'a PodStatus>)
         total.insert(name, amount);
     }
     merge(&mut total, &parse_list(&spec.overhead), Quantity::plus);
-    amounts(&total)
+    to_scheduler_units(&total)
 }
 
 /// Returns the pod-level requests. An omitted request defaults to its limit, unless containers
@@ -140,14 +143,14 @@ fn pod_level_requests<'a>(spec: &'a PodSpec, containers: &QuantityMap<'a>) -> Qu
     let mut requests = parse_list(&spec.resources.requests);
     for (name, text) in &spec.resources.limits {
         if huge(name) || !containers.contains_key(name.as_str()) {
-            requests.entry(name).or_insert_with(|| quantity(text));
+            requests.entry(name).or_insert_with(|| parse_quantity(text));
         }
     }
     requests.retain(|name, _| matches!(*name, "cpu" | "memory") || huge(name));
     requests
 }
 
-fn amounts<'a>(list: &QuantityMap<'a>) -> Amounts<'a> {
+fn to_scheduler_units<'a>(list: &QuantityMap<'a>) -> SchedulerAmounts<'a> {
     list.iter()
         .map(|(name, amount)| {
             (
@@ -159,12 +162,12 @@ fn amounts<'a>(list: &QuantityMap<'a>) -> Amounts<'a> {
 }
 
 /// Parses a node's allocatable resources.
-pub(super) fn allocatable(resources: &ResourceList) -> Amounts<'_> {
-    amounts(&parse_list(resources))
+pub(super) fn parse_allocatable(resources: &ResourceList) -> SchedulerAmounts<'_> {
+    to_scheduler_units(&parse_list(resources))
 }
 
 /// Adds a pod's requests to a node's total.
-pub(super) fn add<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) {
+pub(super) fn add_requests<'a>(sum: &mut SchedulerAmounts<'a>, requests: &SchedulerAmounts<'a>) {
     for (name, amount) in requests {
         sum.entry(name)
             .and_modify(|present| *present = present.zip(*amount).map(|(a, b)| a.saturating_add(b)))
@@ -174,7 +177,10 @@ pub(super) fn add<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) {
 
 /// Subtracts a pod's requests from a node's total. Returns false if the total is unknown or
 /// saturated, and must be recomputed from the remaining pods.
-pub(super) fn subtract<'a>(sum: &mut Amounts<'a>, requests: &Amounts<'a>) -> bool {
+pub(super) fn subtract_requests<'a>(
+    sum: &mut SchedulerAmounts<'a>,
+    requests: &SchedulerAmounts<'a>,
+) -> bool {
     let is_exact = |amount: Option<i128>| {
         amount.is_some_and(|amount| (i128::MIN + 1..i128::MAX).contains(&amount))
     };
@@ -201,7 +207,7 @@ fn is_checked_resource(name: &str) -> bool {
 /// Rejects a node that lacks a pod slot or any requested resource. Zero requests are not checked.
 pub(super) fn filter(
     node: &NodeState<'_>,
-    requests: &Amounts<'_>,
+    requests: &SchedulerAmounts<'_>,
     classes: &[DeviceClass],
 ) -> Decision {
     let by_class = |resource: &str| {
@@ -209,16 +215,22 @@ pub(super) fn filter(
             classes.iter().filter_map(|class| class.spec.extended_resource_name.as_deref());
         names.any(|name| name == resource)
     };
-    let mut refused =
-        Refusal { words: String::new(), plugin: PLUGIN, resolvable: true, lacks: Vec::new() };
+    let mut refused = Rejection {
+        message: String::new(),
+        plugin: PLUGIN,
+        resolvable: true,
+        insufficient: Vec::new(),
+    };
     let mut unknown = None;
     match node.allocatable.get("pods") {
         None if node.allocatable.is_empty() => {
-            unknown =
-                Some(Undecided { missing: Some(NODE_STATUS), ..NODE_STATUS.to_string().into() })
+            unknown = Some(Undecided {
+                missing: Some(MISSING_NODE_STATUS),
+                ..MISSING_NODE_STATUS.to_string().into()
+            })
         }
-        Some(Some(most)) if node.count().saturating_add(1) > *most => {
-            refused.lacks.push("pods".to_owned())
+        Some(Some(most)) if node.pod_count().saturating_add(1) > *most => {
+            refused.insufficient.push("pods".to_owned())
         }
         Some(Some(_)) => {}
         Some(None) | None => {
@@ -226,8 +238,9 @@ pub(super) fn filter(
             unknown = Some(format!("{what}: its allocatable pods are not stated").into())
         }
     }
-    for (name, wanted) in
-        requests.iter().filter(|(name, _)| is_checked_resource(name) && !from_device_class(name))
+    for (name, wanted) in requests
+        .iter()
+        .filter(|(name, _)| is_checked_resource(name) && !is_device_class_resource(name))
     {
         let room = if node.allocatable.is_empty() {
             None
@@ -247,12 +260,12 @@ pub(super) fn filter(
                 });
             }
             (Some(wanted), Some(room), _) if wanted > room => {
-                refused.lacks.push((*name).to_owned());
+                refused.insufficient.push((*name).to_owned());
                 // The request exceeds the node's total capacity, so preemption cannot help.
                 refused.resolvable = false;
             }
             (Some(wanted), Some(room), Some(used)) if wanted > room.saturating_sub(used) => {
-                refused.lacks.push((*name).to_owned())
+                refused.insufficient.push((*name).to_owned())
             }
             (Some(_), Some(_), Some(_)) => {}
             _ => {
@@ -268,12 +281,12 @@ pub(super) fn filter(
         }
     }
     match unknown {
-        _ if !refused.lacks.is_empty() => {
-            let words = refused.lacks.iter().map(|resource| match resource.as_str() {
+        _ if !refused.insufficient.is_empty() => {
+            let words = refused.insufficient.iter().map(|resource| match resource.as_str() {
                 "pods" => "Too many pods".to_owned(),
                 _ => format!("Insufficient {resource}"),
             });
-            refused.words = words.collect::<Vec<_>>().join(", ");
+            refused.message = words.collect::<Vec<_>>().join(", ");
             Decision::Refused(refused)
         }
         Some(unknown) => Decision::Unknown(unknown),

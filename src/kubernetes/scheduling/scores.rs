@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::inter_pod_affinity;
 use super::load::Load;
 use super::taint_toleration::{Tolerance, tolerance};
-use super::{Incoming, NodeSet, NodeState, Placement};
+use super::{IncomingPod, NodeSet, NodeState, Placement};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::selectors;
@@ -30,12 +30,12 @@ const DEFAULT_SPREAD: [(&str, i64); 2] = [(HOSTNAME, 3), ("topology.kubernetes.i
 const DEFAULT_REQUESTS: [i64; 2] = [100, 200 * 1024 * 1024];
 
 /// The resources that are scored.
-pub(super) const RESOURCES: [&str; 2] = ["cpu", "memory"];
+pub(super) const SCORED_RESOURCES: [&str; 2] = ["cpu", "memory"];
 
 /// Each node's domain number for one topology key, and the number of domains.
 #[derive(Debug)]
-pub(super) struct Domains {
-    pub(super) of: Vec<Option<u32>>,
+pub(super) struct DomainNumbers {
+    pub(super) by_node: Vec<Option<u32>>,
     pub(super) count: usize,
     /// Whether every node is its own domain.
     pub(super) one_per_node: bool,
@@ -50,7 +50,7 @@ enum DomainCounts {
 }
 
 impl DomainCounts {
-    fn new(domains: &Domains, pods: &[NodeId]) -> Self {
+    fn new(domains: &DomainNumbers, pods: &[NodeId]) -> Self {
         if domains.one_per_node {
             let mut pods = pods.to_vec();
             pods.sort_unstable();
@@ -58,7 +58,7 @@ impl DomainCounts {
             return Self::OnNodes(pods.iter().rev().copied().collect(), pods);
         }
         let mut present = vec![0_u16; domains.count];
-        for domain in pods.iter().filter_map(|node| domains.of[*node]) {
+        for domain in pods.iter().filter_map(|node| domains.by_node[*node]) {
             let count = &mut present[domain as usize];
             *count = count.saturating_add(1);
         }
@@ -69,7 +69,7 @@ impl DomainCounts {
 /// A scoring term that attracts a pod to, or repels it from, domains with matching pods.
 #[derive(Debug)]
 struct TopologyTerm {
-    domains: Rc<Domains>,
+    domains: Rc<DomainNumbers>,
     present: Rc<DomainCounts>,
     /// Whether the term matches the pod's own replicas.
     own: bool,
@@ -86,7 +86,7 @@ impl TopologyTerm {
         match &*self.present {
             DomainCounts::ByDomain(present) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
-                    if let Some(domain) = self.domains.of[*node] {
+                    if let Some(domain) = self.domains.by_node[*node] {
                         *sum += i64::from(present[domain as usize]) * self.weight + self.offset;
                     }
                 }
@@ -103,9 +103,12 @@ impl TopologyTerm {
                 }
             }
         }
-        for new in since.iter().filter(|_| self.own).filter_map(|node| self.domains.of[*node]) {
-            for (sum, _) in
-                sums.iter_mut().zip(nodes).filter(|(_, node)| self.domains.of[**node] == Some(new))
+        for new in since.iter().filter(|_| self.own).filter_map(|node| self.domains.by_node[*node])
+        {
+            for (sum, _) in sums
+                .iter_mut()
+                .zip(nodes)
+                .filter(|(_, node)| self.domains.by_node[**node] == Some(new))
             {
                 *sum += self.weight;
             }
@@ -120,15 +123,15 @@ struct CountCache {
     selector: LabelSelector,
     /// The node of each matching pod, or `None` before the first lookup.
     nodes: Option<Vec<NodeId>>,
-    known: Vec<(Rc<Domains>, Rc<DomainCounts>)>,
+    known: Vec<(Rc<DomainNumbers>, Rc<DomainCounts>)>,
 }
 
 impl CountCache {
     /// Returns the number of matching pods in each domain.
-    fn of(
+    fn domain_counts(
         &mut self,
         selector: &LabelSelector,
-        domains: &Rc<Domains>,
+        domains: &Rc<DomainNumbers>,
         look_up: impl FnOnce() -> Vec<NodeId>,
     ) -> Rc<DomainCounts> {
         if self.nodes.is_none() || self.selector != *selector {
@@ -147,7 +150,7 @@ impl CountCache {
 
 /// A pod's precomputed scoring inputs.
 #[derive(Debug)]
-pub struct Preferences {
+pub struct ScoringInputs {
     requests: [i64; 2],
     /// Number of untolerated `PreferNoSchedule` taints per node. Empty if all are zero.
     taints: Vec<i64>,
@@ -157,12 +160,12 @@ pub struct Preferences {
     terms: Vec<TopologyTerm>,
 }
 
-impl Preferences {
+impl ScoringInputs {
     /// Computes a pod's scoring inputs, ignoring pods on the `drained` nodes. `replicated` enables
     /// the default spreading among its owner's pods.
     pub fn new(
         placement: &Placement<'_>,
-        pod: &Incoming<'_>,
+        pod: &IncomingPod<'_>,
         load: &Load<'_>,
         drained: &NodeSet,
         replicated: bool,
@@ -174,7 +177,7 @@ impl Preferences {
         let mut counted = |key: &str, selector: &LabelSelector, weight: i64, offset: i64| {
             let domains = placement.domain_numbers(key);
             TopologyTerm {
-                present: counts.of(selector, &domains, || {
+                present: counts.domain_counts(selector, &domains, || {
                     let mut nodes = placement.nodes_of_matching_pods(pod.namespace, selector);
                     nodes.retain(|node| !drained.contains(*node));
                     nodes
@@ -187,7 +190,7 @@ impl Preferences {
         };
         let mut spread = Vec::new();
         for (key, skew, selector) in
-            soft_spread(pod, replicated, placement.release.has(EMPTY_SPREAD_COUNTS))
+            soft_spread_constraints(pod, replicated, placement.release.enables(EMPTY_SPREAD_COUNTS))
         {
             // Upstream weights each pod by the logarithm of the number of domains
             // (topologyNormalizingWeight, scoreForCount).
@@ -195,16 +198,19 @@ impl Preferences {
             spread.push(counted(key, &selector, weight, (skew - 1) * 1000));
         }
         let mut terms = Vec::new();
-        for (key, weight, selector) in inter_pod_affinity::preferred(pod) {
+        for (key, weight, selector) in inter_pod_affinity::preferred_terms(pod) {
             terms.push(counted(key, &selector, weight * 1000, 0));
         }
         Self {
-            requests: [asked(RESOURCES[0]).unwrap_or(0), asked(RESOURCES[1]).unwrap_or(0)],
+            requests: [
+                asked(SCORED_RESOURCES[0]).unwrap_or(0),
+                asked(SCORED_RESOURCES[1]).unwrap_or(0),
+            ],
             spread,
             terms,
-            taints: match placement.first.prefer_no_schedule.is_empty() {
+            taints: match placement.initial.prefer_no_schedule.is_empty() {
                 true => Vec::new(),
-                false => by_node(placement, |node| count_soft_taints(placement, node, pod)),
+                false => map_nodes(placement, |node| count_soft_taints(placement, node, pod)),
             },
             affinity: match pod
                 .spec
@@ -214,8 +220,8 @@ impl Preferences {
                 .is_empty()
             {
                 true => Vec::new(),
-                false => by_node(placement, |node| {
-                    selectors::preference(&pod.spec.affinity.node_affinity, node.node())
+                false => map_nodes(placement, |node| {
+                    selectors::preference_score(&pod.spec.affinity.node_affinity, node.node())
                 }),
             },
         }
@@ -223,7 +229,7 @@ impl Preferences {
 
     /// Scores nodes that passed the filters. `since` lists the nodes of replicas that were placed
     /// after these preferences were computed.
-    pub fn scores(
+    pub fn score_nodes(
         &self,
         placement: &Placement<'_>,
         nodes: &[NodeId],
@@ -307,8 +313,8 @@ fn thousandths_of_ln(number: usize) -> i64 {
 
 /// Returns the key, skew and selector of the pod's soft spread constraints, or of the default
 /// constraints if it is replicated and has none.
-fn soft_spread<'a>(
-    pod: &Incoming<'a>,
+fn soft_spread_constraints<'a>(
+    pod: &IncomingPod<'a>,
     replicated: bool,
     empty_counts: bool,
 ) -> Vec<(&'a str, i64, LabelSelector)> {
@@ -319,7 +325,7 @@ fn soft_spread<'a>(
     }
     let soft =
         constraints.iter().filter(|constraint| constraint.when_unsatisfiable == "ScheduleAnyway");
-    let counts = |selector: &&LabelSelector| !selectors::empty(selector) || empty_counts;
+    let counts = |selector: &&LabelSelector| !selectors::is_empty(selector) || empty_counts;
     soft.filter_map(|constraint| {
         let selector = constraint.label_selector.as_ref().filter(counts)?;
         Some((constraint.topology_key.as_str(), constraint.max_skew, selector.clone()))
@@ -328,7 +334,7 @@ fn soft_spread<'a>(
 }
 
 /// Computes a value for each node. Returns an empty vector if all are zero.
-fn by_node(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec<i64> {
+fn map_nodes(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec<i64> {
     let numbers: Vec<i64> = placement.nodes().map(of).collect();
     match numbers.iter().all(|number| *number == 0) {
         true => Vec::new(),
@@ -337,10 +343,14 @@ fn by_node(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec
 }
 
 /// Counts untolerated `PreferNoSchedule` taints (`tainttoleration/taint_toleration.go`, Score).
-fn count_soft_taints(placement: &Placement<'_>, node: &NodeState<'_>, pod: &Incoming<'_>) -> i64 {
+fn count_soft_taints(
+    placement: &Placement<'_>,
+    node: &NodeState<'_>,
+    pod: &IncomingPod<'_>,
+) -> i64 {
     let soft = node.node().spec.taints.iter().filter(|taint| taint.effect == "PreferNoSchedule");
     let untolerated = soft.filter(|taint| {
-        tolerance(&pod.spec.tolerations, taint, placement.comparisons) == Tolerance::No
+        tolerance(&pod.spec.tolerations, taint, placement.numeric_tolerations) == Tolerance::No
     });
     i64::try_from(untolerated.count()).unwrap_or(i64::MAX)
 }

@@ -6,15 +6,15 @@ use std::fmt;
 use std::sync::LazyLock;
 
 use crate::cluster::objects::{Taint, Toleration};
-use crate::kubernetes::node_lifecycle::Health;
+use crate::kubernetes::node_lifecycle::NodeHealth;
 
-use super::{Decision, NodeChoice, NodeState, Placement, Plugin};
+use super::{Decision, FilterPlugin, NodeConstraints, NodeState, Placement};
 
-const PLUGIN: Plugin = Plugin::new("TaintToleration");
+const PLUGIN: FilterPlugin = FilterPlugin::new("TaintToleration");
 
 /// The taint that the node lifecycle controller keeps on a cordoned node
 /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, doNoScheduleTaintingPass).
-pub static CORDON: LazyLock<Taint> = LazyLock::new(|| Taint {
+pub static CORDON_TAINT: LazyLock<Taint> = LazyLock::new(|| Taint {
     key: "node.kubernetes.io/unschedulable".to_owned(),
     effect: "NoSchedule".to_owned(),
     ..Taint::default()
@@ -25,7 +25,7 @@ pub static CORDON: LazyLock<Taint> = LazyLock::new(|| Taint {
 pub(super) enum Tolerance {
     No,
     /// Tolerated only if the feature gate for numeric comparison is enabled.
-    Perhaps,
+    IfGateEnabled,
     Yes,
 }
 
@@ -53,10 +53,10 @@ fn tolerates(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Toler
         "" | "Equal" => toleration.value == taint.value,
         "Exists" => true,
         "Lt" if comparisons && numbers().is_some_and(|(bound, value)| value < bound) => {
-            return Tolerance::Perhaps;
+            return Tolerance::IfGateEnabled;
         }
         "Gt" if comparisons && numbers().is_some_and(|(bound, value)| value > bound) => {
-            return Tolerance::Perhaps;
+            return Tolerance::IfGateEnabled;
         }
         _ => false,
     };
@@ -67,14 +67,16 @@ impl NodeState<'_> {
     /// Returns the node's taints, adding or removing the cordon taint to match the simulated state.
     fn taints(&self) -> impl Iterator<Item = &Taint> {
         let by_cordon = |taint: &Taint| {
-            self.node.spec.unschedulable && taint.key == CORDON.key && taint.effect == CORDON.effect
+            self.node.spec.unschedulable
+                && taint.key == CORDON_TAINT.key
+                && taint.effect == CORDON_TAINT.effect
         };
         self.node
             .spec
             .taints
             .iter()
             .filter(move |taint| !by_cordon(taint))
-            .chain(self.cordoned.then(|| &*CORDON))
+            .chain(self.cordoned.then(|| &*CORDON_TAINT))
             .chain(self.health.taints().map(|taint| -> &Taint { taint }))
     }
 }
@@ -82,21 +84,21 @@ impl NodeState<'_> {
 impl Placement<'_> {
     /// Returns the first toleration that matches a taint, which is the one that the taint eviction
     /// controller uses (`pkg/apis/core/v1/helper/helpers.go`, GetMatchingTolerations).
-    pub fn tolerating<'t>(
+    pub fn first_matching_toleration<'t>(
         &self,
         tolerations: &'t [Toleration],
         taint: &Taint,
     ) -> Option<&'t Toleration> {
-        tolerations
-            .iter()
-            .find(|toleration| tolerates(toleration, taint, self.comparisons) != Tolerance::No)
+        tolerations.iter().find(|toleration| {
+            tolerates(toleration, taint, self.numeric_tolerations) != Tolerance::No
+        })
     }
 }
 
 /// A wrapper that displays a taint in kubectl notation.
-pub struct Written<'a>(pub &'a Taint);
+pub struct DisplayTaint<'a>(pub &'a Taint);
 
-impl fmt::Display for Written<'_> {
+impl fmt::Display for DisplayTaint<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Taint { key, value, effect, .. } = self.0;
         if value.is_empty() {
@@ -110,7 +112,7 @@ impl fmt::Display for Written<'_> {
 /// Returns the node's least tolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn least_tolerated<'n>(
     node: &'n NodeState<'_>,
-    choice: &NodeChoice,
+    choice: &NodeConstraints,
     comparisons: bool,
 ) -> Option<(Tolerance, &'n Taint)> {
     let hard =
@@ -120,18 +122,22 @@ pub(super) fn least_tolerated<'n>(
 }
 
 /// Rejects a node with an untolerated `NoSchedule` or `NoExecute` taint.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeChoice, comparisons: bool) -> Decision {
-    if node.health == Health::Deleted {
-        return PLUGIN.refuses("node(s) were deleted");
+pub(super) fn filter(
+    node: &NodeState<'_>,
+    choice: &NodeConstraints,
+    comparisons: bool,
+) -> Decision {
+    if node.health == NodeHealth::Deleted {
+        return PLUGIN.reject("node(s) were deleted");
     }
     match least_tolerated(node, choice, comparisons) {
         Some((Tolerance::No, taint)) => {
-            PLUGIN.refuses(format!("node(s) had untolerated taint(s): {}", Written(taint)))
+            PLUGIN.reject(format!("node(s) had untolerated taint(s): {}", DisplayTaint(taint)))
         }
-        Some((Tolerance::Perhaps, taint)) => Decision::Unknown(
+        Some((Tolerance::IfGateEnabled, taint)) => Decision::Unknown(
             format!(
                 "whether tolerations that compare numbers hold for the taint {}",
-                Written(taint)
+                DisplayTaint(taint)
             )
             .into(),
         ),
@@ -145,12 +151,12 @@ mod tests {
     use super::super::testing::{cluster, filter_results, filter_results_on};
     use crate::cluster::snapshot::ServerVersion;
 
-    fn with(tolerations: &str) -> String {
+    fn pod_with_tolerations(tolerations: &str) -> String {
         format!("{{spec: {{tolerations: [{tolerations}]}}}}")
     }
 
     #[test]
-    fn taints() {
+    fn rejects_untolerated_taints() {
         for (taint, tolerations, fits) in [
             ("{key: k, value: v, effect: NoSchedule}", "", false),
             ("{key: k, value: v, effect: NoExecute}", "", false),
@@ -196,7 +202,7 @@ mod tests {
                 )
             };
             assert_eq!(
-                filter_results(&snapshot, &with(tolerations)),
+                filter_results(&snapshot, &pod_with_tolerations(tolerations)),
                 [expected],
                 "{taint} {tolerations}"
             );
@@ -241,7 +247,7 @@ mod tests {
         ] {
             snapshot.server_version = Some(ServerVersion { git_version: version.to_owned() });
             assert_eq!(
-                filter_results(&snapshot, &with(toleration)),
+                filter_results(&snapshot, &pod_with_tolerations(toleration)),
                 [expected],
                 "{version} {toleration}"
             );
@@ -262,7 +268,7 @@ mod tests {
         ] {
             for text in [cordoned, later] {
                 assert_eq!(
-                    filter_results(&cluster(text), &with(tolerations)),
+                    filter_results(&cluster(text), &pod_with_tolerations(tolerations)),
                     [expected],
                     "{tolerations}"
                 );
@@ -271,11 +277,11 @@ mod tests {
         let snapshot = cluster(cordoned);
         let mut placement = Placement::new(&snapshot);
         placement.uncordon(0.into());
-        assert_eq!(filter_results_on(&placement, &with("")), ["fits"]);
+        assert_eq!(filter_results_on(&placement, &pod_with_tolerations("")), ["fits"]);
         let taint_alone = "node a {spec: {taints: [{key: node.kubernetes.io/unschedulable, \
             effect: NoSchedule}]}}";
         assert_eq!(
-            filter_results(&cluster(taint_alone), &with("")),
+            filter_results(&cluster(taint_alone), &pod_with_tolerations("")),
             ["node(s) had untolerated taint(s): node.kubernetes.io/unschedulable:NoSchedule"]
         );
     }

@@ -1,6 +1,8 @@
 //! Helpers that build small clusters for filter tests.
 
-use super::{Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, decide};
+use super::{
+    Decision, Filter, FilterPlugin, IncomingPod, NodeSet, NodeState, Placement, decide_per_node,
+};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::{Scope, ServerVersion, Snapshot};
@@ -11,20 +13,20 @@ use crate::cluster::snapshot::{Scope, ServerVersion, Snapshot};
 /// Each node gets a `host` label with its name and, by default, room for ten pods, four cores and
 /// 8Gi.
 pub(in crate::kubernetes) fn cluster(text: &str) -> Snapshot {
-    without(&[], text)
+    cluster_without(&[], text)
 }
 
 /// Like [`cluster`], but the given kinds are not read.
-pub(in crate::kubernetes) fn without(kinds: &[Kind], text: &str) -> Snapshot {
-    let mut snapshot = partial(text);
+pub(in crate::kubernetes) fn cluster_without(kinds: &[Kind], text: &str) -> Snapshot {
+    let mut snapshot = partial_cluster(text);
     for kind in Kind::ALL.iter().filter(|kind| !kinds.contains(kind)) {
-        snapshot.objects.cover(*kind, Scope::Cluster, Ok(()));
+        snapshot.objects.record_coverage(*kind, Scope::Cluster, Ok(()));
     }
     snapshot
 }
 
 /// Like [`cluster`], but no kind is marked as fully read.
-pub(in crate::kubernetes) fn partial(text: &str) -> Snapshot {
+pub(in crate::kubernetes) fn partial_cluster(text: &str) -> Snapshot {
     let mut snapshot = Snapshot {
         server_version: Some(ServerVersion { git_version: "v1.36.3".to_owned() }),
         ..Snapshot::default()
@@ -70,7 +72,7 @@ pub(in crate::kubernetes) fn partial(text: &str) -> Snapshot {
         };
         snapshot.objects.insert(kind, object).unwrap();
     }
-    snapshot.objects.settle();
+    snapshot.objects.sort_and_dedup();
     snapshot
 }
 
@@ -83,15 +85,19 @@ pub(in crate::kubernetes) fn pod(text: &str) -> Pod {
     pod
 }
 
-pub(in crate::kubernetes) fn incoming(pod: &Pod) -> Incoming<'_> {
-    Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
+pub(in crate::kubernetes) fn incoming(pod: &Pod) -> IncomingPod<'_> {
+    IncomingPod {
+        namespace: &pod.metadata.namespace,
+        labels: &pod.metadata.labels,
+        spec: &pod.spec,
+    }
 }
 
 /// Formats a decision as `fits`, the rejection message, or `? <reason>`.
-pub(in crate::kubernetes) fn words(decision: Decision) -> String {
+pub(in crate::kubernetes) fn format_decision(decision: Decision) -> String {
     match decision {
         Decision::Fits => "fits".to_owned(),
-        Decision::Refused(refusal) => refusal.words,
+        Decision::Refused(refusal) => refusal.message,
         Decision::Unknown(reason) => format!("? {reason}"),
     }
 }
@@ -109,29 +115,29 @@ pub(in crate::kubernetes) fn filter_results_on(
     let mut pod = pod(text);
     // Parsing moves `nodeName` out of the spec, but a template keeps it there.
     pod.spec.node_name = pod.node().map(str::to_owned);
-    decide(placement, &incoming(&pod)).into_iter().map(words).collect()
+    decide_per_node(placement, &incoming(&pod)).into_iter().map(format_decision).collect()
 }
 
 /// A test-only filter controlled by the pod label `test-filter`. The value `refuses` rejects every
 /// node, and `refuses-NODE` rejects that node.
-pub(super) struct Obeyed<'a>(Option<&'a str>);
+pub(super) struct TestFilter<'a>(Option<&'a str>);
 
-impl<'a> Obeyed<'a> {
-    pub(super) fn new(incoming: &Incoming<'a>) -> Self {
-        Self(incoming.labels.text("test-filter").and_then(|text| text.strip_prefix("refuses")))
+impl<'a> TestFilter<'a> {
+    pub(super) fn new(incoming: &IncomingPod<'a>) -> Self {
+        Self(incoming.labels.get_str("test-filter").and_then(|text| text.strip_prefix("refuses")))
     }
 }
 
-impl<'a> Filter<'a> for Obeyed<'a> {
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet {
+impl<'a> Filter<'a> for TestFilter<'a> {
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet {
         match self.0.map(|node| node.trim_start_matches('-')) {
             None => NodeSet::default(),
-            Some("") => NodeSet::first_of(placement.size()),
-            Some(node) => placement.index(node).into_iter().collect(),
+            Some("") => NodeSet::first_n(placement.node_count()),
+            Some(node) => placement.node_id(node).into_iter().collect(),
         }
     }
 
     fn filter(&self, _: &NodeState<'a>) -> Decision {
-        Plugin::new("Test").refuses("node(s) didn't please the test")
+        FilterPlugin::new("Test").reject("node(s) didn't please the test")
     }
 }

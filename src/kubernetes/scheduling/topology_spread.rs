@@ -13,16 +13,18 @@ use crate::cluster::objects::{
     LabelSelector, NodeSelector, PodSpec, SelectorOperator, StringMap, TopologySpreadConstraint,
 };
 use crate::cluster::shared::Shared;
-use crate::kubernetes::selectors::{empty, matches};
+use crate::kubernetes::selectors::{is_empty, matches};
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 
 use super::label_keys::merge_label_keys;
-use super::node_choice::NodeChoice;
+use super::node_constraints::NodeConstraints;
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Plugin, Undecided, taint_toleration,
+    Decision, Filter, FilterPlugin, IncomingPod, NodeSet, NodeState, Placement, Undecided,
+    taint_toleration,
 };
 
-pub(super) const PLUGIN: Plugin = Plugin::new("PodTopologySpread").with_pods();
+pub(super) const PLUGIN: FilterPlugin =
+    FilterPlugin::new("PodTopologySpread").with_retry_on_pod_deletion();
 
 /// The current pod counts of a hard spread constraint.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +34,7 @@ pub struct SpreadCounts {
     /// Largest allowed difference between domains.
     pub max_skew: i64,
     /// 1 if the incoming pod matches the constraint's own selector, else 0.
-    pub own: i64,
+    pub self_match: i64,
     /// The global minimum, 0 with fewer domains than `minDomains`.
     pub minimum: i64,
     /// Number of matching pods per domain, among the pods that were read.
@@ -40,12 +42,15 @@ pub struct SpreadCounts {
 }
 
 /// Returns the counts of each of a pod's hard spread constraints, in spec order.
-pub fn spread_counts(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<SpreadCounts> {
+pub fn spread_counts(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Vec<SpreadCounts> {
     TopologySpread::new(placement, incoming).counts(placement, false)
 }
 
 /// Like [`spread_counts`], but only for constraints that the existing pods already violate.
-pub fn broken_spreads(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<SpreadCounts> {
+pub fn violated_spreads(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+) -> Vec<SpreadCounts> {
     TopologySpread::new(placement, incoming).counts(placement, true)
 }
 
@@ -66,11 +71,11 @@ const MAX_CACHE_ENTRIES: usize = 4096;
 
 impl Placement<'_> {
     fn nodes_where(&self, is: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
-        self.ids().filter(|node| is(&self.first.nodes[*node])).collect()
+        self.ids().filter(|node| is(&self.initial.nodes[*node])).collect()
     }
 
-    fn labelled(&self, key: &str) -> NodeSet {
-        let mut known = self.first.eligibility.borrow_mut();
+    fn nodes_with_label(&self, key: &str) -> NodeSet {
+        let mut known = self.initial.eligibility.borrow_mut();
         let nodes = || self.nodes_where(|node| node.node.metadata.labels.contains_key(key));
         known.labelled.entry(key.to_owned()).or_insert_with(nodes).clone()
     }
@@ -78,15 +83,15 @@ impl Placement<'_> {
     fn matching_node_affinity(&self, spec: &PodSpec) -> NodeSet {
         let required =
             &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
-        let mut known = self.first.eligibility.borrow_mut();
-        let choice = LazyCell::new(|| NodeChoice::of(spec));
+        let mut known = self.initial.eligibility.borrow_mut();
+        let choice = LazyCell::new(|| NodeConstraints::from_spec(spec));
         let nodes = || self.nodes_where(|node| choice.matches(node.node));
         let key = (spec.node_selector.clone(), required.clone());
         known.matching_node_affinity.entry(key).or_insert_with(nodes).clone()
     }
 
     fn count_domains(&self, key: &str, nodes: &NodeSet) -> usize {
-        let mut known = self.first.eligibility.borrow_mut();
+        let mut known = self.initial.eligibility.borrow_mut();
         if known.domains.len() >= MAX_CACHE_ENTRIES {
             known.domains.clear();
         }
@@ -98,16 +103,16 @@ impl Placement<'_> {
     }
 }
 
-struct Constraint<'a> {
+struct SpreadConstraint<'a> {
     spec: &'a TopologySpreadConstraint,
     /// The selector with the pod's `matchLabelKeys` merged in, or `None` if it counts no pods.
     selector: Option<Cow<'a, LabelSelector>>,
     /// 1 if the incoming pod matches its own selector, else 0.
-    own: i64,
+    self_match: i64,
     /// Nodes whose pods are counted.
     eligible: NodeSet,
     /// Number of domains among the eligible nodes.
-    size: usize,
+    domain_count: usize,
     /// Number of matching pods in each non-empty domain.
     domains: BTreeMap<&'a str, i64>,
     minimum: i64,
@@ -115,12 +120,12 @@ struct Constraint<'a> {
     unknown: Option<Undecided>,
 }
 
-impl Constraint<'_> {
+impl SpreadConstraint<'_> {
     /// Returns the lowest count in any domain, or 0 with fewer domains than `minDomains`
     /// (minMatchNum).
     fn global_minimum(&self) -> i64 {
-        let size = i64::try_from(self.size).unwrap_or(i64::MAX);
-        if size < self.spec.min_domains.unwrap_or(1) || self.domains.len() < self.size {
+        let size = i64::try_from(self.domain_count).unwrap_or(i64::MAX);
+        if size < self.spec.min_domains.unwrap_or(1) || self.domains.len() < self.domain_count {
             0
         } else {
             self.domains.values().min().copied().unwrap_or(0)
@@ -130,12 +135,12 @@ impl Constraint<'_> {
 
 /// PreFilter state: a pod's hard spread constraints and their current counts.
 pub(super) struct TopologySpread<'a> {
-    constraints: Vec<Constraint<'a>>,
+    constraints: Vec<SpreadConstraint<'a>>,
 }
 
 impl<'a> TopologySpread<'a> {
     /// Counts the matching pods for each constraint.
-    pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
+    pub(super) fn new(placement: &Placement<'a>, incoming: &IncomingPod<'a>) -> Self {
         let hard = incoming
             .spec
             .topology_spread_constraints
@@ -157,14 +162,14 @@ impl<'a> TopologySpread<'a> {
                 // Through 1.37, an empty selector counts no pods, although the incoming pod matches
                 // it.
                 let counts = |selector: &Cow<'_, LabelSelector>| {
-                    !empty(selector) || placement.release.has(EMPTY_SPREAD_COUNTS)
+                    !is_empty(selector) || placement.release.enables(EMPTY_SPREAD_COUNTS)
                 };
-                Constraint {
+                SpreadConstraint {
                     spec,
                     selector: selector.filter(counts),
-                    own,
+                    self_match: own,
                     eligible: NodeSet::default(),
-                    size: 0,
+                    domain_count: 0,
                     domains: BTreeMap::new(),
                     minimum: 0,
                     unknown: None,
@@ -175,8 +180,8 @@ impl<'a> TopologySpread<'a> {
             return Self { constraints };
         }
         let unread = placement
-            .nodes_known()
-            .and_then(|()| placement.namespace_known(incoming.namespace))
+            .check_nodes_read()
+            .and_then(|()| placement.check_namespace_read(incoming.namespace))
             .err();
         if let Some(unread) = unread {
             for constraint in
@@ -186,13 +191,13 @@ impl<'a> TopologySpread<'a> {
             }
         }
         // Upstream counts a node only if it has the topology keys of all constraints.
-        let mut nodes = NodeSet::first_of(placement.size());
+        let mut nodes = NodeSet::first_n(placement.node_count());
         for constraint in &constraints {
-            nodes = nodes.split(&placement.labelled(&constraint.spec.topology_key)).1;
+            nodes = nodes.split(&placement.nodes_with_label(&constraint.spec.topology_key)).1;
         }
         for constraint in &mut constraints {
             constraint.select_eligible(placement, &nodes, incoming);
-            constraint.count(placement, incoming.namespace);
+            constraint.count_pods(placement, incoming.namespace);
             constraint.minimum = constraint.global_minimum();
         }
         Self { constraints }
@@ -200,24 +205,25 @@ impl<'a> TopologySpread<'a> {
 
     /// Returns the counts of all constraints, or only of the violated ones if `broken` is set.
     pub(super) fn counts(&self, placement: &Placement<'_>, broken: bool) -> Vec<SpreadCounts> {
-        let meant = self.constraints.iter().filter(|constraint| !broken || constraint.broken());
+        let meant =
+            self.constraints.iter().filter(|constraint| !broken || constraint.is_violated());
         meant.map(|constraint| constraint.to_counts(placement)).collect()
     }
 }
 
 impl<'a> Filter<'a> for TopologySpread<'a> {
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet {
-        NodeSet::first_of(if self.constraints.is_empty() { 0 } else { placement.size() })
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet {
+        NodeSet::first_n(if self.constraints.is_empty() { 0 } else { placement.node_count() })
     }
 
-    fn telling_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
+    fn equivalence_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
         let mut sets = Vec::new();
         for constraint in &self.constraints {
             let key = constraint.spec.topology_key.as_str();
             let domains = constraint.domains.iter();
             let full = domains.filter(|(_, count)| constraint.exceeded_by_one_more(**count));
             sets.push(placement.nodes_in_domains(full.map(|(value, _)| (key, *value))));
-            sets.push(placement.labelled(key));
+            sets.push(placement.nodes_with_label(key));
         }
         Some(sets)
     }
@@ -226,8 +232,9 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
     fn filter(&self, node: &NodeState<'_>) -> Decision {
         let mut unknown = None;
         for constraint in &self.constraints {
-            let Some(domain) = node.node.metadata.labels.text(&constraint.spec.topology_key) else {
-                return PLUGIN.refuses(format!(
+            let Some(domain) = node.node.metadata.labels.get_str(&constraint.spec.topology_key)
+            else {
+                return PLUGIN.reject(format!(
                     "node(s) didn't match pod topology spread constraints (missing required \
                         label): {}",
                     constraint.spec.topology_key
@@ -240,14 +247,14 @@ impl<'a> Filter<'a> for TopologySpread<'a> {
             let count = constraint.domains.get(domain).copied().unwrap_or(0);
             if constraint.exceeded_by_one_more(count) {
                 return PLUGIN
-                    .refuses_for_pods("node(s) didn't match pod topology spread constraints");
+                    .reject_resolvable("node(s) didn't match pod topology spread constraints");
             }
         }
         unknown.map_or(Decision::Fits, |reason| Decision::Unknown(reason.clone()))
     }
 }
 
-impl<'a> Constraint<'a> {
+impl<'a> SpreadConstraint<'a> {
     /// Selects the eligible nodes from those that have every topology key
     /// (matchNodeInclusionPolicies).
     ///
@@ -257,7 +264,7 @@ impl<'a> Constraint<'a> {
         &mut self,
         placement: &Placement<'a>,
         nodes: &NodeSet,
-        incoming: &Incoming<'_>,
+        incoming: &IncomingPod<'_>,
     ) {
         self.eligible = match self.spec.node_affinity_policy.as_deref().unwrap_or("Honor") {
             "Honor" => nodes.split(&placement.matching_node_affinity(incoming.spec)).1,
@@ -265,12 +272,12 @@ impl<'a> Constraint<'a> {
         };
         self.eligible.subtract(&placement.removed_nodes());
         if self.spec.node_taints_policy.as_deref() == Some("Honor") {
-            let choice = NodeChoice::of(incoming.spec);
+            let choice = NodeConstraints::from_spec(incoming.spec);
             for index in self.eligible.clone().iter() {
                 match taint_toleration::filter(
                     placement.node(index),
                     &choice,
-                    placement.comparisons,
+                    placement.numeric_tolerations,
                 ) {
                     Decision::Fits => {}
                     Decision::Refused(_) => self.eligible.remove(index),
@@ -280,14 +287,14 @@ impl<'a> Constraint<'a> {
                 }
             }
         }
-        self.size = placement.count_domains(&self.spec.topology_key, &self.eligible);
+        self.domain_count = placement.count_domains(&self.spec.topology_key, &self.eligible);
     }
 
     /// Counts the matching pods on eligible nodes.
-    fn count(&mut self, placement: &Placement<'a>, namespace: &str) {
+    fn count_pods(&mut self, placement: &Placement<'a>, namespace: &str) {
         let Some(selector) = self.selector.as_ref() else { return };
         for (node, pod) in placement.pods_in(namespace, &[selector]) {
-            let domain = placement.node(node).node.metadata.labels.text(&self.spec.topology_key);
+            let domain = placement.node(node).node.metadata.labels.get_str(&self.spec.topology_key);
             if let Some(domain) =
                 domain.filter(|_| self.eligible.contains(node) && !pod.terminating)
             {
@@ -298,11 +305,11 @@ impl<'a> Constraint<'a> {
 
     /// Returns whether adding the pod to a domain with `count` pods would exceed `maxSkew`.
     fn exceeded_by_one_more(&self, count: i64) -> bool {
-        count + self.own - self.minimum > self.spec.max_skew
+        count + self.self_match - self.minimum > self.spec.max_skew
     }
 
     /// Returns whether the current skew exceeds `maxSkew`.
-    fn broken(&self) -> bool {
+    fn is_violated(&self) -> bool {
         self.domains.values().max().copied().unwrap_or(0) - self.minimum > self.spec.max_skew
     }
 
@@ -312,12 +319,12 @@ impl<'a> Constraint<'a> {
         let domains = self
             .eligible
             .iter()
-            .filter_map(|node| placement.node(node).node.metadata.labels.text(key));
+            .filter_map(|node| placement.node(node).node.metadata.labels.get_str(key));
         let count = |domain: &str| self.domains.get(domain).copied().unwrap_or(0);
         SpreadCounts {
             topology_key: key.clone(),
             max_skew: self.spec.max_skew,
-            own: self.own,
+            self_match: self.self_match,
             minimum: self.minimum,
             domains: domains.map(|domain| (domain.to_owned(), count(domain))).collect(),
         }
@@ -326,7 +333,7 @@ impl<'a> Constraint<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, incoming, partial, pod};
+    use super::super::testing::{cluster, filter_results, incoming, partial_cluster, pod};
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
@@ -486,7 +493,7 @@ mod tests {
     }
 
     #[test]
-    fn no_domain_at_all() {
+    fn handles_constraints_without_domains() {
         let text = "node a {spec: {taints: [{key: k, effect: NoSchedule}]}}";
         let nowhere = spread("nodeTaintsPolicy: Honor");
         assert_eq!(
@@ -500,14 +507,14 @@ mod tests {
     }
 
     #[test]
-    fn counts() {
+    fn reports_domain_counts() {
         let snapshot = cluster(DRAINED);
         let domains =
             BTreeMap::from([("a".to_owned(), 1), ("b".to_owned(), 1), ("c".to_owned(), 0)]);
         let expected = SpreadCounts {
             topology_key: "host".to_owned(),
             max_skew: 1,
-            own: 1,
+            self_match: 1,
             minimum: 0,
             domains,
         };
@@ -519,18 +526,18 @@ mod tests {
 
     #[test]
     fn unread_pods_give_unknown_counts() {
-        let mut snapshot = partial(DRAINED);
-        snapshot.objects.cover(Kind::Node, Scope::Cluster, Ok(()));
+        let mut snapshot = partial_cluster(DRAINED);
+        snapshot.objects.record_coverage(Kind::Node, Scope::Cluster, Ok(()));
         let unknown = "? how the pods are spread: pods in namespace d were not read";
         let refused = |snapshot: &_, extra: &str| {
             let pod = pod(&spread(extra));
             let placement = Placement::new(snapshot);
             let spread = TopologySpread::new(&placement, &incoming(&pod));
-            super::super::testing::words(spread.filter(placement.node(0.into())))
+            super::super::testing::format_decision(spread.filter(placement.node(0.into())))
         };
         assert_eq!(refused(&snapshot, ""), unknown);
         assert_eq!(refused(&snapshot, "labelSelector: {}"), "fits");
-        snapshot.objects.cover(Kind::Pod, Scope::Namespace("d".to_owned()), Ok(()));
+        snapshot.objects.record_coverage(Kind::Pod, Scope::Namespace("d".to_owned()), Ok(()));
         assert_eq!(refused(&snapshot, ""), SKEWED);
     }
 }

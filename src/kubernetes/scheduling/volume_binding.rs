@@ -3,7 +3,7 @@
 //! `k8s.io/component-helpers/storage/volume/pv_helpers.go`, FindMatchingVolume).
 
 use super::volumes::class_name_of_volume;
-use super::{Decision, NodeState, Placement, Plugin, Undecided, combine};
+use super::{Decision, FilterPlugin, NodeState, Placement, Undecided, combine_decisions};
 use crate::cluster::objects::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, ResourceList, StorageClass,
     TopologySelectorTerm,
@@ -12,7 +12,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::selectors::{matches, matches_node_labels};
 
-pub(super) const PLUGIN: Plugin = Plugin::new("VolumeBinding").for_volumes();
+pub(super) const PLUGIN: FilterPlugin = FilterPlugin::new("VolumeBinding").for_volumes();
 
 /// ErrReasonNodeConflict.
 pub(super) const NODE_CONFLICT: &str = "node(s) didn't match PersistentVolume's node affinity";
@@ -43,7 +43,7 @@ pub(super) struct DelayedClaim<'a> {
 
 impl<'a> DelayedClaim<'a> {
     /// Wraps an existing claim.
-    pub(super) fn of_claim(
+    pub(super) fn from_existing(
         placement: &Placement<'a>,
         claim: &'a PersistentVolumeClaim,
         class: &'a StorageClass,
@@ -60,7 +60,7 @@ impl<'a> DelayedClaim<'a> {
     }
 
     /// Wraps a claim that will be created for the pod.
-    pub(super) fn of_new(
+    pub(super) fn from_template(
         volume: &str,
         spec: &'a PersistentVolumeClaimSpec,
         class: &'a StorageClass,
@@ -75,8 +75,8 @@ impl<'a> DelayedClaim<'a> {
     }
 
     /// Returns the requested storage. Smaller claims are matched first.
-    pub(super) fn size(&self) -> Option<Quantity> {
-        storage(&self.spec.resources.requests)
+    pub(super) fn requested_storage(&self) -> Option<Quantity> {
+        storage_quantity(&self.spec.resources.requests)
     }
 
     fn filter(
@@ -95,9 +95,9 @@ impl<'a> DelayedClaim<'a> {
         }
         match self.claim.and_then(|claim| claim.metadata.annotations.get(SELECTED_NODE)) {
             Some(selected) if selected != node.name() => {
-                return PLUGIN.refuses(NOTHING_TO_BIND);
+                return PLUGIN.reject(NOTHING_TO_BIND);
             }
-            Some(_) => return self.provision(snapshot, node),
+            Some(_) => return self.check_provisioning(snapshot, node),
             None => {}
         }
         match snapshot.volumes.all() {
@@ -106,9 +106,9 @@ impl<'a> DelayedClaim<'a> {
                     chosen.push(&volume.metadata.name);
                     Decision::Fits
                 }
-                None => self.provision(snapshot, node),
+                None => self.check_provisioning(snapshot, node),
             },
-            Err(missing) => match self.provision(snapshot, node) {
+            Err(missing) => match self.check_provisioning(snapshot, node) {
                 Decision::Refused(_) => Decision::Unknown(Undecided::unread(
                     format!("whether {} finds a volume", self.name),
                     &missing,
@@ -129,12 +129,12 @@ impl<'a> DelayedClaim<'a> {
         let possible = |volume: &&PersistentVolume| {
             !chosen.contains(&volume.metadata.name.as_str())
                 && (volume.spec.claim_ref.is_none() || self.is_prebound(volume))
-                && storage(&volume.spec.capacity) >= self.size()
+                && storage_quantity(&volume.spec.capacity) >= self.requested_storage()
                 && volume.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
                     == self.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
                 && volume.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
                     == self.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
-                && !volume.metadata.terminating()
+                && !volume.metadata.is_terminating()
         };
         let volumes = volumes
             .iter()
@@ -155,7 +155,7 @@ impl<'a> DelayedClaim<'a> {
                 && self.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
                 && is_accessible(volume, node)
         };
-        volumes.filter(suits).min_by_key(|volume| storage(&volume.spec.capacity))
+        volumes.filter(suits).min_by_key(|volume| storage_quantity(&volume.spec.capacity))
     }
 
     /// Returns whether a volume is pre-bound to the claim (IsVolumeBoundToClaim).
@@ -172,13 +172,13 @@ impl<'a> DelayedClaim<'a> {
 
     /// Decides whether a volume can be provisioned for the node (checkVolumeProvisions). Assumes
     /// that the provisioner is running.
-    fn provision(&self, snapshot: &Snapshot, node: &NodeState<'_>) -> Decision {
+    fn check_provisioning(&self, snapshot: &Snapshot, node: &NodeState<'_>) -> Decision {
         let provisioner = self.class.provisioner.as_str();
         if provisioner.is_empty()
             || provisioner == NO_PROVISIONER
             || !topology_allows(&self.class.allowed_topologies, node)
         {
-            return PLUGIN.refuses(NOTHING_TO_BIND);
+            return PLUGIN.reject(NOTHING_TO_BIND);
         }
         match snapshot.csi_drivers.get("", provisioner) {
             Ok(Some(driver))
@@ -203,7 +203,7 @@ impl<'a> DelayedClaim<'a> {
     }
 }
 
-fn storage(resources: &ResourceList) -> Option<Quantity> {
+fn storage_quantity(resources: &ResourceList) -> Option<Quantity> {
     resources.get("storage").and_then(|text| text.try_into().ok())
 }
 
@@ -223,7 +223,7 @@ fn topology_allows(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool
             !term.match_label_expressions.is_empty()
                 && term.match_label_expressions.iter().all(|requirement| {
                     labels
-                        .text(&requirement.key)
+                        .get_str(&requirement.key)
                         .is_some_and(|value| requirement.values.iter().any(|own| own == value))
                 })
         })
@@ -238,15 +238,15 @@ pub(super) fn filter<'a>(
     node: &NodeState<'_>,
 ) -> Decision {
     if bound.iter().any(|volume| !is_accessible(volume, node)) {
-        return PLUGIN.refuses(NODE_CONFLICT);
+        return PLUGIN.reject(NODE_CONFLICT);
     }
     let mut chosen = Vec::new();
-    combine(delayed.iter().map(|delayed| delayed.filter(snapshot, node, &mut chosen)))
+    combine_decisions(delayed.iter().map(|delayed| delayed.filter(snapshot, node, &mut chosen)))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, pod, without};
+    use super::super::testing::{cluster, cluster_without, filter_results, pod};
     use crate::cluster::kinds::Kind;
 
     const POD: &str = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}";
@@ -521,9 +521,9 @@ mod tests {
         let pending_pod = snapshot.pods.find("d", "w").unwrap();
         let placement = super::Placement::new(&snapshot);
         let decide = |pod| -> Vec<String> {
-            super::super::decide(&placement, &super::super::testing::incoming(pod))
+            super::super::decide_per_node(&placement, &super::super::testing::incoming(pod))
                 .into_iter()
-                .map(super::super::testing::words)
+                .map(super::super::testing::format_decision)
                 .collect()
         };
         assert_eq!(decide(pending_pod), ["fits", AFFINITY]);
@@ -565,9 +565,9 @@ mod tests {
         ] {
             let snapshot = match (text, expected) {
                 (_, "fits") if kind == Kind::PersistentVolumeClaim => {
-                    without(&[kind], &format!("{text}\nvolume p"))
+                    cluster_without(&[kind], &format!("{text}\nvolume p"))
                 }
-                _ => without(&[kind], text),
+                _ => cluster_without(&[kind], text),
             };
             assert_eq!(filter_results(&snapshot, POD), [expected], "{text} without {kind}");
             assert_eq!(filter_results(&snapshot, "{}"), ["fits"]);

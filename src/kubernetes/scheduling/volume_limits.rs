@@ -4,19 +4,19 @@
 use std::collections::BTreeSet;
 
 use super::volumes::{class_name, class_of_new_claim, pending_pod};
-use super::{Decision, Incoming, NodeState, Plugin, Undecided};
+use super::{Decision, FilterPlugin, IncomingPod, NodeState, Undecided};
 use crate::cluster::objects::{CsiNodeDriver, PersistentVolume, StorageClass, Volume};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::versions::CSI_DRIVER_REQUIRED_ON_NODE;
 
-const PLUGIN: Plugin = Plugin::new("NodeVolumeLimits").for_volumes();
+const PLUGIN: FilterPlugin = FilterPlugin::new("NodeVolumeLimits").for_volumes();
 
 /// ErrReasonMaxVolumeCountExceeded.
-pub(super) const TOO_MANY: &str = "node(s) exceed max volume count";
+pub(super) const LIMIT_EXCEEDED: &str = "node(s) exceed max volume count";
 
 /// In-tree provisioners and the CSI drivers they migrated to (`k8s.io/csi-translation-lib`;
 /// isCSIMigrationOn).
-const MIGRATED: [(&str, &str); 5] = [
+const MIGRATED_PROVISIONERS: [(&str, &str); 5] = [
     ("kubernetes.io/aws-ebs", "ebs.csi.aws.com"),
     ("kubernetes.io/gce-pd", "pd.csi.storage.gke.io"),
     ("kubernetes.io/azure-disk", "disk.csi.azure.com"),
@@ -25,10 +25,10 @@ const MIGRATED: [(&str, &str); 5] = [
 ];
 
 /// An attachable volume: its driver, and an ID that is unique within that driver.
-type Attached<'a> = (&'a str, String);
+type AttachableVolume<'a> = (&'a str, String);
 
 /// Returns the CSI driver that handles a volume, if any.
-pub fn driver(volume: &PersistentVolume) -> Option<&str> {
+pub fn csi_driver(volume: &PersistentVolume) -> Option<&str> {
     let spec = &volume.spec;
     let legacy = [
         &spec.aws_elastic_block_store,
@@ -41,7 +41,7 @@ pub fn driver(volume: &PersistentVolume) -> Option<&str> {
         Some(csi) => Some(&csi.driver),
         None => legacy
             .iter()
-            .zip(MIGRATED)
+            .zip(MIGRATED_PROVISIONERS)
             .find(|(source, _)| source.is_some())
             .map(|(_, (_, driver))| driver),
     }
@@ -53,7 +53,7 @@ fn attachable_volume<'a>(
     namespace: &str,
     pod: &str,
     volume: &Volume,
-) -> Result<Option<Attached<'a>>, NotRead> {
+) -> Result<Option<AttachableVolume<'a>>, NotRead> {
     let template = volume.ephemeral.as_ref().map(|ephemeral| &ephemeral.volume_claim_template.spec);
     let name = match (&volume.persistent_volume_claim, template) {
         (Some(claim), _) => claim.claim_name.clone(),
@@ -63,7 +63,7 @@ fn attachable_volume<'a>(
     let of_class = |class: Option<&'a StorageClass>| {
         let provisioner =
             class.map(|class| class.provisioner.as_str()).filter(|name| !name.is_empty())?;
-        let driver = match MIGRATED.iter().find(|(old, _)| *old == provisioner) {
+        let driver = match MIGRATED_PROVISIONERS.iter().find(|(old, _)| *old == provisioner) {
             Some((_, driver)) => driver,
             None => provisioner,
         };
@@ -81,7 +81,7 @@ fn attachable_volume<'a>(
         volume => snapshot.volumes.get("", volume)?,
     };
     match volume {
-        Some(volume) => Ok(driver(volume).map(|driver| (driver, handle(volume)))),
+        Some(volume) => Ok(csi_driver(volume).map(|driver| (driver, volume_handle(volume)))),
         None => match class_name(claim) {
             "" => Ok(None),
             class => snapshot.storage_classes.get("", class).map(of_class),
@@ -89,7 +89,7 @@ fn attachable_volume<'a>(
     }
 }
 
-fn handle(volume: &PersistentVolume) -> String {
+fn volume_handle(volume: &PersistentVolume) -> String {
     match &volume.spec.csi {
         Some(csi) => csi.volume_handle.clone(),
         None => format!("volume {}", volume.metadata.name),
@@ -97,7 +97,7 @@ fn handle(volume: &PersistentVolume) -> String {
 }
 
 /// Resolves an in-tree disk that is declared inline in the pod.
-fn inline_disk(volume: &Volume) -> Option<Attached<'static>> {
+fn inline_disk(volume: &Volume) -> Option<AttachableVolume<'static>> {
     let ids = [
         volume.aws_elastic_block_store.as_ref().map(|disk| &disk.volume_id),
         volume.gce_persistent_disk.as_ref().map(|disk| &disk.pd_name),
@@ -106,25 +106,28 @@ fn inline_disk(volume: &Volume) -> Option<Attached<'static>> {
         volume.portworx_volume.as_ref().map(|disk| &disk.volume_id),
     ];
     ids.into_iter()
-        .zip(MIGRATED)
+        .zip(MIGRATED_PROVISIONERS)
         .find_map(|(id, (_, driver))| Some((driver, format!("disk {}", id?))))
 }
 
 /// Returns the CSI drivers of a pod's volumes, as far as those were read.
-pub fn drivers<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> BTreeSet<&'a str> {
-    let wanted = Limits::new(snapshot, incoming).wanted;
+pub fn pod_csi_drivers<'a>(
+    snapshot: &'a Snapshot,
+    incoming: &IncomingPod<'a>,
+) -> BTreeSet<&'a str> {
+    let wanted = VolumeLimits::new(snapshot, incoming).wanted;
     wanted.into_iter().map(|(driver, _)| driver).collect()
 }
 
 /// The attachable volumes of a pod being scheduled.
-pub(super) struct Limits<'a> {
+pub(super) struct VolumeLimits<'a> {
     snapshot: &'a Snapshot,
-    wanted: BTreeSet<Attached<'a>>,
+    wanted: BTreeSet<AttachableVolume<'a>>,
     unknown: Option<NotRead>,
 }
 
-impl<'a> Limits<'a> {
-    pub(super) fn new(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> Self {
+impl<'a> VolumeLimits<'a> {
+    pub(super) fn new(snapshot: &'a Snapshot, incoming: &IncomingPod<'a>) -> Self {
         let mut limits = Self { snapshot, wanted: BTreeSet::new(), unknown: None };
         if incoming.spec.volumes.is_empty() {
             return limits;
@@ -143,7 +146,7 @@ impl<'a> Limits<'a> {
     }
 
     /// Returns whether the pod has, or may have, attachable volumes.
-    pub(super) fn any(&self) -> bool {
+    pub(super) fn has_attachable_volumes(&self) -> bool {
         !self.wanted.is_empty() || self.unknown.is_some()
     }
 
@@ -151,14 +154,14 @@ impl<'a> Limits<'a> {
     /// (checkCSIDriverOnNode).
     fn requires_installed_driver(&self, driver: &str) -> bool {
         let driver = self.snapshot.csi_drivers.find("", driver);
-        CSI_DRIVER_REQUIRED_ON_NODE.holds(self.snapshot)
+        CSI_DRIVER_REQUIRED_ON_NODE.is_enabled(self.snapshot)
             && driver.is_some_and(|driver| driver.spec.prevent_pod_scheduling_if_missing)
     }
 
     /// Rejects a node if the pod's new volumes would exceed a driver's limit. A VolumeAttachment
     /// that no pod uses also counts until it is deleted.
     pub(super) fn filter(&self, node: &NodeState<'_>) -> Decision {
-        if !self.any() {
+        if !self.has_attachable_volumes() {
             return Decision::Fits;
         }
         let what = format!("how many volumes node {} takes", node.name());
@@ -170,10 +173,9 @@ impl<'a> Limits<'a> {
             Err(missing) => return unknown_without(&missing),
         };
         if let Some(missing) = self.wanted.iter().find(|(driver, _)| {
-            self.requires_installed_driver(driver) && !registered(drivers, driver)
+            self.requires_installed_driver(driver) && !is_registered(drivers, driver)
         }) {
-            return PLUGIN
-                .refuses(format!("{} CSI driver is not installed on the node", missing.0));
+            return PLUGIN.reject(format!("{} CSI driver is not installed on the node", missing.0));
         }
         let wants = |driver: &str| self.wanted.iter().any(|(name, _)| *name == driver);
         let limits: Vec<(&str, i64)> = drivers
@@ -184,7 +186,7 @@ impl<'a> Limits<'a> {
         if limits.is_empty() {
             return Decision::Fits;
         }
-        let mut there: BTreeSet<Attached<'_>> = BTreeSet::new();
+        let mut there: BTreeSet<AttachableVolume<'_>> = BTreeSet::new();
         let mut unread = self.unknown.clone();
         for occupant in node.occupants() {
             for volume in &occupant.spec.volumes {
@@ -194,15 +196,15 @@ impl<'a> Limits<'a> {
                 }
             }
         }
-        let count = |driver: &str, set: &BTreeSet<Attached<'_>>| {
+        let count = |driver: &str, set: &BTreeSet<AttachableVolume<'_>>| {
             let of = set.iter().filter(|(name, _)| *name == driver);
             i64::try_from(of.count()).unwrap_or(i64::MAX)
         };
-        let all: BTreeSet<Attached<'_>> = there.union(&self.wanted).cloned().collect();
+        let all: BTreeSet<AttachableVolume<'_>> = there.union(&self.wanted).cloned().collect();
         if limits.iter().any(|(driver, limit)| {
             wants(driver) && count(driver, &all) > count(driver, &there).max(*limit)
         }) {
-            return PLUGIN.refuses_for_pods(TOO_MANY);
+            return PLUGIN.reject_resolvable(LIMIT_EXCEEDED);
         }
         if let Some(missing) = unread {
             return unknown_without(&missing);
@@ -219,7 +221,7 @@ impl<'a> Limits<'a> {
             if let Some(volume) = volume.and_then(|name| self.snapshot.volumes.find("", name))
                 && volume.spec.csi.is_some()
             {
-                with.insert((&attachment.spec.attacher, handle(volume)));
+                with.insert((&attachment.spec.attacher, volume_handle(volume)));
             }
         }
         match limits.iter().find(|(driver, limit)| {
@@ -233,13 +235,13 @@ impl<'a> Limits<'a> {
     }
 }
 
-fn registered(drivers: &[CsiNodeDriver], name: &str) -> bool {
+fn is_registered(drivers: &[CsiNodeDriver], name: &str) -> bool {
     drivers.iter().any(|driver| driver.name == name)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, without};
+    use super::super::testing::{cluster, cluster_without, filter_results};
     use super::*;
     use crate::cluster::kinds::Kind;
 
@@ -274,7 +276,7 @@ mod tests {
         for (text, expected) in [
             (format!("{two}{own}"), "fits"),
             (format!("{two}{own}{others}{}", user("1", "d")), "fits"),
-            (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "e")), TOO_MANY),
+            (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "e")), LIMIT_EXCEEDED),
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "d")), "fits"),
             (format!("{two}{own}{others}{}{}", user("1", "d"), user("2", "f")), "fits"),
             // A volume that is already attached is not counted twice.
@@ -313,7 +315,7 @@ mod tests {
                     node("{name: ebs.csi.aws.com, allocatable: {count: 1}}"),
                     user("1", "l") + &volume("c", "ebs.csi.aws.com")
                 ),
-                TOO_MANY,
+                LIMIT_EXCEEDED,
             ),
         ] {
             assert_eq!(filter_results(&cluster(&text), POD), [expected], "{text}");
@@ -326,14 +328,14 @@ mod tests {
         };
         let one = node("{name: ebs.csi.aws.com, allocatable: {count: 1}}")
             + &format!("pod d/1 @a {}", inline("p"));
-        assert_eq!(filter_results(&cluster(&one), &inline("q")), [TOO_MANY]);
+        assert_eq!(filter_results(&cluster(&one), &inline("q")), [LIMIT_EXCEEDED]);
         // Shareable disks still count as attachments.
         let azure = |uri: &str| {
             format!("{{spec: {{volumes: [{{name: v, azureDisk: {{diskURI: {uri}}}}}]}}}}")
         };
         let one = node("{name: disk.csi.azure.com, allocatable: {count: 1}}")
             + &format!("pod d/1 @a {}", azure("p"));
-        assert_eq!(filter_results(&cluster(&one), &azure("q")), [TOO_MANY]);
+        assert_eq!(filter_results(&cluster(&one), &azure("q")), [LIMIT_EXCEEDED]);
     }
 
     #[test]
@@ -367,16 +369,19 @@ mod tests {
         assert_eq!(filter_results(&cluster(&format!("{one}{class}")), ephemeral), ["fits"]);
         assert_eq!(
             filter_results(&cluster(&format!("{one}{class}pod d/1 @a {ephemeral}")), ephemeral),
-            [TOO_MANY]
+            [LIMIT_EXCEEDED]
         );
         let zero = node("{name: x.example, allocatable: {count: 0}}");
-        assert_eq!(filter_results(&cluster(&format!("{zero}{class}")), ephemeral), [TOO_MANY]);
+        assert_eq!(
+            filter_results(&cluster(&format!("{zero}{class}")), ephemeral),
+            [LIMIT_EXCEEDED]
+        );
         assert_eq!(
             filter_results(
                 &cluster(&format!("{zero}{class}claim d/c {{spec: {{storageClassName: s}}}}")),
                 POD
             ),
-            [TOO_MANY]
+            [LIMIT_EXCEEDED]
         );
     }
 
@@ -386,30 +391,30 @@ mod tests {
         let limited = node("{name: x.example, allocatable: {count: 2}}") + &own;
         let unknown = |kind: &str| format!("? how many volumes node a takes: {kind} were not read");
         assert_eq!(
-            filter_results(&without(&[Kind::CsiNode], &format!("node a\n{own}")), POD),
+            filter_results(&cluster_without(&[Kind::CsiNode], &format!("node a\n{own}")), POD),
             [unknown("csinodes.storage.k8s.io")]
         );
         assert_eq!(
-            filter_results(&without(&[Kind::VolumeAttachment], &limited), POD),
+            filter_results(&cluster_without(&[Kind::VolumeAttachment], &limited), POD),
             [unknown("volumeattachments.storage.k8s.io")]
         );
         assert_eq!(
             filter_results(
-                &without(&[Kind::VolumeAttachment], &(node("{name: x.example}") + &own)),
+                &cluster_without(&[Kind::VolumeAttachment], &(node("{name: x.example}") + &own)),
                 POD
             ),
             ["fits"]
         );
         let others = format!("{limited}{}", user("1", "d"));
         assert_eq!(
-            filter_results(&without(&[Kind::PersistentVolumeClaim], &others), POD),
+            filter_results(&cluster_without(&[Kind::PersistentVolumeClaim], &others), POD),
             [unknown("persistentvolumeclaims in namespace d")]
         );
         // Not a volume of a driver.
         let local = "node a\nclaim d/c {spec: {volumeName: c}, status: {phase: Bound}}\nvolume c \
             {spec: {local: {path: /x}}}";
         assert_eq!(
-            filter_results(&without(&[Kind::CsiNode, Kind::VolumeAttachment], local), POD),
+            filter_results(&cluster_without(&[Kind::CsiNode, Kind::VolumeAttachment], local), POD),
             ["fits"]
         );
     }

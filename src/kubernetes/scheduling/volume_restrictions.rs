@@ -1,10 +1,10 @@
 //! The VolumeRestrictions filter: ReadWriteOncePod claims, and disks that pods on one node cannot
 //! share (`pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go`).
 
-use super::{Decision, Incoming, NodeState, Placement, Plugin, Undecided};
+use super::{Decision, FilterPlugin, IncomingPod, NodeState, Placement, Undecided};
 use crate::cluster::objects::{PersistentVolumeClaim, RadosBlockDevice, Volume};
 
-const PLUGIN: Plugin = Plugin::new("VolumeRestrictions").for_volumes();
+const PLUGIN: FilterPlugin = FilterPlugin::new("VolumeRestrictions").for_volumes();
 
 /// ErrReasonDiskConflict.
 pub(super) const DISK_CONFLICT: &str = "node(s) had no available disk";
@@ -14,13 +14,13 @@ pub(super) const IN_USE: &str = "node(s) unavailable due to PersistentVolumeClai
     ReadWriteOncePod access mode already in-use by another pod";
 
 /// The volumes of a pod that can conflict with those of other pods.
-pub(super) struct Restrictions<'a> {
+pub(super) struct VolumeRestrictions<'a> {
     disks: Vec<&'a Volume>,
     claims: Decision,
 }
 
-impl<'a> Restrictions<'a> {
-    pub(super) fn new(incoming: &Incoming<'a>) -> Self {
+impl<'a> VolumeRestrictions<'a> {
+    pub(super) fn new(incoming: &IncomingPod<'a>) -> Self {
         Self {
             disks: incoming
                 .spec
@@ -33,15 +33,15 @@ impl<'a> Restrictions<'a> {
     }
 
     /// Checks whether another scheduled pod uses a ReadWriteOncePod claim. Terminating pods count.
-    pub(super) fn claim(&mut self, placement: &Placement<'_>, claim: &PersistentVolumeClaim) {
+    pub(super) fn check_claim(&mut self, placement: &Placement<'_>, claim: &PersistentVolumeClaim) {
         if !claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod") {
             return;
         }
         let (namespace, name) = (&claim.metadata.namespace, &claim.metadata.name);
         let used = placement.nodes().any(|node| node.uses_claim(namespace, name));
         if used {
-            self.claims = PLUGIN.refuses_for_pods(IN_USE);
-        } else if let Err(unread) = placement.namespace_known(namespace)
+            self.claims = PLUGIN.reject_resolvable(IN_USE);
+        } else if let Err(unread) = placement.check_namespace_read(namespace)
             && self.claims == Decision::Fits
         {
             self.claims = Decision::Unknown(Undecided::unread(
@@ -58,8 +58,8 @@ impl<'a> Restrictions<'a> {
 
     pub(super) fn filter(&self, node: &NodeState<'_>) -> Decision {
         let held = || node.occupants().flat_map(|occupant| &occupant.spec.volumes);
-        if self.disks.iter().any(|disk| held().any(|other| conflict(disk, other))) {
-            return PLUGIN.refuses_for_pods(DISK_CONFLICT);
+        if self.disks.iter().any(|disk| held().any(|other| volumes_conflict(disk, other))) {
+            return PLUGIN.reject_resolvable(DISK_CONFLICT);
         }
         self.claims.clone()
     }
@@ -74,7 +74,7 @@ fn is_restricted_disk(volume: &Volume) -> bool {
 }
 
 /// Returns whether two volumes refer to the same disk and cannot share it (isVolumeConflict).
-fn conflict(one: &Volume, other: &Volume) -> bool {
+fn volumes_conflict(one: &Volume, other: &Volume) -> bool {
     matches!((&one.gce_persistent_disk, &other.gce_persistent_disk), (Some(a), Some(b))
         if a.pd_name == b.pd_name && !(a.read_only && b.read_only))
         || matches!((&one.aws_elastic_block_store, &other.aws_elastic_block_store), (Some(a), Some(b)) if a.volume_id == b.volume_id)
@@ -96,7 +96,7 @@ fn rbd_pool(device: &RadosBlockDevice) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, filter_results, without};
+    use super::super::testing::{cluster, cluster_without, filter_results};
     use super::*;
     use crate::cluster::kinds::Kind;
     use crate::cluster::snapshot::Scope;
@@ -180,8 +180,8 @@ mod tests {
             );
         }
         let mut snapshot =
-            without(&[Kind::Pod], &format!("node a\n{}", claim("[ReadWriteOncePod]")));
-        snapshot.objects.cover(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
+            cluster_without(&[Kind::Pod], &format!("node a\n{}", claim("[ReadWriteOncePod]")));
+        snapshot.objects.record_coverage(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         assert_eq!(
             filter_results(&snapshot, wanted),
             ["? whether another pod uses claim c: pods in namespace d were not read"]

@@ -1,16 +1,16 @@
 //! The VolumeZone filter, for old volumes that have zone labels instead of node affinity
 //! (`pkg/scheduler/framework/plugins/volumezone/volume_zone.go`).
 
-use super::{Decision, NodeState, Plugin};
+use super::{Decision, FilterPlugin, NodeState};
 use crate::cluster::objects::{PersistentVolume, StringMap};
 
-const PLUGIN: Plugin = Plugin::new("VolumeZone").for_volumes();
+const PLUGIN: FilterPlugin = FilterPlugin::new("VolumeZone").for_volumes();
 
 /// ErrReasonConflict.
 pub(super) const ZONE_CONFLICT: &str = "node(s) had no available volume zone";
 
 /// Zone and region labels, each with its current name.
-const LABELS: [(&str, &str); 4] = [
+const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone"),
     ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
     ("topology.kubernetes.io/zone", "topology.kubernetes.io/zone"),
@@ -21,19 +21,19 @@ const LABELS: [(&str, &str); 4] = [
 /// always passes.
 pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Decision {
     let labels = &node.node.metadata.labels;
-    if !LABELS.iter().any(|(label, _)| labels.contains_key(*label)) {
+    if !TOPOLOGY_LABELS.iter().any(|(label, _)| labels.contains_key(*label)) {
         return Decision::Fits;
     }
     if volumes.iter().all(|volume| zones_match(volume, labels)) {
         Decision::Fits
     } else {
-        PLUGIN.refuses(ZONE_CONFLICT)
+        PLUGIN.reject(ZONE_CONFLICT)
     }
 }
 
 /// Returns whether a node's labels satisfy every zone and region label of the volume.
 fn zones_match(volume: &PersistentVolume, labels: &StringMap) -> bool {
-    LABELS.iter().all(|(label, today)| {
+    TOPOLOGY_LABELS.iter().all(|(label, today)| {
         let Some(zones) = volume.metadata.labels.get(*label) else {
             return true;
         };
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn zones() {
+    fn rejects_nodes_outside_the_volume_zones() {
         let beta = "failure-domain.beta.kubernetes.io/zone";
         let today = "topology.kubernetes.io/zone";
         for (volume, node, fits) in [

@@ -3,10 +3,11 @@
 //! The per-node checks are in one file per plugin.
 
 use super::volume_binding::{self, DelayedClaim};
-use super::volume_limits::{Limits, driver};
-use super::volume_restrictions::Restrictions;
+use super::volume_limits::{VolumeLimits, csi_driver};
+use super::volume_restrictions::VolumeRestrictions;
 use super::{
-    Decision, Filter, Incoming, NodeSet, NodeState, Placement, Undecided, combine, volume_zone,
+    Decision, Filter, IncomingPod, NodeSet, NodeState, Placement, Undecided, combine_decisions,
+    volume_zone,
 };
 use crate::cluster::objects::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, Pod, StorageClass, Volume,
@@ -32,12 +33,12 @@ const UNBOUND: &str = "pod has unbound immediate PersistentVolumeClaims";
 /// Returns a claim's storage class name (GetPersistentVolumeClaimClass).
 pub(super) fn class_name(claim: &PersistentVolumeClaim) -> &str {
     let own = claim.spec.storage_class_name.as_deref();
-    claim.metadata.annotations.text(CLASS_ANNOTATION).or(own).unwrap_or_default()
+    claim.metadata.annotations.get_str(CLASS_ANNOTATION).or(own).unwrap_or_default()
 }
 
 /// Returns a volume's storage class name (GetPersistentVolumeClass).
 pub(super) fn class_name_of_volume(volume: &PersistentVolume) -> &str {
-    volume.metadata.annotations.text(CLASS_ANNOTATION).unwrap_or(&volume.spec.storage_class_name)
+    volume.metadata.annotations.get_str(CLASS_ANNOTATION).unwrap_or(&volume.spec.storage_class_name)
 }
 
 /// Returns the class of a claim that is yet to be created. If it names none, that is the newest
@@ -62,7 +63,7 @@ fn is_default_class(class: &StorageClass) -> bool {
 
 /// Returns whether a claim is fully bound (isPVCFullyBound). The phase is also accepted, because
 /// manifests may omit the annotation.
-pub(super) fn bound(claim: &PersistentVolumeClaim) -> bool {
+pub(super) fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     !claim.spec.volume_name.is_empty()
         && (claim.metadata.annotations.contains_key(BIND_COMPLETED)
             || claim.status.phase == "Bound")
@@ -70,8 +71,11 @@ pub(super) fn bound(claim: &PersistentVolumeClaim) -> bool {
 
 /// Returns the unscheduled snapshot pod that `incoming` refers to, or `None` if it comes from a
 /// template and has no name yet.
-pub(super) fn pending_pod<'a>(snapshot: &'a Snapshot, incoming: &Incoming<'a>) -> Option<&'a Pod> {
-    let pods = snapshot.pods.seen().iter();
+pub(super) fn pending_pod<'a>(
+    snapshot: &'a Snapshot,
+    incoming: &IncomingPod<'a>,
+) -> Option<&'a Pod> {
+    let pods = snapshot.pods.loaded().iter();
     pods.filter(|pod| pod.node().is_none())
         .find(|pod| std::ptr::eq(&raw const *pod.spec, std::ptr::from_ref(incoming.spec)))
 }
@@ -90,7 +94,11 @@ enum ClaimLookup<'a> {
 
 impl<'a> ClaimLookup<'a> {
     /// Resolves a volume's claim, or returns `None` if it has none.
-    fn of(snapshot: &'a Snapshot, incoming: &Incoming<'a>, volume: &'a Volume) -> Option<Self> {
+    fn for_volume(
+        snapshot: &'a Snapshot,
+        incoming: &IncomingPod<'a>,
+        volume: &'a Volume,
+    ) -> Option<Self> {
         let template =
             volume.ephemeral.as_ref().map(|ephemeral| &ephemeral.volume_claim_template.spec);
         let name = match (&volume.persistent_volume_claim, template) {
@@ -110,7 +118,7 @@ impl<'a> ClaimLookup<'a> {
             (Ok(None), None) => Self::Missing(format!("persistentvolumeclaim {name:?} not found")),
             // The StatefulSet controller waits until the old claim is gone
             // (`pkg/controller/statefulset/stateful_pod_control.go`).
-            (Ok(Some(claim)), Some(_)) if claim.metadata.terminating() => Self::Unknown(
+            (Ok(Some(claim)), Some(_)) if claim.metadata.is_terminating() => Self::Unknown(
                 format!("when claim {name}, which is being deleted, is recreated").into(),
             ),
             (Ok(Some(claim)), _) => Self::Claim(claim),
@@ -122,44 +130,44 @@ impl<'a> ClaimLookup<'a> {
 pub(super) struct PodVolumes<'a> {
     snapshot: &'a Snapshot,
     /// The PreFilter result.
-    before: Decision,
+    pre_filter: Decision,
     bound: Vec<&'a PersistentVolume>,
     delayed: Vec<DelayedClaim<'a>>,
-    restrictions: Restrictions<'a>,
-    limits: Limits<'a>,
+    restrictions: VolumeRestrictions<'a>,
+    limits: VolumeLimits<'a>,
 }
 
 impl<'a> PodVolumes<'a> {
     /// Resolves the pod's claims.
-    pub(super) fn new(placement: &Placement<'a>, incoming: &Incoming<'a>) -> Self {
+    pub(super) fn new(placement: &Placement<'a>, incoming: &IncomingPod<'a>) -> Self {
         let snapshot = placement.snapshot;
         let mut volumes = Self {
             snapshot,
-            before: Decision::Fits,
+            pre_filter: Decision::Fits,
             bound: Vec::new(),
             delayed: Vec::new(),
-            restrictions: Restrictions::new(incoming),
-            limits: Limits::new(snapshot, incoming),
+            restrictions: VolumeRestrictions::new(incoming),
+            limits: VolumeLimits::new(snapshot, incoming),
         };
         let mut results = Vec::new();
         for volume in &incoming.spec.volumes {
-            results.push(match ClaimLookup::of(snapshot, incoming, volume) {
+            results.push(match ClaimLookup::for_volume(snapshot, incoming, volume) {
                 None => continue,
-                Some(ClaimLookup::Missing(words)) => volume_binding::PLUGIN.refuses(words),
+                Some(ClaimLookup::Missing(words)) => volume_binding::PLUGIN.reject(words),
                 Some(ClaimLookup::Unknown(why)) => Decision::Unknown(why),
                 Some(ClaimLookup::New(spec)) => volumes.add_new_claim(volume, spec),
                 Some(ClaimLookup::Claim(claim)) => {
-                    volumes.restrictions.claim(placement, claim);
-                    volumes.claim(placement, volume, claim)
+                    volumes.restrictions.check_claim(placement, claim);
+                    volumes.add_existing_claim(placement, volume, claim)
                 }
             });
         }
-        volumes.before = combine(results.into_iter());
-        volumes.delayed.sort_by_key(DelayedClaim::size);
+        volumes.pre_filter = combine_decisions(results.into_iter());
+        volumes.delayed.sort_by_key(DelayedClaim::requested_storage);
         volumes
     }
 
-    fn claim(
+    fn add_existing_claim(
         &mut self,
         placement: &Placement<'a>,
         volume: &'a Volume,
@@ -168,20 +176,20 @@ impl<'a> PodVolumes<'a> {
         let name = &claim.metadata.name;
         let wanted = &claim.spec.volume_name;
         if claim.status.phase == "Lost" {
-            return volume_binding::PLUGIN.refuses(format!(
+            return volume_binding::PLUGIN.reject(format!(
                 "persistentvolumeclaim {name:?} bound to non-existent persistentvolume {wanted:?}"
             ));
         }
-        if claim.metadata.terminating() {
+        if claim.metadata.is_terminating() {
             return volume_binding::PLUGIN
-                .refuses(format!("persistentvolumeclaim {name:?} is being deleted"));
+                .reject(format!("persistentvolumeclaim {name:?} is being deleted"));
         }
-        if bound(claim) {
+        if is_bound(claim) {
             match self.snapshot.volumes.get("", wanted) {
                 Ok(Some(volume)) => self.bound.push(volume),
                 Ok(None) => {
                     return volume_binding::PLUGIN
-                        .refuses(format!("persistentvolume {wanted:?} not found"));
+                        .reject(format!("persistentvolume {wanted:?} not found"));
                 }
                 Err(missing) => {
                     return Decision::Unknown(Undecided::unread(
@@ -205,9 +213,9 @@ impl<'a> PodVolumes<'a> {
             },
         };
         match class.filter(|class| class.volume_binding_mode == "WaitForFirstConsumer") {
-            None => volume_binding::PLUGIN.refuses(UNBOUND),
+            None => volume_binding::PLUGIN.reject(UNBOUND),
             Some(class) => {
-                self.delayed.push(DelayedClaim::of_claim(placement, claim, class));
+                self.delayed.push(DelayedClaim::from_existing(placement, claim, class));
                 Decision::Fits
             }
         }
@@ -224,7 +232,7 @@ impl<'a> PodVolumes<'a> {
                 &missing,
             )),
             Ok(Some(class)) if class.volume_binding_mode == "WaitForFirstConsumer" => {
-                self.delayed.push(DelayedClaim::of_new(&volume.name, spec, class));
+                self.delayed.push(DelayedClaim::from_template(&volume.name, spec, class));
                 Decision::Fits
             }
             Ok(_) => Decision::Unknown(
@@ -239,18 +247,18 @@ impl<'a> PodVolumes<'a> {
     }
 
     /// Returns the PreFilter result, which applies to every node.
-    pub(super) fn before(&self) -> Decision {
-        self.before.clone()
+    pub(super) fn pre_filter(&self) -> Decision {
+        self.pre_filter.clone()
     }
 }
 
 impl<'a> Filter<'a> for PodVolumes<'a> {
-    fn concerned(&self, placement: &Placement<'_>) -> NodeSet {
+    fn affected_nodes(&self, placement: &Placement<'_>) -> NodeSet {
         let none = self.bound.is_empty()
             && self.delayed.is_empty()
             && self.restrictions.passes_all()
-            && !self.limits.any();
-        NodeSet::first_of(if none { 0 } else { placement.size() })
+            && !self.limits.has_attachable_volumes();
+        NodeSet::first_n(if none { 0 } else { placement.node_count() })
     }
 
     /// Runs the volume plugins on a node, in scheduler order.
@@ -261,13 +269,13 @@ impl<'a> Filter<'a> for PodVolumes<'a> {
             &|| volume_binding::filter(self.snapshot, &self.bound, &self.delayed, node),
             &|| volume_zone::filter(&self.bound, node),
         ];
-        combine(plugins.iter().map(|plugin| plugin()))
+        combine_decisions(plugins.iter().map(|plugin| plugin()))
     }
 }
 
 /// A volume that can be attached to only one node at a time.
 #[derive(Clone, Copy, Debug)]
-pub struct SingleNode<'a> {
+pub struct SingleAttachVolume<'a> {
     pub volume: &'a PersistentVolume,
     pub driver: &'a str,
     /// Whether the driver is known to require attachment (`attachRequired`).
@@ -277,13 +285,13 @@ pub struct SingleNode<'a> {
 /// Returns a claim's volume if it must be detached from one node before another can use it
 /// (`pkg/controller/volume/attachdetach/reconciler/reconciler.go`, Multi-Attach). Node-local
 /// volumes and drivers that need no attachment are excluded.
-pub fn single_node<'a>(
+pub fn single_attach_volume<'a>(
     snapshot: &'a Snapshot,
     claim: &PersistentVolumeClaim,
-) -> Option<SingleNode<'a>> {
+) -> Option<SingleAttachVolume<'a>> {
     let shared = |mode: &String| mode == "ReadWriteMany" || mode == "ReadOnlyMany";
     let volume = snapshot.volumes.find("", &claim.spec.volume_name)?;
-    let driver = driver(volume)?;
+    let driver = csi_driver(volume)?;
     if claim.spec.access_modes.iter().chain(&volume.spec.access_modes).any(shared) {
         return None;
     }
@@ -292,11 +300,11 @@ pub fn single_node<'a>(
         Ok(_) => true,
         Err(_) => false,
     };
-    Some(SingleNode { volume, driver, certain })
+    Some(SingleAttachVolume { volume, driver, certain })
 }
 
 /// Returns the storage lists that scheduling this pod needs, but that were not read.
-pub fn storage_unread(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec<NotRead> {
+pub fn unread_storage_lists(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Vec<NotRead> {
     let snapshot = placement.snapshot;
     let volumes = PodVolumes::new(placement, incoming);
     let mut unread = Vec::new();
@@ -306,13 +314,13 @@ pub fn storage_unread(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec
         unread.extend(snapshot.claims.in_namespace(incoming.namespace).err());
         unread.extend(snapshot.volumes.all().err());
     }
-    if !volumes.delayed.is_empty() || matches!(volumes.before, Decision::Unknown(_)) {
+    if !volumes.delayed.is_empty() || matches!(volumes.pre_filter, Decision::Unknown(_)) {
         unread.extend(snapshot.storage_classes.all().err());
     }
     if !volumes.delayed.is_empty() {
         unread.extend(snapshot.csi_drivers.all().err());
     }
-    if volumes.limits.any() {
+    if volumes.limits.has_attachable_volumes() {
         unread.extend(snapshot.csi_nodes.all().err());
         unread.extend(snapshot.volume_attachments.all().err());
     }
@@ -321,7 +329,7 @@ pub fn storage_unread(placement: &Placement<'_>, incoming: &Incoming<'_>) -> Vec
 
 #[cfg(test)]
 mod tests {
-    use super::super::testing::{cluster, incoming, pod, without};
+    use super::super::testing::{cluster, cluster_without, incoming, pod};
     use super::*;
     use crate::cluster::kinds::Kind;
 
@@ -337,7 +345,8 @@ mod tests {
     fn detects_single_attach_volumes() {
         let once = "[ReadWriteOnce]";
         let certainty = |read: &Snapshot| {
-            single_node(read, read.claims.find("d", "c").unwrap()).map(|single| single.certain)
+            single_attach_volume(read, read.claims.find("d", "c").unwrap())
+                .map(|single| single.certain)
         };
         for (modes, volume, driver, certain) in [
             (once, once, "", Some(true)),
@@ -353,7 +362,10 @@ mod tests {
                 "{modes} {volume} {driver}"
             );
         }
-        assert_eq!(certainty(&without(&[Kind::CsiDriver], &claim(once, once))), Some(false));
+        assert_eq!(
+            certainty(&cluster_without(&[Kind::CsiDriver], &claim(once, once))),
+            Some(false)
+        );
     }
 
     #[test]
@@ -398,11 +410,11 @@ mod tests {
             (waits, claims, &[CsiDriver, CsiNode], &[CsiDriver, CsiNode]),
             (waits, made, &[PersistentVolume], &[PersistentVolume]),
         ] {
-            let read = without(unread, text);
+            let read = cluster_without(unread, text);
             let pod = pod(&format!(
                 "{{metadata: {{name: z}}, spec: {{volumes: [{{name: v, {volume}}}]}}}}"
             ));
-            let found: Vec<Kind> = storage_unread(&Placement::new(&read), &incoming(&pod))
+            let found: Vec<Kind> = unread_storage_lists(&Placement::new(&read), &incoming(&pod))
                 .iter()
                 .map(|missing| missing.kind)
                 .collect();

@@ -7,7 +7,7 @@
 //!
 //! A process that exits with code 0 on SIGTERM counts as succeeded upstream. That is not predicted.
 
-use super::When;
+use super::ReplacementTiming;
 use crate::cluster::objects::{Job, OnExitCodes, Pod, PodFailurePolicyRule, SelectorOperator};
 
 /// The finalizer that a Job's pods carry until the Job controller has counted them.
@@ -15,7 +15,7 @@ pub const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Annotation with the number of earlier failures of the pod's index, set with
 /// `backoffLimitPerIndex`.
-pub const INDEX_FAILURES: &str = "batch.kubernetes.io/job-index-failure-count";
+pub const INDEX_FAILURES_ANNOTATION: &str = "batch.kubernetes.io/job-index-failure-count";
 
 /// The `spec.managedBy` value of the built-in Job controller.
 const JOB_CONTROLLER: &str = "kubernetes.io/job-controller";
@@ -25,7 +25,7 @@ const TERMINATION_EXIT_CODES: [i64; 2] = [143, 137];
 
 /// Returns the desired number of active pods. Returns `None` for a Job without `completions` once a
 /// pod has succeeded, since it then lets running pods finish and creates no more.
-pub fn wanted(job: &Job) -> Option<i64> {
+pub fn desired_pods(job: &Job) -> Option<i64> {
     let parallelism = job.spec.parallelism.unwrap_or(1);
     match job.spec.completions {
         Some(completions) => Some(parallelism.min(completions - job.status.succeeded).max(0)),
@@ -37,25 +37,29 @@ pub fn wanted(job: &Job) -> Option<i64> {
 /// Returns when a pod is replaced: immediately by default, or only after it has failed
 /// (`onlyReplaceFailedPods`, `IsPodTerminating`). `may_wait` is whether the server supports
 /// `podReplacementPolicy`.
-pub fn when(job: &Job, may_wait: bool) -> When {
+pub fn replacement_timing(job: &Job, may_wait: bool) -> ReplacementTiming {
     let policy = may_wait && job.spec.pod_replacement_policy.as_deref() == Some("Failed");
-    if policy || job.spec.pod_failure_policy.is_some() { When::AfterEnd } else { When::AtOnce }
+    if policy || job.spec.pod_failure_policy.is_some() {
+        ReplacementTiming::AfterStopped
+    } else {
+        ReplacementTiming::OnTerminating
+    }
 }
 
 /// Returns `spec.managedBy` if it names an external controller.
-pub fn foreign(job: &Job) -> Option<&str> {
+pub fn external_controller(job: &Job) -> Option<&str> {
     job.spec.managed_by.as_deref().filter(|name| *name != JOB_CONTROLLER)
 }
 
 /// Returns the reason if the Job will create no more pods.
-pub fn idle(job: &Job) -> Option<&'static str> {
+pub fn inactive_reason(job: &Job) -> Option<&'static str> {
     if has_any_condition(job, ["Complete", "SuccessCriteriaMet"]) {
         Some("the Job is complete")
     } else if has_any_condition(job, ["Failed", "FailureTarget"]) {
         Some("the Job has failed")
     } else if job.spec.suspend {
         Some("the Job is suspended")
-    } else if wanted(job).is_none() {
+    } else if desired_pods(job).is_none() {
         Some("one of the Job's pods has succeeded, so it makes no more")
     } else {
         None
@@ -71,7 +75,7 @@ fn has_any_condition(job: &Job, kinds: [&str; 2]) -> bool {
 
 /// The effect of losing a pod on its Job, from least to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Judgement {
+pub enum FailureEffect {
     /// The failure is not counted.
     Ignored,
     /// The failure counts toward the backoff limit.
@@ -85,12 +89,12 @@ pub enum Judgement {
 /// Returns the likely and the worst-case effect of losing a pod. They differ if an exit code rule
 /// could match. `evicted` distinguishes an eviction, which sets the `DisruptionTarget` condition,
 /// from a plain deletion.
-pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
+pub fn failure_effects(job: &Job, evicted: bool) -> (FailureEffect, FailureEffect) {
     let Some(policy) = &job.spec.pod_failure_policy else {
-        return (Judgement::Counted, Judgement::Counted);
+        return (FailureEffect::Counted, FailureEffect::Counted);
     };
     let mut by_code = Vec::new();
-    let mut by_condition = Judgement::Counted;
+    let mut by_condition = FailureEffect::Counted;
     for rule in &policy.rules {
         if let Some(codes) = &rule.on_exit_codes {
             if TERMINATION_EXIT_CODES.iter().any(|code| matches_exit_code(codes, *code)) {
@@ -106,12 +110,12 @@ pub fn judgements(job: &Job, evicted: bool) -> (Judgement, Judgement) {
     (by_condition, worst)
 }
 
-fn rule_effect(rule: &PodFailurePolicyRule) -> Judgement {
+fn rule_effect(rule: &PodFailurePolicyRule) -> FailureEffect {
     match rule.action.as_str() {
-        "Ignore" => Judgement::Ignored,
-        "FailIndex" => Judgement::FailsIndex,
-        "FailJob" => Judgement::FailsJob,
-        _ => Judgement::Counted,
+        "Ignore" => FailureEffect::Ignored,
+        "FailIndex" => FailureEffect::FailsIndex,
+        "FailJob" => FailureEffect::FailsJob,
+        _ => FailureEffect::Counted,
     }
 }
 
@@ -145,27 +149,31 @@ pub fn failures_left(job: &Job) -> i64 {
 }
 
 /// Returns whether losing `lost` pods with this effect fails the Job.
-pub fn fails(job: &Job, judgement: Judgement, lost: i64) -> bool {
+pub fn loss_fails_job(job: &Job, judgement: FailureEffect, lost: i64) -> bool {
     match judgement {
-        Judgement::Ignored => false,
-        Judgement::FailsJob => lost > 0,
-        Judgement::Counted | Judgement::FailsIndex => lost > failures_left(job),
+        FailureEffect::Ignored => false,
+        FailureEffect::FailsJob => lost > 0,
+        FailureEffect::Counted | FailureEffect::FailsIndex => lost > failures_left(job),
     }
 }
 
 /// Returns whether losing the pod fails its index. The pod is then not replaced, and the Job fails
 /// once the other indexes finish.
-pub fn gives_up_index(job: &Job, pod: &Pod, judgement: Judgement) -> bool {
+pub fn loss_fails_index(job: &Job, pod: &Pod, judgement: FailureEffect) -> bool {
     let Some(limit) = job.spec.backoff_limit_per_index else {
         return false;
     };
-    judgement == Judgement::FailsIndex
-        || judgement == Judgement::Counted && index_failures(pod) >= limit
+    judgement == FailureEffect::FailsIndex
+        || judgement == FailureEffect::Counted && index_failures(pod) >= limit
 }
 
 /// Returns the number of earlier failures of the pod's index.
 pub fn index_failures(pod: &Pod) -> i64 {
-    pod.metadata.annotations.get(INDEX_FAILURES).and_then(|text| text.parse().ok()).unwrap_or(0)
+    pod.metadata
+        .annotations
+        .get(INDEX_FAILURES_ANNOTATION)
+        .and_then(|text| text.parse().ok())
+        .unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -188,34 +196,40 @@ mod tests {
             ("completions: 1", "succeeded: 1", Some(0)),
             ("parallelism: 3", "succeeded: 1", None),
         ] {
-            assert_eq!(wanted(&job(spec, status)), number, "{spec} {status}");
+            assert_eq!(desired_pods(&job(spec, status)), number, "{spec} {status}");
         }
     }
 
     #[test]
     fn finished_or_suspended_job_creates_no_pods() {
         let with = |kind: &str| {
-            idle(&job("completions: 1", &format!("conditions: [{{type: {kind}, status: 'True'}}]")))
+            inactive_reason(&job(
+                "completions: 1",
+                &format!("conditions: [{{type: {kind}, status: 'True'}}]"),
+            ))
         };
         for kind in ["Complete", "SuccessCriteriaMet", "Failed", "FailureTarget"] {
             assert!(with(kind).is_some(), "{kind}");
         }
         assert_eq!(with("Suspended"), None);
-        assert!(idle(&job("suspend: true", "")).is_some());
+        assert!(inactive_reason(&job("suspend: true", "")).is_some());
     }
 
     #[test]
     fn only_failed_pods_are_replaced_by_either_policy() {
         let failed = job("podReplacementPolicy: Failed", "");
-        assert_eq!(when(&failed, true), When::AfterEnd);
-        assert_eq!(when(&failed, false), When::AtOnce);
-        assert_eq!(when(&job("podFailurePolicy: {rules: []}", ""), false), When::AfterEnd);
-        assert_eq!(when(&job("", ""), true), When::AtOnce);
+        assert_eq!(replacement_timing(&failed, true), ReplacementTiming::AfterStopped);
+        assert_eq!(replacement_timing(&failed, false), ReplacementTiming::OnTerminating);
+        assert_eq!(
+            replacement_timing(&job("podFailurePolicy: {rules: []}", ""), false),
+            ReplacementTiming::AfterStopped
+        );
+        assert_eq!(replacement_timing(&job("", ""), true), ReplacementTiming::OnTerminating);
     }
 
     #[test]
     fn the_first_rule_that_matches_decides() {
-        use Judgement::{Counted, FailsIndex, FailsJob, Ignored};
+        use FailureEffect::{Counted, FailsIndex, FailsJob, Ignored};
         let target = "{action: ACTION, onPodConditions: [{type: DisruptionTarget}]}";
         let codes =
             |action: &str, codes: &str| format!("{{action: {action}, onExitCodes: {{{codes}}}}}");
@@ -263,7 +277,7 @@ mod tests {
             ),
         ] {
             let job = job(&format!("podFailurePolicy: {{rules: [{rules}]}}"), "");
-            assert_eq!(judgements(&job, evicted), expected, "{rules}");
+            assert_eq!(failure_effects(&job, evicted), expected, "{rules}");
         }
     }
 
@@ -284,20 +298,28 @@ mod tests {
                 "{{action: Ignore, onPodConditions: [{{type: {kind}, status: '{status}'}}]}}"
             );
             let job = job(&format!("podFailurePolicy: {{rules: [{rule}]}}"), "");
-            assert_eq!(judgements(&job, true).0 == Judgement::Ignored, matches, "{kind} {status}");
+            assert_eq!(
+                failure_effects(&job, true).0 == FailureEffect::Ignored,
+                matches,
+                "{kind} {status}"
+            );
         }
     }
 
     #[test]
     fn failures_add_up_to_the_limit() {
         let limited = job("backoffLimit: 2", "failed: 1");
-        assert!(!fails(&limited, Judgement::Counted, 1) && fails(&limited, Judgement::Counted, 2));
-        assert!(!fails(&limited, Judgement::Ignored, 9));
         assert!(
-            !fails(&limited, Judgement::FailsJob, 0) && fails(&limited, Judgement::FailsJob, 1)
+            !loss_fails_job(&limited, FailureEffect::Counted, 1)
+                && loss_fails_job(&limited, FailureEffect::Counted, 2)
         );
-        assert!(fails(&job("backoffLimit: 0", ""), Judgement::Counted, 1));
-        assert!(!fails(&job("backoffLimitPerIndex: 0", ""), Judgement::Counted, 99));
+        assert!(!loss_fails_job(&limited, FailureEffect::Ignored, 9));
+        assert!(
+            !loss_fails_job(&limited, FailureEffect::FailsJob, 0)
+                && loss_fails_job(&limited, FailureEffect::FailsJob, 1)
+        );
+        assert!(loss_fails_job(&job("backoffLimit: 0", ""), FailureEffect::Counted, 1));
+        assert!(!loss_fails_job(&job("backoffLimitPerIndex: 0", ""), FailureEffect::Counted, 99));
     }
 
     #[test]
@@ -305,13 +327,13 @@ mod tests {
         let job = job("backoffLimitPerIndex: 1", "");
         let pod = |count: &str| -> Pod {
             serde_saphyr::from_str(&format!(
-                "{{metadata: {{annotations: {{{INDEX_FAILURES}: '{count}'}}}}}}"
+                "{{metadata: {{annotations: {{{INDEX_FAILURES_ANNOTATION}: '{count}'}}}}}}"
             ))
             .unwrap()
         };
-        assert!(!gives_up_index(&job, &pod("0"), Judgement::Counted));
-        assert!(gives_up_index(&job, &pod("1"), Judgement::Counted));
-        assert!(!gives_up_index(&job, &pod("1"), Judgement::Ignored));
-        assert!(gives_up_index(&job, &pod("0"), Judgement::FailsIndex));
+        assert!(!loss_fails_index(&job, &pod("0"), FailureEffect::Counted));
+        assert!(loss_fails_index(&job, &pod("1"), FailureEffect::Counted));
+        assert!(!loss_fails_index(&job, &pod("1"), FailureEffect::Ignored));
+        assert!(loss_fails_index(&job, &pod("0"), FailureEffect::FailsIndex));
     }
 }

@@ -1,6 +1,6 @@
 //! Workload controllers: whether, when and from which template a lost pod is recreated.
 //!
-//! [`owner`] resolves a pod's controller, and [`key`] names its top-level workload. Each submodule
+//! [`resolve_owner`] resolves a pod's controller, and [`workload_key`] names its top-level workload. Each submodule
 //! models the replacement rules of one controller.
 
 pub mod job;
@@ -41,13 +41,13 @@ pub enum Owner<'a> {
 
 /// When the replacement of an evicted pod is created.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum When {
+pub enum ReplacementTiming {
     /// As soon as the old pod starts terminating.
-    AtOnce,
+    OnTerminating,
     /// Once the old pod has stopped, even if a finalizer keeps its object.
-    AfterEnd,
+    AfterStopped,
     /// Once the old pod's object is gone.
-    AfterGone,
+    AfterDeleted,
 }
 
 /// The identity of a top-level workload, such as a Deployment rather than its ReplicaSet.
@@ -61,7 +61,7 @@ pub struct WorkloadKey {
 
 impl WorkloadKey {
     /// Returns the key of a Deployment.
-    pub fn of(deployment: &Deployment) -> Self {
+    pub fn from_deployment(deployment: &Deployment) -> Self {
         Self {
             kind: "Deployment".to_owned(),
             namespace: deployment.metadata.namespace.to_string(),
@@ -70,7 +70,7 @@ impl WorkloadKey {
     }
 
     /// Returns `kind/name`, as kubectl accepts it.
-    pub fn reference(&self) -> String {
+    pub fn kubectl_ref(&self) -> String {
         format!("{}/{}", self.kind.to_lowercase(), self.name)
     }
 }
@@ -84,10 +84,10 @@ impl std::fmt::Display for WorkloadKey {
 /// Returns whether two pods were created from the same template.
 pub fn same_template(one: &Pod, other: &Pod) -> bool {
     one.metadata.controller() == other.metadata.controller()
-        && stateful_set::revision(one) == stateful_set::revision(other)
+        && stateful_set::pod_revision(one) == stateful_set::pod_revision(other)
 }
 
-/// Returns whether a reference names one of the controllers that [`owner`] resolves.
+/// Returns whether a reference names one of the controllers that [`resolve_owner`] resolves.
 pub fn is_built_in(owner: &OwnerReference) -> bool {
     matches!(
         (owner.group(), owner.kind.as_str()),
@@ -98,7 +98,7 @@ pub fn is_built_in(owner: &OwnerReference) -> bool {
 }
 
 /// Resolves the controller of a pod.
-pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
+pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     let Some(reference) = pod.metadata.controller() else {
         return Owner::Bare;
     };
@@ -110,7 +110,7 @@ pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
             |set| Owner::ReplicaSet {
                 set,
                 kind: "ReplicaSet",
-                deployment: replica_set::deployment(snapshot, set),
+                deployment: replica_set::parent_deployment(snapshot, set),
             },
         ),
         ("", "ReplicationController") => owner_from_lookup(
@@ -137,12 +137,12 @@ pub fn owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
 
 /// Returns a pod's top-level workload, or `None` for a bare pod. If ReplicaSets were not read, the
 /// Deployment is inferred from its selector and the ReplicaSet's name.
-pub fn key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
+pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     let namespace = pod.metadata.namespace.as_str();
-    let owner = owner(snapshot, pod);
+    let owner = resolve_owner(snapshot, pod);
     let above = match &owner {
         Owner::Unknown(reference, _) if reference.kind == "ReplicaSet" => {
-            snapshot.deployments.seen_in(namespace).iter().find(|deployment| {
+            snapshot.deployments.loaded_in_namespace(namespace).iter().find(|deployment| {
                 let rest = reference.name.strip_prefix(deployment.metadata.name.as_str());
                 rest.is_some_and(|rest| rest.starts_with('-'))
                     && selectors::matches(&deployment.spec.selector, &pod.metadata.labels)
@@ -151,8 +151,8 @@ pub fn key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
         _ => None,
     };
     match above {
-        Some(deployment) => Some(WorkloadKey::of(deployment)),
-        None => owner.key(namespace),
+        Some(deployment) => Some(WorkloadKey::from_deployment(deployment)),
+        None => owner.workload_key(namespace),
     }
 }
 
@@ -177,7 +177,7 @@ fn owner_from_lookup<'a, T: Object>(
 
 impl<'a> Owner<'a> {
     /// Returns the top-level workload, or `None` for a bare pod.
-    pub fn key(&self, namespace: &str) -> Option<WorkloadKey> {
+    pub fn workload_key(&self, namespace: &str) -> Option<WorkloadKey> {
         let key = |kind: &str, name: &str| {
             Some(WorkloadKey {
                 kind: kind.to_owned(),
@@ -202,12 +202,12 @@ impl<'a> Owner<'a> {
 
     /// Returns whether the controller is being deleted, in which case it creates no more pods
     /// (`syncReplicaSet`, `updateStatefulSet`, `manageJob`).
-    pub fn terminating(&self) -> bool {
+    pub fn is_terminating(&self) -> bool {
         match self {
-            Self::ReplicaSet { set, .. } => set.metadata.terminating(),
-            Self::StatefulSet(set) => set.metadata.terminating(),
-            Self::Job(job) => job.metadata.terminating(),
-            Self::DaemonSet(set) => set.metadata.terminating(),
+            Self::ReplicaSet { set, .. } => set.metadata.is_terminating(),
+            Self::StatefulSet(set) => set.metadata.is_terminating(),
+            Self::Job(job) => job.metadata.is_terminating(),
+            Self::DaemonSet(set) => set.metadata.is_terminating(),
             _ => false,
         }
     }
@@ -225,21 +225,21 @@ impl<'a> Owner<'a> {
 
     /// Returns the top-level workload's desired pod count, which is the Deployment's if there is
     /// one.
-    pub fn workload_wanted(&self) -> Option<i64> {
+    pub fn workload_desired_replicas(&self) -> Option<i64> {
         match self {
             Self::ReplicaSet { deployment: Some(deployment), .. } => {
                 Some(deployment.spec.replicas.unwrap_or(1))
             }
-            _ => self.wanted(),
+            _ => self.desired_replicas(),
         }
     }
 
     /// Returns the controller's own desired pod count.
-    pub fn wanted(&self) -> Option<i64> {
+    pub fn desired_replicas(&self) -> Option<i64> {
         match self {
-            Self::ReplicaSet { set, .. } => Some(replica_set::wanted(set)),
-            Self::StatefulSet(set) => Some(stateful_set::wanted(set)),
-            Self::Job(job) => job::wanted(job),
+            Self::ReplicaSet { set, .. } => Some(replica_set::desired_replicas(set)),
+            Self::StatefulSet(set) => Some(stateful_set::desired_replicas(set)),
+            Self::Job(job) => job::desired_pods(job),
             _ => None,
         }
     }
@@ -249,7 +249,7 @@ impl<'a> Owner<'a> {
 mod tests {
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::kubernetes::testing::{snapshot, without};
+    use crate::kubernetes::testing::{snapshot, snapshot_without};
 
     const OWNERS: [(&str, &str, &str); 5] = [
         ("apps/v1", "ReplicaSet", "spec: {replicas: 3}"),
@@ -273,7 +273,7 @@ mod tests {
     fn infers_the_deployment_when_replica_sets_are_unread() {
         let deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, \
             namespace: n}, spec: {selector: {matchLabels: {app: web}}}}";
-        let unread = without(&[Kind::ReplicaSet, Kind::StatefulSet], deployment);
+        let unread = snapshot_without(&[Kind::ReplicaSet, Kind::StatefulSet], deployment);
         for (kind, name, app, workload) in [
             ("ReplicaSet", "web-1", "web", "deployment/n/web"),
             ("ReplicaSet", "web-1", "other", "replicaset/n/web-1"),
@@ -287,7 +287,7 @@ mod tests {
                     [{owner}]}}}}"
             );
             let pod: Pod = serde_saphyr::from_str(&text).unwrap();
-            assert_eq!(key(&unread, &pod).unwrap().to_string(), workload);
+            assert_eq!(workload_key(&unread, &pod).unwrap().to_string(), workload);
         }
     }
 
@@ -299,17 +299,21 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_of_owner() {
+    fn resolves_every_owner_kind() {
         for (version, kind, spec) in OWNERS {
             let (there, pod) = (cluster(version, kind, "", spec), pod(version, kind, "u"));
-            let owner = owner(&there, &pod);
-            assert_eq!(owner.key("n").unwrap().kind, kind);
-            assert!(owner.template().is_some() && !owner.terminating(), "{kind}");
+            let owner = resolve_owner(&there, &pod);
+            assert_eq!(owner.workload_key("n").unwrap().kind, kind);
+            assert!(owner.template().is_some() && !owner.is_terminating(), "{kind}");
             let wanted = (kind != "DaemonSet").then_some(3);
-            assert_eq!((owner.wanted(), owner.workload_wanted()), (wanted, wanted), "{kind}");
+            assert_eq!(
+                (owner.desired_replicas(), owner.workload_desired_replicas()),
+                (wanted, wanted),
+                "{kind}"
+            );
             let ending =
                 cluster(version, kind, ", deletionTimestamp: '2026-01-01T00:00:00Z'", spec);
-            assert!(super::owner(&ending, &pod).terminating(), "{kind}");
+            assert!(super::resolve_owner(&ending, &pod).is_terminating(), "{kind}");
         }
     }
 
@@ -318,7 +322,7 @@ mod tests {
         let there = cluster("apps/v1", "StatefulSet", "", "spec: {}");
         for (uid, gone) in [("u", false), ("", false), ("other", true)] {
             let pod = pod("apps/v1", "StatefulSet", uid);
-            assert_eq!(matches!(owner(&there, &pod), Owner::Gone(_)), gone, "{uid}");
+            assert_eq!(matches!(resolve_owner(&there, &pod), Owner::Gone(_)), gone, "{uid}");
         }
         let unnamed = StatefulSet::default();
         let pod = pod("apps/v1", "StatefulSet", "other");
@@ -343,9 +347,9 @@ mod tests {
         ] {
             let there = snapshot(&format!("{}\n---\n{deployment}", set.replace("OWNER", owner)));
             let pod = pod("apps/v1", "ReplicaSet", "");
-            let found = super::owner(&there, &pod);
+            let found = super::resolve_owner(&there, &pod);
             assert_eq!(
-                (found.wanted(), found.workload_wanted()),
+                (found.desired_replicas(), found.workload_desired_replicas()),
                 (Some(1), Some(wanted)),
                 "{owner}"
             );
@@ -353,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn active_pods() {
+    fn terminating_and_finished_pods_are_inactive() {
         for (metadata, phase, active) in [
             ("", "Running", true),
             ("", "Pending", true),
@@ -364,7 +368,7 @@ mod tests {
                 "{{metadata: {{{metadata}}}, status: {{phase: {phase}}}}}"
             ))
             .unwrap();
-            assert_eq!(replica_set::active(&pod), active, "{metadata} {phase}");
+            assert_eq!(replica_set::is_active(&pod), active, "{metadata} {phase}");
         }
     }
 
@@ -374,7 +378,7 @@ mod tests {
             let set: StatefulSet =
                 serde_saphyr::from_str(&format!("{{spec: {{podManagementPolicy: '{policy}'}}}}"))
                     .unwrap();
-            assert_eq!(stateful_set::ordered(&set), ordered, "{policy}");
+            assert_eq!(stateful_set::is_ordered(&set), ordered, "{policy}");
         }
     }
 }

@@ -10,17 +10,17 @@ use crate::cluster::objects::{Deployment, Pod, ReplicaSet};
 use crate::cluster::snapshot::Snapshot;
 
 /// Returns the desired replica count.
-pub fn wanted(set: &ReplicaSet) -> i64 {
+pub fn desired_replicas(set: &ReplicaSet) -> i64 {
     set.spec.replicas.unwrap_or(1)
 }
 
 /// Returns whether a pod counts as a replica: it is neither finished nor terminating.
-pub fn active(pod: &Pod) -> bool {
-    !pod.finished() && !pod.metadata.terminating()
+pub fn is_active(pod: &Pod) -> bool {
+    !pod.is_finished() && !pod.metadata.is_terminating()
 }
 
 /// Returns the ReplicaSet's parent Deployment, if it was read.
-pub fn deployment<'a>(snapshot: &'a Snapshot, set: &ReplicaSet) -> Option<&'a Deployment> {
+pub fn parent_deployment<'a>(snapshot: &'a Snapshot, set: &ReplicaSet) -> Option<&'a Deployment> {
     let parent = set
         .metadata
         .controller()

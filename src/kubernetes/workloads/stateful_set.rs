@@ -15,13 +15,13 @@ use crate::kubernetes::versions::UNREADY_UPDATED_FIRST;
 const REVISION_LABEL: &str = "controller-revision-hash";
 
 /// Returns the desired replica count.
-pub fn wanted(set: &StatefulSet) -> i64 {
+pub fn desired_replicas(set: &StatefulSet) -> i64 {
     set.spec.replicas.unwrap_or(1)
 }
 
 /// Returns whether the policy is `OrderedReady`, under which a missing, terminating or unready pod
 /// blocks the creation of all higher ordinals.
-pub fn ordered(set: &StatefulSet) -> bool {
+pub fn is_ordered(set: &StatefulSet) -> bool {
     set.spec.pod_management_policy != "Parallel"
 }
 
@@ -31,28 +31,29 @@ pub fn ordinal(pod: &str) -> Option<i64> {
 }
 
 /// Returns an ordinal's offset from `spec.ordinals.start`.
-pub fn below(set: &StatefulSet, ordinal: i64) -> i64 {
+pub fn ordinal_offset(set: &StatefulSet, ordinal: i64) -> i64 {
     ordinal.saturating_sub(set.spec.ordinals.start)
 }
 
 /// Returns whether the named pod's ordinal is within the set's desired range.
-pub fn wants(set: &StatefulSet, pod: &str) -> bool {
-    ordinal(pod).is_some_and(|ordinal| (0..wanted(set)).contains(&below(set, ordinal)))
+pub fn wants_pod(set: &StatefulSet, pod: &str) -> bool {
+    ordinal(pod)
+        .is_some_and(|ordinal| (0..desired_replicas(set)).contains(&ordinal_offset(set, ordinal)))
 }
 
 /// Returns whether a rollout is incomplete, so that not all pods have the latest template.
-pub fn rolls(set: &StatefulSet) -> bool {
+pub fn is_rolling_out(set: &StatefulSet) -> bool {
     let StatefulSetStatus { current_revision, update_revision, .. } = &set.status;
     !update_revision.is_empty() && current_revision != update_revision
 }
 
 /// The template revision from which a pod is recreated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Made {
+pub enum Revision {
     /// The template in the spec (`updateRevision`).
-    ByTemplate,
+    Update,
     /// The previous template (`currentRevision`). It is not read, so only an existing pod shows it.
-    ByOlderTemplate,
+    Current,
 }
 
 /// Returns the revision from which a pod is recreated (newVersionedStatefulSetPod).
@@ -60,51 +61,53 @@ pub enum Made {
 /// During a rollout, including a stuck one, only ordinals below the partition keep the old
 /// template. Without a partition, the cutoff is the number of other pods that still have the old
 /// template. With `OnDelete`, deleting a pod always updates it.
-pub fn made_again(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Made {
+pub fn replacement_revision(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Revision {
     let strategy = &set.spec.update_strategy;
-    if !rolls(set) || strategy.kind == "OnDelete" {
-        return Made::ByTemplate;
+    if !is_rolling_out(set) || strategy.kind == "OnDelete" {
+        return Revision::Update;
     }
     let partition = match strategy.rolling_update.partition {
         Some(partition) => partition,
         // A pod recreated from the old template starts unready, so it is updated immediately
         // (updateStatefulSetAfterInvariantEstablished).
-        None if !ordered(set) && UNREADY_UPDATED_FIRST.holds(snapshot) => 0,
+        None if !is_ordered(set) && UNREADY_UPDATED_FIRST.is_enabled(snapshot) => 0,
         None => set
             .status
             .current_replicas
             .saturating_sub(old_revision_pods_on_node(snapshot, set, pod)),
     };
-    match ordinal(&pod.metadata.name).is_some_and(|ordinal| below(set, ordinal) < partition) {
-        true => Made::ByOlderTemplate,
-        false => Made::ByTemplate,
+    match ordinal(&pod.metadata.name)
+        .is_some_and(|ordinal| ordinal_offset(set, ordinal) < partition)
+    {
+        true => Revision::Current,
+        false => Revision::Update,
     }
 }
 
 /// Counts this pod and the set's old-revision pods on its node, which are evicted together.
 fn old_revision_pods_on_node(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> i64 {
-    let siblings = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
+    let siblings = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
     let leaving = siblings.filter(|other| {
         other.metadata.name != pod.metadata.name
             && other.node() == pod.node()
             && other.metadata.controller() == pod.metadata.controller()
-            && shows(set, Made::ByOlderTemplate, other)
+            && has_revision(set, Revision::Current, other)
     });
     i64::try_from(leaving.count()).unwrap_or(i64::MAX).saturating_add(1)
 }
 
 /// Returns whether a pod was created from the given revision.
-pub fn shows(set: &StatefulSet, made: Made, pod: &Pod) -> bool {
+pub fn has_revision(set: &StatefulSet, made: Revision, pod: &Pod) -> bool {
     let revision = match made {
-        Made::ByTemplate => &set.status.update_revision,
-        Made::ByOlderTemplate => &set.status.current_revision,
+        Revision::Update => &set.status.update_revision,
+        Revision::Current => &set.status.current_revision,
     };
-    revision.is_empty() || self::revision(pod).is_none_or(|own| own == revision)
+    revision.is_empty() || self::pod_revision(pod).is_none_or(|own| own == revision)
 }
 
 /// Returns the revision from which a pod was created.
-pub fn revision(pod: &Pod) -> Option<&str> {
-    pod.metadata.labels.text(REVISION_LABEL)
+pub fn pod_revision(pod: &Pod) -> Option<&str> {
+    pod.metadata.labels.get_str(REVISION_LABEL)
 }
 
 /// Adds the volumes for the named pod's `volumeClaimTemplates`. Each replaces any volume of the
@@ -134,16 +137,18 @@ mod tests {
     fn a_set_wants_its_ordinals_only() {
         let two = set("replicas: 2", "");
         assert!(
-            wants(&two, "db-0")
-                && wants(&two, "db-1")
-                && !wants(&two, "db-2")
-                && !wants(&two, "db")
+            wants_pod(&two, "db-0")
+                && wants_pod(&two, "db-1")
+                && !wants_pod(&two, "db-2")
+                && !wants_pod(&two, "db")
         );
         let from_five = set("replicas: 2, ordinals: {start: 5}", "");
         assert!(
-            !wants(&from_five, "db-4") && wants(&from_five, "db-6") && !wants(&from_five, "db-7")
+            !wants_pod(&from_five, "db-4")
+                && wants_pod(&from_five, "db-6")
+                && !wants_pod(&from_five, "db-7")
         );
-        assert!(!wants(&from_five, "db-9223372036854775807"));
+        assert!(!wants_pod(&from_five, "db-9223372036854775807"));
     }
 
     #[test]
@@ -172,7 +177,7 @@ mod tests {
             let made = ["db-0", "db-1"].map(|name| {
                 let mut pod = Pod::default();
                 pod.metadata.name = name.to_owned();
-                made_again(&Snapshot::default(), &set, &pod) == Made::ByOlderTemplate
+                replacement_revision(&Snapshot::default(), &set, &pod) == Revision::Current
             });
             assert_eq!(made, older, "{spec} {status}");
         }
@@ -185,9 +190,12 @@ mod tests {
         };
         let set = set("", "currentRevision: a, updateRevision: b");
         let [old, new] = ["a", "b"].map(|name| pod(&format!("controller-revision-hash: {name}")));
-        assert!(shows(&set, Made::ByTemplate, &new) && !shows(&set, Made::ByTemplate, &old));
-        assert!(shows(&set, Made::ByOlderTemplate, &old));
-        assert!(!shows(&set, Made::ByOlderTemplate, &new));
-        assert!(shows(&set, Made::ByTemplate, &pod("")));
+        assert!(
+            has_revision(&set, Revision::Update, &new)
+                && !has_revision(&set, Revision::Update, &old)
+        );
+        assert!(has_revision(&set, Revision::Current, &old));
+        assert!(!has_revision(&set, Revision::Current, &new));
+        assert!(has_revision(&set, Revision::Update, &pod("")));
     }
 }

@@ -5,14 +5,14 @@ use fastrand::Rng;
 
 use crate::checks::drain::preflight;
 use crate::document::drained_by::DrainedBy;
-use crate::document::kubectl::Kubectl;
+use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
 
 use super::*;
 
 /// Generates a random cluster in which some workloads use leader election.
-fn cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
+fn random_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     let nodes: Vec<String> = (0..chance.usize(2..=6)).map(|index| format!("n{index}")).collect();
     let members = [0, 0, 1, 3][chance.usize(..4)];
     let mut objects: Vec<String> = Vec::new();
@@ -51,64 +51,66 @@ fn cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     (snapshot(&objects.join("\n---\n")), nodes)
 }
 
-fn request(nodes: &[String]) -> Request {
-    Request {
+fn request(nodes: &[String]) -> DrainRequest {
+    DrainRequest {
         nodes: nodes.to_vec(),
         flags: DrainFlags::default(),
-        flag_words: Vec::new(),
+        flag_args: Vec::new(),
         one_by_one: false,
-        later: Vec::new(),
-        by: DrainedBy::KUBECTL,
+        later_nodes: Vec::new(),
+        drained_by: DrainedBy::KUBECTL,
         accept: Vec::new(),
         max_downtime: None,
-        kubectl: Kubectl::new(Vec::new()),
+        kubectl: CommandBuilder::new(Vec::new()),
         release: None,
         namespace: None,
     }
 }
 
 /// Returns all permutations of `nodes`.
-fn orders(nodes: &[String]) -> Vec<Vec<String>> {
+fn permutations(nodes: &[String]) -> Vec<Vec<String>> {
     match nodes {
         [] => vec![Vec::new()],
         _ => (0..nodes.len())
             .flat_map(|first| {
                 let mut rest = nodes.to_vec();
                 let first = rest.remove(first);
-                orders(&rest).into_iter().map(move |order| [vec![first.clone()], order].concat())
+                permutations(&rest)
+                    .into_iter()
+                    .map(move |order| [vec![first.clone()], order].concat())
             })
             .collect(),
     }
 }
 
 #[test]
-fn few_orders_move_less() {
+fn planned_order_is_nearly_optimal() {
     let mut chance = Rng::with_seed(1);
     let clusters = 200;
     let mut best = 0;
     for _ in 0..clusters {
-        let (read, nodes) = cluster(&mut chance);
+        let (read, nodes) = random_cluster(&mut chance);
         let request = request(&nodes);
-        let elections = elections(&read);
+        let elections = all_election_nodes(&read);
         let pods: BTreeMap<&String, usize> =
-            nodes.iter().map(|node| (node, removed(&read, &request, node))).collect();
+            nodes.iter().map(|node| (node, count_removed_pods(&read, &request, node))).collect();
         let moves = |order: &[String]| {
             let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
             let pods: usize =
                 order.iter().rev().enumerate().map(|(later, node)| pods[node] * (later + 1)).sum();
             (leader_moves(&elections, &steps), pods)
         };
-        let class = |node: &String| rank(&read, node);
+        let class = |node: &String| node_rank(&read, node);
         let allowed = |order: &&Vec<String>| order.is_sorted_by_key(class);
-        let least = orders(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
-        best += usize::from(Some(moves(&ordered(&read, &request))) == least);
+        let least = permutations(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
+        best += usize::from(Some(moves(&planning_order(&read, &request))) == least);
     }
     assert!(best * 100 >= clusters * 95, "{best} of {clusters}");
 }
 
 /// Generates a random cluster with CPU requests, PDBs and Services. Some pods are Pending, are not
 /// Ready or have anti-affinity.
-fn crowded(chance: &mut Rng) -> (Snapshot, Vec<String>) {
+fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     let nodes: Vec<String> = (0..4).map(|index| format!("n{index}")).collect();
     let ready = "conditions: [{type: Ready, status: 'True'}]";
     let mut objects: Vec<String> = Vec::new();
@@ -181,31 +183,31 @@ fn crowded(chance: &mut Rng) -> (Snapshot, Vec<String>) {
 }
 
 #[test]
-fn a_cluster_that_follows_another_answers_as_if_read_anew() {
+fn incremental_baseline_matches_a_fresh_one() {
     let mut chance = Rng::with_seed(1);
     let mut followed = 0;
     for _ in 0..60 {
-        let (read, nodes) = crowded(&mut chance);
+        let (read, nodes) = random_crowded_cluster(&mut chance);
         let clusters = Arena::new();
-        let mut now = Before::new(&read);
+        let mut now = Baseline::new(&read);
         for node in &nodes {
             let request = request(std::slice::from_ref(node));
-            let judge = |before: &Before<'_>| {
-                preflight::judge(
+            let judge = |before: &Baseline<'_>| {
+                preflight::evaluate_drain(
                     before,
-                    &Found::None,
+                    &Installations::None,
                     &request,
-                    Wanted { futures: 1, ..Wanted::default() },
+                    EvaluationOptions { max_successors: 1, ..EvaluationOptions::default() },
                 )
             };
             let (document, after) = judge(&now);
-            let (anew, _) = judge(&Before::new(now.snapshot()));
+            let (anew, _) = judge(&Baseline::new(now.snapshot()));
             assert_eq!(
                 serde_json::to_value(document).unwrap(),
                 serde_json::to_value(anew).unwrap()
             );
             let Some(changes) = after.into_iter().next() else { break };
-            now = changes.make(now, &clusters);
+            now = changes.apply(now, &clusters);
             followed += 1;
         }
     }

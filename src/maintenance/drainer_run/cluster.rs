@@ -6,28 +6,29 @@ use crate::cluster::ids::PodId;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 
-const HOST: &str = "kubernetes.io/hostname";
+const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// Taint that keeps all pods off a node that is going away, even if the node is uncordoned.
-const LEAVES: &str = "gpustack-ha/leaves";
+const LEAVING_TAINT: &str = "gpustack-ha/leaves";
 
 /// Adds a copy of `old` with its DaemonSet and static pods, and returns the new node's name. Labels
 /// that no other node in the pool has are assumed to have been set manually, and are not copied.
 pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> String {
-    let number = (1..).find(|number| snapshot.nodes.find("", &new_name(*number)).is_none());
-    let name = new_name(number.unwrap_or(1));
+    let number = (1..).find(|number| snapshot.nodes.find("", &new_node_name(*number)).is_none());
+    let name = new_node_name(number.unwrap_or(1));
     let mut node = old.clone();
     node.metadata.name.clone_from(&name);
     node.metadata.uid = String::new();
     node.metadata.deletion_timestamp = Default::default();
     let others = pool.iter().filter(|other| **other != old.metadata.name);
     let others: Vec<&Node> = others.filter_map(|other| snapshot.nodes.find("", other)).collect();
-    let by_hand = |key: &str| !others.iter().any(|other| other.metadata.labels.text(key).is_some());
+    let by_hand =
+        |key: &str| !others.iter().any(|other| other.metadata.labels.get_str(key).is_some());
     let labels = old.metadata.labels.iter();
     let labels = labels.filter(|(key, _)| others.is_empty() || !by_hand(key));
     node.metadata.labels = labels
         .map(|(key, value)| match key.as_str() {
-            HOST => (key.clone(), name.as_str().into()),
+            HOSTNAME_LABEL => (key.clone(), name.as_str().into()),
             _ => (key.clone(), value.clone()),
         })
         .collect::<crate::cluster::objects::StringMap>()
@@ -36,7 +37,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
     // A new node does not inherit taints set by drainers or by the node controller.
     let kept = old.spec.taints.iter().filter(|taint| {
         !taint.key.starts_with("node.kubernetes.io/")
-            && !["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", LEAVES]
+            && !["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", LEAVING_TAINT]
                 .contains(&taint.key.as_str())
     });
     node.spec.taints = kept.cloned().collect::<Vec<_>>().into();
@@ -47,18 +48,18 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         ..Condition::default()
     };
     node.status.conditions = others.cloned().chain([ready]).collect::<Vec<_>>().into();
-    snapshot.objects.nodes.exchange(vec![node]);
+    snapshot.objects.nodes.upsert_all(vec![node]);
     if let Some(drivers) = snapshot.csi_nodes.find("", &old.metadata.name) {
         let mut drivers: CsiNode = drivers.clone();
         drivers.metadata.name.clone_from(&name);
-        snapshot.objects.csi_nodes.exchange(vec![drivers]);
+        snapshot.objects.csi_nodes.upsert_all(vec![drivers]);
     }
     let everywhere = |pod: &&Pod| {
-        pod.mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+        pod.is_mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
     };
     let pods: Vec<(PodId, Pod)> = snapshot
         .pods
-        .seen_on(&old.metadata.name)
+        .loaded_on_node(&old.metadata.name)
         .filter(everywhere)
         .map(|pod| {
             let mut pod = pod.clone();
@@ -68,12 +69,12 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         })
         .collect();
     if !pods.is_empty() {
-        snapshot.objects.pods.exchange([], pods);
+        snapshot.objects.pods.replace_pods([], pods);
     }
     name
 }
 
-fn new_name(number: usize) -> String {
+fn new_node_name(number: usize) -> String {
     format!("new-node-{number}")
 }
 
@@ -84,34 +85,34 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
         let mut node = node.clone();
         node.spec.unschedulable = true;
         let mark = crate::cluster::objects::Taint {
-            key: LEAVES.to_owned(),
+            key: LEAVING_TAINT.to_owned(),
             effect: "NoSchedule".to_owned(),
             ..Default::default()
         };
-        let others = node.spec.taints.iter().filter(|taint| taint.key != LEAVES).cloned();
+        let others = node.spec.taints.iter().filter(|taint| taint.key != LEAVING_TAINT).cloned();
         node.spec.taints = others.chain([mark]).collect::<Vec<_>>().into();
         node
     });
     let leaving = leaving.collect();
-    snapshot.objects.nodes.exchange(leaving);
+    snapshot.objects.nodes.upsert_all(leaving);
 }
 
 /// Removes nodes and any pods that are still on them.
-pub fn remove(snapshot: &mut Snapshot, names: &[String]) {
+pub fn remove_nodes(snapshot: &mut Snapshot, names: &[String]) {
     let gone: Vec<PodId> =
-        names.iter().flat_map(|name| snapshot.pods.places_on(name).collect::<Vec<_>>()).collect();
+        names.iter().flat_map(|name| snapshot.pods.ids_on_node(name).collect::<Vec<_>>()).collect();
     if !gone.is_empty() {
-        snapshot.objects.pods.exchange(gone, Vec::new());
+        snapshot.objects.pods.replace_pods(gone, Vec::new());
     }
     names.iter().for_each(|name| snapshot.objects.nodes.remove("", name));
 }
 
 /// Returns the first of `names` in each zone.
-pub fn one_of_each_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
+pub fn first_node_per_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
     let mut zones = BTreeSet::new();
     let zone = |name: &String| {
         let node = snapshot.nodes.find("", name)?;
-        node.metadata.labels.text("topology.kubernetes.io/zone").map(str::to_owned)
+        node.metadata.labels.get_str("topology.kubernetes.io/zone").map(str::to_owned)
     };
     names.iter().filter(|name| zones.insert(zone(name))).cloned().collect()
 }
@@ -124,15 +125,18 @@ pub struct LocalClaim {
     pub node: String,
     /// Whether the data is known to exist only on this node. A `hostPath` directory may be shared
     /// by all nodes.
-    pub alone: bool,
+    pub is_only_copy: bool,
 }
 
 /// Returns the claims with node-local data that pods on these nodes use.
 pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
     let mut found = BTreeSet::new();
     for node in names {
-        let host = snapshot.nodes.find("", node).and_then(|node| node.metadata.labels.text(HOST));
-        for pod in snapshot.pods.seen_on(node).filter(|pod| !pod.finished()) {
+        let host = snapshot
+            .nodes
+            .find("", node)
+            .and_then(|node| node.metadata.labels.get_str(HOSTNAME_LABEL));
+        for pod in snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()) {
             let namespace = &pod.metadata.namespace;
             let sources = pod.spec.volumes.iter();
             let sources = sources.filter_map(|volume| volume.persistent_volume_claim.as_ref());
@@ -145,7 +149,7 @@ pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClai
                 let terms = terms.flat_map(|required| &required.node_selector_terms);
                 let mut places = terms.flat_map(|term| &term.match_expressions);
                 let alone = places.any(|place| {
-                    place.key == HOST
+                    place.key == HOSTNAME_LABEL
                         && host.is_some_and(|host| place.values.iter().any(|value| value == host))
                 });
                 if alone || volume.spec.host_path.is_some() {
@@ -153,7 +157,7 @@ pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClai
                         namespace: namespace.to_string(),
                         name: name.clone(),
                         node: node.clone(),
-                        alone,
+                        is_only_copy: alone,
                     });
                 }
             }

@@ -3,17 +3,17 @@
 //!
 //! A run is a series of turns, one per batch of nodes. A turn adds replacement nodes if the drainer
 //! does, and evaluates the drain with `checks::drain`. If the drain finishes, the old nodes are
-//! deleted or return to service. Otherwise `Drainer::end` decides what happens. The drainer's real
+//! deleted or return to service. Otherwise `Drainer::on_timeout` decides what happens. The drainer's real
 //! order is unknown, so a node that stops the run could be its first or its last.
 //!
-//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `left_alone` reports what the
-//! drainer skips, `summary` builds the result, and `way_out` searches for commands that let the run finish.
+//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `exclusions` reports what the
+//! drainer skips, `summary` builds the result, and `preparation` searches for commands that let the run finish.
 
 mod cluster;
+mod exclusions;
 mod kured;
-mod left_alone;
+mod preparation;
 mod summary;
-mod way_out;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -21,93 +21,117 @@ use std::time::Duration;
 
 use typed_arena::Arena;
 
-use crate::catalog::drainers::{self, Drainer, End, NewNode, OldNode, Pods};
-use crate::checks::assessed::{header, sort};
-use crate::checks::drain::preflight::{Request, Wanted};
-use crate::checks::drain::sequence::{Sequence, Successors};
+use crate::catalog::drainers::{
+    self, Drainer, NewNodeTiming, OldNodeFate, PodSelection, TimeoutAction,
+};
+use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
+use crate::checks::drain::sequence::{DrainSequence, Successors};
+use crate::checks::results::{build_header, sort_findings};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::downtime::Downtime;
-use crate::document::each::{DrainPreflights, NodePreflight, of_node};
+use crate::document::drainer_run::DrainerRun;
+use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summary};
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::outcome::DrainOutcome;
-use crate::document::preflight::{Action, DrainPreflight, EvictionRow, Span};
-use crate::document::run::DrainerRun;
-use crate::gpustack::install::Found;
+use crate::document::preflight::{CountRange, DrainPreflight, EvictionRow, PodAction};
+use crate::gpustack::install::Installations;
 use crate::remediation;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 
 /// Parameters of the run to simulate.
 #[derive(Clone, Copy, Debug)]
-pub struct Asked<'a> {
+pub struct RunOptions<'a> {
     pub drainer: &'a Drainer,
     /// The nodes and the user's connection options. Its drain flags are ignored.
-    pub request: &'a Request,
+    pub request: &'a DrainRequest,
     /// Number of nodes to drain at a time, if the user specified it.
-    pub at_once: Option<usize>,
+    pub concurrency: Option<usize>,
     /// Whether to skip the search for a fix.
-    pub brief: bool,
+    pub skip_plan_search: bool,
 }
 
 /// Simulates the run.
-pub fn assess(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainerRun {
-    let drainer = &drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
+pub fn assess(
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    asked: &RunOptions<'_>,
+) -> DrainerRun {
+    let drainer = &drainers::with_configured_timeout(asked.drainer, snapshot, &asked.request.nodes);
     let flags = drainers::drain_flags(drainer, snapshot);
-    let request = &Request { flags, ..asked.request.clone() };
-    let asked = &Asked { drainer, request, ..*asked };
-    let refusing = summary::refusing(snapshot, asked);
+    let request = &DrainRequest { flags, ..asked.request.clone() };
+    let asked = &RunOptions { drainer, request, ..*asked };
+    let refusing = summary::budgets_preventing_start(snapshot, asked);
     let mut turns = Vec::new();
     let arena = Arena::new();
-    let mut run = Run::new(snapshot, found, asked, &arena);
+    let mut run = DrainerSimulation::new(snapshot, found, asked, &arena);
     if refusing.is_empty() {
-        let by_default = asked.request.nodes.len() * drainer.percent_at_once / 100;
+        let by_default = asked.request.nodes.len() * drainer.concurrency_percent / 100;
         let at_once =
-            asked.at_once.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
-        let nodes = drainer.eligible(snapshot, &request.nodes);
-        turns = nodes.chunks(at_once).map(|nodes| run.turn(nodes)).collect();
+            asked.concurrency.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
+        let nodes = drainer.eligible_nodes(snapshot, &request.nodes);
+        turns = nodes.chunks(at_once).map(|nodes| run.drain_batch(nodes)).collect();
     }
-    let first = turns.iter().position(|turn| turn.end == Some(Certainty::Certain));
+    let first = turns.iter().position(|turn| turn.blocked == Some(Certainty::Certain));
     // Check whether the blocking turn would also block if the drainer started with it.
     let stops_first = first.is_some_and(|first| {
         let arena = Arena::new();
         first == 0
-            || Run::new(snapshot, found, asked, &arena).turn(&turns[first].nodes).end.is_some()
+            || DrainerSimulation::new(snapshot, found, asked, &arena)
+                .drain_batch(&turns[first].nodes)
+                .blocked
+                .is_some()
     });
-    let brings = matches!(asked.drainer.new_node, NewNode::First | NewNode::AllFirst);
+    let brings = matches!(asked.drainer.new_node, NewNodeTiming::First | NewNodeTiming::AllFirst);
     let extra_nodes = match brings && !turns.is_empty() {
-        true if asked.drainer.cordons_all => first_new_nodes(snapshot, asked).len(),
+        true if asked.drainer.cordons_all => nodes_replaced_up_front(snapshot, asked).len(),
         true => turns[0].nodes.len(),
         false => 0,
     };
-    let end = summary::End { snapshot, found, now: &run.now, stops_first, extra_nodes };
-    let mut document = summary::document(asked, turns, refusing, &end);
-    if !asked.brief {
-        way_out::add(&mut document, snapshot, found, asked);
+    let end = summary::RunEndState {
+        snapshot,
+        installations: found,
+        final_snapshot: &run.current,
+        blocks_initially: stops_first,
+        extra_nodes,
+    };
+    let mut document = summary::build_document(asked, turns, refusing, &end);
+    if !asked.skip_plan_search {
+        preparation::add_plan(&mut document, snapshot, found, asked);
     }
     document
 }
 
 /// Simulates a separate run for each node.
-pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainPreflights {
+pub fn assess_each_node(
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    asked: &RunOptions<'_>,
+) -> PerNodePreflights {
     let (mut rows, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
     for node in &asked.request.nodes {
-        let request = Request { nodes: vec![node.clone()], ..asked.request.clone() };
-        let run = assess(snapshot, found, &Asked { request: &request, brief: true, ..*asked });
+        let request = DrainRequest { nodes: vec![node.clone()], ..asked.request.clone() };
+        let run = assess(
+            snapshot,
+            found,
+            &RunOptions { request: &request, skip_plan_search: true, ..*asked },
+        );
         let evicted = run.steps.iter().map(|step| step.evictions).sum();
-        let pending = run.steps.first().map_or_else(Span::default, |step| step.pending_pods);
+        let pending = run.steps.first().map_or_else(CountRange::default, |step| step.pending_pods);
         rows.push(NodePreflight {
             provided: run.header.provided.clone(),
             ..NodePreflight::new(node, &run.findings, &run.drain, evicted, &run.losses, pending)
         });
-        findings.extend(of_node(node, run.findings));
+        findings.extend(findings_for_summary(node, run.findings));
         not_assessed.extend(run.not_assessed);
     }
     rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));
-    sort(&mut findings);
-    let configured = drainers::as_set(asked.drainer, snapshot, &asked.request.nodes);
-    DrainPreflights {
+    sort_findings(&mut findings);
+    let configured =
+        drainers::with_configured_timeout(asked.drainer, snapshot, &asked.request.nodes);
+    PerNodePreflights {
         header: summary::with_assumptions(
             &configured,
-            header("DrainPreflights", snapshot, found.one()),
+            build_header("DrainPreflights", snapshot, found.single()),
         ),
         flags: Vec::new(),
         verdict: rows.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe),
@@ -120,165 +144,171 @@ pub fn each(snapshot: &Snapshot, found: &Found<'_>, asked: &Asked<'_>) -> DrainP
 }
 
 /// Returns the nodes whose replacements are created before the first drain.
-fn first_new_nodes(snapshot: &Snapshot, asked: &Asked<'_>) -> Vec<String> {
+fn nodes_replaced_up_front(snapshot: &Snapshot, asked: &RunOptions<'_>) -> Vec<String> {
     match asked.drainer.new_node {
-        NewNode::AllFirst => asked.request.nodes.clone(),
-        _ => cluster::one_of_each_zone(snapshot, &asked.request.nodes),
+        NewNodeTiming::AllFirst => asked.request.nodes.clone(),
+        _ => cluster::first_node_per_zone(snapshot, &asked.request.nodes),
     }
 }
 
 /// The drain of one batch of nodes.
 #[derive(Debug)]
-struct Turn {
+struct BatchDrain {
     nodes: Vec<String>,
     document: DrainPreflight,
     /// How certain it is that the drain does not finish, or `None` if it finishes.
-    end: Option<Certainty>,
+    blocked: Option<Certainty>,
     /// Pods that the drainer deletes although their eviction is blocked.
     forced: Vec<EvictionRow>,
     /// Workloads that go down, and for how long.
     downtime: Vec<Downtime>,
 }
 
-struct Run<'a> {
-    asked: &'a Asked<'a>,
-    request: Request,
-    found: &'a Found<'a>,
+struct DrainerSimulation<'a> {
+    options: &'a RunOptions<'a>,
+    request: DrainRequest,
+    installations: &'a Installations<'a>,
     arena: &'a Arena<Snapshot>,
     start: &'a Snapshot,
-    now: Snapshot,
+    current: Snapshot,
     /// Old nodes for which a replacement has been added.
-    made: Vec<String>,
+    replaced_nodes: Vec<String>,
 }
 
-impl<'a> Run<'a> {
+impl<'a> DrainerSimulation<'a> {
     fn new(
         snapshot: &'a Snapshot,
-        found: &'a Found<'a>,
-        asked: &'a Asked<'a>,
+        found: &'a Installations<'a>,
+        asked: &'a RunOptions<'a>,
         arena: &'a Arena<Snapshot>,
     ) -> Self {
         let drainer = asked.drainer;
         let mut flags = asked.request.flags.clone();
         flags.timeout = drainer
-            .patience
+            .timeout_minutes
             .filter(|minutes| *minutes > 0)
             .map(|minutes| Duration::from_secs(60 * minutes));
         let words = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
-        let request = Request {
+        let request = DrainRequest {
             flags,
-            flag_words: words.map(str::to_owned).to_vec(),
+            flag_args: words.map(str::to_owned).to_vec(),
             one_by_one: false,
-            by: asked.drainer.in_findings(),
+            drained_by: asked.drainer.to_drained_by(),
             ..asked.request.clone()
         };
         let mut run = Self {
-            asked,
+            options: asked,
             request,
-            found,
+            installations: found,
             arena,
             start: snapshot,
-            now: snapshot.clone(),
-            made: Vec::new(),
+            current: snapshot.clone(),
+            replaced_nodes: Vec::new(),
         };
         if drainer.cordons_all {
             let nodes = &asked.request.nodes;
-            run.add_nodes_like(&first_new_nodes(snapshot, asked));
-            cluster::mark_leaving(&mut run.now, nodes);
+            run.add_nodes_like(&nodes_replaced_up_front(snapshot, asked));
+            cluster::mark_leaving(&mut run.current, nodes);
         }
         run
     }
 
     fn add_nodes_like(&mut self, names: &[String]) {
         for node in names.iter().filter_map(|name| self.start.nodes.find("", name)) {
-            cluster::add_node_like(&mut self.now, node, &self.asked.request.nodes);
-            self.made.push(node.metadata.name.clone());
+            cluster::add_node_like(&mut self.current, node, &self.options.request.nodes);
+            self.replaced_nodes.push(node.metadata.name.clone());
         }
     }
 
-    fn turn(&mut self, nodes: &[String]) -> Turn {
-        let drainer = self.asked.drainer;
-        let goes = drainer.old_node == OldNode::Gone;
-        let untouched = self.now.clone();
+    fn drain_batch(&mut self, nodes: &[String]) -> BatchDrain {
+        let drainer = self.options.drainer;
+        let goes = drainer.old_node == OldNodeFate::Gone;
+        let untouched = self.current.clone();
         if !drainer.cordons_all {
-            let comes = matches!(drainer.new_node, NewNode::First | NewNode::WhenPending);
+            let comes =
+                matches!(drainer.new_node, NewNodeTiming::First | NewNodeTiming::WhenPending);
             // If old nodes return to service, later turns reuse the first turn's extra nodes.
-            if comes && (goes || self.made.is_empty()) {
+            if comes && (goes || self.replaced_nodes.is_empty()) {
                 self.add_nodes_like(nodes);
             }
             if goes {
-                cluster::mark_leaving(&mut self.now, nodes);
+                cluster::mark_leaving(&mut self.current, nodes);
             }
         }
-        let before =
-            remediation::at_rest(Before::new(self.arena.alloc(self.now.clone())), self.arena);
+        let before = remediation::schedule_pending(
+            Baseline::new(self.arena.alloc(self.current.clone())),
+            self.arena,
+        );
         let snapshot = before.snapshot();
-        let sequence = Sequence::new(before, self.arena);
-        let (mut document, after) = self.judge(&sequence, nodes, false);
+        let sequence = DrainSequence::new(before, self.arena);
+        let (mut document, after) = self.evaluate(&sequence, nodes, false);
         let mut end =
             (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
-        if drainer.pods == Pods::Movable && document.after.pending_pods.least > 0 {
+        if drainer.pod_selection == PodSelection::Movable && document.after.pending_pods.least > 0 {
             end = Some(Certainty::Certain);
             document.drain.why = "its pods fit on no other node".to_owned();
         }
-        let mut turn = Turn {
+        let mut turn = BatchDrain {
             nodes: nodes.to_vec(),
-            downtime: remediation::downtime(&document, snapshot, &self.request),
+            downtime: remediation::drain_downtime(&document, snapshot, &self.request),
             document,
-            end,
+            blocked: end,
             forced: Vec::new(),
         };
-        match (end, drainer.end) {
+        match (end, drainer.on_timeout) {
             // Killed pods all stop at once, even if their PDB would allow evicting them one by one.
-            (_, End::Breaks) if end.is_some() || drainer.pods == Pods::Killed => {
-                let stays = |row: &&EvictionRow| matches!(row.action, Action::Stuck | Action::Fail);
+            (_, TimeoutAction::ForcesDeletion)
+                if end.is_some() || drainer.pod_selection == PodSelection::Killed =>
+            {
+                let stays =
+                    |row: &&EvictionRow| matches!(row.action, PodAction::Stuck | PodAction::Fail);
                 turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
-                let (document, after) = self.judge(&sequence, nodes, true);
-                turn.downtime = remediation::downtime(&document, snapshot, &self.request);
+                let (document, after) = self.evaluate(&sequence, nodes, true);
+                turn.downtime = remediation::drain_downtime(&document, snapshot, &self.request);
                 turn.document = document;
-                turn.end = None;
-                self.go_on(&sequence.advance(after), nodes);
+                turn.blocked = None;
+                self.advance(&sequence.advance(after), nodes);
             }
-            (None | Some(Certainty::Possible), _) => self.go_on(&sequence.advance(after), nodes),
-            (Some(Certainty::Certain), _) => self.now = untouched,
+            (None | Some(Certainty::Possible), _) => self.advance(&sequence.advance(after), nodes),
+            (Some(Certainty::Certain), _) => self.current = untouched,
         }
         turn
     }
 
-    fn judge(
+    fn evaluate(
         &self,
-        sequence: &Sequence<'a>,
+        sequence: &DrainSequence<'a>,
         nodes: &[String],
         forced: bool,
     ) -> (DrainPreflight, Successors) {
-        let mut request = Request { nodes: nodes.to_vec(), ..self.request.clone() };
+        let mut request = DrainRequest { nodes: nodes.to_vec(), ..self.request.clone() };
         request.flags.disable_eviction = forced;
         request.flags.in_parallel = nodes.len() > 1;
         if forced {
             // A forced drain also deletes the pods that the drainer was waiting for.
-            request.flags.unlike_kubectl = None;
+            request.flags.drainer_rule = None;
         }
-        if forced || self.asked.drainer.pods == Pods::Killed {
+        if forced || self.options.drainer.pod_selection == PodSelection::Killed {
             request.flags.timeout = None;
         }
-        let wanted = Wanted { futures: 1, brief: true, quick: false };
-        let (document, _, after) = sequence.drain(self.found, &request, wanted);
+        let wanted = EvaluationOptions { max_successors: 1, brief: true, quick: false };
+        let (document, _, after) = sequence.simulate_drain(self.installations, &request, wanted);
         (document, after)
     }
 
     /// Advances the simulated cluster to its state after the turn of `nodes`.
-    fn go_on(&mut self, next: &Sequence<'a>, nodes: &[String]) {
-        self.now = next.current().snapshot().clone();
-        if self.asked.drainer.old_node == OldNode::Gone {
-            cluster::remove(&mut self.now, nodes);
-            if self.asked.drainer.new_node == NewNode::Last {
+    fn advance(&mut self, next: &DrainSequence<'a>, nodes: &[String]) {
+        self.current = next.current_state().snapshot().clone();
+        if self.options.drainer.old_node == OldNodeFate::Gone {
+            cluster::remove_nodes(&mut self.current, nodes);
+            if self.options.drainer.new_node == NewNodeTiming::Last {
                 self.add_nodes_like(nodes);
-                let before = Before::new(self.arena.alloc(self.now.clone()));
-                self.now = remediation::at_rest(before, self.arena).snapshot().clone();
-            } else if self.asked.drainer.cordons_all {
+                let before = Baseline::new(self.arena.alloc(self.current.clone()));
+                self.current = remediation::schedule_pending(before, self.arena).snapshot().clone();
+            } else if self.options.drainer.cordons_all {
                 // Every old node has a replacement by the end of the run.
-                let missing = self.asked.request.nodes.iter();
-                let missing = missing.filter(|node| !self.made.contains(node));
+                let missing = self.options.request.nodes.iter();
+                let missing = missing.filter(|node| !self.replaced_nodes.contains(node));
                 let next: Vec<String> = missing.take(nodes.len()).cloned().collect();
                 self.add_nodes_like(&next);
             }

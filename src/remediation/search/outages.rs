@@ -5,24 +5,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
-use super::{Goal, RETRIES, Search, score};
-use crate::document::downtime::Length;
+use super::{Goal, MAX_RETRIES, Search, score};
+use crate::document::downtime::OutageLength;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::remediation::change::{Change, with};
-use crate::remediation::crowds_out;
+use crate::remediation::change::{Change, with_change};
+use crate::remediation::crowds_out_others;
 use crate::remediation::problem::Outage;
 
 impl Search<'_> {
     /// Adds a pod to each workload that goes down, if necessary after a change that frees capacity.
     pub(super) fn solve_outages_together(&mut self, changes: Vec<Change>) -> Vec<Change> {
-        let mut best = self.scaled_up(changes.clone());
-        for option in self.more_room().into_iter().take(RETRIES) {
-            if !self.outages(&best).iter().any(|outage| self.room_may_help(outage)) {
+        let mut best = self.with_extra_pods(changes.clone());
+        for option in self.capacity_changes().into_iter().take(MAX_RETRIES) {
+            if !self.remaining_outages(&best).iter().any(|outage| self.capacity_may_help(outage)) {
                 break;
             }
-            let next = self.scaled_up(with(&changes, option));
-            best = self.better(best, next);
-            if self.exhausted() {
+            let next = self.with_extra_pods(with_change(&changes, option));
+            best = self.pick_better(best, next);
+            if self.is_exhausted() {
                 break;
             }
         }
@@ -30,12 +30,12 @@ impl Search<'_> {
     }
 
     /// Returns the restarts and scale-ups that prevent outages, without any other change.
-    pub fn extra_pods(&mut self) -> Vec<Change> {
+    pub fn extra_pod_changes(&mut self) -> Vec<Change> {
         (self.quick, self.only_extra_pods) = (true, true);
-        let mut changes = self.scaled_up(Vec::new());
+        let mut changes = self.with_extra_pods(Vec::new());
         // The batch gives up on all workloads if one of them does harm.
         if !self.large {
-            changes = self.solve_one_after_the_other(changes, Goal::NothingDown);
+            changes = self.solve_greedily(changes, Goal::LeastDowntime);
         }
         self.quick = false;
         changes
@@ -43,66 +43,73 @@ impl Search<'_> {
 
     /// Returns whether more capacity could shorten or prevent the outage. A workload that cannot
     /// run an extra pod is down until its replacement is Ready, regardless of capacity.
-    fn room_may_help(&self, (workload, length): &Outage) -> bool {
-        *length > Length::UntilReplaced || self.possible_with_room(&self.extra_pod(workload, &[]))
+    fn capacity_may_help(&self, (workload, length): &Outage) -> bool {
+        *length > OutageLength::UntilReplaced
+            || self.is_possible_given_capacity(&self.extra_pod_change(workload, &[]))
     }
 
     /// Returns the least disruptive change that gives the workload a pod on another node.
-    fn extra_pod(&self, workload: &WorkloadKey, changes: &[Change]) -> Change {
-        let restart = self.restart(workload).filter(|_| !changes.contains(&Change::OneByOne));
+    fn extra_pod_change(&self, workload: &WorkloadKey, changes: &[Change]) -> Change {
+        let restart =
+            self.restart_change(workload).filter(|_| !changes.contains(&Change::OneByOne));
         restart.unwrap_or_else(|| Change::Scale(workload.clone(), 1))
     }
 
     /// Returns `changes` plus an extra pod for each workload whose outage that prevents.
-    fn scaled_up(&mut self, changes: Vec<Change>) -> Vec<Change> {
-        let before = self.outages(&changes);
+    fn with_extra_pods(&mut self, changes: Vec<Change>) -> Vec<Change> {
+        let before = self.remaining_outages(&changes);
         let open = before.iter().filter(|(workload, _)| !self.tolerated.contains(workload));
-        let mut more = Vec::from_iter(open.map(|(workload, _)| self.extra_pod(workload, &changes)));
-        more.retain(|new| !changes.iter().any(|known| new.replaces(known)));
+        let mut more =
+            Vec::from_iter(open.map(|(workload, _)| self.extra_pod_change(workload, &changes)));
+        more.retain(|new| !changes.iter().any(|known| new.supersedes(known)));
         let all = |more: &[Change]| {
-            more.iter().cloned().fold(changes.clone(), |all, one| with(&all, one))
+            more.iter().cloned().fold(changes.clone(), |all, one| with_change(&all, one))
         };
-        for _ in 0..RETRIES {
-            let Err(refused) = self.clusters.with(&all(&more), 0, &Arena::new()) else { break };
+        for _ in 0..MAX_RETRIES {
+            let Err(refused) = self.clusters.build(&all(&more), 0, &Arena::new()) else { break };
             more.retain(|change| refused.iter().all(|(other, _)| other != change));
             self.impossible.extend(refused);
         }
         // The evicted pods need capacity too. If the whole batch does not fit, try a third of it.
         let harmless =
-            |count: &usize| *count == 0 || !self.does_harm(&changes, &all(&more[..*count]));
+            |count: &usize| *count == 0 || !self.is_regression(&changes, &all(&more[..*count]));
         let count = [more.len(), more.len() / 3].into_iter().find(harmless);
         more.truncate(count.unwrap_or(0));
-        for (workload, _) in self.outages(&all(&more)).intersection(&before) {
+        for (workload, _) in self.remaining_outages(&all(&more)).intersection(&before) {
             more.retain(|change| change.adds_pod_to() != Some(workload));
         }
-        self.better(changes.clone(), all(&more))
+        self.pick_better(changes.clone(), all(&more))
     }
 
     /// Returns whether `further` leaves more pods stuck or Pending than `known`, or lengthens an
     /// outage. Uses the full simulation, because the quick one rarely detects this.
-    fn does_harm(&mut self, known: &[Change], further: &[Change]) -> bool {
-        let Some(after) = self.judge(further) else { return true };
-        if after.problems.none() && after.problems.pending == 0 {
+    fn is_regression(&mut self, known: &[Change], further: &[Change]) -> bool {
+        let Some(after) = self.evaluate(further) else { return true };
+        if after.problems.is_solved() && after.problems.pending == 0 {
             return false;
         }
-        let Some(before) = self.judge(known) else { return true };
+        let Some(before) = self.evaluate(known) else { return true };
         let lengths = BTreeMap::from_iter(before.problems.outages());
         let longer = |(workload, length): Outage| Some(&length) > lengths.get(&workload);
-        after.problems.open > before.problems.open
-            || crowds_out(&before.document, &after, further)
+        after.problems.unfinished > before.problems.unfinished
+            || crowds_out_others(&before.document, &after, further)
             || after.problems.outages().any(longer)
     }
 
     /// Returns the outages that remain with these changes.
-    fn outages(&mut self, changes: &[Change]) -> BTreeSet<Outage> {
-        let judged = self.judge_as_now(changes);
+    fn remaining_outages(&mut self, changes: &[Change]) -> BTreeSet<Outage> {
+        let judged = self.evaluate_in_current_mode(changes);
         judged.iter().flat_map(|judged| judged.problems.outages()).collect()
     }
 
     /// Returns the set of changes with the better score, preferring `known` on a tie.
-    fn better(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
+    fn pick_better(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
         let mut scored = |changes| {
-            Some(score(changes, &self.judge_as_now(changes)?.problems, Goal::NothingDown))
+            Some(score(
+                changes,
+                &self.evaluate_in_current_mode(changes)?.problems,
+                Goal::LeastDowntime,
+            ))
         };
         match (scored(&known), scored(&new)) {
             (Some(old), Some(score)) if score < old => new,

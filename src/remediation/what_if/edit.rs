@@ -11,7 +11,7 @@ use super::patch;
 
 /// The new state of an object.
 #[derive(Clone, Debug)]
-pub struct Edit {
+pub struct ObjectEdit {
     pub kind: Kind,
     /// Empty for a cluster-scoped object.
     pub namespace: String,
@@ -20,25 +20,25 @@ pub struct Edit {
     pub object: Option<Value>,
 }
 
-impl Edit {
+impl ObjectEdit {
     /// Applies a JSON merge patch to an existing object.
     ///
     /// # Errors
     /// Fails if the object does not exist or was not read.
-    pub fn merged(
+    pub fn from_merge_patch(
         snapshot: &Snapshot,
         kind: Kind,
         (namespace, name): (&str, &str),
         patch: &Value,
     ) -> Result<Self, String> {
-        let mut object = existing(snapshot, kind, namespace, name)?;
+        let mut object = existing_object(snapshot, kind, namespace, name)?;
         json_patch::merge(&mut object, patch);
         let (namespace, name) = (namespace.to_owned(), name.to_owned());
         Ok(Self { kind, namespace, name, object: Some(object) })
     }
 
     /// Returns the object's name as a workload.
-    pub(super) fn workload(&self) -> WorkloadKey {
+    pub(super) fn workload_key(&self) -> WorkloadKey {
         WorkloadKey {
             kind: self.kind.info().kind.to_owned(),
             namespace: self.namespace.clone(),
@@ -47,8 +47,8 @@ impl Edit {
     }
 
     /// Returns the object as it is before this edit.
-    pub(super) fn current(&self, snapshot: &Snapshot) -> Option<Value> {
-        snapshot.objects.json(self.kind, &self.namespace, &self.name)
+    pub(super) fn current_object(&self, snapshot: &Snapshot) -> Option<Value> {
+        snapshot.objects.to_json(self.kind, &self.namespace, &self.name)
     }
 
     /// Returns whether the pod template has a field that snapshots drop, such as `env` or the
@@ -72,13 +72,13 @@ pub(super) fn read_template_fields(template: &Value) -> Option<Value> {
 ///
 /// # Errors
 /// Fails if the object does not exist or was not read.
-pub(super) fn existing(
+pub(super) fn existing_object(
     snapshot: &Snapshot,
     kind: Kind,
     namespace: &str,
     name: &str,
 ) -> Result<Value, String> {
-    if let Some(object) = snapshot.objects.json(kind, namespace, name) {
+    if let Some(object) = snapshot.objects.to_json(kind, namespace, name) {
         return Ok(object);
     }
     let plural = kind.info().plural;
@@ -106,11 +106,11 @@ pub(super) fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool
 }
 
 /// Returns the elements of a JSON array, or nothing for any other value.
-pub(super) fn items(value: &Value) -> &[Value] {
+pub(super) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Returns a JSON string, or `""` for any other value.
-pub(super) fn text(value: &Value) -> &str {
+pub(super) fn str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }

@@ -13,9 +13,9 @@ use std::sync::{Mutex, PoisonError};
 use serde_json::Value;
 use serde_saphyr::options::DuplicateKeyPolicy;
 
-use crate::values::source::Source;
+use crate::values::source::SourceFile;
 
-use super::edit::text;
+use super::edit::str_or_empty;
 
 /// The path that means standard input.
 pub(super) const STDIN: &str = "-";
@@ -25,19 +25,19 @@ const MAX_BYTES: u64 = 64 << 20;
 
 /// Contents of the pipes that were read, by path. A pipe can be read only once, but `--watch`
 /// applies the changes again for every answer.
-static PIPES: Mutex<BTreeMap<String, Vec<u8>>> = Mutex::new(BTreeMap::new());
+static PIPE_CACHE: Mutex<BTreeMap<String, Vec<u8>>> = Mutex::new(BTreeMap::new());
 
 /// A path, and whether its subdirectories are read.
 type InputKey = (String, bool);
 
 /// A cache of parsed inputs, so that all seeds see the same manifests.
 #[derive(Debug, Default)]
-pub(super) struct Inputs {
+pub(super) struct ManifestCache {
     may_read_stdin: bool,
     parsed: RefCell<BTreeMap<InputKey, Rc<[Value]>>>,
 }
 
-impl Inputs {
+impl ManifestCache {
     pub(super) fn with_stdin() -> Self {
         Self { may_read_stdin: true, ..Self::default() }
     }
@@ -56,7 +56,7 @@ impl Inputs {
             read_file(path)?.into()
         };
         if objects.is_empty() {
-            return Err(format!("{} holds no object", name(path)));
+            return Err(format!("{} holds no object", display_name(path)));
         }
         self.parsed.borrow_mut().insert(key, objects.clone());
         Ok(objects)
@@ -69,7 +69,7 @@ pub(super) fn is_path(change: &str) -> bool {
 }
 
 /// Returns how a path is called in messages.
-pub(super) fn name(path: &str) -> &str {
+pub(super) fn display_name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
 }
 
@@ -104,9 +104,10 @@ fn read_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, Strin
 }
 
 fn read_file(path: &str) -> Result<Vec<Value>, String> {
-    let name = name(path);
+    let name = display_name(path);
     let bytes = read_bytes(path).map_err(|error| format!("cannot read {name}: {error}"))?;
-    let source = Source::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.what))?;
+    let source =
+        SourceFile::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.message))?;
     let mut objects = Vec::new();
     for mut document in parse(&source.text).map_err(|why| format!("cannot read {name}: {why}"))? {
         match document.get_mut("items").map(Value::take) {
@@ -132,15 +133,17 @@ fn read_file(path: &str) -> Result<Vec<Value>, String> {
 
 /// Returns the objects in the manifest of a Helm release, in the release's namespace.
 fn release_objects(release: &Value) -> Result<Vec<Value>, String> {
-    let mut objects = parse(text(&release["manifest"]))?;
+    let mut objects = parse(str_or_empty(&release["manifest"]))?;
     objects.retain(|object| !object.is_null());
-    set_default_namespace(&mut objects, text(&release["namespace"]));
+    set_default_namespace(&mut objects, str_or_empty(&release["namespace"]));
     Ok(objects)
 }
 
 fn set_default_namespace(objects: &mut [Value], namespace: &str) {
     let metadata = objects.iter_mut().filter_map(|it| it.get_mut("metadata")?.as_object_mut());
-    for metadata in metadata.filter(|it| it.get("namespace").is_none_or(|it| text(it).is_empty())) {
+    for metadata in
+        metadata.filter(|it| it.get("namespace").is_none_or(|it| str_or_empty(it).is_empty()))
+    {
         metadata.insert("namespace".to_owned(), namespace.into());
     }
 }
@@ -149,7 +152,7 @@ fn read_bytes(path: &str) -> io::Result<Vec<u8>> {
     if path != STDIN && Path::new(path).is_file() {
         return read_limited(File::open(path)?);
     }
-    let mut pipes = PIPES.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut pipes = PIPE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(bytes) = pipes.get(path) {
         return Ok(bytes.clone());
     }

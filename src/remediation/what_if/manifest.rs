@@ -7,12 +7,12 @@ use serde_json::{Value, json};
 use crate::checks;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
-    APPLIED, DigestedTemplate, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
+    DigestedTemplate, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::document::words::{NAMED, counted, some_of};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 
-use super::edit::{Edit, items, read_template_fields, text};
+use super::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
 use super::{patch, validation};
 
 /// API versions that no supported server has.
@@ -28,7 +28,7 @@ const REMOVED_VERSIONS: [&str; 6] = [
 /// What happens to the fields of an object that its manifest omits. kubectl and Helm remove the
 /// ones that the previous manifest set, but a snapshot does not record which those are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Omitted {
+pub(super) enum OmittedFields {
     /// They stay. Fields that snapshots drop, such as `env`, are taken as unchanged.
     Kept,
     /// They are removed from pod templates, strategies and PDBs, unless `managedFields` shows that
@@ -38,12 +38,12 @@ pub(super) enum Omitted {
 
 /// Counts of the objects that are not simulated.
 #[derive(Debug, Default)]
-pub(super) struct Skipped {
+pub(super) struct SkippedObjects {
     by_kind: BTreeMap<String, usize>,
     hooks: usize,
 }
 
-impl Skipped {
+impl SkippedObjects {
     pub(super) fn add(&mut self, other: &Self) {
         self.hooks += other.hooks;
         for (kind, count) in &other.by_kind {
@@ -56,14 +56,14 @@ impl Skipped {
         let mut parts = Vec::new();
         if !self.by_kind.is_empty() {
             let kinds = Vec::from_iter(self.by_kind.keys().cloned());
-            let objects = counted(self.by_kind.values().sum(), "object");
+            let objects = pluralize(self.by_kind.values().sum(), "object");
             parts.push(format!(
                 "{objects} of a kind that is not simulated ({})",
-                some_of(&kinds, NAMED)
+                abbreviated_list(&kinds, MAX_LISTED_NAMES)
             ));
         }
         if self.hooks > 0 {
-            parts.push(counted(self.hooks, "Helm hook"));
+            parts.push(pluralize(self.hooks, "Helm hook"));
         }
         (!parts.is_empty()).then(|| format!("skipped {}", parts.join(" and ")))
     }
@@ -72,22 +72,23 @@ impl Skipped {
 /// The objects of some manifests, each with its namespace filled in.
 #[derive(Debug)]
 pub(super) struct Manifests {
-    pub(super) objects: Vec<Edit>,
-    pub(super) skipped: Skipped,
+    pub(super) objects: Vec<ObjectEdit>,
+    pub(super) skipped: SkippedObjects,
 }
 
 impl Manifests {
     /// Selects the objects that are simulated. Those without a namespace get `namespace`.
     pub(super) fn new(documents: &[Value], namespace: &str) -> Result<Self, String> {
-        let (mut objects, mut skipped) = (Vec::new(), Skipped::default());
+        let (mut objects, mut skipped) = (Vec::new(), SkippedObjects::default());
         for document in documents {
-            let (version, kind_name) = (text(&document["apiVersion"]), text(&document["kind"]));
+            let (version, kind_name) =
+                (str_or_empty(&document["apiVersion"]), str_or_empty(&document["kind"]));
             if is_temporary_hook(document) {
                 skipped.hooks += 1;
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
-            } else if let Some(kind) = Kind::of(version, kind_name) {
-                objects.push(located(kind, document, namespace)?);
+            } else if let Some(kind) = Kind::from_type_meta(version, kind_name) {
+                objects.push(resolve_identity(kind, document, namespace)?);
             } else {
                 *skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
             }
@@ -99,25 +100,29 @@ impl Manifests {
     }
 
     /// Returns the validated objects as `kubectl apply` leaves them.
-    pub(super) fn edits(&self, snapshot: &Snapshot, omitted: Omitted) -> Result<Vec<Edit>, String> {
+    pub(super) fn to_edits(
+        &self,
+        snapshot: &Snapshot,
+        omitted: OmittedFields,
+    ) -> Result<Vec<ObjectEdit>, String> {
         let edits = self.merged(snapshot, omitted)?.into_iter();
         edits.map(|edit| validation::admit(snapshot, edit)).collect()
     }
 
-    /// Like [`Self::edits`], without validation.
+    /// Like [`Self::to_edits`], without validation.
     pub(super) fn merged(
         &self,
         snapshot: &Snapshot,
-        omitted: Omitted,
-    ) -> Result<Vec<Edit>, String> {
-        let mut edits: BTreeMap<(Kind, &str, &str), Edit> = BTreeMap::new();
+        omitted: OmittedFields,
+    ) -> Result<Vec<ObjectEdit>, String> {
+        let mut edits: BTreeMap<(Kind, &str, &str), ObjectEdit> = BTreeMap::new();
         for manifest in &self.objects {
             let key = (manifest.kind, manifest.namespace.as_str(), manifest.name.as_str());
             // A second manifest of an object is applied on top of the first.
             let earlier = edits.remove(&key).and_then(|edit| edit.object);
-            let current = earlier.or_else(|| manifest.current(snapshot));
-            let object = applied(snapshot, manifest, current, omitted)?;
-            let edit = Edit { object: Some(object), ..manifest.clone() };
+            let current = earlier.or_else(|| manifest.current_object(snapshot));
+            let object = merge_with_current(snapshot, manifest, current, omitted)?;
+            let edit = ObjectEdit { object: Some(object), ..manifest.clone() };
             edits.insert(key, edit);
         }
         Ok(edits.into_values().collect())
@@ -138,36 +143,46 @@ pub(super) fn intercepts_requests(kind: Kind) -> bool {
 /// and Jobs to finish, and does not create the hooks of tests, deletions and rollbacks.
 fn is_temporary_hook(document: &Value) -> bool {
     document["metadata"]["annotations"]["helm.sh/hook"].as_str().is_some_and(|events| {
-        matches!(text(&document["kind"]), "Pod" | "Job")
+        matches!(str_or_empty(&document["kind"]), "Pod" | "Job")
             || !(events.contains("install") || events.contains("upgrade"))
     })
 }
 
 /// Resolves the name and namespace of a manifest.
-fn located(kind: Kind, document: &Value, default_namespace: &str) -> Result<Edit, String> {
-    let (kind_name, version) = (kind.info().kind, text(&document["apiVersion"]));
-    let name = text(&document["metadata"]["name"]);
+fn resolve_identity(
+    kind: Kind,
+    document: &Value,
+    default_namespace: &str,
+) -> Result<ObjectEdit, String> {
+    let (kind_name, version) = (kind.info().kind, str_or_empty(&document["apiVersion"]));
+    let name = str_or_empty(&document["metadata"]["name"]);
     if name.is_empty() {
         return Err(format!("a {kind_name} has no name"));
     }
     if REMOVED_VERSIONS.contains(&version) {
         return Err(format!("{kind_name} {name}: the API server no longer serves {version}"));
     }
-    let namespace = match (kind.info().namespaced, text(&document["metadata"]["namespace"])) {
+    let namespace = match (kind.info().namespaced, str_or_empty(&document["metadata"]["namespace"]))
+    {
         (false, _) => "",
         (true, "") => default_namespace,
         (true, namespace) => namespace,
     };
     let mut object = document.clone();
     object["metadata"]["namespace"] = namespace.into();
-    Ok(Edit { kind, namespace: namespace.to_owned(), name: name.to_owned(), object: Some(object) })
+    Ok(ObjectEdit {
+        kind,
+        namespace: namespace.to_owned(),
+        name: name.to_owned(),
+        object: Some(object),
+    })
 }
 
-fn applied(
+fn merge_with_current(
     snapshot: &Snapshot,
-    edit: &Edit,
+    edit: &ObjectEdit,
     current: Option<Value>,
-    omitted: Omitted,
+    omitted: OmittedFields,
 ) -> Result<Value, String> {
     let manifest = edit.object.as_ref().unwrap_or(&Value::Null);
     let Some(mut object) = current else { return Ok(manifest.clone()) };
@@ -176,16 +191,18 @@ fn applied(
     patch::merge_manifest(edit.kind, &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     // The autoscaler restores the replicas that the manifest overwrites.
-    if checks::autoscaler(snapshot, &edit.workload()).is_some() && object["spec"]["replicas"] != 0 {
+    if checks::find_autoscaler(snapshot, &edit.workload_key()).is_some()
+        && object["spec"]["replicas"] != 0
+    {
         json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
     }
     if let Some(template) = object.pointer_mut("/spec/template") {
         let read = match omitted {
-            Omitted::Kept => read_template_fields(template),
-            Omitted::Removed if has_whole_template(edit) => {
+            OmittedFields::Kept => read_template_fields(template),
+            OmittedFields::Removed if has_whole_template(edit) => {
                 with_digest_of(template, &manifest["spec"]["template"])
             }
-            Omitted::Removed => None,
+            OmittedFields::Removed => None,
         };
         if let Some(read) = read {
             *template = read;
@@ -203,33 +220,33 @@ fn with_digest_of(template: &Value, manifest: &Value) -> Option<Value> {
 }
 
 /// Returns whether a manifest describes a whole workload, rather than a patch of one.
-pub(super) fn has_whole_template(manifest: &Edit) -> bool {
+pub(super) fn has_whole_template(manifest: &ObjectEdit) -> bool {
     let spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
     matches!(manifest.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet)
         && !spec["selector"].is_null()
-        && !items(&spec["template"]["spec"]["containers"]).is_empty()
+        && !array_items(&spec["template"]["spec"]["containers"]).is_empty()
 }
 
 /// Returns whether the new template lacks a field that the old one has.
 pub(super) fn omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
     let json = |template: &PodTemplate| {
-        validation::comparable(&from_json(&template.spec).unwrap_or_default())
+        validation::normalize_spec(&from_json(&template.spec).unwrap_or_default())
     };
     !patch::has_fields_of(&json(new), &json(old))
 }
 
 /// Removes the fields that the previous manifest must have set, or may have set.
-fn remove_omitted(manifest: &Edit, object: &mut Value, omitted: Omitted) {
+fn remove_omitted(manifest: &ObjectEdit, object: &mut Value, omitted: OmittedFields) {
     let kind = manifest.kind;
     let manifest_spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
     let managers: ManagedFields =
         from_json(&object["metadata"]["managedFields"]).unwrap_or_default();
     let is_edited = |field: &str| managers.edited_fields().is_some_and(|it| it.contains(field));
-    let set_replicas = object["metadata"]["annotations"][APPLIED] == SETS_REPLICAS;
+    let set_replicas = object["metadata"]["annotations"][LAST_APPLIED_ANNOTATION] == SETS_REPLICAS;
     let Some(spec) = object.get_mut("spec").and_then(Value::as_object_mut) else { return };
     let sets = |field: &str| !manifest_spec[field].is_null();
     match kind {
-        Kind::PodDisruptionBudget if omitted == Omitted::Removed && sets("selector") => {
+        Kind::PodDisruptionBudget if omitted == OmittedFields::Removed && sets("selector") => {
             spec.clear()
         }
         Kind::PodDisruptionBudget if sets("minAvailable") || sets("maxUnavailable") => {
@@ -240,7 +257,7 @@ fn remove_omitted(manifest: &Edit, object: &mut Value, omitted: Omitted) {
             if set_replicas && kind != Kind::DaemonSet {
                 spec.insert("replicas".to_owned(), 1.into());
             }
-            if omitted == Omitted::Removed && has_whole_template(manifest) {
+            if omitted == OmittedFields::Removed && has_whole_template(manifest) {
                 let template = spec.remove("template").unwrap_or_default();
                 let fields = template["spec"].as_object().into_iter().flatten();
                 let edited: Value = fields

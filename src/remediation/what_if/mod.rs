@@ -2,7 +2,7 @@
 //!
 //! Each change passes through three stages, and the next change starts from the result:
 //!
-//! 1. `kubectl` and `manifest` turn a command or a file into [`Edit`]s, as kubectl would.
+//! 1. `kubectl` and `manifest` turn a command or a file into [`ObjectEdit`]s, as kubectl would.
 //! 2. `validation` rejects the edits that the API server would reject.
 //! 3. `controllers` stores them, and runs the controllers and the scheduler until nothing moves.
 //!
@@ -17,14 +17,14 @@ mod patch;
 mod staging;
 mod validation;
 
-pub use controllers::{react, restart};
-pub use edit::Edit;
-pub use kubectl::{edits, may_help};
+pub use controllers::{apply_and_reconcile, restart};
+pub use edit::ObjectEdit;
+pub use kubectl::{command_edits, is_simulatable_change};
 
-use crate::cluster::snapshot::{Assumed, Snapshot};
+use crate::cluster::snapshot::{Assumption, Snapshot};
 
-use input::Inputs;
-use manifest::{Manifests, Omitted, Skipped};
+use input::ManifestCache;
+use manifest::{Manifests, OmittedFields, SkippedObjects};
 
 /// What kubectl would take from the user's shell: the default namespace and the input files.
 #[derive(Debug, Default)]
@@ -33,13 +33,13 @@ pub struct Invocation {
     context_namespace: Option<String>,
     /// The plugin's own `-n`. It applies to manifests that are given without a command.
     manifest_namespace: Option<String>,
-    inputs: Inputs,
+    inputs: ManifestCache,
 }
 
 impl Invocation {
     /// Creates an invocation that may read standard input.
     pub fn new(context_namespace: Option<String>, manifest_namespace: Option<String>) -> Self {
-        Self { context_namespace, manifest_namespace, inputs: Inputs::with_stdin() }
+        Self { context_namespace, manifest_namespace, inputs: ManifestCache::with_stdin() }
     }
 
     /// Returns the cluster after the changes. Each is a file, a directory, `-`, or a script of
@@ -54,22 +54,24 @@ impl Invocation {
         seed: usize,
     ) -> Result<Snapshot, String> {
         for given in changes {
-            let mut skipped = Skipped::default();
+            let mut skipped = SkippedObjects::default();
             if input::is_path(given) {
-                snapshot = self
-                    .apply_path(snapshot, given, seed, &mut skipped)
-                    .map_err(|why| format!("cannot assume {}: {why}", input::name(given)))?;
+                snapshot = self.apply_path(snapshot, given, seed, &mut skipped).map_err(|why| {
+                    format!("cannot assume {}: {why}", input::display_name(given))
+                })?;
             } else {
-                for line in kubectl::lines(given) {
-                    snapshot = self.run(snapshot, &line, seed, &mut skipped).map_err(|why| {
-                        format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
-                    })?;
+                for line in kubectl::split_commands(given) {
+                    snapshot =
+                        self.run_command(snapshot, &line, seed, &mut skipped).map_err(|why| {
+                            format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
+                        })?;
                 }
             }
-            let notes = [(input::name(given).to_owned(), "given by --with")].into_iter();
+            let notes = [(input::display_name(given).to_owned(), "given by --with")].into_iter();
             let notes = notes.chain(skipped.summary().map(|what| (what, "follows from --with")));
-            let notes = notes.map(|(what, why)| Assumed { what, why: why.to_owned(), given: true });
-            snapshot.assumed.extend(notes);
+            let notes =
+                notes.map(|(what, why)| Assumption { what, why: why.to_owned(), given: true });
+            snapshot.assumptions.extend(notes);
         }
         Ok(snapshot)
     }
@@ -92,7 +94,7 @@ impl Invocation {
         snapshot: Snapshot,
         path: &str,
         seed: usize,
-        skipped: &mut Skipped,
+        skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
         apply_manifests(snapshot, &self.manifests(path)?, seed, skipped)
     }
@@ -102,15 +104,15 @@ impl Invocation {
         Manifests::new(&self.inputs.read(path, true)?, namespace)
     }
 
-    fn run(
+    fn run_command(
         &self,
         snapshot: Snapshot,
         line: &str,
         seed: usize,
-        skipped: &mut Skipped,
+        skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
         match kubectl::evaluate(&snapshot, line, self)? {
-            kubectl::Effect::Edits(edits) => react(snapshot, edits, seed),
+            kubectl::Effect::Edits(edits) => apply_and_reconcile(snapshot, edits, seed),
             kubectl::Effect::Apply(manifests) => {
                 apply_manifests(snapshot, &manifests, seed, skipped)
             }
@@ -122,39 +124,44 @@ impl Invocation {
 ///
 /// # Errors
 /// Fails if a command would be rejected, or cannot be simulated.
-pub fn changed(snapshot: Snapshot, commands: &[String], seed: usize) -> Result<Snapshot, String> {
+pub fn apply_commands(
+    snapshot: Snapshot,
+    commands: &[String],
+    seed: usize,
+) -> Result<Snapshot, String> {
     Invocation::default().apply(snapshot, commands, seed)
 }
 
 /// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
-/// alternate between the two possible outcomes (see [`Omitted`]).
+/// alternate between the two possible outcomes (see [`OmittedFields`]).
 fn apply_manifests(
     snapshot: Snapshot,
     manifests: &Manifests,
     seed: usize,
-    skipped: &mut Skipped,
+    skipped: &mut SkippedObjects,
 ) -> Result<Snapshot, String> {
     skipped.add(&manifests.skipped);
-    // If this rollout stalls, the old pods stay, which is the outcome of `Omitted::Kept`.
+    // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
     if seed % 2 == 1
-        && let Ok(changed) = apply_in_order(snapshot.clone(), manifests, Omitted::Removed, seed)
+        && let Ok(changed) =
+            apply_in_order(snapshot.clone(), manifests, OmittedFields::Removed, seed)
     {
         return Ok(changed);
     }
-    apply_in_order(snapshot, manifests, Omitted::Kept, seed)
+    apply_in_order(snapshot, manifests, OmittedFields::Kept, seed)
 }
 
 /// Applies webhooks last, as Helm does, because they would reject the pods that serve them.
 fn apply_in_order(
     snapshot: Snapshot,
     manifests: &Manifests,
-    omitted: Omitted,
+    omitted: OmittedFields,
     seed: usize,
 ) -> Result<Snapshot, String> {
-    let edits = manifests.edits(&snapshot, omitted)?;
+    let edits = manifests.to_edits(&snapshot, omitted)?;
     let (last, first) =
         edits.into_iter().partition(|edit| manifest::intercepts_requests(edit.kind));
-    react(react(snapshot, first, seed)?, last, seed)
+    apply_and_reconcile(apply_and_reconcile(snapshot, first, seed)?, last, seed)
 }
 
 #[cfg(test)]

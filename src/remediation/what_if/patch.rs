@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use crate::cluster::kinds::Kind;
 
-use super::edit::items;
+use super::edit::array_items;
 
 /// The values of `kubectl patch --type`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -27,12 +27,14 @@ pub(super) fn apply(
     patch_type: PatchType,
 ) -> Result<(), String> {
     match patch_type {
-        PatchType::Json => json(object, patch),
+        PatchType::Json => apply_json_patch(object, patch),
         _ if !patch.is_object() => Err("the patch must be an object".to_owned()),
         PatchType::Strategic if is_custom_resource(kind) => {
             Err("a custom resource takes no strategic merge patch; add --type merge".to_owned())
         }
-        PatchType::Strategic => Merger { kind, is_manifest: false }.merge("", object, patch),
+        PatchType::Strategic => {
+            StrategicMerger { kind, is_manifest: false }.merge("", object, patch)
+        }
         PatchType::Merge => {
             json_patch::merge(object, patch);
             Ok(())
@@ -46,14 +48,14 @@ pub(super) fn merge_manifest(
     object: &mut Value,
     manifest: &Value,
 ) -> Result<(), String> {
-    Merger { kind, is_manifest: true }.merge("", object, manifest)
+    StrategicMerger { kind, is_manifest: true }.merge("", object, manifest)
 }
 
 fn is_custom_resource(kind: Kind) -> bool {
     matches!(kind, Kind::EtcdMember | Kind::NodeClaim | Kind::Machine)
 }
 
-fn json(object: &mut Value, patch: &Value) -> Result<(), String> {
+fn apply_json_patch(object: &mut Value, patch: &Value) -> Result<(), String> {
     let patch: json_patch::Patch =
         serde_json::from_value(patch.clone()).map_err(|error| format!("the patch: {error}"))?;
     for operation in patch.0 {
@@ -81,28 +83,28 @@ fn json(object: &mut Value, patch: &Value) -> Result<(), String> {
 }
 
 /// A strategic merge into an object of one kind.
-struct Merger {
+struct StrategicMerger {
     kind: Kind,
     /// Whether the patch is a whole manifest, for which kubectl adds `$retainKeys` itself.
     is_manifest: bool,
 }
 
-impl Merger {
+impl StrategicMerger {
     /// Merges `patch` into `target`, which is the value of `field`.
     fn merge(&self, field: &str, target: &mut Value, patch: &Value) -> Result<(), String> {
         *target = match (patch, target.take()) {
-            (Value::Object(patch), Value::Object(old)) if !self.replaces(field, patch) => {
+            (Value::Object(patch), Value::Object(old)) if !self.replaces_map(field, patch) => {
                 self.merge_map(old, patch)?
             }
             (Value::Object(patch), _) => self.merge_map(Map::new(), patch)?,
-            (Value::Array(patch), old) => self.merge_list(field, items(&old), patch)?.into(),
+            (Value::Array(patch), old) => self.merge_list(field, array_items(&old), patch)?.into(),
             (scalar, _) => scalar.clone(),
         };
         Ok(())
     }
 
     /// Returns whether a map in the patch replaces the old map instead of being merged into it.
-    fn replaces(&self, field: &str, patch: &Map<String, Value>) -> bool {
+    fn replaces_map(&self, field: &str, patch: &Map<String, Value>) -> bool {
         match field {
             "selector" => self.kind == Kind::PodDisruptionBudget,
             "strategy" => self.is_manifest && patch.get("type").is_some_and(|it| it == "Recreate"),
@@ -123,12 +125,12 @@ impl Merger {
             Some(directive) => return Err(format!("unknown patch type: {directive}")),
         }
         if let Some(retained) = patch.get("$retainKeys") {
-            target.retain(|key, _| items(retained).iter().any(|name| name == key));
+            target.retain(|key, _| array_items(retained).iter().any(|name| name == key));
         }
         for (key, value) in patch {
             if let Some(list) = key.strip_prefix("$deleteFromPrimitiveList/") {
                 if let Some(list) = target.get_mut(list).and_then(Value::as_array_mut) {
-                    list.retain(|item| !items(value).contains(item));
+                    list.retain(|item| !array_items(value).contains(item));
                 }
             } else if value.is_null() {
                 target.remove(key);

@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::rollout::Change;
 use crate::cluster::kinds::Kind;
-use crate::cluster::snapshot::{Assumed, Snapshot};
-use crate::document::words::{NAMED, some_of};
+use crate::cluster::snapshot::{Assumption, Snapshot};
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{Rollout, Workload};
 
 use super::controllers::{self, rollout};
-use super::edit::Edit;
+use super::edit::ObjectEdit;
 use super::kubectl::{self, Effect};
-use super::manifest::{self, Manifests, Omitted, Skipped};
+use super::manifest::{self, Manifests, OmittedFields, SkippedObjects};
 use super::{Invocation, input, validation};
 
 impl Invocation {
@@ -25,10 +25,12 @@ impl Invocation {
         for given in changes {
             if input::is_path(given) {
                 let staged = self.manifests(given).and_then(|it| staging.apply(&it));
-                staged.map_err(|why| format!("cannot assume {}: {why}", input::name(given)))?;
+                staged.map_err(|why| {
+                    format!("cannot assume {}: {why}", input::display_name(given))
+                })?;
                 continue;
             }
-            for line in kubectl::lines(given) {
+            for line in kubectl::split_commands(given) {
                 let staged =
                     kubectl::parse(&staging.snapshot, &line, self).and_then(|it| match it {
                         Effect::Edits(edits) => staging.store(edits),
@@ -51,7 +53,7 @@ struct Staging<'a> {
     /// The workloads whose manifest replaced their template.
     replaced: BTreeSet<WorkloadKey>,
     rejected: Vec<(WorkloadKey, String)>,
-    skipped: Skipped,
+    skipped: SkippedObjects,
 }
 
 impl<'a> Staging<'a> {
@@ -63,19 +65,19 @@ impl<'a> Staging<'a> {
     fn apply(&mut self, manifests: &Manifests) -> Result<(), String> {
         self.skipped.add(&manifests.skipped);
         let whole = manifests.objects.iter().filter(|it| manifest::has_whole_template(it));
-        self.replaced.extend(whole.map(Edit::workload));
-        let mut edits = manifests.merged(&self.snapshot, Omitted::Removed)?;
+        self.replaced.extend(whole.map(ObjectEdit::workload_key));
+        let mut edits = manifests.merged(&self.snapshot, OmittedFields::Removed)?;
         // Helm creates new webhooks last, when the pods that serve them exist.
         edits.retain(|it| {
-            !manifest::intercepts_requests(it.kind) || it.current(&self.snapshot).is_some()
+            !manifest::intercepts_requests(it.kind) || it.current_object(&self.snapshot).is_some()
         });
         self.store(edits)
     }
 
-    fn store(&mut self, edits: Vec<Edit>) -> Result<(), String> {
+    fn store(&mut self, edits: Vec<ObjectEdit>) -> Result<(), String> {
         let mut admitted = Vec::new();
         for edit in edits {
-            let key = edit.workload();
+            let key = edit.workload_key();
             match validation::admit(&self.snapshot, edit) {
                 Ok(edit) => admitted.push(edit),
                 Err(why) => self.rejected.push((key, why)),
@@ -87,7 +89,7 @@ impl<'a> Staging<'a> {
             self.edited.entry(key).or_default();
         }
         for edit in admitted.iter().filter(|edit| edit.sets_unread_template_field()) {
-            self.edited.insert(edit.workload(), true);
+            self.edited.insert(edit.workload_key(), true);
         }
         Ok(())
     }
@@ -116,7 +118,7 @@ impl<'a> Staging<'a> {
             }
         }
         let assumed = self.assumptions(&rollouts);
-        self.snapshot.assumed.extend(assumed);
+        self.snapshot.assumptions.extend(assumed);
         Change {
             snapshot: self.snapshot,
             rollouts,
@@ -127,7 +129,7 @@ impl<'a> Staging<'a> {
     }
 
     /// Names the workloads of which the snapshot does not tell what their manifest changes.
-    fn assumptions(&self, rollouts: &[Rollout]) -> Vec<Assumed> {
+    fn assumptions(&self, rollouts: &[Rollout]) -> Vec<Assumption> {
         let (mut may_not_restart, mut may_keep_fields) = (Vec::new(), Vec::new());
         for rollout in rollouts.iter().filter(|it| self.replaced.contains(&it.key())) {
             let Some(previous) = &rollout.previous else { continue };
@@ -142,8 +144,9 @@ impl<'a> Staging<'a> {
             }
         }
         let about = |names: &[String], what: &str, why: &str| {
-            (!names.is_empty())
-                .then(|| (what.replace("{}", &some_of(names, NAMED)), why.to_owned()))
+            (!names.is_empty()).then(|| {
+                (what.replace("{}", &abbreviated_list(names, MAX_LISTED_NAMES)), why.to_owned())
+            })
         };
         let notes = [
             about(
@@ -158,7 +161,11 @@ impl<'a> Staging<'a> {
             ),
             self.skipped.summary().map(|what| (what, "follows from --with".to_owned())),
         ];
-        notes.into_iter().flatten().map(|(what, why)| Assumed { what, why, given: false }).collect()
+        notes
+            .into_iter()
+            .flatten()
+            .map(|(what, why)| Assumption { what, why, given: false })
+            .collect()
     }
 }
 
@@ -179,7 +186,7 @@ impl Invocation {
                 "{} have no rollouts; name a Deployment, a StatefulSet or a DaemonSet",
                 edit.kind.info().plural
             )),
-            None => Ok(edits.iter().map(Edit::workload).collect()),
+            None => Ok(edits.iter().map(ObjectEdit::workload_key).collect()),
         }
     }
 }

@@ -33,15 +33,15 @@ const CLUSTER: &str = "
     currentHealthy: 2, desiredHealthy: 2, expectedPods: 2}}
 ";
 
-fn with(changes: &[&str]) -> Result<Snapshot, String> {
+fn apply_changes(changes: &[&str]) -> Result<Snapshot, String> {
     let changes: Vec<String> = changes.iter().map(|change| (*change).to_owned()).collect();
-    changed(snapshot(CLUSTER), &changes, 0)
+    apply_commands(snapshot(CLUSTER), &changes, 0)
 }
 
 /// Returns the Ready pods on each node, and the evictions that the PDB of web allows.
-fn web(changes: &[&str]) -> (usize, usize, i64) {
-    let snapshot = with(changes).unwrap();
-    let on = |node: &str| snapshot.pods.seen_on(node).filter(|pod| pod.ready()).count();
+fn web_state(changes: &[&str]) -> (usize, usize, i64) {
+    let snapshot = apply_changes(changes).unwrap();
+    let on = |node: &str| snapshot.pods.loaded_on_node(node).filter(|pod| pod.is_ready()).count();
     let budget = snapshot.budgets.find("app", "web");
     (on("n1"), on("n2"), budget.map_or(-1, |budget| budget.status.disruptions_allowed))
 }
@@ -95,7 +95,7 @@ fn controllers_and_the_scheduler_react_to_commands() {
         // A changed template replaces all pods.
         (vec![cordon, RELABEL], (0, 2, 0)),
     ] {
-        assert_eq!(web(&changes), result, "{changes:?}");
+        assert_eq!(web_state(&changes), result, "{changes:?}");
     }
 }
 
@@ -105,7 +105,7 @@ const RELABEL: &str = "kubectl patch deploy web -n app -p \
 #[test]
 fn a_paused_rollout_moves_no_pod() {
     let pause = "kubectl patch deploy web -n app -p '{\"spec\":{\"paused\":true}}'";
-    assert_eq!(web(&["kubectl cordon n1", pause, RELABEL]), (2, 0, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", pause, RELABEL]), (2, 0, 0));
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn a_rollout_that_its_old_pods_block_is_refused() {
         \"labelSelector\":{\"matchLabels\":{\"app\":\"web\"}}}]}}}}}}'";
     let labels = ["kubectl label node n1 host=n1", "kubectl label node n2 host=n2"];
     let spread = ["kubectl cordon n1", "kubectl delete pod web-1-a -n app", "kubectl uncordon n1"];
-    let refusal = with(&[&labels[..], &spread, &[apart]].concat()).unwrap_err();
+    let refusal = apply_changes(&[&labels[..], &spread, &[apart]].concat()).unwrap_err();
     assert!(refusal.contains("no node has room for a new pod while the old ones run"), "{refusal}");
 }
 
@@ -130,8 +130,8 @@ fn a_scale_down_keeps_the_pod_that_a_replica_set_keeps() {
         cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
         let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
         let names = (0..8).map(|draw| {
-            let after = changed(cluster.clone(), &changes, draw).unwrap();
-            after.pods.seen().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
+            let after = apply_commands(cluster.clone(), &changes, draw).unwrap();
+            after.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
         });
         Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
     };
@@ -161,9 +161,9 @@ spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {l
 ";
     std::fs::write(&file, text).unwrap();
     let file = file.to_str().unwrap().to_owned();
-    let (n1, n2, allowed) = web(&["kubectl cordon n1", &file]);
+    let (n1, n2, allowed) = web_state(&["kubectl cordon n1", &file]);
     assert_eq!((n1, n2, allowed), (2, 2, 1));
-    assert_eq!(web(&["kubectl cordon n1", &format!("kubectl apply -f '{file}'")]), (2, 2, 1));
+    assert_eq!(web_state(&["kubectl cordon n1", &format!("kubectl apply -f '{file}'")]), (2, 2, 1));
 }
 
 #[test]
@@ -175,11 +175,11 @@ fn replicas_that_a_manifest_no_longer_sets_become_one() {
     let applied = |spec: &str| {
         format!(
             "kubectl annotate deploy web -n app {}='{{\"spec\":{{{spec}}}}}'",
-            crate::cluster::objects::APPLIED
+            crate::cluster::objects::LAST_APPLIED_ANNOTATION
         )
     };
-    assert_eq!(web(&[&applied("\"replicas\":2"), file]), (1, 0, 0));
-    assert_eq!(web(&[&applied("\"paused\":false"), file]), (2, 0, 0));
+    assert_eq!(web_state(&[&applied("\"replicas\":2"), file]), (1, 0, 0));
+    assert_eq!(web_state(&[&applied("\"paused\":false"), file]), (2, 0, 0));
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn rejects_what_cannot_be_simulated() {
         ),
         ("web.yaml", "neither a file nor a kubectl command"),
     ] {
-        let refusal = with(&[change]).unwrap_err();
+        let refusal = apply_changes(&[change]).unwrap_err();
         assert!(refusal.contains(why), "{change}: {refusal}");
     }
 }
@@ -263,14 +263,14 @@ fn a_strategic_patch_replaces_a_pdb_selector_and_merges_spread_constraints() {
             "kubectl patch pdb web -n app -p '{{spec: {{minAvailable: 1, selector: {{matchLabels: {labels}}}}}}}'"
         )
     };
-    assert_eq!(web(&[&selector("{tier: x}"), &selector("{app: web}")]), (2, 0, 1));
+    assert_eq!(web_state(&[&selector("{tier: x}"), &selector("{app: web}")]), (2, 0, 1));
 
     let spread = |key: &str| {
         patch_pod_spec(&format!(
             "{{topologySpreadConstraints: [{{topologyKey: {key}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}}]}}"
         ))
     };
-    let after = with(&[&spread("zone"), &spread("host")]).unwrap();
+    let after = apply_changes(&[&spread("zone"), &spread("host")]).unwrap();
     let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
     let keys = spec.topology_spread_constraints.iter().map(|it| it.topology_key.as_str());
     assert_eq!(Vec::from_iter(keys), ["host", "zone"]);
@@ -279,9 +279,9 @@ fn a_strategic_patch_replaces_a_pdb_selector_and_merges_spread_constraints() {
 #[test]
 fn a_replica_set_releases_only_a_pod_that_it_no_longer_selects() {
     let owned = |label: &str| {
-        let after = with(&[&format!("kubectl label pod web-1-a -n app {label}")]).unwrap();
+        let after = apply_changes(&[&format!("kubectl label pod web-1-a -n app {label}")]).unwrap();
         let pod = after.pods.find("app", "web-1-a").unwrap();
-        (pod.metadata.controller().is_some(), after.pods.seen().len())
+        (pod.metadata.controller().is_some(), after.pods.loaded().len())
     };
     assert_eq!(owned("app-"), (false, 3));
     assert_eq!(owned("debug=yes"), (true, 2));
@@ -291,23 +291,24 @@ fn a_replica_set_releases_only_a_pod_that_it_no_longer_selects() {
 fn a_restart_or_a_new_environment_variable_rolls_out() {
     let env = patch_pod_spec("{containers: [{name: web, env: [{name: A, value: b}]}]}");
     let status = "kubectl rollout status deployment/web -n app --timeout=10m";
-    assert_eq!(web(&["kubectl cordon n1", RESTART, status]), (0, 2, 0));
-    assert_eq!(web(&["kubectl cordon n1", &env]), (0, 2, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", RESTART, status]), (0, 2, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", &env]), (0, 2, 0));
     let back = "kubectl uncordon n1 && kubectl cordon n2";
-    assert_eq!(web(&["kubectl cordon n1", RESTART, back, RESTART]), (2, 0, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", RESTART, back, RESTART]), (2, 0, 0));
 }
 
 #[test]
 fn a_resumed_deployment_rolls_out_its_changed_template() {
     let [pause, resume] =
         ["pause", "resume"].map(|it| format!("kubectl rollout {it} deploy/web -n app"));
-    assert_eq!(web(&["kubectl cordon n1", &pause, &resume]), (2, 0, 0));
-    assert_eq!(web(&["kubectl cordon n1", &pause, RELABEL, &resume]), (0, 2, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", &pause, &resume]), (2, 0, 0));
+    assert_eq!(web_state(&["kubectl cordon n1", &pause, RELABEL, &resume]), (0, 2, 0));
 }
 
 #[test]
 fn a_restart_stalls_without_room_for_the_surge_pod() {
-    let restart = |cluster: &str| changed(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
+    let restart =
+        |cluster: &str| apply_commands(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
     let quota = "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
         spec: {hard: {pods: '2'}}, status: {used: {pods: '2'}}}";
     assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeded quota"));
@@ -328,7 +329,7 @@ fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
             {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
             CLUSTER.replace("containers:", volume)
         );
-        changed(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
+        apply_commands(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
     };
     assert!(restart("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data"));
     assert_eq!(restart("ReadWriteMany"), Ok(()));
@@ -340,8 +341,8 @@ fn pods_of_earlier_changes_count_against_a_quota() {
     let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, spec: {hard: {pods: '3'}}}";
     let quota = write(&directory, "quota.yaml", quota);
     let [three, four] = [3, 4].map(|it| format!("kubectl scale deploy/web -n app --replicas={it}"));
-    assert!(with(&[&quota, &three]).is_ok());
-    assert!(with(&[&quota, &three, &four]).unwrap_err().contains("exceeded quota"));
+    assert!(apply_changes(&[&quota, &three]).is_ok());
+    assert!(apply_changes(&[&quota, &three, &four]).unwrap_err().contains("exceeded quota"));
 }
 
 #[test]
@@ -350,11 +351,11 @@ fn a_daemon_set_runs_on_the_nodes_that_it_selects() {
     let set = deployment("agent", 1, "nodeSelector: {pool: a},").replace("Deployment", "DaemonSet");
     let set = write(&directory, "agent.yaml", &set);
     let label = "kubectl label node n2 pool=a";
-    assert_eq!(web(&[&set]), (2, 0, 0));
-    assert_eq!(web(&[label, &set]), (2, 1, 0));
-    assert_eq!(web(&[&set, label]), (2, 1, 0));
-    assert_eq!(web(&[&set, label, "kubectl label node n2 pool-"]), (2, 0, 0));
-    assert_eq!(web(&[label, &set, "kubectl delete ds agent -n app"]), (2, 0, 0));
+    assert_eq!(web_state(&[&set]), (2, 0, 0));
+    assert_eq!(web_state(&[label, &set]), (2, 1, 0));
+    assert_eq!(web_state(&[&set, label]), (2, 1, 0));
+    assert_eq!(web_state(&[&set, label, "kubectl label node n2 pool-"]), (2, 0, 0));
+    assert_eq!(web_state(&[label, &set, "kubectl delete ds agent -n app"]), (2, 0, 0));
 }
 
 #[test]
@@ -366,9 +367,9 @@ fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
         &CLUSTER.replace("containers:", "tolerations: [{key: a, operator: Exists}], containers:"),
     );
     let outcome = |seed| {
-        let after = changed(cluster.clone(), &changes, seed).unwrap();
+        let after = apply_commands(cluster.clone(), &changes, seed).unwrap();
         let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
-        (spec.tolerations.len(), after.pods.seen_on("n2").count())
+        (spec.tolerations.len(), after.pods.loaded_on_node("n2").count())
     };
     assert_eq!([outcome(0), outcome(1)], [(1, 0), (0, 2)]);
 }
@@ -387,18 +388,25 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
         &String::from_iter((0..25).map(|it| deployment(&format!("app{it}"), 1, ""))),
     );
     let path = directory.path().to_str().unwrap();
-    let after =
-        changed(snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")), &[path.to_owned()], 0)
-            .unwrap();
-    assert_eq!(after.pods.seen().filter(|pod| pod.ready()).count(), 27);
-    assert_eq!(after.pods.seen().len(), 27);
+    let after = apply_commands(
+        snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")),
+        &[path.to_owned()],
+        0,
+    )
+    .unwrap();
+    assert_eq!(after.pods.loaded().filter(|pod| pod.is_ready()).count(), 27);
+    assert_eq!(after.pods.loaded().len(), 27);
     assert_eq!(
-        after.assumed.last().unwrap().what,
+        after.assumptions.last().unwrap().what,
         "skipped 2 objects of a kind that is not simulated (Secret) and 1 Helm hook"
     );
-    assert!(with(&[&format!("kubectl apply -f {path}")]).unwrap_err().contains("holds no object"));
+    assert!(
+        apply_changes(&[&format!("kubectl apply -f {path}")])
+            .unwrap_err()
+            .contains("holds no object")
+    );
     write(&directory, "Chart.yaml", "name: web");
-    assert!(with(&[path]).unwrap_err().contains("helm template"));
+    assert!(apply_changes(&[path]).unwrap_err().contains("helm template"));
 }
 
 #[test]
@@ -408,7 +416,10 @@ fn reads_the_output_of_a_helm_dry_run() {
         "NAME: api\nREVISION: 2\nHOOKS:\nMANIFEST:\n{}\nNOTES:\n1. [Open",
         deployment("api", 1, "")
     );
-    assert_eq!(web(&["kubectl cordon n1", &write(&directory, "out.txt", &output)]), (2, 1, 0));
+    assert_eq!(
+        web_state(&["kubectl cordon n1", &write(&directory, "out.txt", &output)]),
+        (2, 1, 0)
+    );
 }
 
 #[test]
@@ -421,7 +432,7 @@ fn errors_never_quote_a_secret() {
         "kubectl create secret generic db --from-literal=password=hunter2".to_owned(),
         SECRET.replace("---\n", ""),
     ] {
-        let error = with(&[&change]).unwrap_err();
+        let error = apply_changes(&[&change]).unwrap_err();
         assert!(!error.contains("hunter2"), "{error}");
     }
 }
@@ -434,10 +445,13 @@ fn one_replica_limit_applies_to_every_kind_of_change() {
         "kubectl patch deploy/web -n app -p '{spec: {replicas: 100000}}'",
         &write(&directory, "new.yaml", &deployment("api", 100_000, "")),
     ] {
-        assert!(with(&[change]).unwrap_err().contains("more than 2000 replicas"), "{change}");
+        assert!(
+            apply_changes(&[change]).unwrap_err().contains("more than 2000 replicas"),
+            "{change}"
+        );
     }
-    let after = with(&["kubectl scale deploy/web -n app --replicas=250"]).unwrap();
-    assert_eq!(after.pods.seen().len(), 250);
+    let after = apply_changes(&["kubectl scale deploy/web -n app --replicas=250"]).unwrap();
+    assert_eq!(after.pods.loaded().len(), 250);
 }
 
 #[test]
@@ -459,7 +473,7 @@ fn rejects_what_kubectl_or_the_api_server_rejects() {
         ("delete pdb web -l app=web", "cannot be combined"),
         ("scale deployments.example.com web --replicas 1", "not simulated"),
     ] {
-        let error = with(&[&format!("kubectl -n app {change}")]).unwrap_err();
+        let error = apply_changes(&[&format!("kubectl -n app {change}")]).unwrap_err();
         assert!(error.contains(why), "{change}: {error}");
     }
 }

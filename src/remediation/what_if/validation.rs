@@ -11,7 +11,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::selectors;
 
-use super::edit::{Edit, items, text};
+use super::edit::{ObjectEdit, array_items, str_or_empty};
 
 pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
@@ -19,27 +19,30 @@ pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "
 ///
 /// # Errors
 /// Fails if the API server would reject it.
-pub(super) fn admit(snapshot: &Snapshot, mut edit: Edit) -> Result<Edit, String> {
-    let current = edit.current(snapshot);
+pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectEdit, String> {
+    let current = edit.current_object(snapshot);
     let Some(mut object) = edit.object.take() else { return Ok(edit) };
     let invalid = |why: &str| format!("{} {} is invalid: {why}", edit.kind.info().kind, edit.name);
-    if text(&object["metadata"]["name"]) != edit.name
-        || text(&object["metadata"]["namespace"]) != edit.namespace
+    if str_or_empty(&object["metadata"]["name"]) != edit.name
+        || str_or_empty(&object["metadata"]["namespace"]) != edit.namespace
     {
         return Err(invalid("its name and namespace cannot change"));
     }
     keep_server_fields(edit.kind, &mut object, current.as_ref());
     let mut scratch = Snapshot::default();
-    scratch.objects.store(edit.kind, object.clone()).map_err(|error| {
+    scratch.objects.upsert(edit.kind, object.clone()).map_err(|error| {
         // The position refers to an internal serialization.
         invalid(error.to_string().split(" at line ").next().unwrap_or_default())
     })?;
     // Files may hold abridged objects. Only the problems that the edit introduces count.
-    let known = current.as_ref().map(|current| problems(edit.kind, current)).unwrap_or_default();
-    if let Some(problem) = problems(edit.kind, &object).iter().find(|it| !known.contains(it)) {
+    let known =
+        current.as_ref().map(|current| validation_errors(edit.kind, current)).unwrap_or_default();
+    if let Some(problem) =
+        validation_errors(edit.kind, &object).iter().find(|it| !known.contains(it))
+    {
         return Err(invalid(problem));
     }
-    if let (Some(old), Some(new)) = (&current, edit.current(&scratch))
+    if let (Some(old), Some(new)) = (&current, edit.current_object(&scratch))
         && let Some(field) = changed_immutable_field(edit.kind, old, &new)
     {
         return Err(invalid(&format!("spec.{field} is immutable")));
@@ -73,9 +76,9 @@ fn keep_server_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
 
 /// Restores the tolerations that the `DefaultTolerationSeconds` plugin adds on every update.
 fn restore_default_tolerations(pod: &mut Value, current: &Value) {
-    let mut tolerations = items(&pod["spec"]["tolerations"]).to_vec();
-    for old in items(&current["spec"]["tolerations"]) {
-        let key = text(&old["key"]);
+    let mut tolerations = array_items(&pod["spec"]["tolerations"]).to_vec();
+    for old in array_items(&current["spec"]["tolerations"]) {
+        let key = str_or_empty(&old["key"]);
         if matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable")
             && old["tolerationSeconds"] == 300
             && !tolerations.iter().any(|it| it["key"] == key)
@@ -88,7 +91,7 @@ fn restore_default_tolerations(pod: &mut Value, current: &Value) {
 
 /// Returns the first field of `spec` that changed although it is immutable.
 fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<String> {
-    let (old, new) = (&comparable(&old["spec"]), &comparable(&new["spec"]));
+    let (old, new) = (&normalize_spec(&old["spec"]), &normalize_spec(&new["spec"]));
     let immutable: &[&str] = match kind {
         Kind::Pod => return changed_pod_field(old, new),
         Kind::Deployment | Kind::DaemonSet => &["selector"],
@@ -109,7 +112,8 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
 }
 
 fn claims_differ(old: &Value, new: &Value) -> bool {
-    let (old, new) = (items(&old["volumeClaimTemplates"]), items(&new["volumeClaimTemplates"]));
+    let (old, new) =
+        (array_items(&old["volumeClaimTemplates"]), array_items(&new["volumeClaimTemplates"]));
     let fields =
         ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
     // Files may hold abridged objects, so only the fields that the old claim has are compared.
@@ -125,17 +129,19 @@ fn claims_differ(old: &Value, new: &Value) -> bool {
 fn changed_pod_field(old: &Value, new: &Value) -> Option<String> {
     let fields = [old, new].into_iter().filter_map(Value::as_object).flat_map(|spec| spec.keys());
     let mut changed = fields.filter(|field| old[field] != new[field]);
-    let gated = !items(&old["schedulingGates"]).is_empty();
+    let gated = !array_items(&old["schedulingGates"]).is_empty();
     let forbidden = changed.find(|field| {
-        let (old, new) = (items(&old[field]), items(&new[field]));
+        let (old, new) = (array_items(&old[field]), array_items(&new[field]));
         match field.as_str() {
             "activeDeadlineSeconds" => false,
             "nodeSelector" | "affinity" => !gated,
-            "containers" | "initContainers" => without(old, "image") != without(new, "image"),
+            "containers" | "initContainers" => {
+                without_field(old, "image") != without_field(new, "image")
+            }
             "schedulingGates" => new.iter().any(|gate| !old.contains(gate)),
             "tolerations" => {
-                let new = without(new, "tolerationSeconds");
-                without(old, "tolerationSeconds").iter().any(|it| !new.contains(it))
+                let new = without_field(new, "tolerationSeconds");
+                without_field(old, "tolerationSeconds").iter().any(|it| !new.contains(it))
             }
             _ => true,
         }
@@ -143,7 +149,7 @@ fn changed_pod_field(old: &Value, new: &Value) -> Option<String> {
     forbidden.cloned()
 }
 
-fn without(list: &[Value], field: &str) -> Vec<Value> {
+fn without_field(list: &[Value], field: &str) -> Vec<Value> {
     let mut list = list.to_vec();
     for item in list.iter_mut().filter_map(Value::as_object_mut) {
         item.remove(field);
@@ -153,18 +159,19 @@ fn without(list: &[Value], field: &str) -> Vec<Value> {
 
 /// Returns a spec without default values and with canonical quantities, so that two specs are equal
 /// if the API server would store the same.
-pub(super) fn comparable(value: &Value) -> Value {
+pub(super) fn normalize_spec(value: &Value) -> Value {
     match value {
-        Value::Array(list) => list.iter().map(comparable).collect(),
+        Value::Array(list) => list.iter().map(normalize_spec).collect(),
         Value::Object(fields) => {
             let set = fields.iter().filter(|(field, value)| !is_default(field, value));
             let canonical = set.map(|(field, value)| match (field.as_str(), value.as_object()) {
                 ("requests" | "limits", Some(amounts)) => {
-                    let amounts =
-                        amounts.iter().map(|(name, it)| (name, format!("{:?}", quantity(it))));
+                    let amounts = amounts
+                        .iter()
+                        .map(|(name, it)| (name, format!("{:?}", parse_quantity(it))));
                     (field, amounts.collect())
                 }
-                _ => (field, comparable(value)),
+                _ => (field, normalize_spec(value)),
             });
             canonical.collect()
         }
@@ -183,18 +190,18 @@ fn is_default(field: &str, value: &Value) -> bool {
     }
 }
 
-fn quantity(value: &Value) -> Option<Quantity> {
+fn parse_quantity(value: &Value) -> Option<Quantity> {
     Quantity::try_from(&from_json::<QuantityText>(value).ok()?).ok()
 }
 
-fn problems(kind: Kind, object: &Value) -> Vec<String> {
-    let mut problems = Problems::default();
+fn validation_errors(kind: Kind, object: &Value) -> Vec<String> {
+    let mut problems = Validator::default();
     let spec = &object["spec"];
-    problems.labels(&object["metadata"]["labels"]);
+    problems.check_labels(&object["metadata"]["labels"]);
     match kind {
-        Kind::Node => problems.taints(items(&spec["taints"])),
-        Kind::Pod => problems.pod_spec(spec),
-        Kind::PodDisruptionBudget => problems.budget(spec),
+        Kind::Node => problems.check_taints(array_items(&spec["taints"])),
+        Kind::Pod => problems.check_pod_spec(spec),
+        Kind::PodDisruptionBudget => problems.check_budget(spec),
         Kind::HorizontalPodAutoscaler => {
             let min = spec["minReplicas"].as_i64().unwrap_or(1);
             let max = spec["maxReplicas"].as_i64().unwrap_or(0);
@@ -206,10 +213,10 @@ fn problems(kind: Kind, object: &Value) -> Vec<String> {
         | Kind::DaemonSet
         | Kind::ReplicaSet
         | Kind::ReplicationController
-        | Kind::Job => problems.workload(kind, spec),
+        | Kind::Job => problems.check_workload(kind, spec),
         _ => return problems.0,
     }
-    let name = text(&object["metadata"]["name"]);
+    let name = str_or_empty(&object["metadata"]["name"]);
     // PDBs accept any name that fits in a URL path.
     problems.require(
         kind == Kind::PodDisruptionBudget || is_subdomain(name),
@@ -220,17 +227,17 @@ fn problems(kind: Kind, object: &Value) -> Vec<String> {
 
 /// The validation errors of one object.
 #[derive(Default)]
-struct Problems(Vec<String>);
+struct Validator(Vec<String>);
 
-impl Problems {
+impl Validator {
     fn require(&mut self, holds: bool, message: impl ToString) {
         if !holds {
             self.0.push(message.to_string());
         }
     }
 
-    fn one_of(&mut self, object: &Value, field: &str, allowed: &[&str]) {
-        let value = text(&object[field]);
+    fn check_one_of(&mut self, object: &Value, field: &str, allowed: &[&str]) {
+        let value = str_or_empty(&object[field]);
         self.require(
             allowed.contains(&value),
             format_args!(
@@ -240,33 +247,33 @@ impl Problems {
         );
     }
 
-    fn labels(&mut self, labels: &Value) {
+    fn check_labels(&mut self, labels: &Value) {
         for (key, value) in labels.as_object().into_iter().flatten() {
             self.require(
                 is_qualified_name(key),
                 format_args!("\"{key}\" is not a valid label key"),
             );
             self.require(
-                is_label_value(text(value)),
+                is_label_value(str_or_empty(value)),
                 format_args!("{value} is not a valid label value"),
             );
         }
     }
 
-    fn selector(&mut self, selector: &Value) {
-        self.labels(&selector["matchLabels"]);
-        for requirement in items(&selector["matchExpressions"]) {
-            self.one_of(requirement, "operator", &["In", "NotIn", "Exists", "DoesNotExist"]);
-            let operator = text(&requirement["operator"]);
+    fn check_selector(&mut self, selector: &Value) {
+        self.check_labels(&selector["matchLabels"]);
+        for requirement in array_items(&selector["matchExpressions"]) {
+            self.check_one_of(requirement, "operator", &["In", "NotIn", "Exists", "DoesNotExist"]);
+            let operator = str_or_empty(&requirement["operator"]);
             self.require(
-                operator.ends_with("In") != items(&requirement["values"]).is_empty(),
+                operator.ends_with("In") != array_items(&requirement["values"]).is_empty(),
                 "a selector needs values with In and NotIn, and takes none with other operators",
             );
         }
     }
 
     /// Checks a non-negative number or a percentage up to `max_percent`.
-    fn count_or_percent(&mut self, object: &Value, field: &str, max_percent: u32) {
+    fn check_count_or_percent(&mut self, object: &Value, field: &str, max_percent: u32) {
         match &object[field] {
             Value::String(value) => match value.strip_suffix('%').map(str::parse::<u32>) {
                 Some(Ok(percent)) => self.require(
@@ -275,31 +282,35 @@ impl Problems {
                 ),
                 _ => self.0.push(format!("`{value}` is neither a number nor a percentage")),
             },
-            _ => self.non_negative(object, field),
+            _ => self.check_non_negative(object, field),
         }
     }
 
-    fn non_negative(&mut self, object: &Value, field: &str) {
+    fn check_non_negative(&mut self, object: &Value, field: &str) {
         let number = object[field].as_i64().unwrap_or(0);
         self.require(number >= 0, format_args!("{field} must not be negative"));
         self.require(number <= i32::MAX.into(), format_args!("{field} does not fit in 32 bits"));
     }
 
-    fn budget(&mut self, spec: &Value) {
+    fn check_budget(&mut self, spec: &Value) {
         self.require(
             spec["minAvailable"].is_null() || spec["maxUnavailable"].is_null(),
             "minAvailable and maxUnavailable cannot be both set",
         );
-        self.count_or_percent(spec, "minAvailable", 100);
-        self.count_or_percent(spec, "maxUnavailable", 100);
-        self.one_of(spec, "unhealthyPodEvictionPolicy", &["IfHealthyBudget", "AlwaysAllow", ""]);
-        self.selector(&spec["selector"]);
+        self.check_count_or_percent(spec, "minAvailable", 100);
+        self.check_count_or_percent(spec, "maxUnavailable", 100);
+        self.check_one_of(
+            spec,
+            "unhealthyPodEvictionPolicy",
+            &["IfHealthyBudget", "AlwaysAllow", ""],
+        );
+        self.check_selector(&spec["selector"]);
     }
 
-    fn taints(&mut self, taints: &[Value]) {
+    fn check_taints(&mut self, taints: &[Value]) {
         let mut seen = BTreeSet::new();
         for taint in taints {
-            let (key, value) = (text(&taint["key"]), text(&taint["value"]));
+            let (key, value) = (str_or_empty(&taint["key"]), str_or_empty(&taint["value"]));
             self.require(
                 is_qualified_name(key),
                 format_args!("\"{key}\" is not a valid taint key"),
@@ -308,28 +319,28 @@ impl Problems {
                 is_label_value(value),
                 format_args!("\"{value}\" is not a valid taint value"),
             );
-            self.one_of(taint, "effect", &TAINT_EFFECTS);
+            self.check_one_of(taint, "effect", &TAINT_EFFECTS);
             self.require(
-                seen.insert((key, text(&taint["effect"]))),
+                seen.insert((key, str_or_empty(&taint["effect"]))),
                 "taints must be unique by key and effect",
             );
         }
     }
 
-    fn workload(&mut self, kind: Kind, spec: &Value) {
+    fn check_workload(&mut self, kind: Kind, spec: &Value) {
         let (template, selector) = (&spec["template"], &spec["selector"]);
-        self.non_negative(spec, "replicas");
-        self.non_negative(spec, "parallelism");
-        self.labels(&template["metadata"]["labels"]);
-        self.pod_spec(&template["spec"]);
+        self.check_non_negative(spec, "replicas");
+        self.check_non_negative(spec, "parallelism");
+        self.check_labels(&template["metadata"]["labels"]);
+        self.check_pod_spec(&template["spec"]);
         let policies: &[&str] =
             if kind == Kind::Job { &["OnFailure", "Never"] } else { &["Always", ""] };
-        self.one_of(&template["spec"], "restartPolicy", policies);
+        self.check_one_of(&template["spec"], "restartPolicy", policies);
         if matches!(kind, Kind::Job | Kind::ReplicationController) {
             return;
         }
         self.require(!selector.is_null(), "it needs a selector");
-        self.selector(selector);
+        self.check_selector(selector);
         let labels = from_json::<StringMap>(&template["metadata"]["labels"]).unwrap_or_default();
         self.require(
             from_json::<LabelSelector>(selector)
@@ -338,26 +349,28 @@ impl Problems {
             "its selector does not match the labels of its template",
         );
         match kind {
-            Kind::Deployment => self.strategy(&spec["strategy"], "Recreate", true),
-            _ => self.strategy(&spec["updateStrategy"], "OnDelete", kind == Kind::StatefulSet),
+            Kind::Deployment => self.check_strategy(&spec["strategy"], "Recreate", true),
+            _ => {
+                self.check_strategy(&spec["updateStrategy"], "OnDelete", kind == Kind::StatefulSet)
+            }
         }
     }
 
     /// Checks an update strategy whose type is `RollingUpdate` or `other`. With `exclusive`, only
     /// the former may have a `rollingUpdate` block.
-    fn strategy(&mut self, strategy: &Value, other: &str, exclusive: bool) {
+    fn check_strategy(&mut self, strategy: &Value, other: &str, exclusive: bool) {
         let rolling = &strategy["rollingUpdate"];
         // Newer servers have `Recreate` for StatefulSets, too.
         if strategy["type"] != "Recreate" {
-            self.one_of(strategy, "type", &["RollingUpdate", other, ""]);
+            self.check_one_of(strategy, "type", &["RollingUpdate", other, ""]);
         }
         self.require(
             !exclusive || strategy["type"] != other || rolling.is_null(),
             format_args!("rollingUpdate must be null when the strategy is {other}"),
         );
-        self.count_or_percent(rolling, "maxSurge", u32::MAX);
-        self.count_or_percent(rolling, "maxUnavailable", 100);
-        self.non_negative(rolling, "partition");
+        self.check_count_or_percent(rolling, "maxSurge", u32::MAX);
+        self.check_count_or_percent(rolling, "maxUnavailable", 100);
+        self.check_non_negative(rolling, "partition");
         let is_zero = |field: &str| rolling[field] == 0 || rolling[field] == "0%";
         self.require(
             !(is_zero("maxSurge") && is_zero("maxUnavailable")),
@@ -365,39 +378,41 @@ impl Problems {
         );
     }
 
-    fn pod_spec(&mut self, spec: &Value) {
-        self.require(!items(&spec["containers"]).is_empty(), "a pod needs a container");
-        for container in items(&spec["containers"]).iter().chain(items(&spec["initContainers"])) {
-            self.container(container);
+    fn check_pod_spec(&mut self, spec: &Value) {
+        self.require(!array_items(&spec["containers"]).is_empty(), "a pod needs a container");
+        for container in
+            array_items(&spec["containers"]).iter().chain(array_items(&spec["initContainers"]))
+        {
+            self.check_container(container);
         }
-        self.labels(&spec["nodeSelector"]);
-        for toleration in items(&spec["tolerations"]) {
-            self.toleration(toleration);
+        self.check_labels(&spec["nodeSelector"]);
+        for toleration in array_items(&spec["tolerations"]) {
+            self.check_toleration(toleration);
         }
-        self.spread_constraints(items(&spec["topologySpreadConstraints"]));
+        self.check_spread_constraints(array_items(&spec["topologySpreadConstraints"]));
         for group in ["podAffinity", "podAntiAffinity"] {
             let required =
                 &spec["affinity"][group]["requiredDuringSchedulingIgnoredDuringExecution"];
-            for term in items(required) {
+            for term in array_items(required) {
                 self.require(
-                    !text(&term["topologyKey"]).is_empty(),
+                    !str_or_empty(&term["topologyKey"]).is_empty(),
                     "an affinity term needs a topologyKey",
                 );
-                self.selector(&term["labelSelector"]);
+                self.check_selector(&term["labelSelector"]);
             }
         }
     }
 
-    fn container(&mut self, container: &Value) {
-        let (name, resources) = (text(&container["name"]), &container["resources"]);
+    fn check_container(&mut self, container: &Value) {
+        let (name, resources) = (str_or_empty(&container["name"]), &container["resources"]);
         self.require(!name.is_empty(), "a container needs a name");
         self.require(
-            !text(&container["image"]).is_empty(),
+            !str_or_empty(&container["image"]).is_empty(),
             format_args!("container {name} needs an image"),
         );
         for list in ["requests", "limits"] {
             for (resource, amount) in resources[list].as_object().into_iter().flatten() {
-                let amount = quantity(amount);
+                let amount = parse_quantity(amount);
                 self.require(
                     amount.is_some_and(|amount| amount.milli() >= 0),
                     format_args!(
@@ -405,7 +420,7 @@ impl Problems {
                     ),
                 );
                 self.require(
-                    quantity(&resources["limits"][resource])
+                    parse_quantity(&resources["limits"][resource])
                         .is_none_or(|limit| amount <= Some(limit)),
                     format_args!("container {name} requests more {resource} than its limit"),
                 );
@@ -413,18 +428,18 @@ impl Problems {
         }
     }
 
-    fn toleration(&mut self, toleration: &Value) {
-        self.one_of(toleration, "operator", &["Equal", "Exists", "Lt", "Gt", ""]);
-        if !text(&toleration["effect"]).is_empty() {
-            self.one_of(toleration, "effect", &TAINT_EFFECTS);
+    fn check_toleration(&mut self, toleration: &Value) {
+        self.check_one_of(toleration, "operator", &["Equal", "Exists", "Lt", "Gt", ""]);
+        if !str_or_empty(&toleration["effect"]).is_empty() {
+            self.check_one_of(toleration, "effect", &TAINT_EFFECTS);
         }
         match toleration["operator"] == "Exists" {
             true => self.require(
-                text(&toleration["value"]).is_empty(),
+                str_or_empty(&toleration["value"]).is_empty(),
                 "a toleration with Exists takes no value",
             ),
             false => self.require(
-                !text(&toleration["key"]).is_empty(),
+                !str_or_empty(&toleration["key"]).is_empty(),
                 "a toleration without a key needs Exists",
             ),
         }
@@ -434,17 +449,23 @@ impl Problems {
         );
     }
 
-    fn spread_constraints(&mut self, constraints: &[Value]) {
+    fn check_spread_constraints(&mut self, constraints: &[Value]) {
         let mut seen = BTreeSet::new();
         for constraint in constraints {
-            let (key, action) =
-                (text(&constraint["topologyKey"]), text(&constraint["whenUnsatisfiable"]));
+            let (key, action) = (
+                str_or_empty(&constraint["topologyKey"]),
+                str_or_empty(&constraint["whenUnsatisfiable"]),
+            );
             self.require(!key.is_empty(), "a spread constraint needs a topologyKey");
             self.require(
                 constraint["maxSkew"].as_i64() > Some(0),
                 "maxSkew must be greater than 0",
             );
-            self.one_of(constraint, "whenUnsatisfiable", &["DoNotSchedule", "ScheduleAnyway"]);
+            self.check_one_of(
+                constraint,
+                "whenUnsatisfiable",
+                &["DoNotSchedule", "ScheduleAnyway"],
+            );
             self.require(
                 constraint["minDomains"].is_null() || action == "DoNotSchedule",
                 "minDomains needs DoNotSchedule",
@@ -453,7 +474,7 @@ impl Problems {
                 seen.insert((key, action)),
                 "spread constraints must be unique by topologyKey and whenUnsatisfiable",
             );
-            self.selector(&constraint["labelSelector"]);
+            self.check_selector(&constraint["labelSelector"]);
         }
     }
 }

@@ -5,16 +5,16 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use crate::document::words::counted;
+use crate::document::phrasing::pluralize;
 use crate::render::markup::Markup;
 use crate::render::style::{Style, Tint};
 use crate::render::table::Cell;
-use crate::text::{harmless, width, wrap};
+use crate::text::{escape, width, wrap};
 
 use super::{figure, zone_title};
 
 /// Space between columns in the terminal.
-const GAP: usize = 3;
+const COLUMN_GAP: usize = 3;
 /// Maximum width of the grid in the terminal. Longer rows are hard to follow.
 const MAX_WIDTH: usize = 160;
 /// Minimum width of the last column in the terminal.
@@ -57,18 +57,18 @@ pub struct GridReplica {
     /// `None` if the pod is not scheduled.
     pub node: Option<String>,
     pub zone: Option<String>,
-    pub mark: Mark,
+    pub mark: ReplicaMark,
 }
 
 /// The symbol for a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Mark {
+pub enum ReplicaMark {
     Leader,
     Ready,
     NotReady,
 }
 
-impl Mark {
+impl ReplicaMark {
     const fn symbol(self, ascii: bool) -> &'static str {
         match (self, ascii) {
             (Self::Leader, false) => "★",
@@ -100,7 +100,7 @@ impl Mark {
 
 /// What a column stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Unit {
+enum ColumnUnit {
     Node,
     Zone,
     /// All nodes share one column.
@@ -117,26 +117,26 @@ struct Column<'a> {
 }
 
 impl Column<'_> {
-    fn title(&self, unit: Unit) -> String {
-        if unit == Unit::Zone { zone_title(self.name) } else { self.name.to_owned() }
+    fn title(&self, unit: ColumnUnit) -> String {
+        if unit == ColumnUnit::Zone { zone_title(self.name) } else { self.name.to_owned() }
     }
 }
 
 impl GridReplica {
-    fn column(&self, unit: Unit) -> Column<'_> {
+    fn column(&self, unit: ColumnUnit) -> Column<'_> {
         let zone = self.zone.as_deref();
         let (zone, name) = match (self.node.as_deref(), unit) {
             (None, _) => (None, "no node"),
-            (Some(node), Unit::Node) => (zone, node),
-            (Some(_), Unit::Zone) => (None, zone.unwrap_or("no zone")),
-            (Some(_), Unit::Cluster) => (None, "all nodes"),
+            (Some(node), ColumnUnit::Node) => (zone, node),
+            (Some(_), ColumnUnit::Zone) => (None, zone.unwrap_or("no zone")),
+            (Some(_), ColumnUnit::Cluster) => (None, "all nodes"),
         };
         Column { unscheduled: self.node.is_none(), zone, name }
     }
 }
 
 impl GridRow {
-    fn replicas_in(&self, column: Column<'_>, unit: Unit) -> Vec<&GridReplica> {
+    fn replicas_in(&self, column: Column<'_>, unit: ColumnUnit) -> Vec<&GridReplica> {
         let mut replicas =
             Vec::from_iter(self.replicas.iter().filter(|replica| replica.column(unit) == column));
         replicas.sort_by_key(|replica| (&replica.node, replica.mark));
@@ -144,7 +144,7 @@ impl GridRow {
     }
 
     /// Returns a cell as text, such as `★●` or `12● 1○`.
-    fn text_cell(&self, column: Column<'_>, unit: Unit, ascii: bool) -> Cell {
+    fn text_cell(&self, column: Column<'_>, unit: ColumnUnit, ascii: bool) -> Cell {
         let replicas = self.replicas_in(column, unit);
         let text = match replicas.len() {
             0 => return Cell::new(if ascii { "." } else { "·" }).tinted(Some(Tint::Faint)),
@@ -157,21 +157,21 @@ impl GridRow {
                 counts.collect::<Vec<_>>().join(" ")
             }
         };
-        let unready = replicas.iter().any(|replica| replica.mark == Mark::NotReady);
+        let unready = replicas.iter().any(|replica| replica.mark == ReplicaMark::NotReady);
         Cell::new(text).tinted(unready.then_some(Tint::Risk))
     }
 
     /// Returns a cell as HTML. In a column for several nodes, each node's replicas share a frame.
-    fn html_cell(&self, column: Column<'_>, unit: Unit, markup: Markup) -> String {
+    fn html_cell(&self, column: Column<'_>, unit: ColumnUnit, markup: Markup) -> String {
         let replicas = self.replicas_in(column, unit);
         let by_node = Vec::from_iter(replicas.chunk_by(|one, next| one.node == next.node));
-        let framed = unit != Unit::Node && !column.unscheduled;
+        let framed = unit != ColumnUnit::Node && !column.unscheduled;
         let limit = if framed { MAX_HTML_MARKS } else { MAX_TEXT_MARKS };
         if replicas.len() > limit {
             let counts = count_marks(replicas.iter().copied()).into_iter();
             let counts = counts.map(|(mark, count)| format!("{count}{}", mark.html()));
             let nodes =
-                framed.then(|| format!("<small>on {}</small>", counted(by_node.len(), "node")));
+                framed.then(|| format!("<small>on {}</small>", pluralize(by_node.len(), "node")));
             return counts.chain(nodes).collect::<Vec<_>>().join(" ");
         }
         let mut html = String::new();
@@ -180,7 +180,7 @@ impl GridRow {
             match on_node.first().and_then(|replica| replica.node.as_deref()).filter(|_| framed) {
                 Some(node) => html.push_str(&format!(
                     "<span class=\"host\" title=\"{}\">{marks}</span>",
-                    markup.text(node)
+                    markup.escape(node)
                 )),
                 None => html.push_str(&marks),
             }
@@ -189,7 +189,9 @@ impl GridRow {
     }
 }
 
-fn count_marks<'a>(replicas: impl Iterator<Item = &'a GridReplica>) -> BTreeMap<Mark, usize> {
+fn count_marks<'a>(
+    replicas: impl Iterator<Item = &'a GridReplica>,
+) -> BTreeMap<ReplicaMark, usize> {
     let mut counts = BTreeMap::new();
     for replica in replicas {
         *counts.entry(replica.mark).or_default() += 1;
@@ -209,7 +211,7 @@ impl Grid {
         self.rows.iter().flat_map(|row| &row.replicas)
     }
 
-    fn columns(&self, unit: Unit) -> Vec<Column<'_>> {
+    fn columns(&self, unit: ColumnUnit) -> Vec<Column<'_>> {
         let mut columns = Vec::from_iter(self.replicas().map(|replica| replica.column(unit)));
         columns.sort_unstable();
         columns.dedup();
@@ -217,12 +219,13 @@ impl Grid {
     }
 
     /// Returns the units that a layout may use, finest first.
-    fn units(&self) -> impl Iterator<Item = Unit> {
-        let zones = self.columns(Unit::Zone).iter().filter(|column| !column.unscheduled).count();
-        [Some(Unit::Node), (zones > 1).then_some(Unit::Zone)].into_iter().flatten()
+    fn units(&self) -> impl Iterator<Item = ColumnUnit> {
+        let zones =
+            self.columns(ColumnUnit::Zone).iter().filter(|column| !column.unscheduled).count();
+        [Some(ColumnUnit::Node), (zones > 1).then_some(ColumnUnit::Zone)].into_iter().flatten()
     }
 
-    fn unit_for_a_page(&self) -> Option<Unit> {
+    fn unit_for_a_page(&self) -> Option<ColumnUnit> {
         self.units().find(|unit| self.columns(*unit).len() <= MAX_COLUMNS)
     }
 
@@ -242,7 +245,7 @@ impl Grid {
         self.unit_for_a_page().map(|unit| self.text(unit, ascii))
     }
 
-    fn text(&self, unit: Unit, ascii: bool) -> TextGrid {
+    fn text(&self, unit: ColumnUnit, ascii: bool) -> TextGrid {
         let columns = self.columns(unit);
         let with_ready = self.lacks_replicas();
         let header = |first: &str, ready: &str, names: Vec<&str>, last: &str| {
@@ -272,13 +275,13 @@ impl Grid {
     pub(in crate::render) fn write(&self, style: &Style, out: &mut dyn Write) -> io::Result<bool> {
         let available = style.width.min(MAX_WIDTH);
         // Checking the number of columns first avoids building cells for thousands of nodes.
-        let units = self.units().filter(|unit| self.columns(*unit).len() * GAP < available);
+        let units = self.units().filter(|unit| self.columns(*unit).len() * COLUMN_GAP < available);
         let texts = Vec::from_iter(units.map(|unit| self.text(unit, style.ascii)));
-        for effect_width in [GAP + MIN_EFFECT_WIDTH, 0] {
+        for effect_width in [COLUMN_GAP + MIN_EFFECT_WIDTH, 0] {
             for text in &texts {
                 let widths = text.widths(style.ascii);
-                let used = widths.iter().map(|columns| columns + GAP).sum::<usize>();
-                if used + effect_width <= available + GAP {
+                let used = widths.iter().map(|columns| columns + COLUMN_GAP).sum::<usize>();
+                if used + effect_width <= available + COLUMN_GAP {
                     let room = (effect_width > 0).then(|| available - used);
                     return self.write_text(text, &widths, room, style, out).map(|()| true);
                 }
@@ -308,8 +311,8 @@ impl Grid {
             let notable = row.effect.tint.is_some() && !obvious;
             let effect = (room.is_none() && notable).then_some((&row.effect.text, row.effect.tint));
             for (note, tint) in effect.into_iter().chain(row.notes.iter().map(|it| (it, None))) {
-                for line in wrap(&harmless(note, style.ascii), available.saturating_sub(GAP)) {
-                    writeln!(out, "{:GAP$}{}", "", style.paint(&line, tint))?;
+                for line in wrap(&escape(note, style.ascii), available.saturating_sub(COLUMN_GAP)) {
+                    writeln!(out, "{:COLUMN_GAP$}{}", "", style.paint(&line, tint))?;
                 }
             }
         }
@@ -321,7 +324,7 @@ impl Grid {
     }
 
     pub(super) fn html(&self, markup: Markup) -> String {
-        let unit = self.unit_for_a_page().unwrap_or(Unit::Cluster);
+        let unit = self.unit_for_a_page().unwrap_or(ColumnUnit::Cluster);
         let columns = self.columns(unit);
         let mut rows = Vec::from_iter(&self.rows);
         rows.sort_by_key(|row| urgency(row.effect.tint).min(urgency(row.ready.tint)));
@@ -345,14 +348,14 @@ impl Grid {
         let marks = count_marks(self.replicas()).into_keys();
         let mut legend =
             Vec::from_iter(marks.map(|mark| format!("{} {}", mark.html(), mark.meaning())));
-        if unit != Unit::Node {
-            let pair = Mark::Ready.html().repeat(2);
+        if unit != ColumnUnit::Node {
+            let pair = ReplicaMark::Ready.html().repeat(2);
             legend.push(format!("<span class=\"host\">{pair}</span> on the same node"));
         }
         if rows.len() > MAX_HTML_ROWS {
             legend.push(format!("The {MAX_HTML_ROWS} most exposed of {} workloads.", rows.len()));
         }
-        let title = if unit == Unit::Zone { "Replicas by zone" } else { "Replicas by node" };
+        let title = if unit == ColumnUnit::Zone { "Replicas by zone" } else { "Replicas by node" };
         figure("grid", title, &html, &legend)
     }
 }
@@ -367,7 +370,7 @@ const fn urgency(tint: Option<Tint>) -> u8 {
     }
 }
 
-fn html_head(columns: &[Column<'_>], unit: Unit, markup: Markup) -> String {
+fn html_head(columns: &[Column<'_>], unit: ColumnUnit, markup: Markup) -> String {
     let mut html = "<thead>\n".to_owned();
     if columns.iter().any(|column| column.zone.is_some()) {
         html.push_str("<tr><th colspan=\"2\"></th>");
@@ -384,7 +387,7 @@ fn html_head(columns: &[Column<'_>], unit: Unit, markup: Markup) -> String {
     let class = if length > MAX_HORIZONTAL_NAMES { "place vertical" } else { "place" };
     html.push_str("<tr><th>COMPONENT</th><th>READY</th>");
     for column in columns {
-        let name = markup.text(&column.title(unit));
+        let name = markup.escape(&column.title(unit));
         html.push_str(&format!("<th class=\"{class}\" scope=\"col\"><span>{name}</span></th>"));
     }
     html + &format!("<th class=\"effect\">{EFFECT_HEADER}</th></tr>\n</thead>\n")
@@ -409,7 +412,7 @@ impl TextGrid {
         let mut widths = vec![0; count];
         for cells in self.headers.iter().chain(&self.rows) {
             for (columns, cell) in widths.iter_mut().zip(cells) {
-                *columns = width(&harmless(&cell.text, ascii)).max(*columns);
+                *columns = width(&escape(&cell.text, ascii)).max(*columns);
             }
         }
         widths
@@ -427,17 +430,17 @@ fn write_row(
     let Some(last) = cells.last() else { return Ok(()) };
     let mut start = String::new();
     for (cell, columns) in cells.iter().zip(widths) {
-        let text = harmless(&cell.text, style.ascii);
+        let text = escape(&cell.text, style.ascii);
         start.push_str(&style.paint(&text, cell.tint));
-        start.push_str(&" ".repeat(columns - width(&text) + GAP));
+        start.push_str(&" ".repeat(columns - width(&text) + COLUMN_GAP));
     }
-    let lines = room.map_or_else(Vec::new, |room| wrap(&harmless(&last.text, style.ascii), room));
+    let lines = room.map_or_else(Vec::new, |room| wrap(&escape(&last.text, style.ascii), room));
     if lines.is_empty() {
         return writeln!(out, "{}", start.trim_end());
     }
     for line in lines {
         writeln!(out, "{start}{}", style.paint(&line, last.tint))?;
-        start = " ".repeat(widths.iter().map(|columns| columns + GAP).sum());
+        start = " ".repeat(widths.iter().map(|columns| columns + COLUMN_GAP).sum());
     }
     Ok(())
 }
@@ -451,7 +454,7 @@ mod tests {
         let replicas = (0..nodes).map(|index| GridReplica {
             node: Some(format!("n{index}")),
             zone: zoned.then(|| ["a", "b"][index % 2].to_owned()),
-            mark: if index == 0 { Mark::Leader } else { Mark::Ready },
+            mark: if index == 0 { ReplicaMark::Leader } else { ReplicaMark::Ready },
         });
         let row = GridRow {
             name: "web".to_owned(),
@@ -504,7 +507,11 @@ mod tests {
     #[test]
     fn an_unscheduled_replica_has_its_own_column() {
         let mut grid = grid(1, false);
-        grid.rows[0].replicas.push(GridReplica { node: None, zone: None, mark: Mark::NotReady });
+        grid.rows[0].replicas.push(GridReplica {
+            node: None,
+            zone: None,
+            mark: ReplicaMark::NotReady,
+        });
         grid.rows[0].ready = Cell::new("1/2").tinted(Some(Tint::Risk));
         let text = at_80_columns(&grid, false).unwrap();
         assert!(text.starts_with("COMPONENT   READY   n0   no node   IF"), "{text}");

@@ -4,12 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::document::finding::{Certainty, Verdict};
+use crate::document::phrasing::{self, pluralize};
 use crate::document::preflight::{
-    Action, DrainPreflight, EvictionRow, NodeLoad, ReplacementOutcome, Span, WorkloadLoss,
+    CountRange, DrainPreflight, EvictionRow, NodeLoad, PodAction, ReplacementOutcome, WorkloadLoss,
 };
-use crate::document::seconds::Seconds;
-use crate::document::words::{self, counted};
-use crate::render::markup::{Markup, class};
+use crate::document::seconds::DurationRange;
+use crate::render::markup::{Markup, css_class};
 use crate::render::style::Tint;
 
 use super::{Picture, chips, figure};
@@ -37,29 +37,29 @@ pub struct Moves {
 /// Pods with the same outcome and the same possible nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Lane {
-    outcome: Outcome,
+    outcome: LaneOutcome,
     certainty: Certainty,
     /// The possible nodes, if they are few enough to name.
     nodes: Vec<String>,
     /// The range of the number of possible nodes.
-    node_count: Span,
-    workloads: Vec<Workload>,
+    node_count: CountRange,
+    workloads: Vec<LaneWorkload>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Workload {
+struct LaneWorkload {
     namespace: String,
     name: String,
     pods: usize,
     /// Whether it has no Ready pod at some moment; `None` if it keeps one.
     down: Option<Certainty>,
     /// For how long it is down, if that is known.
-    downtime: Option<Seconds>,
+    downtime: Option<DurationRange>,
 }
 
 /// What happens to a pod. The order is that of the lanes, worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Outcome {
+enum LaneOutcome {
     Refused,
     Blocked,
     Failed,
@@ -73,7 +73,7 @@ enum Outcome {
     Moves,
 }
 
-impl Outcome {
+impl LaneOutcome {
     /// Returns `None` for a pod that the drain leaves alone.
     fn from_row(row: &EvictionRow) -> Option<(Self, Certainty)> {
         let replaced = match row.replacement.outcome {
@@ -87,11 +87,11 @@ impl Outcome {
             ReplacementOutcome::Unknown => Self::Unknown,
         };
         match row.action {
-            Action::Keep => None,
-            Action::Refuse => Some((Self::Refused, row.certainty)),
-            Action::Stuck => Some((Self::Blocked, row.certainty)),
-            Action::Fail => Some((Self::Failed, row.certainty)),
-            Action::Evict | Action::Delete => Some((replaced, row.replacement.certainty)),
+            PodAction::Keep => None,
+            PodAction::Refuse => Some((Self::Refused, row.certainty)),
+            PodAction::Stuck => Some((Self::Blocked, row.certainty)),
+            PodAction::Fail => Some((Self::Failed, row.certainty)),
+            PodAction::Evict | PodAction::Delete => Some((replaced, row.replacement.certainty)),
         }
     }
 
@@ -137,27 +137,28 @@ pub(in crate::render) fn picture(doc: &DrainPreflight) -> Option<Picture> {
     }
     // With unread data, the loads hold for only one of several assumptions.
     let known = doc.node_loads.iter().filter(|_| doc.verdict != Verdict::Unknown);
-    let unchanged = |load: &NodeLoad| Span { least: load.before, most: load.before };
+    let unchanged = |load: &NodeLoad| CountRange { least: load.before, most: load.before };
     let mut loads = Vec::from_iter(known.filter(|it| it.after_range != unchanged(it)).cloned());
     loads.sort_by_key(|load| {
-        let Span { least, most } = load.after_range;
+        let CountRange { least, most } = load.after_range;
         (!doc.nodes.contains(&load.node), least <= load.before, Reverse((most, load.before)))
     });
     // That a drained node gets emptier is no news on its own.
     if loads.iter().all(|load| doc.nodes.contains(&load.node)) {
         loads.clear();
     }
-    let drained = words::nodes(&doc.nodes);
-    let has_plan = doc.ways.first().is_some_and(|way| !way.as_it_is);
+    let drained = phrasing::describe_nodes(&doc.nodes);
+    let has_plan = doc.ways.first().is_some_and(|way| !way.is_unchanged_drain);
     (!lanes.is_empty()).then_some(Picture::Moves(Moves { drained, has_plan, lanes, loads }))
 }
 
 fn lanes(doc: &DrainPreflight, max_named: usize) -> Vec<Lane> {
     let mut groups: BTreeMap<_, Vec<&EvictionRow>> = BTreeMap::new();
     for row in &doc.evictions {
-        let Some((outcome, certainty)) = Outcome::from_row(row) else { continue };
+        let Some((outcome, certainty)) = LaneOutcome::from_row(row) else { continue };
         let nodes = row.replacement.nodes.as_slice();
-        let named = if outcome == Outcome::Moves && nodes.len() <= max_named { nodes } else { &[] };
+        let named =
+            if outcome == LaneOutcome::Moves && nodes.len() <= max_named { nodes } else { &[] };
         let key = (outcome, Reverse(certainty), named.is_empty(), named.len(), named);
         groups.entry(key).or_default().push(row);
     }
@@ -167,22 +168,24 @@ fn lanes(doc: &DrainPreflight, max_named: usize) -> Vec<Lane> {
             outcome,
             certainty,
             nodes: nodes.to_vec(),
-            node_count: Span::of(counts.map(|count| i64::try_from(count).unwrap_or(i64::MAX))),
-            workloads: workloads(doc, &rows),
+            node_count: CountRange::from_values(
+                counts.map(|count| i64::try_from(count).unwrap_or(i64::MAX)),
+            ),
+            workloads: group_by_workload(doc, &rows),
         }
     });
     lanes.collect()
 }
 
 /// Groups pods by workload. Workloads that go down come first, in the document's order.
-fn workloads(doc: &DrainPreflight, rows: &[&EvictionRow]) -> Vec<Workload> {
+fn group_by_workload(doc: &DrainPreflight, rows: &[&EvictionRow]) -> Vec<LaneWorkload> {
     let mut workloads = BTreeMap::new();
     for row in rows {
         let loss = doc.losses.iter().enumerate().find(|(_, loss)| owns(loss, row));
         let name = loss.map_or_else(|| workload_name(row), |(_, loss)| &loss.name);
         let down = loss.filter(|(_, loss)| loss.is_down());
         let rank = down.map_or(usize::MAX, |(rank, _)| rank);
-        let entry = workloads.entry((rank, &row.namespace, name)).or_insert_with(|| Workload {
+        let entry = workloads.entry((rank, &row.namespace, name)).or_insert_with(|| LaneWorkload {
             namespace: row.namespace.clone(),
             name: name.to_owned(),
             pods: 0,
@@ -229,11 +232,14 @@ impl Moves {
         if workloads().any(|workload| workload.down.is_some()) {
             legend.push("<b>down</b>: has no Ready pod at some point".to_owned());
         }
-        if self.lanes.iter().any(|lane| lane.outcome == Outcome::Moves && lane.node_count.most > 1)
+        if self
+            .lanes
+            .iter()
+            .any(|lane| lane.outcome == LaneOutcome::Moves && lane.node_count.most > 1)
         {
             legend.push("The scheduler chooses among the possible nodes.".to_owned());
         }
-        let pods = counted(workloads().map(|workload| workload.pods).sum(), "pod");
+        let pods = pluralize(workloads().map(|workload| workload.pods).sum(), "pod");
         let title = markup.prose(&format!("What happens to {pods} on {}", self.drained));
         let plan = if self.has_plan { " <small>without the commands below</small>" } else { "" };
         let lanes = format!("<div class=\"lanes\">\n{lanes}</div>\n");
@@ -244,12 +250,12 @@ impl Moves {
         let workloads = lane.workloads.iter().map(|it| self.workload_html(it, markup));
         let tint = lane.outcome.tint();
         let nodes = match (lane.outcome, lane.node_count) {
-            (Outcome::Moves, _) if !lane.nodes.is_empty() => {
+            (LaneOutcome::Moves, _) if !lane.nodes.is_empty() => {
                 let nodes = lane.nodes.iter().map(|node| markup.chip(node, "", None));
                 nodes.collect::<Vec<_>>().join(" <small>or</small> ")
             }
-            (Outcome::Moves, Span { most: 0 | 1, .. }) => "another node".to_owned(),
-            (Outcome::Moves, count) => format!("one of {count} nodes"),
+            (LaneOutcome::Moves, CountRange { most: 0 | 1, .. }) => "another node".to_owned(),
+            (LaneOutcome::Moves, count) => format!("one of {count} nodes"),
             _ => String::new(),
         };
         let stopped = if lane.outcome.stays() { " stopped" } else { "" };
@@ -258,12 +264,12 @@ impl Moves {
             "<div class=\"lane\"><div class=\"from\">{}</div><i class=\"arrow {}{stopped}{possible}\">\
                 </i><div class=\"to\">{} {nodes}</div></div>\n",
             chips(workloads, MAX_WORKLOADS),
-            class(tint),
+            css_class(tint),
             markup.status(lane.outcome.label(lane.certainty), Some(tint)),
         )
     }
 
-    fn workload_html(&self, workload: &Workload, markup: Markup) -> String {
+    fn workload_html(&self, workload: &LaneWorkload, markup: Markup) -> String {
         let mut all = self.lanes.iter().flat_map(|lane| &lane.workloads);
         let ambiguous =
             all.any(|other| other.name == workload.name && other.namespace != workload.namespace);
@@ -271,12 +277,13 @@ impl Moves {
             true => format!("{}/{}", workload.namespace, workload.name),
             false => workload.name.clone(),
         };
-        let pods = (workload.pods > 1).then(|| counted(workload.pods, "pod"));
+        let pods = (workload.pods > 1).then(|| pluralize(workload.pods, "pod"));
         let down = workload.down.map(|certainty| match certainty {
             Certainty::Certain => "down".to_owned(),
             Certainty::Possible => "may be down".to_owned(),
         });
-        let time = workload.downtime.map(|time| format!(" {}", time.short())).unwrap_or_default();
+        let time =
+            workload.downtime.map(|time| format!(" {}", time.format_short())).unwrap_or_default();
         let down = down.map(|down| down + &time);
         let remark = Vec::from_iter(pods.into_iter().chain(down)).join(", ");
         markup.chip(&name, &remark, workload.down.map(|_| Tint::Risk))
@@ -286,7 +293,7 @@ impl Moves {
         let Some(first) = self.loads.first() else { return String::new() };
         let mut bars = String::new();
         for load in self.loads.iter().take(MAX_LOADS) {
-            let Span { least, most } = load.after_range;
+            let CountRange { least, most } = load.after_range;
             let [before, certain, possible] = [load.before, least, most].map(|it| it.clamp(0, 100));
             bars.push_str(&format!(
                 "<div class=\"load\"><span>{}</span><span class=\"track\"><i class=\"maybe\" \
@@ -304,7 +311,7 @@ impl Moves {
             "<i class=\"key maybe\"></i> after, at most".to_owned(),
         ];
         if self.loads.len() > MAX_LOADS {
-            let more = counted(self.loads.len() - MAX_LOADS, "more node");
+            let more = pluralize(self.loads.len() - MAX_LOADS, "more node");
             legend.push(format!("{more} can change."));
         }
         let resource = first.resource.replace("cpu", "CPU");
@@ -324,7 +331,7 @@ mod tests {
 
     #[test]
     fn a_blocked_pod_comes_first() {
-        let html = drawn(&documents::hangs());
+        let html = drawn(&documents::hanging_drain());
         let first = html.split("class=\"lane\"").nth(1).unwrap();
         assert!(first.contains("kueue") && first.contains("Blocks the drain"), "{html}");
     }
@@ -336,9 +343,9 @@ mod tests {
             resource: "cpu",
             before: 50,
             after: most,
-            after_range: Span { least, most },
+            after_range: CountRange { least, most },
         };
-        let mut doc = documents::safe();
+        let mut doc = documents::safe_drain();
         doc.node_loads = vec![load("idle", 50, 50), load("target", 50, 80)];
         let html = drawn(&doc);
         assert!(html.contains("<b>50 to 80 %</b>") && !html.contains("idle"), "{html}");

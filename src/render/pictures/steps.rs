@@ -1,10 +1,10 @@
 //! The picture of `drain-plan`: the steps in order, with what is down in each.
 
-use crate::document::downtime::{Downtime, Fate};
+use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::drain_plan::{DrainPlan, PlanStep};
 use crate::document::finding::Verdict;
-use crate::document::words::counted;
-use crate::render::markup::{Markup, class};
+use crate::document::phrasing::pluralize;
+use crate::render::markup::{Markup, css_class};
 use crate::render::style::Tint;
 
 use super::{Picture, chips, figure};
@@ -56,7 +56,7 @@ impl Steps {
         let rows = self.steps.chunk_by(|one, next| merge && is_quiet(one) && is_quiet(next));
         let mut drawn = 0;
         for steps in rows.take(MAX_ROWS) {
-            html.push_str(&row(steps, markup));
+            html.push_str(&row_html(steps, markup));
             drawn += steps.len();
         }
         let mut legend = Vec::new();
@@ -67,7 +67,7 @@ impl Steps {
             legend.push("Later steps show one way in which the pods may have moved.".to_owned());
         }
         if drawn < self.steps.len() {
-            let more = counted(self.steps.len() - drawn, "more step");
+            let more = pluralize(self.steps.len() - drawn, "more step");
             legend.push(format!("{more} in the table below."));
         }
         let html = format!("<div class=\"sequence\">\n{html}</div>\n");
@@ -76,19 +76,22 @@ impl Steps {
 }
 
 /// Draws one step, or several consecutive steps in which nothing is down.
-fn row(steps: &[PlanStep], markup: Markup) -> String {
+fn row_html(steps: &[PlanStep], markup: Markup) -> String {
     let (number, first) = match steps {
         [] => return String::new(),
         [only] => (only.number.to_string(), only),
         [first, .., last] => (format!("{}&ndash;{}", first.number, last.number), first),
     };
     let nodes = Vec::from_iter(steps.iter().flat_map(|step| &step.nodes));
-    let tint = Tint::of(first.verdict, false);
+    let tint = Tint::for_verdict(first.verdict, false);
     let api = first.api_away.then(|| markup.chip("Kubernetes API", "down", Some(Tint::Bad)));
     let workloads = outages(first).iter().map(|down| {
-        let remark = match down.fate {
-            Fate::NoReadyPod | Fate::NoAnswer | Fate::NoEndpoint | Fate::Fails => "down",
-            Fate::MayHaveNoReadyPod => "may be down",
+        let remark = match down.kind {
+            OutageKind::NoReadyPod
+            | OutageKind::ModelUnavailable
+            | OutageKind::NoEndpoint
+            | OutageKind::RequestsFail => "down",
+            OutageKind::MayHaveNoReadyPod => "may be down",
             _ => "affected",
         };
         markup.chip(&down.name, remark, Some(Tint::Risk))
@@ -103,7 +106,7 @@ fn row(steps: &[PlanStep], markup: Markup) -> String {
     format!(
         "<div class=\"step\"><b class=\"number {}\">{number}</b><div>{}</div><div>{} \
             <small>{} evicted</small></div><div>{prepared}{down}</div></div>\n",
-        class(tint),
+        css_class(tint),
         chips(nodes.iter().map(|node| markup.chip(node, "", None)), MAX_NAMES),
         markup.status(first.verdict.as_str(), Some(tint)),
         steps.iter().map(|step| step.evictions).sum::<usize>(),

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::document::downtime::Fate;
-use crate::document::each::{DrainPreflights, NodePreflight};
+use crate::document::downtime::OutageKind;
+use crate::document::each::{NodePreflight, PerNodePreflights};
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::node_failure::{FailureSummary, NodeFailures};
 use crate::document::outcome::DrainOutcome;
-use crate::document::words::counted;
+use crate::document::phrasing::pluralize;
 use crate::render::accepted;
-use crate::render::markup::{Markup, class};
+use crate::render::markup::{Markup, css_class};
 use crate::render::style::Tint;
 
 use super::{Picture, figure, zone_title};
@@ -40,12 +40,12 @@ struct Tile {
 }
 
 /// Builds the picture, unless there is no node.
-pub(in crate::render) fn picture(doc: &DrainPreflights) -> Option<Picture> {
+pub(in crate::render) fn picture(doc: &PerNodePreflights) -> Option<Picture> {
     let tiles = doc.nodes.iter().map(|row| Tile {
         node: row.node.clone(),
         zone: row.zone.clone(),
-        verdict: accepted::word(row.verdict, row.accepted),
-        tint: Tint::of(row.verdict, row.accepted),
+        verdict: accepted::verdict_label(row.verdict, row.accepted),
+        tint: Tint::for_verdict(row.verdict, row.accepted),
         summary: summary(row),
     });
     let tiles = Tiles { title: "If you drain one node", unit: "node", tiles: tiles.collect() };
@@ -58,7 +58,7 @@ pub(in crate::render) fn failures(doc: &NodeFailures) -> Option<Picture> {
         node: row.name().to_owned(),
         zone: row.node_zone.clone(),
         verdict: row.verdict.as_str(),
-        tint: Tint::of(row.verdict, false),
+        tint: Tint::for_verdict(row.verdict, false),
         summary: failure_summary(row),
     });
     let (title, unit) = match doc.failures.first()?.zone {
@@ -73,8 +73,8 @@ fn failure_summary(row: &FailureSummary) -> String {
     match row.workloads.iter().filter(|workload| workload.stays_down()).count() {
         _ if row.verdict == Verdict::Unknown => "the effects are unknown".to_owned(),
         _ if down == 0 => "every workload keeps a Ready pod".to_owned(),
-        0 => format!("{} down", counted(down, "workload")),
-        lasting => format!("{} down, {lasting} may stay down", counted(down, "workload")),
+        0 => format!("{} down", pluralize(down, "workload")),
+        lasting => format!("{} down, {lasting} may stay down", pluralize(down, "workload")),
     }
 }
 
@@ -96,18 +96,18 @@ fn effects(row: &NodePreflight) -> String {
     if row.pending_pods.most > 0 {
         parts.push(format!("{} Pending", row.pending_pods));
     }
-    if !row.down.is_empty() {
-        let possible = row.down.iter().any(|down| down.fate == Fate::MayHaveNoReadyPod);
+    if !row.outages.is_empty() {
+        let possible = row.outages.iter().any(|down| down.kind == OutageKind::MayHaveNoReadyPod);
         let bound = if possible { "up to " } else { "" };
-        parts.push(format!("{bound}{} down", counted(row.down.len(), "workload")));
+        parts.push(format!("{bound}{} down", pluralize(row.outages.len(), "workload")));
     }
     parts.join(", ")
 }
 
 impl Tile {
     fn html(&self, count: usize, markup: Markup) -> String {
-        let (node, tint) = (markup.text(&self.node), class(self.tint));
-        let summary = markup.text(&self.summary);
+        let (node, tint) = (markup.escape(&self.node), css_class(self.tint));
+        let summary = markup.escape(&self.summary);
         let label = format!("{node}: {}, {summary}", self.verdict);
         match count {
             0..=MAX_DETAILED => format!(
@@ -142,7 +142,7 @@ impl Tiles {
             html.push_str(&format!(
                 "<div><p class=\"zone\">{name} <small>{}</small></p><div class=\"row\">\n{drawn}\
                     </div></div>\n",
-                counted(tiles.len(), self.unit)
+                pluralize(tiles.len(), self.unit)
             ));
         }
         html.push_str("</div>\n");

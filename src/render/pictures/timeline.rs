@@ -2,12 +2,12 @@
 
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{NodeFailure, RecoveryCause, WorkloadRecovery};
-use crate::document::preflight::Span;
+use crate::document::phrasing::pluralize;
+use crate::document::preflight::CountRange;
 use crate::document::rollout::{RolloutOutcome, RolloutPreflight, RolloutRow};
-use crate::document::seconds::Seconds;
-use crate::document::words::counted;
+use crate::document::seconds::DurationRange;
 use crate::render::markup::Markup;
-use crate::render::node_failure::back_after;
+use crate::render::node_failure::describe_recovery;
 use crate::render::style::Tint;
 use crate::render::table::Cell;
 
@@ -54,14 +54,14 @@ struct Track {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Phase {
     start: u64,
-    ready: Span,
+    ready: CountRange,
     /// The Ready pods that a rollout has already replaced.
     updated: i64,
 }
 
 impl Phase {
     const fn new(start: u64, least: i64, most: i64) -> Self {
-        Self { start, ready: Span { least, most }, updated: 0 }
+        Self { start, ready: CountRange { least, most }, updated: 0 }
     }
 }
 
@@ -97,7 +97,7 @@ fn rollout_track(row: &RolloutRow) -> Track {
         (RolloutOutcome::Rejected, _) => ("is rejected".to_owned(), Tint::Bad),
         (RolloutOutcome::Stalls, _) if certain => ("stalls".to_owned(), Tint::Bad),
         (RolloutOutcome::Stalls, _) => ("may stall".to_owned(), Tint::Risk),
-        (_, Some(downtime)) => (format!("down for {}", downtime.short()), Tint::Risk),
+        (_, Some(downtime)) => (format!("down for {}", downtime.format_short()), Tint::Risk),
         _ if goes_down => ("down, then finishes".to_owned(), Tint::Risk),
         _ => ("finishes".to_owned(), Tint::Good),
     };
@@ -134,10 +134,12 @@ fn failure_track(row: &WorkloadRecovery, nodes: &[String]) -> Track {
         (false, false) => Tint::Good,
     };
     let result = match row.cause {
-        _ if row.recovery_seconds.is_some() => format!("back after {}", back_after(row, nodes)),
+        _ if row.recovery_seconds.is_some() => {
+            format!("back after {}", describe_recovery(row, nodes))
+        }
         RecoveryCause::Operator => "recovery is unknown".to_owned(),
         cause if cause.is_permanent() => "does not recover".to_owned(),
-        _ => format!("until {}", back_after(row, nodes)),
+        _ => format!("until {}", describe_recovery(row, nodes)),
     };
     Track {
         namespace: row.namespace.clone(),
@@ -150,7 +152,7 @@ fn failure_track(row: &WorkloadRecovery, nodes: &[String]) -> Track {
 
 /// Returns bounds for each period, because the document has no count between its times.
 fn failure_phases(row: &WorkloadRecovery) -> Vec<Phase> {
-    let Some(Seconds { least, most }) = row.recovery_seconds.or(row.downtime_seconds) else {
+    let Some(DurationRange { least, most }) = row.recovery_seconds.or(row.downtime_seconds) else {
         return vec![Phase::new(0, row.lowest, row.after.most.max(row.lowest))];
     };
     let first_return = match row.cause {
@@ -199,7 +201,8 @@ impl Timeline {
         );
         legend.push(self.caveat.to_owned());
         if self.omitted > 0 {
-            legend.push(format!("{} in the table below.", counted(self.omitted, "more workload")));
+            legend
+                .push(format!("{} in the table below.", pluralize(self.omitted, "more workload")));
         }
         figure("timeline", "Ready pods over time", &html, &legend)
     }
@@ -251,7 +254,7 @@ impl Track {
 
 impl Phase {
     fn html(&self, left: u64, right: u64, top: i64) -> String {
-        let Span { least, most } = self.ready;
+        let CountRange { least, most } = self.ready;
         let layers = [("maybe", most, most > least), ("old", least, least > self.updated)];
         let layers = layers.into_iter().chain([("sure", self.updated, self.updated > 0)]);
         let bars = layers.filter(|(.., drawn)| *drawn).map(|(class, pods, _)| {

@@ -2,12 +2,15 @@
 //! which component releases it.
 
 use crate::cluster::objects::{Pod, StringMap};
-use crate::cluster::snapshot::NODE_STATUS;
-use crate::document::gap::{Class, Gap};
-use crate::gpustack::tenants::{self, Release, Sweep};
+use crate::cluster::snapshot::MISSING_NODE_STATUS;
+use crate::document::gap::{Gap, GapClass};
+use crate::gpustack::tenants::{self, FinalizerRelease, WorkloadCleanup};
 use crate::kubernetes::workloads::{Owner, job};
 
-use super::{Admission, ApiCall, Candidate, ComponentPods, Evicted, Gaps, OUT_OF_SERVICE, Owners};
+use super::{
+    AdmissionPass, ApiCall, Candidate, ComponentPods, DrainScope, Gaps, OUT_OF_SERVICE_TAINT,
+    OwnerPass,
+};
 
 /// A condition that must clear before an evicted pod disappears.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,11 +28,11 @@ pub enum DeletionBlocker {
     /// webhooks, and a policy may deny them. The eviction's own delete bypasses these checks.
     Deletion,
     /// A finalizer that no controller will remove.
-    Nobody(String),
+    OrphanedFinalizer(String),
     /// An unknown finalizer, which its controller may or may not remove.
-    Unfamiliar(String),
+    UnknownFinalizer(String),
     /// An unreachable kubelet on the pod's node.
-    Node,
+    UnreachableNode,
     /// An unknown cause: the pod was already Terminating for longer than its grace period.
     Overdue,
 }
@@ -38,12 +41,12 @@ impl DeletionBlocker {
     /// Returns whether it is unknown if the blocker ever clears. Both cases are then simulated.
     pub fn is_uncertain(&self) -> bool {
         match self {
-            Self::Unfamiliar(_) | Self::Overdue => true,
+            Self::UnknownFinalizer(_) | Self::Overdue => true,
             Self::JobTracking
             | Self::Kueue { .. }
             | Self::Deletion
-            | Self::Nobody(_)
-            | Self::Node => false,
+            | Self::OrphanedFinalizer(_)
+            | Self::UnreachableNode => false,
         }
     }
 }
@@ -51,30 +54,31 @@ impl DeletionBlocker {
 /// The model pass that collects each candidate's deletion blockers, and the pods of the components
 /// that remove Kueue's finalizer.
 #[derive(Default)]
-pub(super) struct Held {
+pub(super) struct DeletionBlockerPass {
     pub blockers: Vec<Vec<DeletionBlocker>>,
     pub kueue: ComponentPods,
     pub worker: ComponentPods,
     pub gaps: Gaps,
 }
 
-impl Held {
-    pub fn of(
-        evicted: &Evicted<'_>,
-        owners: &Owners<'_, '_>,
-        admission: &Admission<'_, '_>,
+impl DeletionBlockerPass {
+    pub fn collect(
+        evicted: &DrainScope<'_>,
+        owners: &OwnerPass<'_, '_>,
+        admission: &AdmissionPass<'_, '_>,
     ) -> Self {
         let mut held = Self::default();
         let pods = evicted.candidates.iter().zip(&admission.removals);
-        held.blockers =
-            pods.map(|(pod, removal)| held.blockers_for(evicted, pod, &removal.end)).collect();
+        held.blockers = pods
+            .map(|(pod, removal)| held.blockers_for(evicted, pod, &removal.termination))
+            .collect();
         // Finding these components scans every pod, so only do it when they matter.
         if held.blockers.iter().flatten().any(|by| matches!(by, DeletionBlocker::Kueue { .. })) {
             held.kueue = component_pods(evicted, owners, &is_kueue);
             held.worker = component_pods(evicted, owners, &is_worker);
             if let Err(missing) = evicted.snapshot.pods.all() {
                 let what = "whether Kueue and the worker run off the drained nodes";
-                held.gaps.insert(Gap::unread(what, &missing).of(Class::Calls));
+                held.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Webhooks));
             }
         }
         held
@@ -83,46 +87,46 @@ impl Held {
     /// Returns what blocks a pod's deletion after its eviction is accepted.
     fn blockers_for(
         &mut self,
-        evicted: &Evicted<'_>,
+        evicted: &DrainScope<'_>,
         candidate: &Candidate<'_>,
         end: &ApiCall,
     ) -> Vec<DeletionBlocker> {
-        if !evicted.leaves(candidate) {
+        if !evicted.may_be_removed(candidate) {
             return Vec::new();
         }
         let pod = candidate.pod;
         let node = evicted.placement.node(candidate.node).node();
-        if evicted.flags.abandons(node) && !candidate.victim {
+        if evicted.flags.abandons_pods(node) && !candidate.is_victim {
             return Vec::new();
         }
         let mut deletion_blockers = Vec::new();
         // With a grace period of 0 the API server removes the object without the kubelet, for both
         // deletes and evictions (`pkg/registry/core/pod/storage/eviction.go` passes on the delete
         // options).
-        let at_once = evicted.flags.grace_period == 0 && !candidate.victim;
+        let at_once = evicted.flags.grace_period == 0 && !candidate.is_victim;
         // The pod garbage collector removes terminating pods from an out-of-service node.
-        let lost = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE);
-        if !node.answers() && !lost && !at_once && !pod.finished() {
+        let lost = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE_TAINT);
+        if !node.is_reachable() && !lost && !at_once && !pod.is_finished() {
             if node.status.conditions.is_empty() {
                 let what = format!("whether the kubelet of {} answers", node.metadata.name);
-                let missing = evicted.snapshot.nodes.all().err().unwrap_or(NODE_STATUS);
+                let missing = evicted.snapshot.nodes.all().err().unwrap_or(MISSING_NODE_STATUS);
                 self.gaps.insert(Gap::unread(what, &missing).decisive());
             } else {
-                deletion_blockers.push(DeletionBlocker::Node);
+                deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }
         }
         // A finished pod is removed at once (`pkg/registry/core/pod/strategy.go`,
         // CheckGracefulDelete).
-        if *end != ApiCall::default() && !at_once && !pod.finished() {
+        if *end != ApiCall::default() && !at_once && !pod.is_finished() {
             deletion_blockers.push(DeletionBlocker::Deletion);
         }
-        let release = tenants::tenant(pod).map(|tenant| tenant.release);
+        let release = tenants::classify_tenant(pod).map(|tenant| tenant.release);
         let finalizers = pod.metadata.finalizers.iter();
         deletion_blockers.extend(
             finalizers.map(|finalizer| classify_finalizer(finalizer, &candidate.owner, release)),
         );
         // Added last, because any other blocker is a more specific explanation.
-        if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.ready() {
+        if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }
 
@@ -134,40 +138,40 @@ impl Held {
 fn classify_finalizer(
     finalizer: &str,
     owner: &Owner<'_>,
-    release: Option<Release>,
+    release: Option<FinalizerRelease>,
 ) -> DeletionBlocker {
     match finalizer {
         job::TRACKING_FINALIZER if matches!(owner, Owner::Gone(_)) => {
-            DeletionBlocker::Nobody(finalizer.to_owned())
+            DeletionBlocker::OrphanedFinalizer(finalizer.to_owned())
         }
         job::TRACKING_FINALIZER => DeletionBlocker::JobTracking,
         "kueue.x-k8s.io/managed" => match release {
-            Some(Release::WorkerAndKueue(Sweep::Present)) => {
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Present)) => {
                 DeletionBlocker::Kueue { worker: true }
             }
-            Some(Release::WorkerAndKueue(Sweep::Absent)) => {
-                DeletionBlocker::Nobody(finalizer.to_owned())
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Absent)) => {
+                DeletionBlocker::OrphanedFinalizer(finalizer.to_owned())
             }
-            Some(Release::WorkerAndKueue(Sweep::Unsure)) => {
-                DeletionBlocker::Unfamiliar(finalizer.to_owned())
+            Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Unsure)) => {
+                DeletionBlocker::UnknownFinalizer(finalizer.to_owned())
             }
             _ => DeletionBlocker::Kueue { worker: false },
         },
-        _ => DeletionBlocker::Unfamiliar(finalizer.to_owned()),
+        _ => DeletionBlocker::UnknownFinalizer(finalizer.to_owned()),
     }
 }
 
 /// Collects the running pods, and the controllers, of the component whose labels match `is`.
 fn component_pods(
-    evicted: &Evicted<'_>,
-    owners: &Owners<'_, '_>,
+    evicted: &DrainScope<'_>,
+    owners: &OwnerPass<'_, '_>,
     is: &dyn Fn(&StringMap) -> bool,
 ) -> ComponentPods {
     let mut alive = ComponentPods {
         controllers: owners.controllers.ids_where(|controller| {
             controller.template.is_some_and(|template| is(template.labels))
         }),
-        unsure: evicted.snapshot.pods.all().is_err(),
+        may_be_incomplete: evicted.snapshot.pods.all().is_err(),
         ..ComponentPods::default()
     };
     // A component starts its controllers only once it is Ready. If none of its pods is Ready now,
@@ -175,11 +179,11 @@ fn component_pods(
     let running: Vec<&Pod> = evicted
         .snapshot
         .pods
-        .seen()
+        .loaded()
         .iter()
-        .filter(|pod| is(&pod.metadata.labels) && evicted.snapshot.runs(pod))
+        .filter(|pod| is(&pod.metadata.labels) && evicted.snapshot.is_pod_running(pod))
         .collect();
-    if running.iter().any(|pod| pod.ready()) {
+    if running.iter().any(|pod| pod.is_ready()) {
         for pod in running {
             match evicted.removable_candidate(pod) {
                 Some(candidate) => alive.candidates.push(candidate),
@@ -191,11 +195,11 @@ fn component_pods(
 }
 
 fn is_kueue(labels: &StringMap) -> bool {
-    labels.text("app.kubernetes.io/name") == Some("kueue")
-        && labels.text("control-plane") == Some("controller-manager")
+    labels.get_str("app.kubernetes.io/name") == Some("kueue")
+        && labels.get_str("control-plane") == Some("controller-manager")
 }
 
 fn is_worker(labels: &StringMap) -> bool {
-    labels.text("app.kubernetes.io/part-of") == Some("gpustack-operator")
-        && matches!(labels.text("app.kubernetes.io/component"), Some("operator" | "worker"))
+    labels.get_str("app.kubernetes.io/part-of") == Some("gpustack-operator")
+        && matches!(labels.get_str("app.kubernetes.io/component"), Some("operator" | "worker"))
 }

@@ -8,46 +8,46 @@ use std::rc::Rc;
 
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::document::gap::Class;
-use crate::document::seconds::Seconds;
+use crate::document::gap::GapClass;
+use crate::document::seconds::DurationRange;
 use crate::gpustack::tenants;
-use crate::kubernetes::called::{self, Called};
-use crate::kubernetes::drain::{DrainFlags, Filtered, Kept};
+use crate::kubernetes::api_extensions::{self, Extension};
+use crate::kubernetes::drain::{DrainFlags, FilterResult, KeepReason};
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::node_lifecycle::{
-    self, FailedZone, HEARTBEAT_SECONDS, Health, Timers, UNREACHABLE,
+    self, FailedZone, HEARTBEAT_SECONDS, NodeHealth, Timers, UNREACHABLE_TAINTS,
 };
-use crate::kubernetes::running::Obstacle;
+use crate::kubernetes::runnability::StartupObstacle;
 use crate::kubernetes::scheduling::{self, NodeSet};
 use crate::kubernetes::startup;
-use crate::kubernetes::workloads::{Owner, When};
+use crate::kubernetes::workloads::{Owner, ReplacementTiming};
 
-use super::super::assume::Assume;
-use super::super::before::Before;
-use super::super::ids::{BackendId, CandidateId, List, WorkloadId};
-use super::{Candidate, Controller, DeletionBlocker, Evicted, Model, PodTemplates, Workload};
+use super::super::assumptions::Assumptions;
+use super::super::baseline::Baseline;
+use super::super::ids::{BackendId, CandidateId, IdVec, WorkloadId};
+use super::{Candidate, Controller, DeletionBlocker, DrainScope, Model, PodTemplates, Workload};
 
 /// How long a replica of kube-controller-manager takes to acquire the lease of a failed leader.
-const LEADER_CHANGE: Seconds = Seconds { least: 15, most: 20 };
+const LEADER_CHANGE_TIME: DurationRange = DurationRange { least: 15, most: 20 };
 
 /// The facts about a node failure that all simulation runs share.
 #[derive(Debug)]
-pub struct Failure<'a> {
+pub struct FailureModel<'a> {
     pub nodes: NodeSet,
     pub timers: Timers,
     pub zones: Vec<FailedZone<'a>>,
     /// When the nodes are marked unreachable, counted from the failure.
-    pub detection: Seconds,
+    pub detection: DurationRange,
     /// Whether the failure stops the control plane, so that nothing reacts to it.
     pub stops_control_plane: bool,
     /// Whether a failed node belongs to the control plane. Such a Node is never deleted, because
     /// some distributions then remove its etcd member.
     pub hits_control_plane: bool,
     /// For how long each candidate tolerates the failure. `None` if it is never deleted.
-    pub tolerations: List<CandidateId, Option<u32>>,
-    pub lost_endpoints: List<BackendId, LostEndpoints>,
+    pub tolerations: IdVec<CandidateId, Option<u32>>,
+    pub lost_endpoints: IdVec<BackendId, LostEndpoints>,
     /// How long a new pod of each workload takes to become Ready, if its pods show that.
-    pub startup: List<WorkloadId, Option<Seconds>>,
+    pub startup: IdVec<WorkloadId, Option<DurationRange>>,
 }
 
 /// The endpoints that a backend has on the failed nodes.
@@ -59,40 +59,40 @@ pub struct LostEndpoints {
 }
 
 /// Makes the nodes unreachable instead of cordoned, and selects the pods that are simulated.
-fn fail_nodes(evicted: &mut Evicted<'_>) {
-    evicted.placement = evicted.before.placement.clone();
+fn fail_nodes(evicted: &mut DrainScope<'_>) {
+    evicted.placement = evicted.baseline.placement.clone();
     for node in &evicted.nodes {
-        evicted.placement.set_health(*node, Health::Unreachable);
+        evicted.placement.set_health(*node, NodeHealth::Unreachable);
     }
     // A DaemonSet's pod is never replaced, so it matters only if the API server calls it.
     let snapshot = evicted.snapshot;
-    let called = called::called(snapshot);
+    let called = api_extensions::all_extensions(snapshot);
     for candidate in evicted.candidates.iter_mut() {
-        if candidate.filtered == Filtered::Keep(Kept::DaemonSet)
-            && called.iter().any(|called| serves(snapshot, called, candidate.pod))
+        if candidate.filter_result == FilterResult::Keep(KeepReason::DaemonSet)
+            && called.iter().any(|called| serves_extension(snapshot, called, candidate.pod))
         {
-            candidate.filtered = Filtered::Remove;
+            candidate.filter_result = FilterResult::Remove;
         }
     }
 }
 
-fn serves(snapshot: &Snapshot, called: &Called<'_>, pod: &Pod) -> bool {
+fn serves_extension(snapshot: &Snapshot, called: &Extension<'_>, pod: &Pod) -> bool {
     let (namespace, name) = called.service;
     pod.metadata.namespace == namespace
         && snapshot
             .services
             .find(namespace, name)
-            .is_none_or(|service| PodRoute::of(service).any(|route| route.answers(pod)))
+            .is_none_or(|service| PodRoute::for_service(service).any(|route| route.is_serving(pod)))
 }
 
 impl<'a> Model<'a> {
     /// Builds the model for the failure of `nodes`, and returns it with its [`Model::failure`].
     pub fn for_failure(
-        before: &Before<'a>,
+        before: &Baseline<'a>,
         pod_templates: &'a PodTemplates,
         nodes: &[String],
-        assume: Assume,
-    ) -> (Self, Rc<Failure<'a>>) {
+        assume: Assumptions,
+    ) -> (Self, Rc<FailureModel<'a>>) {
         // With these flags kubectl's filters select every pod except static and DaemonSet pods.
         let flags = DrainFlags {
             force: true,
@@ -100,7 +100,7 @@ impl<'a> Model<'a> {
             delete_emptydir_data: true,
             ..DrainFlags::default()
         };
-        let (mut evicted, gaps) = Evicted::find(before, pod_templates, nodes, &flags, assume);
+        let (mut evicted, gaps) = DrainScope::collect(before, pod_templates, nodes, &flags, assume);
         fail_nodes(&mut evicted);
         let mut model = Self::from_candidates(evicted, gaps, pod_templates);
         let failure = Rc::new(model.apply_failure());
@@ -109,7 +109,7 @@ impl<'a> Model<'a> {
     }
 
     /// Changes what differs from a drain of the same nodes.
-    fn apply_failure(&mut self) -> Failure<'a> {
+    fn apply_failure(&mut self) -> FailureModel<'a> {
         let nodes: NodeSet = self.nodes.iter().copied().collect();
         let failed: Vec<&'a Node> = nodes.iter().map(|id| self.placement.node(id).node()).collect();
         let timers = Timers::from_snapshot(self.snapshot);
@@ -119,20 +119,22 @@ impl<'a> Model<'a> {
         }
         for id in self.candidates.ids() {
             let stays_terminating = self.needs_kubelet(&self.candidates[id]);
-            let candidate = &mut self.evicted.candidates[id];
-            (candidate.removal.judged_by, candidate.removal.moved_by) = (None, None);
+            let candidate = &mut self.scope.candidates[id];
+            (candidate.removal.eviction_webhook, candidate.removal.operator_webhook) = (None, None);
             if stays_terminating {
-                candidate.deletion_blockers.push(DeletionBlocker::Node);
+                candidate.deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }
         }
         // Nothing asks a PDB when a node fails.
-        self.gaps.retain(|gap| gap.class != Some(Class::Budgets));
-        Failure {
+        self.gaps.retain(|gap| gap.class != Some(GapClass::Budgets));
+        FailureModel {
             zones: node_lifecycle::failed_zones(self.snapshot, &failed, &timers),
-            detection: detection(self.snapshot, &failed, &timers),
+            detection: detection_time(self.snapshot, &failed, &timers),
             stops_control_plane: self.stops_control_plane(&failed),
             hits_control_plane: failed.iter().any(|node| self.is_control_plane(node)),
-            tolerations: self.candidates.map(|it| timers.toleration(&self.placement, it.pod)),
+            tolerations: self
+                .candidates
+                .map(|it| timers.toleration_seconds(&self.placement, it.pod)),
             startup: self.workloads.map(|workload| self.startup_of(workload)),
             lost_endpoints,
             timers,
@@ -142,15 +144,15 @@ impl<'a> Model<'a> {
 
     /// Removes the pods of the failed nodes from all backends and components. Returns what each
     /// backend has lost.
-    fn remove_failed_endpoints(&mut self, failed: &[&Node]) -> List<BackendId, LostEndpoints> {
-        let candidates = &self.evicted.candidates;
+    fn remove_failed_endpoints(&mut self, failed: &[&Node]) -> IdVec<BackendId, LostEndpoints> {
+        let candidates = &self.scope.candidates;
         for component in [&mut self.kueue, &mut self.worker] {
-            component.candidates.retain(|id| candidates[*id].victim);
+            component.candidates.retain(|id| candidates[*id].is_victim);
         }
-        let mut lost = List::default();
+        let mut lost = IdVec::default();
         for backend in self.backends.iter_mut() {
             let before = backend.candidates.len() + backend.others.len();
-            let pods = backend.candidates.extract_if(.., |id| !candidates[*id].victim).collect();
+            let pods = backend.candidates.extract_if(.., |id| !candidates[*id].is_victim).collect();
             backend.others.retain(|name| !failed.iter().any(|node| node.metadata.name == *name));
             let count = before - backend.candidates.len() - backend.others.len();
             lost.add(LostEndpoints { count, pods });
@@ -167,23 +169,31 @@ impl<'a> Model<'a> {
         let mut members = controller.members.iter().map(|id| &self.candidates[*id]);
         // A DaemonSet and GPUStack's worker recreate a pod only on its own node.
         if matches!(controller.owner, Owner::DaemonSet(_) | Owner::Bare)
-            && members.clone().all(|member| !member.victim)
+            && members.clone().all(|member| !member.is_victim)
         {
-            controller.when = None;
+            controller.replacement_timing = None;
         }
         let Some(template) = controller.template else { return controller };
         // Kueue admitted the old pod, and frees its quota when it is deleted.
         if controller.gated
-            && !scheduling::gated(template.spec)
-            && members.any(|member| tenants::held_by_kueue(member.pod))
+            && !scheduling::is_gated(template.spec)
+            && members.any(|member| tenants::has_kueue_finalizer(member.pod))
         {
             controller.gated = false;
         }
-        let tolerated = self.placement.tolerating(&template.spec.tolerations, &UNREACHABLE[0]);
-        if controller.when.is_some() && (tolerated.is_some() || controller.pinned.is_some()) {
+        let tolerated = self
+            .placement
+            .first_matching_toleration(&template.spec.tolerations, &UNREACHABLE_TAINTS[0]);
+        if controller.replacement_timing.is_some()
+            && (tolerated.is_some() || controller.pinned_node.is_some())
+        {
             let why = "the node has failed".to_owned();
-            let obstacle =
-                Obstacle { nodes: failed.clone(), certain: true, only_choice: false, why };
+            let obstacle = StartupObstacle {
+                nodes: failed.clone(),
+                certain: true,
+                only_as_last_resort: false,
+                why,
+            };
             controller.obstacles.insert(0, obstacle);
         }
         controller
@@ -193,11 +203,11 @@ impl<'a> Model<'a> {
     /// grace period of 0 the API server removes it (`pkg/registry/core/pod/strategy.go`), but a Job
     /// that waits for the phase Failed keeps it with a finalizer.
     fn needs_kubelet(&self, candidate: &Candidate<'a>) -> bool {
-        let when = candidate.controller.and_then(|id| self.controllers[id].when);
-        self.removed(candidate)
-            && !candidate.pod.finished()
+        let when = candidate.controller.and_then(|id| self.controllers[id].replacement_timing);
+        self.is_removal_requested(candidate)
+            && !candidate.pod.is_finished()
             && (candidate.pod.spec.termination_grace_period_seconds != Some(0)
-                || when == Some(When::AfterEnd))
+                || when == Some(ReplacementTiming::AfterStopped))
     }
 
     fn stops_control_plane(&self, failed: &[&Node]) -> bool {
@@ -206,22 +216,26 @@ impl<'a> Model<'a> {
         if !managers.is_empty() && managers.iter().all(|node| fails(node)) {
             return true;
         }
-        let Ok(plane) = self.before.control_plane.as_ref() else { return false };
-        let voters = plane.voters.iter().filter(|voter| voter.up && !fails(voter.node)).count();
-        let servers = plane.servers.iter().filter(|server| server.up);
+        let Ok(plane) = self.baseline.control_plane.as_ref() else { return false };
+        let voters =
+            plane.voters.iter().filter(|voter| voter.healthy && !fails(voter.node)).count();
+        let servers = plane.servers.iter().filter(|server| server.healthy);
         let (lost, left): (Vec<_>, Vec<_>) = servers.partition(|it| it.node.is_some_and(fails));
-        voters < plane.up() && voters < plane.quorum() || !lost.is_empty() && left.is_empty()
+        voters < plane.healthy_voters() && voters < plane.quorum()
+            || !lost.is_empty() && left.is_empty()
     }
 
     fn is_control_plane(&self, node: &Node) -> bool {
         let name = &node.metadata.name;
-        crate::kubernetes::control_plane::may_belong(self.snapshot, name)
-            || (*self.before.control_plane).as_ref().is_ok_and(|plane| plane.voter(name).is_some())
+        crate::kubernetes::control_plane::looks_like_control_plane(self.snapshot, name)
+            || (*self.baseline.control_plane)
+                .as_ref()
+                .is_ok_and(|plane| plane.voter_on(name).is_some())
     }
 
-    fn startup_of(&self, workload: &Workload<'a>) -> Option<Seconds> {
+    fn startup_of(&self, workload: &Workload<'a>) -> Option<DurationRange> {
         let lost = workload.members.iter().map(|member| self.candidates[*member].pod);
-        startup::estimate(lost.chain(workload.staying.iter().copied())).map(Seconds::from)
+        startup::estimate(lost.chain(workload.staying.iter().copied())).map(DurationRange::from)
     }
 }
 
@@ -229,22 +243,22 @@ impl<'a> Model<'a> {
 fn controller_managers(snapshot: &Snapshot) -> Vec<&Node> {
     let pods = node_lifecycle::static_pods(snapshot, "kube-controller-manager");
     let nodes = pods.filter_map(|pod| snapshot.nodes.find("", pod.node()?));
-    nodes.filter(|node| node.answers()).collect()
+    nodes.filter(|node| node.is_reachable()).collect()
 }
 
 /// Returns when the node controller notices the failure. A new leader starts each node's grace
 /// period again (`node_lifecycle_controller.go`, tryUpdateNodeHealth).
-fn detection(snapshot: &Snapshot, failed: &[&Node], timers: &Timers) -> Seconds {
+fn detection_time(snapshot: &Snapshot, failed: &[&Node], timers: &Timers) -> DurationRange {
     let latest = timers.grace_period.saturating_add(timers.monitor_period);
-    let usual = Seconds::new(timers.grace_period.saturating_sub(HEARTBEAT_SECONDS), latest);
+    let usual = DurationRange::new(timers.grace_period.saturating_sub(HEARTBEAT_SECONDS), latest);
     let is_failed = |name: &str| failed.iter().any(|node| node.metadata.name == name);
-    let new_leader = LEADER_CHANGE + Seconds::new(timers.grace_period, latest);
+    let new_leader = LEADER_CHANGE_TIME + DurationRange::new(timers.grace_period, latest);
     let lease = snapshot.leases.find("kube-system", "kube-controller-manager");
     match lease.and_then(|lease| lease.spec.holder_identity.rsplit_once('_')) {
         Some((holder, _)) if is_failed(holder) => new_leader,
         Some((holder, _)) if snapshot.nodes.find("", holder).is_some() => usual,
         _ if controller_managers(snapshot).iter().any(|node| is_failed(&node.metadata.name)) => {
-            usual.or(new_leader)
+            usual.union(new_leader)
         }
         _ => usual,
     }

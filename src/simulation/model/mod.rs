@@ -2,32 +2,32 @@
 //!
 //! [`Model::new`] runs these passes in order. Each one may read the results of earlier ones.
 //!
-//! 1. `evicted`: the candidates, which are the pods that may be evicted or preempted.
+//! 1. `candidates`: the candidates, which are the pods that may be evicted or preempted.
 //! 2. `owners`: their controllers and workloads.
 //! 3. `serving`: webhooks, aggregated APIs and Services, with the pods behind them.
 //! 4. `budgets`: the PDBs that select candidates.
-//! 5. `refusals`: the API requests that the drain needs, and what may reject them.
+//! 5. `admission`: the API requests that the drain needs, and what may reject them.
 //! 6. `deletion_blockers`: what keeps an evicted pod Terminating.
 //!
 //! [`PodTemplates`] owns the derived pod specs that the model borrows.
 
+mod admission;
 mod budgets;
+mod candidates;
 mod deletion_blockers;
-mod evicted;
 mod failure;
 mod owners;
 mod pod_templates;
-mod refusals;
 mod roles;
 mod serving;
 
-pub(super) use budgets::counted;
+pub use admission::{RemovalRequests, StartRequests};
+pub(super) use budgets::to_budget_pod;
+pub use candidates::{Candidate, DrainScope};
 pub use deletion_blockers::DeletionBlocker;
-pub use evicted::{Candidate, Evicted};
-pub use failure::Failure;
-pub use owners::POD;
+pub use failure::FailureModel;
+pub use owners::BARE_POD_KIND;
 pub use pod_templates::{Effort, PodTemplates, next_spec};
-pub use refusals::{Removal, Start};
 
 use std::collections::BTreeSet;
 use std::ops::Deref;
@@ -37,32 +37,32 @@ use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::gap::Gap;
-use crate::kubernetes::admission::Configured;
-use crate::kubernetes::creation::quota::{Charge, Quota};
-use crate::kubernetes::disruption::{self, Counted, Status};
+use crate::kubernetes::admission::ConfiguredWebhook;
+use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::drain;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::BoundPort;
+use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::readiness::NeverReady;
-use crate::kubernetes::running::Obstacle;
-use crate::kubernetes::scheduling::Incoming;
+use crate::kubernetes::runnability::StartupObstacle;
+use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::workloads::{Owner, When, WorkloadKey};
+use crate::kubernetes::workloads::{Owner, ReplacementTiming, WorkloadKey};
 
 use self::{
-    budgets::Budgets, deletion_blockers::Held, owners::Owners, refusals::Admission,
-    serving::Serving,
+    admission::AdmissionPass, budgets::BudgetPass, deletion_blockers::DeletionBlockerPass,
+    owners::OwnerPass, serving::BackendPass,
 };
 use super::api_call::ApiCall;
-use super::assume::Assume;
-use super::before::Before;
+use super::assumptions::Assumptions;
+use super::baseline::Baseline;
 use super::ids::{
-    BackendId, BudgetId, CandidateId, ControllerId, List, WaitingId, WebhookId, WorkloadId,
+    BackendId, BudgetId, CandidateId, ControllerId, IdVec, WaitingId, WebhookId, WorkloadId,
 };
 
 /// The taint that declares a node permanently down (`pkg/controller/podgc/gc_controller.go`).
-const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
+const OUT_OF_SERVICE_TAINT: &str = "node.kubernetes.io/out-of-service";
 
 /// A ReplicaSet, StatefulSet, Job or other controller that creates replacements.
 #[derive(Clone, Debug)]
@@ -71,17 +71,17 @@ pub struct Controller<'a> {
     /// The workload that the controller belongs to.
     pub workload: WorkloadId,
     /// The desired number of pods, or `None` if every lost pod is recreated.
-    pub wanted: Option<i64>,
+    pub desired: Option<i64>,
     /// The number of active pods before the drain.
     pub active: i64,
     /// When a replacement is created, or `None` if none is.
-    pub when: Option<When>,
+    pub replacement_timing: Option<ReplacementTiming>,
     /// Why no replacement is created, or why that is unknown.
-    pub why_none: Option<String>,
+    pub why_not_replaced: Option<String>,
     /// Whether it is unknown if a replacement is created.
-    pub unknown: bool,
+    pub replacement_unknown: bool,
     /// The pod template of a replacement.
-    pub template: Option<Incoming<'a>>,
+    pub template: Option<IncomingPod<'a>>,
     /// The resource requests of a replacement.
     pub load: Load<'a>,
     /// Whether scheduling gates hold back a replacement.
@@ -96,20 +96,20 @@ pub struct Controller<'a> {
     /// Why a replacement will not become Ready even though existing pods are.
     pub never_ready: Option<NeverReady>,
     /// The controllers that have to run for a replacement to pass its readiness gates.
-    pub gate_setters: Vec<GateSetter>,
+    pub gate_setters: Vec<GateController>,
     /// Whether the next pod uses a template that no pod has run yet.
-    pub untried: bool,
+    pub template_untried: bool,
     /// Host ports that a replacement binds.
     pub ports: Vec<BoundPort>,
     /// Nodes on which a replacement fails to run, or might.
-    pub obstacles: Vec<Obstacle>,
+    pub obstacles: Vec<StartupObstacle>,
     /// The replacement's claims whose volumes attach to one node at a time, each with whether that
     /// is certain.
-    pub single_node: Vec<(&'a str, bool)>,
+    pub single_attach_claims: Vec<(&'a str, bool)>,
     /// The API requests needed before a replacement serves traffic.
-    pub start: Start,
+    pub start_requests: StartRequests,
     /// The node that replacements are bound to directly, bypassing the scheduler.
-    pub pinned: Option<&'a str>,
+    pub pinned_node: Option<&'a str>,
 
     /// Whether this is a StatefulSet that creates its pods in ordinal order.
     pub ordered: bool,
@@ -120,21 +120,21 @@ pub struct Controller<'a> {
 impl Controller<'_> {
     /// Marks it as unknown whether a replacement is created, with the reason.
     fn mark_unknown(&mut self, why: String) {
-        (self.unknown, self.why_none) = (true, Some(why));
+        (self.replacement_unknown, self.why_not_replaced) = (true, Some(why));
     }
 
     /// Returns whether the template sets `nodeName`, which bypasses the scheduler.
-    pub fn names_node(&self) -> bool {
+    pub fn sets_node_name(&self) -> bool {
         self.template.is_some_and(|template| template.spec.node_name.is_some())
     }
 
     /// Returns whether the owner is a custom resource whose operator's behavior is unknown.
-    pub fn is_unfamiliar(&self) -> bool {
-        self.unknown && matches!(self.owner, Owner::Custom(_))
+    pub fn has_unknown_operator(&self) -> bool {
+        self.replacement_unknown && matches!(self.owner, Owner::Custom(_))
     }
 
     /// Returns the first obstacle to running a replacement on `node`.
-    pub fn obstacle(&self, node: NodeId) -> Option<&Obstacle> {
+    pub fn obstacle_on(&self, node: NodeId) -> Option<&StartupObstacle> {
         self.obstacles.iter().find(|obstacle| obstacle.nodes.contains(node))
     }
 }
@@ -149,7 +149,7 @@ pub struct Workload<'a> {
     /// The sets of pods that stop serving together.
     pub groups: Vec<PodGroup>,
     /// The desired number of pods, if known.
-    pub wanted: Option<i64>,
+    pub desired: Option<i64>,
     /// The active pods that the drain does not remove.
     pub staying: Vec<&'a Pod>,
     /// The number of Ready pods in `staying`.
@@ -159,7 +159,7 @@ pub struct Workload<'a> {
     /// The number of pods before the drain, Ready or not.
     pub pods_before: i64,
     /// Whether all of the workload's pods were read, so that the counts are complete.
-    pub counted: bool,
+    pub fully_read: bool,
     /// The candidates that belong to the workload.
     pub members: Vec<CandidateId>,
 }
@@ -181,7 +181,7 @@ pub struct PodGroup {
 
 /// The controller that sets a readiness gate, where the drain may remove all of its pods.
 #[derive(Clone, Debug)]
-pub struct GateSetter {
+pub struct GateController {
     pub name: String,
     pub pods: ComponentPods,
 }
@@ -193,7 +193,7 @@ pub struct Budget<'a> {
     /// Whether this is a placeholder for a PDB that was not read.
     pub unread: bool,
     /// The selected pods that are not candidates.
-    pub others: Vec<Counted<'a>>,
+    pub others: Vec<BudgetPod<'a>>,
     /// The names of the pods in `others` whose containers are starting. They may become Ready soon,
     /// or never.
     pub starting: Vec<&'a str>,
@@ -202,15 +202,15 @@ pub struct Budget<'a> {
     /// The controllers whose replacements the PDB selects.
     pub controllers: Vec<ControllerId>,
     /// The PDB's status in the snapshot.
-    pub first: Allowance,
+    pub initial: Allowance,
     /// Whether the PDB's operator unblocks the pod after a rejected eviction, or might.
     pub operator_unblocks: bool,
     /// The unread data that prevents recomputing the status.
-    pub fixed: Option<NotRead>,
+    pub missing_for_status: Option<NotRead>,
     /// Whether the status may stay stale indefinitely. Up to Kubernetes 1.37, a change to a pod
     /// that several PDBs select updates only an arbitrary one of them
     /// (`pkg/controller/disruption/disruption.go`, `getPdbForPod`).
-    pub neglected: bool,
+    pub may_stay_stale: bool,
 }
 
 /// A Service port or webhook URL, with the pods that serve it.
@@ -240,21 +240,21 @@ impl Backend<'_> {
     }
 
     /// Returns the number of endpoints before the drain.
-    pub fn before(&self) -> i64 {
-        count(self.others.len() + self.candidates.len())
+    pub fn initial_endpoints(&self) -> i64 {
+        saturating_i64(self.others.len() + self.candidates.len())
     }
 
     /// Returns whether the backend was already unavailable before the drain.
-    pub fn down_before(&self) -> bool {
-        self.unknown.is_none() && (self.broken.is_some() || self.before() == 0)
+    pub fn was_already_down(&self) -> bool {
+        self.unknown.is_none() && (self.broken.is_some() || self.initial_endpoints() == 0)
     }
 }
 
 /// An admission webhook and its backend.
 #[derive(Clone, Debug)]
-pub struct Hook<'a> {
+pub struct ModelWebhook<'a> {
     /// The webhook's configuration.
-    pub configured: Configured<'a>,
+    pub configured: ConfiguredWebhook<'a>,
     /// The backend, or `None` if the webhook uses a URL that no known pod serves.
     pub backend: Option<BackendId>,
     /// The webhook's URL, if it is configured with one.
@@ -270,12 +270,12 @@ pub struct ComponentPods {
     /// The controllers whose replacements belong to the component.
     pub controllers: Vec<ControllerId>,
     /// Whether there may be more pods, because not all pods were read.
-    pub unsure: bool,
+    pub may_be_incomplete: bool,
 }
 
 /// A pod of a simulated controller that was already waiting for a node before the drain.
 #[derive(Clone, Debug)]
-pub struct Waiting<'a> {
+pub struct PendingPod<'a> {
     pub pod: &'a Pod,
     pub index: PodId,
     pub controller: ControllerId,
@@ -288,28 +288,28 @@ pub struct AppliedQuota<'a> {
     /// The controllers whose replacements count against the quota.
     pub controllers: Vec<ControllerId>,
     /// The candidates that count against the quota, each with the usage that its deletion frees.
-    pub candidates: Vec<(CandidateId, Charge)>,
+    pub candidates: Vec<(CandidateId, QuotaUsage)>,
 }
 
 /// All objects that affect a drain. The model is immutable and shared by all simulation runs.
 #[derive(Debug)]
 pub struct Model<'a> {
-    evicted: Evicted<'a>,
+    scope: DrainScope<'a>,
     /// Nodes that later drains will take.
-    pub later: Vec<NodeId>,
+    pub later_nodes: Vec<NodeId>,
     /// How thoroughly the drain is simulated.
     pub effort: Effort,
 
     /// The controllers that recreate candidates.
-    pub controllers: List<ControllerId, Controller<'a>>,
-    pub workloads: List<WorkloadId, Workload<'a>>,
+    pub controllers: IdVec<ControllerId, Controller<'a>>,
+    pub workloads: IdVec<WorkloadId, Workload<'a>>,
     /// The PDBs that select candidates.
-    pub budgets: List<BudgetId, Budget<'a>>,
+    pub budgets: IdVec<BudgetId, Budget<'a>>,
     /// The quotas that apply to replacements.
     pub quotas: Vec<AppliedQuota<'a>>,
     /// The backends of webhooks, aggregated APIs and Services.
-    pub backends: List<BackendId, Backend<'a>>,
-    pub hooks: List<WebhookId, Hook<'a>>,
+    pub backends: IdVec<BackendId, Backend<'a>>,
+    pub webhooks: IdVec<WebhookId, ModelWebhook<'a>>,
     /// The cordon request for each drained node, in drain order.
     pub cordons: Vec<ApiCall>,
     /// Aggregated APIs that are backed by a Service, with their backends.
@@ -323,60 +323,66 @@ pub struct Model<'a> {
     /// The GPUStack worker's pods.
     pub worker: ComponentPods,
     /// Pods that were already waiting for a node before the drain.
-    pub waiting: List<WaitingId, Waiting<'a>>,
+    pub waiting: IdVec<WaitingId, PendingPod<'a>>,
     /// A placeholder name for each candidate's replacement.
-    pub names: &'a List<CandidateId, String>,
+    pub replacement_names: &'a IdVec<CandidateId, String>,
     /// Facts that were not read or are not modelled.
     pub gaps: Gaps,
     /// Set if the nodes fail instead of being drained.
-    pub failure: Option<Rc<Failure<'a>>>,
+    pub failure: Option<Rc<FailureModel<'a>>>,
 }
 
 type Gaps = BTreeSet<Gap>;
 
 impl<'a> Deref for Model<'a> {
-    type Target = Evicted<'a>;
+    type Target = DrainScope<'a>;
 
-    fn deref(&self) -> &Evicted<'a> {
-        &self.evicted
+    fn deref(&self) -> &DrainScope<'a> {
+        &self.scope
     }
 }
 
-pub(super) fn count(number: usize) -> i64 {
+pub(super) fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
 impl<'a> Model<'a> {
     /// Builds the model for draining `nodes` in the given order.
     pub fn new(
-        before: &Before<'a>,
+        before: &Baseline<'a>,
         pod_templates: &'a PodTemplates,
         nodes: &[String],
         flags: &DrainFlags,
-        assume: Assume,
+        assume: Assumptions,
     ) -> Self {
-        let (evicted, gaps) = Evicted::find(before, pod_templates, nodes, flags, assume);
+        let (evicted, gaps) = DrainScope::collect(before, pod_templates, nodes, flags, assume);
         Self::from_candidates(evicted, gaps, pod_templates)
     }
 
     /// Runs the passes that follow the collection of the candidates.
     fn from_candidates(
-        mut evicted: Evicted<'a>,
+        mut evicted: DrainScope<'a>,
         mut gaps: Gaps,
         pod_templates: &'a PodTemplates,
     ) -> Self {
-        let owners = Owners::of(&evicted, pod_templates);
-        let serving = Serving::of(&evicted, &owners);
-        let budgets = Budgets::over(&evicted, &owners, pod_templates);
-        let admission = Admission::of(&evicted, &owners, &serving, &budgets);
-        let held = Held::of(&evicted, &owners, &admission);
+        let owners = OwnerPass::collect(&evicted, pod_templates);
+        let serving = BackendPass::collect(&evicted, &owners);
+        let budgets = BudgetPass::collect(&evicted, &owners, pod_templates);
+        let admission = AdmissionPass::collect(&evicted, &owners, &serving, &budgets);
+        let held = DeletionBlockerPass::collect(&evicted, &owners, &admission);
 
-        let Admission { cordons, quotas, removals, starts, gaps: of_admission, .. } = admission;
-        let Budgets { budgets, gaps: of_budgets, .. } = budgets;
-        let Serving {
-            backends, hooks, apis, conversions, plain_services, gaps: of_serving, ..
+        let AdmissionPass { cordons, quotas, removals, starts, gaps: of_admission, .. } = admission;
+        let BudgetPass { budgets, gaps: of_budgets, .. } = budgets;
+        let BackendPass {
+            backends,
+            webhooks: hooks,
+            apis,
+            conversions,
+            plain_services,
+            gaps: of_serving,
+            ..
         } = serving;
-        let Owners { mut controllers, workloads, waiting, owned, gaps: of_owners, .. } = owners;
+        let OwnerPass { mut controllers, workloads, waiting, owned, gaps: of_owners, .. } = owners;
         gaps.extend(
             [of_owners, of_serving, of_budgets, of_admission, held.gaps].into_iter().flatten(),
         );
@@ -392,19 +398,23 @@ impl<'a> Model<'a> {
         for (id, budget) in budgets.with_ids() {
             budget.candidates.iter().for_each(|pod| evicted.candidates[*pod].budgets.push(id));
         }
-        controllers.iter_mut().zip(starts).for_each(|(controller, start)| controller.start = start);
-        let later = pod_templates.later.iter().filter_map(|name| evicted.placement.index(name));
+        controllers
+            .iter_mut()
+            .zip(starts)
+            .for_each(|(controller, start)| controller.start_requests = start);
+        let later =
+            pod_templates.later_nodes.iter().filter_map(|name| evicted.placement.node_id(name));
         let later = later.collect();
         Self {
-            evicted,
-            later,
+            scope: evicted,
+            later_nodes: later,
             effort: pod_templates.effort,
             controllers,
             workloads,
             budgets,
             quotas,
             backends,
-            hooks,
+            webhooks: hooks,
             cordons,
             apis,
             conversions,
@@ -412,7 +422,7 @@ impl<'a> Model<'a> {
             kueue: held.kueue,
             worker: held.worker,
             waiting,
-            names: &pod_templates.names,
+            replacement_names: &pod_templates.names,
             gaps,
             failure: None,
         }
@@ -448,13 +458,15 @@ impl<'a> Model<'a> {
     /// Returns whether the node has more pods to remove than kubectl's request burst, so that
     /// seconds pass between the first and the last request.
     pub fn is_throttled(&self, turn: usize) -> bool {
-        let of_node = self.candidates.iter().filter(|candidate| candidate.turn == turn);
-        of_node.filter(|candidate| self.removed(candidate)).count() > drain::BURST
+        let of_node = self.candidates.iter().filter(|candidate| candidate.drain_position == turn);
+        of_node.filter(|candidate| self.is_removal_requested(candidate)).count()
+            > drain::REQUEST_BURST
     }
 
     /// Returns whether a request needs a webhook whose endpoints are all on the drained nodes.
     fn loses_webhook(&self, call: &ApiCall) -> bool {
-        let mut backends = call.webhooks.iter().filter_map(|(hook, _)| self.hooks[*hook].backend);
+        let mut backends =
+            call.webhooks.iter().filter_map(|(hook, _)| self.webhooks[*hook].backend);
         backends.any(|backend| self.backends[backend].is_drained())
     }
 
@@ -462,8 +474,8 @@ impl<'a> Model<'a> {
     /// working while they terminate. This can affect creating and binding replacements, and
     /// deleting evicted pods.
     pub fn depends_on_termination_grace(&self) -> bool {
-        let ends = self.candidates.iter().map(|candidate| &candidate.removal.end);
-        let starts = self.controllers.iter().map(|controller| &controller.start);
+        let ends = self.candidates.iter().map(|candidate| &candidate.removal.termination);
+        let starts = self.controllers.iter().map(|controller| &controller.start_requests);
         let mut calls = starts.flat_map(|start| [&start.creation, &start.binding]).chain(ends);
         calls.any(|call| self.loses_webhook(call))
             || self.candidates.iter().any(|candidate| self.finalizer_races(candidate))
@@ -478,41 +490,45 @@ impl<'a> Model<'a> {
             DeletionBlocker::Kueue { worker: false } => webhook || drained(&self.kueue),
             DeletionBlocker::Kueue { worker: true } => {
                 (webhook || drained(&self.kueue) || drained(&self.worker))
-                    && self.is_throttled(candidate.turn)
+                    && self.is_throttled(candidate.drain_position)
             }
-            DeletionBlocker::JobTracking => webhook && self.is_throttled(candidate.turn),
+            DeletionBlocker::JobTracking => webhook && self.is_throttled(candidate.drain_position),
             DeletionBlocker::Deletion
-            | DeletionBlocker::Nobody(_)
-            | DeletionBlocker::Unfamiliar(_)
-            | DeletionBlocker::Node
+            | DeletionBlocker::OrphanedFinalizer(_)
+            | DeletionBlocker::UnknownFinalizer(_)
+            | DeletionBlocker::UnreachableNode
             | DeletionBlocker::Overdue => false,
         })
     }
 
     /// Returns the drain positions of the nodes whose cordon a webhook rejects before any eviction.
-    pub fn uncordoned(&self) -> Vec<usize> {
-        let start = super::state::State::new(self, true, super::state::TerminationGrace::No);
+    pub fn failed_cordons(&self) -> Vec<usize> {
+        let start = super::state::RunState::new(self, true, super::state::TerminationGrace::No);
         (0..self.cordons.len()).filter(|turn| !start.admits(self, &self.cordons[*turn])).collect()
     }
 
     /// Returns whether cordoning any of the nodes fails.
     pub fn cordon_fails(&self) -> bool {
-        !self.uncordoned().is_empty()
+        !self.failed_cordons().is_empty()
     }
 
     /// Recomputes a PDB's status from the pods that it selects.
-    pub(super) fn compute_allowance(&self, budget: &Budget<'a>, pods: &[Counted<'a>]) -> Allowance {
-        let mut now = Allowance { stale: false, ..budget.first };
-        match disruption::status(self.snapshot, budget.budget, pods) {
+    pub(super) fn compute_allowance(
+        &self,
+        budget: &Budget<'a>,
+        pods: &[BudgetPod<'a>],
+    ) -> Allowance {
+        let mut now = Allowance { stale: false, ..budget.initial };
+        match disruption::compute_status(self.snapshot, budget.budget, pods) {
             Ok(status) => {
-                now.allowed = status.allowed();
-                if let Status::Computed { healthy, desired, .. } = status {
+                now.allowed = status.disruptions_allowed();
+                if let BudgetStatus::Computed { healthy, desired, .. } = status {
                     now.healthy = healthy;
                     now.desired = desired;
                 }
             }
             // Without the controllers' scale, fall back to the status in the snapshot.
-            Err(_) => return budget.first,
+            Err(_) => return budget.initial,
         }
         now
     }

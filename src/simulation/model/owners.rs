@@ -7,50 +7,53 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Deployment, Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
-use crate::document::gap::{Class, Gap};
+use crate::document::gap::{Gap, GapClass};
 use crate::gpustack::models;
-use crate::gpustack::tenants::{self, Recreation};
+use crate::gpustack::tenants::{self, TenantRecreation};
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::scheduling::{self, Incoming, gated};
-use crate::kubernetes::versions::JOBS_WAIT_FOR_FAILURE;
-use crate::kubernetes::workloads::{self, Owner, When, WorkloadKey, job, stateful_set};
-use crate::kubernetes::{host_ports, preemption, readiness, running};
+use crate::kubernetes::scheduling::{self, IncomingPod, is_gated};
+use crate::kubernetes::versions::JOB_POD_REPLACEMENT_POLICY;
+use crate::kubernetes::workloads::{
+    self, Owner, ReplacementTiming, WorkloadKey, job, stateful_set,
+};
+use crate::kubernetes::{host_ports, preemption, readiness, runnability};
 
-use super::super::before::Member;
+use super::super::baseline::WorkloadPod;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
 use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
 use super::{
-    Candidate, ComponentPods, Controller, Evicted, Gaps, GateSetter, List, PodGroup, Start,
-    Waiting, Workload, count, roles,
+    Candidate, ComponentPods, Controller, DrainScope, Gaps, GateController, IdVec, PendingPod,
+    PodGroup, StartRequests, Workload, roles, saturating_i64,
 };
 
 /// The workload kind of a GPUStack model pod, which has no controller and is its own workload.
-pub const POD: &str = "Pod";
+pub const BARE_POD_KIND: &str = "Pod";
 
 /// The model pass that collects the controllers and workloads of the candidates.
-pub(super) struct Owners<'p, 'a> {
-    evicted: &'p Evicted<'a>,
-    pub controllers: List<ControllerId, Controller<'a>>,
-    pub workloads: List<WorkloadId, Workload<'a>>,
-    pub waiting: List<WaitingId, Waiting<'a>>,
+pub(super) struct OwnerPass<'p, 'a> {
+    scope: &'p DrainScope<'a>,
+    pub controllers: IdVec<ControllerId, Controller<'a>>,
+    pub workloads: IdVec<WorkloadId, Workload<'a>>,
+    pub waiting: IdVec<WaitingId, PendingPod<'a>>,
     /// The controller that recreates each candidate.
-    pub owned: List<CandidateId, Option<ControllerId>>,
+    pub owned: IdVec<CandidateId, Option<ControllerId>>,
     pub gaps: Gaps,
 }
 
-impl<'p, 'a> Owners<'p, 'a> {
-    pub fn of(evicted: &'p Evicted<'a>, pod_templates: &'a PodTemplates) -> Self {
+impl<'p, 'a> OwnerPass<'p, 'a> {
+    pub fn collect(evicted: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
         let (controllers, workloads, waiting, gaps) = Default::default();
         let owned = evicted.candidates.map(|_| None);
-        let mut owners = Self { evicted, controllers, workloads, waiting, owned, gaps };
+        let mut owners = Self { scope: evicted, controllers, workloads, waiting, owned, gaps };
         owners.gather_controllers(pod_templates);
         owners.gather_workloads();
         for id in owners.workloads.ids() {
-            owners.workloads[id].groups = owners.groups(&owners.workloads[id]);
+            owners.workloads[id].groups = owners.find_pod_groups(&owners.workloads[id]);
         }
         for id in owners.controllers.ids() {
-            owners.controllers[id].gate_setters = owners.gate_setters(&owners.controllers[id]);
+            owners.controllers[id].gate_setters =
+                owners.find_gate_controllers(&owners.controllers[id]);
         }
         owners
     }
@@ -62,18 +65,18 @@ impl<'p, 'a> Owners<'p, 'a> {
         key: WorkloadKey,
         role: Option<&'a str>,
     ) -> WorkloadId {
-        let candidate = &self.evicted.candidates[index];
-        let alone = key.kind == POD;
+        let candidate = &self.scope.candidates[index];
+        let alone = key.kind == BARE_POD_KIND;
         let workload = Workload {
             key,
             role,
             groups: Vec::new(),
-            wanted: candidate.owner.workload_wanted(),
+            desired: candidate.owner.workload_desired_replicas(),
             staying: Vec::new(),
             ready_staying: 0,
-            ready_before: i64::from(alone && candidate.pod.ready()),
+            ready_before: i64::from(alone && candidate.pod.is_ready()),
             pods_before: i64::from(alone),
-            counted: true,
+            fully_read: true,
             members: Vec::new(),
         };
         self.workloads.add(workload)
@@ -88,15 +91,14 @@ impl<'p, 'a> Owners<'p, 'a> {
         admitted: Option<&'a PodSpec>,
     ) -> ControllerId {
         let controller = self.new_controller(index, workload, own_template, admitted);
-        let uncertain = controller.single_node.iter().find(|(_, certain)| !certain);
-        if let (Some((claim, _)), Err(missing)) =
-            (uncertain, self.evicted.snapshot.csi_drivers.all())
+        let uncertain = controller.single_attach_claims.iter().find(|(_, certain)| !certain);
+        if let (Some((claim, _)), Err(missing)) = (uncertain, self.scope.snapshot.csi_drivers.all())
         {
             let what =
                 format!("whether the volume of claim {claim} is attached to one node at a time");
-            self.gaps.insert(Gap::unread(what, &missing).of(Class::Nodes));
+            self.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Nodes));
         }
-        if !self.evicted.candidates[index].victim {
+        if !self.scope.candidates[index].is_victim {
             self.record_volume_gaps(&controller);
         }
         self.controllers.add(controller)
@@ -104,14 +106,14 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     fn gather_controllers(&mut self, pod_templates: &'a PodTemplates) {
         let mut known: BTreeMap<(String, String, String), ControllerId> = BTreeMap::new();
-        for index in self.evicted.candidates.ids() {
-            let candidate = &self.evicted.candidates[index];
+        for index in self.scope.candidates.ids() {
+            let candidate = &self.scope.candidates[index];
             let pod = candidate.pod;
             let Some((kind, name, key)) = self.recreated_by(candidate) else { continue };
             // A finished pod has already been replaced. The exception is a DaemonSet, which waits
             // until the pod is deleted.
-            if !self.evicted.leaves(candidate)
-                || pod.finished() && !matches!(candidate.owner, Owner::DaemonSet(_))
+            if !self.scope.may_be_removed(candidate)
+                || pod.is_finished() && !matches!(candidate.owner, Owner::DaemonSet(_))
             {
                 continue;
             }
@@ -120,7 +122,7 @@ impl<'p, 'a> Owners<'p, 'a> {
                 self.workloads.find(|workload| workload.key == key && workload.role == role);
             let workload = workload.unwrap_or_else(|| self.add_workload(index, key, role));
             // A DaemonSet's pod is tied to its node, so each is modelled separately.
-            let alone = matches!(self.evicted.candidates[index].owner, Owner::DaemonSet(_));
+            let alone = matches!(self.scope.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
             let own_template =
                 pod_templates.templates.get(&(namespace.clone(), pod.metadata.name.clone()));
@@ -144,28 +146,28 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Returns the pod's role, unless all pods of its owner have the same one.
     fn distinct_role(&self, key: &WorkloadKey, pod: &'a Pod) -> Option<&'a str> {
-        let (role, before) = (roles::role(pod)?, &self.evicted.before);
-        let made = before.of_workload(key);
+        let (role, before) = (roles::pod_role(pod)?, &self.scope.baseline);
+        let made = before.workload_pods(key);
         let mut pods = made.iter().flat_map(|made| &made.pods);
-        let differs = pods.any(|it| roles::role(before.pod(it.index)) != Some(role));
+        let differs = pods.any(|it| roles::pod_role(before.pod(it.index)) != Some(role));
         (differs || key.kind == "Deployment").then_some(role)
     }
 
     /// Returns whether a pod of the workload's owner has the workload's role.
     fn has_role(&self, workload: &Workload<'a>, pod: &Pod) -> bool {
-        let first = workload.members.first().map(|id| self.evicted.candidates[*id].pod);
-        first.is_none_or(|first| roles::role(first) == roles::role(pod))
+        let first = workload.members.first().map(|id| self.scope.candidates[*id].pod);
+        first.is_none_or(|first| roles::pod_role(first) == roles::pod_role(pod))
     }
 
     /// Finds the sets of the workload's pods that stop serving when one of them is removed.
-    fn groups(&self, workload: &Workload<'a>) -> Vec<PodGroup> {
-        let pod = |id: &CandidateId| self.evicted.candidates[*id].pod;
+    fn find_pod_groups(&self, workload: &Workload<'a>) -> Vec<PodGroup> {
+        let pod = |id: &CandidateId| self.scope.candidates[*id].pod;
         let mut groups: Vec<PodGroup> = Vec::new();
         for member in &workload.members {
             if groups.iter().any(|group| group.candidates.contains(member)) {
                 continue;
             }
-            let others = roles::lost_with(self.evicted.snapshot, pod(member));
+            let others = roles::pods_lost_with(self.scope.snapshot, pod(member));
             if others.is_empty() {
                 continue;
             }
@@ -173,11 +175,11 @@ impl<'p, 'a> Owners<'p, 'a> {
             let candidates =
                 workload.members.iter().filter(|id| *id == member || in_group(pod(id)));
             let staying = workload.staying.iter().filter(|pod| {
-                pod.ready() && self.evicted.before.node_answers(pod) && in_group(pod)
+                pod.is_ready() && self.scope.baseline.is_kubelet_reachable(pod) && in_group(pod)
             });
             groups.push(PodGroup {
                 candidates: candidates.copied().collect(),
-                ready_staying: count(staying.count()),
+                ready_staying: saturating_i64(staying.count()),
             });
         }
         groups
@@ -185,28 +187,34 @@ impl<'p, 'a> Owners<'p, 'a> {
 
     /// Finds the controllers that set the readiness gates of a controller's pods, and that the
     /// drain affects.
-    fn gate_setters(&self, controller: &Controller<'a>) -> Vec<GateSetter> {
+    fn find_gate_controllers(&self, controller: &Controller<'a>) -> Vec<GateController> {
         let gates = controller.template.iter().flat_map(|it| it.spec.readiness_gates.iter());
-        let setters = gates.map(|gate| readiness::setters(self.evicted.snapshot, gate));
-        setters.filter_map(|setters| self.gate_setter(&setters, controller.workload)).collect()
+        let setters = gates.map(|gate| readiness::gate_controllers(self.scope.snapshot, gate));
+        setters
+            .filter_map(|setters| self.find_gate_controller(&setters, controller.workload))
+            .collect()
     }
 
-    fn gate_setter(&self, deployments: &[&Deployment], gated: WorkloadId) -> Option<GateSetter> {
+    fn find_gate_controller(
+        &self,
+        deployments: &[&Deployment],
+        gated: WorkloadId,
+    ) -> Option<GateController> {
         let mut pods = ComponentPods::default();
         for deployment in deployments {
-            let key = WorkloadKey::of(deployment);
+            let key = WorkloadKey::from_deployment(deployment);
             let Some(id) = self.workloads.find(|it| it.key == key && it.role.is_none()) else {
                 pods.others += usize::from(!readiness::is_down(deployment));
                 continue;
             };
             let workload = &self.workloads[id];
             pods.others += usize::from(workload.ready_staying > 0 || id == gated);
-            pods.unsure |= !workload.counted;
+            pods.may_be_incomplete |= !workload.fully_read;
             pods.candidates.extend(&workload.members);
             pods.controllers.extend(self.controllers.ids_where(|it| it.workload == id));
         }
         let name = deployments.first()?.metadata.name.clone();
-        (pods.others == 0 && !pods.candidates.is_empty()).then_some(GateSetter { name, pods })
+        (pods.others == 0 && !pods.candidates.is_empty()).then_some(GateController { name, pods })
     }
 
     /// Returns the kind and name of the object that recreates a pod, and its workload. This is the
@@ -215,11 +223,11 @@ impl<'p, 'a> Owners<'p, 'a> {
         let meta = &candidate.pod.metadata;
         match meta.controller() {
             Some(reference) => {
-                let key = candidate.owner.key(&meta.namespace)?;
+                let key = candidate.owner.workload_key(&meta.namespace)?;
                 Some((reference.kind.clone(), reference.name.clone(), key))
             }
-            None => models::returns(self.evicted.snapshot, candidate.pod).then(|| {
-                let (kind, name) = (POD.to_owned(), meta.name.clone());
+            None => models::is_recreated_in_place(self.scope.snapshot, candidate.pod).then(|| {
+                let (kind, name) = (BARE_POD_KIND.to_owned(), meta.name.clone());
                 let namespace = meta.namespace.to_string();
                 (kind.clone(), name.clone(), WorkloadKey { kind, namespace, name })
             }),
@@ -230,7 +238,7 @@ impl<'p, 'a> Owners<'p, 'a> {
     /// whose driver may be missing on other nodes.
     fn record_volume_gaps(&mut self, controller: &Controller<'_>) {
         let Some(template) = controller.template else { return };
-        if let Err(missing) = self.evicted.snapshot.csi_nodes.all()
+        if let Err(missing) = self.scope.snapshot.csi_nodes.all()
             && let Some(volume) =
                 template.spec.volumes.iter().find_map(|volume| volume.csi.as_ref())
         {
@@ -243,10 +251,10 @@ impl<'p, 'a> Owners<'p, 'a> {
             .iter()
             .filter_map(|volume| volume.persistent_volume_claim.as_ref());
         for source in claims {
-            let claim = self.evicted.snapshot.claims.get(template.namespace, &source.claim_name);
+            let claim = self.scope.snapshot.claims.get(template.namespace, &source.claim_name);
             let volume = claim.and_then(|claim| match claim {
                 Some(claim) if !claim.spec.volume_name.is_empty() => {
-                    self.evicted.snapshot.volumes.get("", &claim.spec.volume_name).map(|_| ())
+                    self.scope.snapshot.volumes.get("", &claim.spec.volume_name).map(|_| ())
                 }
                 _ => Ok(()),
             });
@@ -261,18 +269,18 @@ impl<'p, 'a> Owners<'p, 'a> {
     /// Records a gap if the candidate's controller was not read or its behavior is unknown.
     fn record_owner_gap(&mut self, index: CandidateId) {
         let (Candidate { pod, owner, .. }, controller) =
-            (&self.evicted.candidates[index], self.owned[index]);
+            (&self.scope.candidates[index], self.owned[index]);
         let name = format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
         let gap = match owner {
             Owner::Unknown(_, missing) => Gap::unread(format!("what replaces {name}"), missing)
-                .of(Class::Replacements)
+                .with_class(GapClass::Replacements)
                 .decisive(),
             // Without the Deployment, neither the other pods of a rollout nor the GPUStack
             // component can be identified.
             Owner::ReplicaSet { set, deployment: None, .. } => {
                 let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
                 match parent.map(|parent| {
-                    self.evicted.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
+                    self.scope.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
                 }) {
                     Some(Err(missing)) => {
                         Gap::unread(format!("which Deployment {name} belongs to"), &missing)
@@ -281,11 +289,14 @@ impl<'p, 'a> Owners<'p, 'a> {
                     _ => return,
                 }
             }
-            _ if controller.is_some_and(|controller| self.controllers[controller].unknown) => {
+            _ if controller
+                .is_some_and(|controller| self.controllers[controller].replacement_unknown) =>
+            {
                 let why = controller
-                    .and_then(|controller| self.controllers[controller].why_none.clone())
+                    .and_then(|controller| self.controllers[controller].why_not_replaced.clone())
                     .unwrap_or_default();
-                Gap::undecided(format!("whether {name} is replaced"), why).of(Class::Replacements)
+                Gap::undecided(format!("whether {name} is replaced"), why)
+                    .with_class(GapClass::Replacements)
             }
             _ => return,
         };
@@ -299,12 +310,12 @@ impl<'p, 'a> Owners<'p, 'a> {
         own: Option<&'a (Shared<StringMap>, PodSpec)>,
         admitted: Option<&'a PodSpec>,
     ) -> Controller<'a> {
-        let Candidate { pod, owner, node, .. } = &self.evicted.candidates[candidate];
+        let Candidate { pod, owner, node, .. } = &self.scope.candidates[candidate];
         let pod: &'a Pod = pod;
         let namespace = pod.metadata.namespace.as_str();
         let template = match (own, owner.template()) {
-            (Some((labels, spec)), _) => Some(Incoming { namespace, labels, spec }),
-            (None, Some(template)) => Some(Incoming {
+            (Some((labels, spec)), _) => Some(IncomingPod { namespace, labels, spec }),
+            (None, Some(template)) => Some(IncomingPod {
                 namespace,
                 labels: &template.metadata.labels,
                 spec: admitted.unwrap_or(&template.spec),
@@ -315,57 +326,61 @@ impl<'p, 'a> Owners<'p, 'a> {
         // An inferred StatefulSet does not show whether a partition or a rollback protects this pod
         // from the broken template.
         let assumed = failing.is_some()
-            && self.evicted.snapshot.is_inferred(Kind::StatefulSet, namespace, owner_name(owner));
+            && self.scope.snapshot.is_inferred(Kind::StatefulSet, namespace, owner_name(owner));
         let mut controller = Controller {
             owner: owner.clone(),
             workload,
-            wanted: owner.wanted(),
+            desired: owner.desired_replicas(),
             active: 0,
-            when: None,
-            why_none: None,
-            unknown: false,
+            replacement_timing: None,
+            why_not_replaced: None,
+            replacement_unknown: false,
             template,
-            load: template.as_ref().map(Load::of).unwrap_or_default(),
+            load: template.as_ref().map(Load::for_pod).unwrap_or_default(),
             // Kueue gates a model's pod until it admits it, but ignores pods that name their node.
-            gated: template.is_some_and(|template| gated(template.spec))
-                || tenants::admitted_by_kueue(pod) && !matches!(owner, Owner::Bare),
+            gated: template.is_some_and(|template| is_gated(template.spec))
+                || tenants::is_managed_by_kueue(pod) && !matches!(owner, Owner::Bare),
             // Use the priority that other pods see. Otherwise two pods could preempt each other
             // forever.
-            priority: preemption::priority(template.map_or(&*pod.spec, |template| template.spec)),
+            priority: preemption::pod_priority(
+                template.map_or(&*pod.spec, |template| template.spec),
+            ),
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
-            becomes_ready: pod.ready(),
+            becomes_ready: pod.is_ready(),
             never_ready: template.and_then(|template| {
-                readiness::gate_without_setter(self.evicted.snapshot, template.spec)
+                readiness::gate_controller_down(self.scope.snapshot, template.spec)
                     .or_else(|| self.sibling_config_error(workload, pod))
                     .or_else(|| failing.clone().filter(|_| !assumed))
             }),
             gate_setters: Vec::new(),
-            untried: assumed && failing.is_some()
+            template_untried: assumed && failing.is_some()
                 || self
                     .pods_with_next_template(owner, pod)
                     .is_some_and(|made_so| made_so.is_empty()),
-            ports: template.map(|template| host_ports::bound(template.spec)).unwrap_or_default(),
+            ports: template
+                .map(|template| host_ports::bound_ports(template.spec))
+                .unwrap_or_default(),
             obstacles: template
                 .map(|template| {
-                    running::obstacles(
-                        &self.evicted.placement,
+                    runnability::obstacles(
+                        &self.scope.placement,
                         &template,
-                        self.evicted.placement.node(*node).node(),
+                        self.scope.placement.node(*node).node(),
                     )
                 })
                 .unwrap_or_default(),
-            single_node: template
+            single_attach_claims: template
                 .map(|template| self.single_node_claims(&template))
                 .unwrap_or_default(),
-            start: Start::default(),
-            pinned: template.and_then(|template| {
+            start_requests: StartRequests::default(),
+            pinned_node: template.and_then(|template| {
                 template.spec.node_name.as_deref().filter(|name| !name.is_empty())
             }),
 
             ordered: false,
             members: Vec::new(),
         };
-        self.decide_recreation(&mut controller, &self.evicted.candidates[candidate]);
+        self.decide_recreation(&mut controller, &self.scope.candidates[candidate]);
         controller
     }
 
@@ -374,35 +389,40 @@ impl<'p, 'a> Owners<'p, 'a> {
         let pod = candidate.pod;
         match &candidate.owner {
             // A pod without a controller only gets here if GPUStack's worker recreates it.
-            Owner::Bare => controller.when = Some(When::AfterGone),
-            owner if owner.terminating() => {
-                controller.why_none = Some("its controller is being deleted".to_owned())
+            Owner::Bare => controller.replacement_timing = Some(ReplacementTiming::AfterDeleted),
+            owner if owner.is_terminating() => {
+                controller.why_not_replaced = Some("its controller is being deleted".to_owned())
             }
-            Owner::ReplicaSet { .. } => controller.when = Some(When::AtOnce),
+            Owner::ReplicaSet { .. } => {
+                controller.replacement_timing = Some(ReplacementTiming::OnTerminating)
+            }
             Owner::StatefulSet(stateful) => {
-                controller.when = Some(When::AfterGone);
-                controller.ordered = stateful_set::ordered(stateful);
+                controller.replacement_timing = Some(ReplacementTiming::AfterDeleted);
+                controller.ordered = stateful_set::is_ordered(stateful);
             }
-            Owner::Job(owner) => match (job::foreign(owner), job::idle(owner)) {
-                (Some(manager), _) => {
-                    controller.mark_unknown(format!(
-                        "{manager} runs this Job, and what that does is not known"
-                    ));
+            Owner::Job(owner) => {
+                match (job::external_controller(owner), job::inactive_reason(owner)) {
+                    (Some(manager), _) => {
+                        controller.mark_unknown(format!(
+                            "{manager} runs this Job, and what that does is not known"
+                        ));
+                    }
+                    (None, Some(why)) => controller.why_not_replaced = Some(why.to_owned()),
+                    (None, None) => {
+                        let may_wait = JOB_POD_REPLACEMENT_POLICY.is_enabled(self.scope.snapshot);
+                        controller.replacement_timing =
+                            Some(job::replacement_timing(owner, may_wait));
+                    }
                 }
-                (None, Some(why)) => controller.why_none = Some(why.to_owned()),
-                (None, None) => {
-                    let may_wait = JOBS_WAIT_FOR_FAILURE.holds(self.evicted.snapshot);
-                    controller.when = Some(job::when(owner, may_wait));
-                }
-            },
+            }
             // A DaemonSet pod tolerates the cordon and is recreated for the same node. After a
             // preemption it may no longer fit there, so it goes through the scheduler.
             Owner::DaemonSet(_) => {
-                controller.when = Some(When::AfterGone);
-                controller.pinned = pod.node().filter(|_| !candidate.victim);
+                controller.replacement_timing = Some(ReplacementTiming::AfterDeleted);
+                controller.pinned_node = pod.node().filter(|_| !candidate.is_victim);
             }
             Owner::Gone(reference) => {
-                controller.why_none =
+                controller.why_not_replaced =
                     Some(format!("{} {} no longer exists", reference.kind, reference.name))
             }
             Owner::Unknown(reference, missing) => {
@@ -411,29 +431,29 @@ impl<'p, 'a> Owners<'p, 'a> {
                     reference.kind, reference.name
                 ));
             }
-            Owner::Custom(reference) => match tenants::tenant(pod) {
+            Owner::Custom(reference) => match tenants::classify_tenant(pod) {
                 Some(tenant) => match tenant.recreation {
-                    Recreation::SameName | Recreation::SameOrdinal => {
-                        controller.when = Some(When::AfterGone);
+                    TenantRecreation::SameName | TenantRecreation::SameOrdinal => {
+                        controller.replacement_timing = Some(ReplacementTiming::AfterDeleted);
                         controller.gated = tenant.gated;
                     }
-                    Recreation::SameNode => {
-                        controller.why_none =
+                    TenantRecreation::SameNode => {
+                        controller.why_not_replaced =
                             Some("the worker recreates it on this node".to_owned())
                     }
-                    Recreation::NotKnown => {
+                    TenantRecreation::NotKnown => {
                         controller.mark_unknown(format!(
                             "what {} {} does is not known",
                             reference.kind, reference.name
                         ));
                     }
                 },
-                None => match operators::of_pod(self.evicted.snapshot, pod) {
-                    Some(info) if info.recreation().elsewhere() => {
-                        controller.when = Some(When::AfterGone)
+                None => match operators::identify_operator(self.scope.snapshot, pod) {
+                    Some(info) if info.recreation().can_run_elsewhere() => {
+                        controller.replacement_timing = Some(ReplacementTiming::AfterDeleted)
                     }
-                    Some(info) if info.operator().is_some() => {
-                        controller.mark_unknown(info.does());
+                    Some(info) if info.operator_name().is_some() => {
+                        controller.mark_unknown(info.describe_recreation());
                     }
                     _ => {
                         controller.mark_unknown(format!(
@@ -449,20 +469,22 @@ impl<'p, 'a> Owners<'p, 'a> {
     /// Returns why new pods of this pod's template cannot start, if an unready sibling shows a
     /// configuration error.
     fn sibling_config_error(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
-        let before = &self.evicted.before;
-        let made = before.of_workload(&self.workloads[workload].key);
+        let before = &self.scope.baseline;
+        let made = before.workload_pods(&self.workloads[workload].key);
         let unready = made.iter().flat_map(|made| &made.pods).filter(|member| !member.ready);
         let unready = unready.map(|member| before.pod(member.index));
-        readiness::unconfigurable(unready.filter(|other| workloads::same_template(pod, other)))
+        readiness::container_config_error(
+            unready.filter(|other| workloads::same_template(pod, other)),
+        )
     }
 
     /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where
     /// pods of the same template have started but none is Ready.
     fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
         let made_so = self.pods_with_next_template(owner, pod)?;
-        let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.starting());
-        let unready = started.clone().find(|pod| !pod.ready())?;
-        (!started.clone().any(|pod| pod.ready())).then(|| NeverReady {
+        let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.is_starting());
+        let unready = started.clone().find(|pod| !pod.is_ready())?;
+        (!started.clone().any(|pod| pod.is_ready())).then(|| NeverReady {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),
             broken: format!("the rollout of {}", owner_name(owner)),
             namespace: pod.metadata.namespace.to_string(),
@@ -473,21 +495,21 @@ impl<'p, 'a> Owners<'p, 'a> {
     /// owner is a StatefulSet in a rollout.
     fn pods_with_next_template(&self, owner: &Owner<'_>, pod: &Pod) -> Option<Vec<&'a Pod>> {
         let Owner::StatefulSet(set) = owner else { return None };
-        if !stateful_set::rolls(set) {
+        if !stateful_set::is_rolling_out(set) {
             return None;
         }
-        let made = stateful_set::made_again(self.evicted.snapshot, set, pod);
-        let siblings = self.evicted.snapshot.pods.seen_in(&pod.metadata.namespace).iter();
+        let made = stateful_set::replacement_revision(self.scope.snapshot, set, pod);
+        let siblings = self.scope.snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
         let made_so = siblings.filter(|other| {
             other.metadata.controller() == pod.metadata.controller()
-                && stateful_set::shows(set, made, other)
+                && stateful_set::has_revision(set, made, other)
         });
         Some(made_so.collect())
     }
 
     /// Returns the template's claims that attach to one node at a time, each with whether that is
     /// certain.
-    fn single_node_claims(&self, template: &Incoming<'a>) -> Vec<(&'a str, bool)> {
+    fn single_node_claims(&self, template: &IncomingPod<'a>) -> Vec<(&'a str, bool)> {
         let claims = template
             .spec
             .volumes
@@ -496,8 +518,8 @@ impl<'p, 'a> Owners<'p, 'a> {
         claims
             .filter_map(|source| {
                 let claim =
-                    self.evicted.snapshot.claims.find(template.namespace, &source.claim_name)?;
-                let single = scheduling::single_node(self.evicted.snapshot, claim)?;
+                    self.scope.snapshot.claims.find(template.namespace, &source.claim_name)?;
+                let single = scheduling::single_attach_volume(self.scope.snapshot, claim)?;
                 Some((source.claim_name.as_str(), single.certain))
             })
             .collect()
@@ -507,49 +529,49 @@ impl<'p, 'a> Owners<'p, 'a> {
     fn scaled_controller(&self, workload: WorkloadId, name: &str) -> Option<ControllerId> {
         self.controllers.find(|controller| {
             controller.workload == workload
-                && controller.wanted.is_some()
+                && controller.desired.is_some()
                 && owner_name(&controller.owner) == name
         })
     }
 
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
-        let several = self.workloads.iter().filter(|workload| workload.key.kind != POD);
+        let several = self.workloads.iter().filter(|workload| workload.key.kind != BARE_POD_KIND);
         let namespaces: BTreeSet<String> =
             several.map(|workload| workload.key.namespace.clone()).collect();
         for namespace in namespaces {
             if let Err(missing) =
-                self.evicted.snapshot.pods.covered(&Scope::Namespace(namespace.clone()))
+                self.scope.snapshot.pods.covered(&Scope::Namespace(namespace.clone()))
             {
                 self.gaps.insert(
                     Gap::unread(format!("the other pods of namespace {namespace}"), &missing)
                         .decisive(),
                 );
                 let here = |workload: &&mut Workload<'_>| {
-                    workload.key.namespace == namespace && workload.key.kind != POD
+                    workload.key.namespace == namespace && workload.key.kind != BARE_POD_KIND
                 };
                 for workload in self.workloads.iter_mut().filter(here) {
-                    workload.counted = false;
+                    workload.fully_read = false;
                 }
                 continue;
             }
-            let mut members: Vec<(Member, WorkloadId, Option<ControllerId>)> = Vec::new();
+            let mut members: Vec<(WorkloadPod, WorkloadId, Option<ControllerId>)> = Vec::new();
             for (index, workload) in self.workloads.with_ids() {
                 if workload.key.namespace != namespace {
                     continue;
                 }
-                for made in self.evicted.before.of_workload(&workload.key).iter() {
+                for made in self.scope.baseline.workload_pods(&workload.key).iter() {
                     let controller = self.scaled_controller(index, &made.controller);
                     let pods = made.pods.iter().filter(|member| {
-                        self.has_role(workload, self.evicted.before.pod(member.index))
+                        self.has_role(workload, self.scope.baseline.pod(member.index))
                     });
                     members.extend(pods.map(|member| (*member, index, controller)));
                 }
             }
             members.sort_unstable_by_key(|(member, ..)| member.index);
-            for (Member { index, ready, bound }, workload, controller) in members {
-                let pod = self.evicted.before.pod(index);
-                let candidate = self.evicted.candidates.find(|candidate| candidate.index == index);
+            for (WorkloadPod { index, ready, bound }, workload, controller) in members {
+                let pod = self.scope.baseline.pod(index);
+                let candidate = self.scope.candidates.find(|candidate| candidate.index == index);
                 let controller =
                     candidate.and_then(|candidate| self.owned[candidate]).or(controller);
                 if let Some(controller) = controller {
@@ -557,14 +579,14 @@ impl<'p, 'a> Owners<'p, 'a> {
                     self.controllers[controller].becomes_ready |= ready;
                 }
                 let leaves = candidate.is_some_and(|candidate| {
-                    self.evicted.leaves(&self.evicted.candidates[candidate])
+                    self.scope.may_be_removed(&self.scope.candidates[candidate])
                 });
-                let ready = ready && (leaves || self.evicted.before.node_answers(pod));
+                let ready = ready && (leaves || self.scope.baseline.is_kubelet_reachable(pod));
                 let entry = &mut self.workloads[workload];
                 entry.pods_before += 1;
                 entry.ready_before += i64::from(ready);
                 if !bound && let Some(controller) = controller {
-                    self.waiting.add(Waiting { pod, index, controller });
+                    self.waiting.add(PendingPod { pod, index, controller });
                 } else if !leaves {
                     entry.staying.push(pod);
                     entry.ready_staying += i64::from(ready);

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::answers::Replacement;
+use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, PodDisruptionBudget, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::models;
 use crate::gpustack::tenants::{self};
-use crate::kubernetes::creation::injected::{self, Origin};
-use crate::kubernetes::creation::{self};
+use crate::kubernetes::pod_admission::injected::{self, ResourceOrigin};
+use crate::kubernetes::pod_admission::{self};
 use crate::kubernetes::scheduling::{self};
-use crate::kubernetes::workloads::stateful_set::{self, Made};
+use crate::kubernetes::workloads::stateful_set::{self, Revision};
 use crate::kubernetes::workloads::{self, Owner};
 
-use super::super::ids::{CandidateId, List};
+use super::super::ids::{CandidateId, IdVec};
 
 /// Derived objects that the model borrows but the snapshot does not contain.
 #[derive(Debug, Default)]
@@ -22,14 +22,14 @@ pub struct PodTemplates {
     pub(super) templates: BTreeMap<(String, String), (Shared<StringMap>, PodSpec)>,
     /// Each owner's pod template after admission, keyed by the owner's kind, namespace and name.
     pub(super) admitted: BTreeMap<(String, String, String), PodSpec>,
-    pub(super) names: List<CandidateId, String>,
+    pub(super) names: IdVec<CandidateId, String>,
     /// The placeholder for PDBs that were not read.
     pub(super) unread_budget: PodDisruptionBudget,
     /// The namespace and name of each pod on other nodes that a replacement may preempt.
     pub(super) victims: BTreeSet<(String, String)>,
     /// Nodes that later drains will take. It matters which of these a pod lands on, even if they
     /// are otherwise equivalent.
-    pub(super) later: Vec<String>,
+    pub(super) later_nodes: Vec<String>,
     pub(super) effort: Effort,
 }
 
@@ -38,15 +38,15 @@ pub struct PodTemplates {
 pub struct Effort {
     /// Whether another drain follows. Replacement placement then matters even if it does not change
     /// the result of this drain.
-    pub followed: bool,
+    pub has_next_drain: bool,
     /// Whether a few runs are enough.
     pub quick: bool,
 }
 
 impl PodTemplates {
     /// Sets the effort, and the nodes that are known to be drained afterwards.
-    pub fn before(self, later: &[String], effort: Effort) -> Self {
-        Self { later: later.to_vec(), effort, ..self }
+    pub fn with_later_drains(self, later: &[String], effort: Effort) -> Self {
+        Self { later_nodes: later.to_vec(), effort, ..self }
     }
 
     /// Builds templates and placeholder names for the replacements of the pods on `nodes` and of
@@ -62,31 +62,31 @@ impl PodTemplates {
         let preempted =
             victims.iter().filter_map(|(namespace, name)| snapshot.pods.find(namespace, name));
         // The order must match that of the candidates, because `names` shares their ids.
-        let on_nodes = nodes.iter().flat_map(|node| snapshot.pods.seen_on(node));
+        let on_nodes = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
         for pod in on_nodes.chain(preempted.filter(|pod| !drained(pod))) {
             let namespace = pod.metadata.namespace.as_str();
             let key = (namespace.to_owned(), pod.metadata.name.clone());
             pod_templates
                 .names
                 .add(format!("{}/replacement of {}", pod.metadata.namespace, pod.metadata.name));
-            let admitted = |template: &PodSpec, shown: &Pod, origin: Origin| {
-                as_admitted(snapshot, pod, template, (shown, origin))
+            let admitted = |template: &PodSpec, shown: &Pod, origin: ResourceOrigin| {
+                predict_admitted_spec(snapshot, pod, template, (shown, origin))
             };
-            let owner = workloads::owner(snapshot, pod);
+            let owner = workloads::resolve_owner(snapshot, pod);
             let (shown, origin) = admission_evidence(snapshot, &owner, pod);
             match &owner {
-                Owner::Bare if models::returns(snapshot, pod) => {
-                    let (labels, spec) = models::template(pod);
+                Owner::Bare if models::is_recreated_in_place(snapshot, pod) => {
+                    let (labels, spec) = models::replacement_template(pod);
                     pod_templates
                         .templates
-                        .insert(key, (labels, admitted(&spec, pod, Origin::Admission)));
+                        .insert(key, (labels, admitted(&spec, pod, ResourceOrigin::Admission)));
                 }
                 // If the owner is unknown, the pod itself serves as the template.
                 Owner::Custom(_) | Owner::Unknown(..) => {
-                    let (labels, spec) = tenants::template(snapshot, pod);
+                    let (labels, spec) = tenants::replacement_template(snapshot, pod);
                     pod_templates
                         .templates
-                        .insert(key, (labels, admitted(&spec, pod, Origin::Admission)));
+                        .insert(key, (labels, admitted(&spec, pod, ResourceOrigin::Admission)));
                 }
                 // A preempted DaemonSet pod keeps its affinity to its own node.
                 Owner::DaemonSet(_) if !drained(pod) => {
@@ -94,8 +94,8 @@ impl PodTemplates {
                     pod_templates.templates.insert(key, (pod.metadata.labels.clone(), spec));
                 }
                 Owner::StatefulSet(controller)
-                    if stateful_set::made_again(snapshot, controller, pod)
-                        == Made::ByOlderTemplate =>
+                    if stateful_set::replacement_revision(snapshot, controller, pod)
+                        == Revision::Current =>
                 {
                     let mut spec = (*shown.spec).clone();
                     // Each StatefulSet pod has its own claims.
@@ -129,14 +129,14 @@ impl PodTemplates {
 
 /// Predicts the spec of a pod's replacement after admission, using `shown` as evidence. What a
 /// default class or a controller added to that pod is assumed to be added to the replacement too.
-fn as_admitted(
+fn predict_admitted_spec(
     snapshot: &Snapshot,
     pod: &Pod,
     template: &PodSpec,
-    (shown, origin): (&Pod, Origin),
+    (shown, origin): (&Pod, ResourceOrigin),
 ) -> PodSpec {
     // Prefer the API server's own dry-run result.
-    if let Some(Replacement::Admitted(spec)) = snapshot.answers.replacement(pod) {
+    if let Some(CreationResult::Admitted(spec)) = snapshot.dry_runs.replacement(pod) {
         return PodSpec::clone(spec);
     }
     let mut spec = template.clone();
@@ -144,15 +144,15 @@ fn as_admitted(
         spec.priority_class_name = pod.spec.priority_class_name.clone();
         spec.priority = pod.spec.priority;
     }
-    if !scheduling::grouped(&spec) {
+    if !scheduling::is_gang_scheduled(&spec) {
         spec.scheduling_group.clone_from(&pod.spec.scheduling_group);
         spec.workload_ref.clone_from(&pod.spec.workload_ref);
     }
     // Kueue decides the placement again for each pod that it admits, so do not copy it.
-    if !tenants::admitted_by_kueue(pod) {
-        injected::add(&mut spec, &shown.spec);
+    if !tenants::is_managed_by_kueue(pod) {
+        injected::add_injected_fields(&mut spec, &shown.spec);
     }
-    let mut spec = creation::admitted(snapshot, &pod.metadata.namespace, &spec);
+    let mut spec = pod_admission::apply_mutations(snapshot, &pod.metadata.namespace, &spec);
     // If the PriorityClass was not read, take its value from the running pod.
     spec.priority = spec.priority.or(pod.spec.priority);
     injected::add_resources(&mut spec, template, &shown.spec, origin);
@@ -166,39 +166,42 @@ fn admission_evidence<'a>(
     snapshot: &'a Snapshot,
     owner: &Owner<'_>,
     pod: &'a Pod,
-) -> (&'a Pod, Origin) {
+) -> (&'a Pod, ResourceOrigin) {
     match owner {
         Owner::StatefulSet(set) => {
-            let made = stateful_set::made_again(snapshot, set, pod);
-            if stateful_set::shows(set, made, pod) {
+            let made = stateful_set::replacement_revision(snapshot, set, pod);
+            if stateful_set::has_revision(set, made, pod) {
                 return (pod, spec_origin(pod));
             }
-            let mut siblings = snapshot.pods.seen_in(&pod.metadata.namespace).iter();
+            let mut siblings = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
             let sibling = siblings.find(|other| {
                 other.metadata.controller() == pod.metadata.controller()
-                    && stateful_set::shows(set, made, other)
+                    && stateful_set::has_revision(set, made, other)
             });
-            sibling.map_or((pod, Origin::Unsure), |sibling| (sibling, spec_origin(sibling)))
+            sibling.map_or((pod, ResourceOrigin::Unsure), |sibling| (sibling, spec_origin(sibling)))
         }
         // The template of a ReplicaSet without a Deployment may have been edited in place.
-        Owner::ReplicaSet { deployment: None, .. } => (pod, Origin::Unsure),
+        Owner::ReplicaSet { deployment: None, .. } => (pod, ResourceOrigin::Unsure),
         _ => (pod, spec_origin(pod)),
     }
 }
 
 /// Returns whether the pod's spec is still as admitted. After generation 1 it has changed, or may
 /// have (`pkg/registry/core/pod/strategy.go`).
-fn spec_origin(pod: &Pod) -> Origin {
-    if pod.metadata.generation == 1 { Origin::Admission } else { Origin::Unsure }
+fn spec_origin(pod: &Pod) -> ResourceOrigin {
+    if pod.metadata.generation == 1 { ResourceOrigin::Admission } else { ResourceOrigin::Unsure }
 }
 
 /// Returns the spec that the API server would store for the next pod of this pod's controller.
 pub fn next_spec(snapshot: &Snapshot, pod: &Pod) -> PodSpec {
-    let owner = workloads::owner(snapshot, pod);
+    let owner = workloads::resolve_owner(snapshot, pod);
     match owner.template() {
-        Some(template) => {
-            as_admitted(snapshot, pod, &template.spec, admission_evidence(snapshot, &owner, pod))
-        }
+        Some(template) => predict_admitted_spec(
+            snapshot,
+            pod,
+            &template.spec,
+            admission_evidence(snapshot, &owner, pod),
+        ),
         None => (*pod.spec).clone(),
     }
 }

@@ -22,22 +22,23 @@ const ROLE_LABELS: [&str; 6] = [
 ];
 
 /// Returns the role of a pod that no built-in controller created.
-pub(super) fn role(pod: &Pod) -> Option<&str> {
+pub(super) fn pod_role(pod: &Pod) -> Option<&str> {
     let owner = pod.metadata.controller().filter(|owner| !workloads::is_built_in(owner))?;
-    let label = ROLE_LABELS.iter().find_map(|label| pod.metadata.labels.text(label));
+    let label = ROLE_LABELS.iter().find_map(|label| pod.metadata.labels.get_str(label));
     // A pod that a Deployment owns directly is never a replica of those of its ReplicaSets.
     let container = pod.spec.containers.first().filter(|_| owner.kind == "Deployment");
     label.filter(|role| !role.is_empty()).or(container.map(|container| container.name.as_str()))
 }
 
 /// Returns the other pods that stop serving when this pod is lost.
-pub(super) fn lost_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
-    if tenants::tenant(pod).is_some() {
-        return tenants::members(snapshot, pod).unwrap_or_default();
+pub(super) fn pods_lost_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'a Pod> {
+    if tenants::classify_tenant(pod).is_some() {
+        return tenants::replica_peers(snapshot, pod).unwrap_or_default();
     }
     // Each group of a LeaderWorkerSet has its own StatefulSet of workers, whose outage does not
     // matter while another group serves.
-    let info = operators::of_pod(snapshot, pod).filter(|info| info.restarts_whole_group());
-    let alone = info.filter(|info| info.alone() == Some(true));
-    alone.and_then(|info| info.lost_with_it().ok()).unwrap_or_default()
+    let info =
+        operators::identify_operator(snapshot, pod).filter(|info| info.restarts_whole_group());
+    let alone = info.filter(|info| info.has_no_peer() == Some(true));
+    alone.and_then(|info| info.pods_lost_with_it().ok()).unwrap_or_default()
 }

@@ -5,42 +5,50 @@ use std::collections::BTreeSet;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{ApiService, CustomResourceDefinition, Pod};
 use crate::cluster::snapshot::Scope;
-use crate::document::gap::{Class, Gap};
-use crate::kubernetes::admission::{self, Endpoint};
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::admission::{self, WebhookTarget};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports;
-use crate::kubernetes::scheduling::Incoming;
+use crate::kubernetes::scheduling::IncomingPod;
 
 use super::super::ids::{BackendId, WebhookId};
-use super::{Backend, Candidate, Evicted, Gaps, Hook, List, Owners};
+use super::{Backend, Candidate, DrainScope, Gaps, IdVec, ModelWebhook, OwnerPass};
 
 /// The model pass that collects the services that the API server calls, and their endpoints.
-pub(super) struct Serving<'p, 'a> {
-    evicted: &'p Evicted<'a>,
-    owners: &'p Owners<'p, 'a>,
-    pub backends: List<BackendId, Backend<'a>>,
-    pub hooks: List<WebhookId, Hook<'a>>,
+pub(super) struct BackendPass<'p, 'a> {
+    scope: &'p DrainScope<'a>,
+    owners: &'p OwnerPass<'p, 'a>,
+    pub backends: IdVec<BackendId, Backend<'a>>,
+    pub webhooks: IdVec<WebhookId, ModelWebhook<'a>>,
     pub apis: Vec<(&'a ApiService, BackendId)>,
     pub conversions: Vec<(&'a CustomResourceDefinition, BackendId)>,
     pub plain_services: Vec<BackendId>,
     pub gaps: Gaps,
 }
 
-impl<'p, 'a> Serving<'p, 'a> {
-    pub fn of(evicted: &'p Evicted<'a>, owners: &'p Owners<'p, 'a>) -> Self {
+impl<'p, 'a> BackendPass<'p, 'a> {
+    pub fn collect(evicted: &'p DrainScope<'a>, owners: &'p OwnerPass<'p, 'a>) -> Self {
         let (backends, hooks, apis, conversions, plain_services, gaps) = Default::default();
-        let mut serving =
-            Self { evicted, owners, backends, hooks, apis, conversions, plain_services, gaps };
+        let mut serving = Self {
+            scope: evicted,
+            owners,
+            backends,
+            webhooks: hooks,
+            apis,
+            conversions,
+            plain_services,
+            gaps,
+        };
         if evicted.removes_anything() {
-            serving.gather_hooks();
+            serving.gather_webhooks();
             serving.gather_apis();
         }
         serving.gather_plain_services();
         serving
     }
 
-    fn gather_hooks(&mut self) {
-        let (configured, missing) = admission::webhooks(self.evicted.snapshot);
+    fn gather_webhooks(&mut self) {
+        let (configured, missing) = admission::all_webhooks(self.scope.snapshot);
         for missing in missing {
             self.gaps
                 .insert(Gap::unread("which admission webhooks there are", &missing).decisive());
@@ -49,7 +57,7 @@ impl<'p, 'a> Serving<'p, 'a> {
             let webhook = configured.webhook;
             if admission::fails_closed(webhook)
                 && webhook.namespace_selector.as_ref().is_some_and(admission::needs_labels)
-                && let Err(missing) = self.evicted.snapshot.namespaces.all()
+                && let Err(missing) = self.scope.snapshot.namespaces.all()
             {
                 self.gaps.insert(
                     Gap::unread(
@@ -59,20 +67,23 @@ impl<'p, 'a> Serving<'p, 'a> {
                     .decisive(),
                 );
             }
-            let (backend, url) = match admission::endpoint(&configured.webhook.client_config) {
-                Endpoint::Service { namespace, name, port } => {
+            let (backend, url) = match admission::webhook_target(&configured.webhook.client_config)
+            {
+                WebhookTarget::Service { namespace, name, port } => {
                     let backend = self.service_backend(namespace, name, port);
                     // Unknown endpoints do not matter if the webhook fails open, or only matches
                     // resources that a drain does not touch.
-                    if admission::fails_closed(webhook) && admission::concerns_drains(webhook) {
+                    if admission::fails_closed(webhook) && admission::affects_drains(webhook) {
                         self.record_backend_gap(backend);
                     }
                     (Some(backend), None)
                 }
-                Endpoint::Url { url, host } => (self.url_backend(url, &host), Some(url.to_owned())),
-                Endpoint::Broken => (None, None),
+                WebhookTarget::Url { url, host } => {
+                    (self.url_backend(url, &host), Some(url.to_owned()))
+                }
+                WebhookTarget::Broken => (None, None),
             };
-            self.hooks.add(Hook { configured, backend, url });
+            self.webhooks.add(ModelWebhook { configured, backend, url });
         }
     }
 
@@ -82,10 +93,8 @@ impl<'p, 'a> Serving<'p, 'a> {
     fn url_backend(&mut self, url: &str, host: &str) -> Option<BackendId> {
         let port =
             url.parse::<http::Uri>().ok().and_then(|parsed| parsed.port_u16()).unwrap_or(443);
-        let candidates = self
-            .evicted
-            .candidates
-            .ids_where(|candidate| self.serves_address(candidate, host, port));
+        let candidates =
+            self.scope.candidates.ids_where(|candidate| self.serves_address(candidate, host, port));
         if candidates.is_empty() {
             return None;
         }
@@ -94,20 +103,20 @@ impl<'p, 'a> Serving<'p, 'a> {
 
     /// Returns whether a Ready pod that may be removed serves `host:port`.
     fn serves_address(&self, candidate: &Candidate<'_>, host: &str, port: u16) -> bool {
-        let (pod, node) = (candidate.pod, self.evicted.placement.node(candidate.node).node());
-        if !self.evicted.leaves(candidate) || !pod.ready() {
+        let (pod, node) = (candidate.pod, self.scope.placement.node(candidate.node).node());
+        if !self.scope.may_be_removed(candidate) || !pod.is_ready() {
             return false;
         }
         let mut addresses = node.status.addresses.iter();
         let is_node =
             node.metadata.name == host || addresses.any(|address| address.address == host);
-        let mut ports = host_ports::bound(&pod.spec).into_iter();
+        let mut ports = host_ports::bound_ports(&pod.spec).into_iter();
         !pod.spec.host_network && pod.status.pod_ip == host
             || is_node && ports.any(|bound| bound.port == port && bound.protocol == "TCP")
     }
 
     fn gather_apis(&mut self) {
-        match self.evicted.snapshot.api_services.all() {
+        match self.scope.snapshot.api_services.all() {
             Ok(apis) => {
                 for api in apis {
                     if let Some(service) = &api.spec.service {
@@ -123,7 +132,7 @@ impl<'p, 'a> Serving<'p, 'a> {
                     .insert(Gap::unread("which aggregated APIs there are", &missing).decisive());
             }
         }
-        match self.evicted.snapshot.custom_resources.all() {
+        match self.scope.snapshot.custom_resources.all() {
             Ok(definitions) => {
                 for definition in definitions {
                     let service = definition
@@ -164,13 +173,13 @@ impl<'p, 'a> Serving<'p, 'a> {
             port,
             ..Backend::default()
         };
-        match endpoints::route(self.evicted.snapshot, namespace, name, port) {
+        match endpoints::resolve_route(self.scope.snapshot, namespace, name, port) {
             Route::Pods(route) => self.fill_endpoints(&mut backend, &route),
             Route::Slices(ready) => {
                 for endpoint in ready {
-                    let found = self.evicted.candidates.find(|candidate| {
-                        self.evicted.leaves(candidate)
-                            && endpoints::is_pod(endpoint, namespace, candidate.pod)
+                    let found = self.scope.candidates.find(|candidate| {
+                        self.scope.may_be_removed(candidate)
+                            && endpoints::endpoint_is_pod(endpoint, namespace, candidate.pod)
                     });
                     match found {
                         Some(candidate) => backend.candidates.push(candidate),
@@ -194,14 +203,15 @@ impl<'p, 'a> Serving<'p, 'a> {
         if let Some(missing) = unknown {
             let gap =
                 Gap::unread(format!("who answers behind Service {namespace}/{name}"), missing)
-                    .of(Class::Calls);
+                    .with_class(GapClass::Webhooks);
             // An unread Service can only select pods in its own namespace, but unread
             // EndpointSlices can point anywhere.
             let mine = |candidate: &Candidate<'_>| {
-                self.evicted.leaves(candidate) && candidate.pod.metadata.namespace == *namespace
+                self.scope.may_be_removed(candidate)
+                    && candidate.pod.metadata.namespace == *namespace
             };
             let decisive =
-                missing.kind == Kind::EndpointSlice || self.evicted.candidates.iter().any(mine);
+                missing.kind == Kind::EndpointSlice || self.scope.candidates.iter().any(mine);
             self.gaps.insert(if decisive { gap.decisive() } else { gap });
         }
     }
@@ -209,23 +219,23 @@ impl<'p, 'a> Serving<'p, 'a> {
     /// Fills in the backend's endpoints, and the controllers whose replacements become endpoints.
     fn fill_endpoints(&self, backend: &mut Backend<'a>, route: &PodRoute<'a>) {
         if let Err(missing) =
-            self.evicted.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
+            self.scope.snapshot.pods.covered(&Scope::Namespace(backend.namespace.clone()))
         {
             backend.unknown = Some(missing);
             return;
         }
         for pod in
-            self.evicted.before.answering(route).iter().map(|pod| self.evicted.before.pod(*pod))
+            self.scope.baseline.endpoint_pods(route).iter().map(|pod| self.scope.baseline.pod(*pod))
         {
-            match self.evicted.removable_candidate(pod) {
+            match self.scope.removable_candidate(pod) {
                 Some(candidate) => backend.candidates.push(candidate),
                 // Pods on an unreachable node do not serve, although they stay Ready until the node
                 // controller updates them.
-                None if !self.evicted.before.node_answers(pod) => {}
+                None if !self.scope.baseline.is_kubelet_reachable(pod) => {}
                 None => backend.others.push(pod.node().unwrap_or_default()),
             }
         }
-        let selects = |template: Incoming<'_>| {
+        let selects = |template: IncomingPod<'_>| {
             route.selects(template.namespace, template.labels, template.spec)
         };
         backend.controllers = self
@@ -236,29 +246,24 @@ impl<'p, 'a> Serving<'p, 'a> {
 
     fn gather_plain_services(&mut self) {
         let namespaces: BTreeSet<&str> = self
-            .evicted
+            .scope
             .candidates
             .iter()
-            .filter(|candidate| self.evicted.leaves(candidate))
+            .filter(|candidate| self.scope.may_be_removed(candidate))
             .map(|candidate| candidate.pod.metadata.namespace.as_str())
             .collect();
         let mut wanted = Vec::new();
         for namespace in namespaces {
             let here = |pod: &&Pod| pod.metadata.namespace == namespace;
-            let pods: Vec<&Pod> = self
-                .evicted
-                .candidates
-                .iter()
-                .map(|candidate| candidate.pod)
-                .filter(here)
-                .collect();
+            let pods: Vec<&Pod> =
+                self.scope.candidates.iter().map(|candidate| candidate.pod).filter(here).collect();
             // Ordinary Services only produce informational findings, so unread ones are no gap.
-            let Ok(services) = self.evicted.snapshot.services.in_namespace(namespace) else {
+            let Ok(services) = self.scope.snapshot.services.in_namespace(namespace) else {
                 continue;
             };
             for service in services {
-                if let Some(route) = PodRoute::of(service).next()
-                    && pods.iter().any(|pod| route.answers(pod))
+                if let Some(route) = PodRoute::for_service(service).next()
+                    && pods.iter().any(|pod| route.is_serving(pod))
                 {
                     wanted.push((
                         service.metadata.namespace.to_string(),

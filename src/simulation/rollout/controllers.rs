@@ -52,7 +52,7 @@ impl Controller {
                     nodes.entry(model.pods[new].pinned).or_default().new = Some(new);
                 }
                 let mut old_pods = Vec::from_iter(rollout.old.clone());
-                old_pods.sort_by_key(|pod| !model.pods[*pod].pod.ready());
+                old_pods.sort_by_key(|pod| !model.pods[*pod].pod.is_ready());
                 for old in old_pods {
                     let pinned = model.pods[old].pinned;
                     let node = pinned.map(|node| model.simulator.placement.node(node).node());
@@ -85,7 +85,7 @@ impl Run<'_> {
                 self.scale_up(rollout, surge) || self.scale_down(rollout, unavailable)
             }
             (Workload::StatefulSet(set), _) => {
-                self.update_stateful_set(index, stateful_set::ordered(set))
+                self.update_stateful_set(index, stateful_set::is_ordered(set))
             }
             _ => self.update_daemon_set(index),
         }
@@ -282,6 +282,6 @@ impl Run<'_> {
 }
 
 fn deletion_cost(pod: &Pod) -> i32 {
-    let cost = pod.metadata.annotations.text("controller.kubernetes.io/pod-deletion-cost");
+    let cost = pod.metadata.annotations.get_str("controller.kubernetes.io/pod-deletion-cost");
     cost.and_then(|cost| cost.parse().ok()).unwrap_or(0)
 }

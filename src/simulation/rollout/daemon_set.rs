@@ -31,7 +31,9 @@ pub fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> b
     let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     selects(set, node)
         && taints.all(|taint| {
-            placement.tolerating(&tolerations(&set.spec.template.spec), taint).is_some()
+            placement
+                .first_matching_toleration(&tolerations(&set.spec.template.spec), taint)
+                .is_some()
         })
 }
 
@@ -60,7 +62,7 @@ pub fn pinned(model: &Pod, node: &str) -> Pod {
     spec.tolerations = tolerations(&spec).into();
     spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution =
         Some(NodeSelector { node_selector_terms: vec![term] });
-    Pod { spec: Pod::asks(spec, ""), ..model.clone() }
+    Pod { spec: Pod::intern_spec(spec, ""), ..model.clone() }
 }
 
 /// Returns the node that a DaemonSet's pod runs on or waits for.

@@ -24,10 +24,10 @@ use std::ops::RangeInclusive;
 
 use crate::cluster::objects::Pod;
 use crate::document::gap::Gap;
-use crate::kubernetes::called::Called;
+use crate::kubernetes::api_extensions::Extension;
 use crate::kubernetes::scheduling::SpreadCounts;
 
-use super::trace::Outcomes;
+use super::trace::Frequency;
 
 pub use model::Simulator;
 pub use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
@@ -59,19 +59,19 @@ pub struct Predicted {
     /// The number of pods that the workload should have.
     pub replicas: usize,
     pub before: usize,
-    pub stalls: Outcomes,
+    pub stalls: Frequency,
     pub lowest: usize,
     /// How often it has no Ready pod at some moment, although it had one and wants one.
-    pub goes_down: Outcomes,
+    pub goes_down: Frequency,
     /// How often that outage does not end.
-    pub stays_down: Outcomes,
+    pub stays_down: Frequency,
     pub after: RangeInclusive<usize>,
     /// The number of nodes that run its Ready pods afterwards.
     pub nodes: RangeInclusive<usize>,
     /// How often it finishes with a `DoNotSchedule` spread violated, and an example.
-    pub breaks_spread: Option<(Outcomes, SpreadCounts)>,
+    pub breaks_spread: Option<(Frequency, SpreadCounts)>,
     /// How often its pods preempt others, and the namespace and name of all possible victims.
-    pub preempts: Option<(Outcomes, BTreeSet<(String, String)>)>,
+    pub preempts: Option<(Frequency, BTreeSet<(String, String)>)>,
     pub worst: RunResult,
 }
 
@@ -101,12 +101,12 @@ pub struct Step {
 /// A Service behind webhooks or aggregated APIs that loses its last endpoint.
 #[derive(Clone, Debug)]
 pub struct ServiceOutage<'a> {
-    pub callers: Vec<Called<'a>>,
+    pub callers: Vec<Extension<'a>>,
     /// Indexes of the rollouts whose pods serve it.
     pub rollouts: Vec<usize>,
-    pub happens: Outcomes,
+    pub happens: Frequency,
     /// How often it still has no endpoint at the end.
-    pub lasts: Outcomes,
+    pub lasts: Frequency,
 }
 
 impl<'a> Simulator<'a> {
@@ -114,13 +114,13 @@ impl<'a> Simulator<'a> {
     pub fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
         let plans = self.plans(rollouts);
         let model = Model::new(self, &plans);
-        let (min_runs, max_runs) = match (self.placement.size() <= SMALL_CLUSTER, model.is_roomy())
-        {
-            (true, true) => (6, 6),
-            (true, false) => (16, 96),
-            (false, true) => (1, 1),
-            (false, false) => (4, 12),
-        };
+        let (min_runs, max_runs) =
+            match (self.placement.node_count() <= SMALL_CLUSTER, model.is_roomy()) {
+                (true, true) => (6, 6),
+                (true, false) => (16, 96),
+                (false, true) => (1, 1),
+                (false, false) => (4, 12),
+            };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
         let mut results = vec![Vec::new(); plans.len()];
         let mut endpoints = Vec::new();
@@ -138,7 +138,7 @@ impl<'a> Simulator<'a> {
         }
         let outages = self.backends.iter().enumerate().filter_map(|(index, backend)| {
             let happens = frequency(&endpoints, |run| run[index].lost);
-            (happens != Outcomes::Never).then(|| ServiceOutage {
+            (happens != Frequency::Never).then(|| ServiceOutage {
                 callers: backend.callers.clone(),
                 rollouts: model.rollouts_behind(index),
                 happens,
@@ -182,11 +182,11 @@ impl<'a> Simulator<'a> {
     }
 }
 
-fn frequency<T>(runs: &[T], happens: impl Fn(&T) -> bool) -> Outcomes {
+fn frequency<T>(runs: &[T], happens: impl Fn(&T) -> bool) -> Frequency {
     match runs.iter().filter(|run| happens(run)).count() {
-        0 => Outcomes::Never,
-        count if count == runs.len() => Outcomes::Always,
-        _ => Outcomes::Sometimes,
+        0 => Frequency::Never,
+        count if count == runs.len() => Frequency::Always,
+        _ => Frequency::Sometimes,
     }
 }
 

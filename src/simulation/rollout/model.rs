@@ -12,15 +12,15 @@ use crate::cluster::objects::{Pod, PodSpec, Webhook};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::Gap;
 use crate::gpustack::tenants;
-use crate::kubernetes::admission::{self, Operation, Request};
-use crate::kubernetes::called::{self, Called};
-use crate::kubernetes::creation::quota::{self, Charge, Quota};
-use crate::kubernetes::creation::{self, Obstacle};
+use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
+use crate::kubernetes::api_extensions::{self, Extension};
 use crate::kubernetes::endpoints::{self, PodRoute, Route};
 use crate::kubernetes::host_ports::{self, BoundPort};
-use crate::kubernetes::scheduling::{self, Decision, Incoming, Placement, Prepared};
+use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
+use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement, PreparedPod};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
-use crate::kubernetes::{preemption, readiness, running};
+use crate::kubernetes::{preemption, readiness, runnability};
 
 use super::daemon_set;
 use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
@@ -52,7 +52,7 @@ pub struct Simulator<'a> {
 /// A Service port that the API server calls.
 #[derive(Debug)]
 pub(super) struct Backend<'a> {
-    pub callers: Vec<Called<'a>>,
+    pub callers: Vec<Extension<'a>>,
     /// `None` if no pod can serve it.
     route: Option<PodRoute<'a>>,
     pub endpoints: usize,
@@ -64,7 +64,7 @@ impl<'a> Simulator<'a> {
         let snapshot = placement.snapshot();
         let mut simulator = Self { room_only: false, ..Self::room_only(placement) };
         simulator.backends = backends(snapshot);
-        for configured in admission::webhooks(snapshot).0 {
+        for configured in admission::all_webhooks(snapshot).0 {
             let webhook = configured.webhook;
             let Some(service) = &webhook.client_config.service else { continue };
             let address = ((service.namespace.as_str(), service.name.as_str()), service.port);
@@ -75,9 +75,9 @@ impl<'a> Simulator<'a> {
                 simulator.webhooks.push((webhook, backend));
             }
         }
-        let waiting = snapshot.pods.seen().filter(|pod| pod.node().is_none());
+        let waiting = snapshot.pods.loaded().filter(|pod| pod.node().is_none());
         let waiting =
-            waiting.filter(|pod| replica_set::active(pod) && !scheduling::gated(&pod.spec));
+            waiting.filter(|pod| replica_set::is_active(pod) && !scheduling::is_gated(&pod.spec));
         simulator.pending = waiting.take(MAX_RIVALS).collect();
         simulator
     }
@@ -86,9 +86,10 @@ impl<'a> Simulator<'a> {
     /// is waiting. This suits commands that do not read webhooks, policies and all pods.
     pub fn room_only(mut placement: Placement<'a>) -> Self {
         let snapshot = placement.snapshot();
-        let leaving = Vec::from_iter(snapshot.pods.seen().filter(|pod| is_leaving(snapshot, pod)));
+        let leaving =
+            Vec::from_iter(snapshot.pods.loaded().filter(|pod| is_leaving(snapshot, pod)));
         for pod in &leaving {
-            if let Some(node) = pod.node().and_then(|node| placement.index(node)) {
+            if let Some(node) = pod.node().and_then(|node| placement.node_id(node)) {
                 placement.remove(node, &pod.metadata.namespace, &pod.metadata.name);
             }
         }
@@ -108,8 +109,8 @@ impl<'a> Simulator<'a> {
     /// Returns the lowest priority of any pod. A pod needs a higher one to preempt.
     pub(super) fn lowest_priority(&self) -> i64 {
         *self.lowest_priority.get_or_init(|| {
-            let pods = self.placement.snapshot().pods.seen();
-            pods.map(|pod| preemption::priority(&pod.spec)).min().unwrap_or(0)
+            let pods = self.placement.snapshot().pods.loaded();
+            pods.map(|pod| preemption::pod_priority(&pod.spec)).min().unwrap_or(0)
         })
     }
 
@@ -119,10 +120,10 @@ impl<'a> Simulator<'a> {
         let mut cache = self.workloads.borrow_mut();
         let by_workload = cache.entry(key.namespace.clone()).or_insert_with(|| {
             let mut by_workload = PodsByWorkload::default();
-            for id in snapshot.pods.seen_in(&key.namespace).ids() {
+            for id in snapshot.pods.loaded_in_namespace(&key.namespace).ids() {
                 let pod = snapshot.pods.at(id);
-                if let Some(key) = workloads::key(snapshot, pod)
-                    && !pod.finished()
+                if let Some(key) = workloads::workload_key(snapshot, pod)
+                    && !pod.is_finished()
                     && !is_leaving(snapshot, pod)
                 {
                     by_workload.entry(key).or_default().push(id);
@@ -135,30 +136,34 @@ impl<'a> Simulator<'a> {
 }
 
 fn is_leaving(snapshot: &Snapshot, pod: &Pod) -> bool {
-    pod.metadata.terminating() && pod.metadata.finalizers.is_empty() && snapshot.node_answers(pod)
+    pod.metadata.is_terminating()
+        && pod.metadata.finalizers.is_empty()
+        && snapshot.is_kubelet_responsive(pod)
 }
 
 /// Returns the called Services whose endpoints are known.
 fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
     let mut backends: Vec<Backend<'_>> = Vec::new();
-    for caller in called::called(snapshot) {
-        let is_same = |it: &Called<'_>| (it.service, it.port) == (caller.service, caller.port);
+    for caller in api_extensions::all_extensions(snapshot) {
+        let is_same = |it: &Extension<'_>| (it.service, it.port) == (caller.service, caller.port);
         if let Some(backend) = backends.iter_mut().find(|it| it.callers.iter().any(is_same)) {
             backend.callers.push(caller);
             continue;
         }
         let (namespace, name) = caller.service;
-        let (route, endpoints) = match endpoints::route(snapshot, namespace, name, caller.port) {
-            Route::Pods(route) => {
-                let Ok(pods) = snapshot.pods.in_namespace(namespace) else { continue };
-                let serving = pods.filter(|pod| route.answers(pod) && is_ready(snapshot, pod));
-                let endpoints = serving.count();
-                (Some(route), endpoints)
-            }
-            Route::Slices(ready) => (None, ready.len()),
-            Route::Broken(_) => (None, 0),
-            Route::External(_) | Route::Unknown(_) => continue,
-        };
+        let (route, endpoints) =
+            match endpoints::resolve_route(snapshot, namespace, name, caller.port) {
+                Route::Pods(route) => {
+                    let Ok(pods) = snapshot.pods.in_namespace(namespace) else { continue };
+                    let serving =
+                        pods.filter(|pod| route.is_serving(pod) && is_ready(snapshot, pod));
+                    let endpoints = serving.count();
+                    (Some(route), endpoints)
+                }
+                Route::Slices(ready) => (None, ready.len()),
+                Route::Broken(_) => (None, 0),
+                Route::External(_) | Route::Unknown(_) => continue,
+            };
         backends.push(Backend { callers: vec![caller], route, endpoints });
     }
     backends
@@ -166,7 +171,7 @@ fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
 
 /// Returns whether a pod serves. One on a dead node stays Ready until the node controller notices.
 pub(super) fn is_ready(snapshot: &Snapshot, pod: &Pod) -> bool {
-    pod.ready() && replica_set::active(pod) && snapshot.node_answers(pod)
+    pod.is_ready() && replica_set::is_active(pod) && snapshot.is_kubelet_responsive(pod)
 }
 
 /// Some rollouts and all pods that they affect.
@@ -175,7 +180,7 @@ pub(super) struct Model<'a> {
     pub rollouts: Vec<RolloutModel<'a>>,
     pub pods: Vec<PodModel<'a>>,
     /// The quotas, each with the change of its usage since it was read.
-    pub quotas: Vec<(Quota<'a>, Charge)>,
+    pub quotas: Vec<(Quota<'a>, QuotaUsage)>,
     pub gaps: RefCell<BTreeSet<Gap>>,
 }
 
@@ -189,7 +194,7 @@ pub(super) struct RolloutModel<'a> {
     pub refusal: Option<String>,
     /// The reason why no new pod becomes Ready.
     pub never_ready: Option<String>,
-    pub obstacles: Vec<running::Obstacle>,
+    pub obstacles: Vec<runnability::StartupObstacle>,
     pub ports: Vec<BoundPort>,
     pub webhooks: Vec<Interception<'a>>,
 }
@@ -222,11 +227,11 @@ pub(super) struct PodModel<'a> {
     /// The only node of a DaemonSet's pod.
     pub pinned: Option<NodeId>,
     /// Filter caches, which the pods of a template share. `None` for a pod that has a node.
-    pub prepared: Option<Rc<Prepared<'a>>>,
+    pub prepared: Option<Rc<PreparedPod<'a>>>,
     pub backends: Vec<usize>,
     /// Indexes into [`Model::quotas`] of the quotas that count it.
     pub quotas: Vec<usize>,
-    pub charge: Charge,
+    pub charge: QuotaUsage,
     pub disks: Vec<Disk<'a>>,
 }
 
@@ -251,7 +256,7 @@ impl<'a> Model<'a> {
         }
         for pod in simulator.pending.iter().filter(|pod| !own.contains(&pod.key())) {
             let rival = model.pod_model(pod, None, &own);
-            let prepared = Some(Rc::new(Prepared::new(&Incoming::of(pod))));
+            let prepared = Some(Rc::new(PreparedPod::new(&IncomingPod::from_pod(pod))));
             model.pods.push(PodModel { prepared, ..rival });
         }
         model
@@ -266,7 +271,7 @@ impl<'a> Model<'a> {
     }
 
     fn add_quotas(&mut self, namespace: &str) {
-        for found in quota::quotas(self.snapshot(), namespace).unwrap_or_default() {
+        for found in quota::pod_quotas(self.snapshot(), namespace).unwrap_or_default() {
             let quota = match Quota::new(found) {
                 Ok(quota) => quota,
                 Err(why) => {
@@ -275,9 +280,11 @@ impl<'a> Model<'a> {
                     continue;
                 }
             };
-            let mut change = Charge::none();
+            let mut change = QuotaUsage::zero();
             for pod in self.simulator.leaving.iter().filter(|pod| counts(&quota, pod)) {
-                change.subtract(&Charge::of(&pod.spec, pod.finished()).unwrap_or_default());
+                change.subtract(
+                    &QuotaUsage::for_pod(&pod.spec, pod.is_finished()).unwrap_or_default(),
+                );
             }
             self.quotas.push((quota, change));
         }
@@ -290,16 +297,22 @@ impl<'a> Model<'a> {
         for pod in &plan.old {
             let target = daemon_set::target_node(pod).filter(|_| is_daemon_set);
             self.pods.push(PodModel {
-                pinned: target.and_then(|node| placement.index(node)),
-                prepared: pod.node().is_none().then(|| Rc::new(Prepared::new(&Incoming::of(pod)))),
+                pinned: target.and_then(|node| placement.node_id(node)),
+                prepared: pod
+                    .node()
+                    .is_none()
+                    .then(|| Rc::new(PreparedPod::new(&IncomingPod::from_pod(pod)))),
                 ..self.pod_model(pod, Some(index), own)
             });
         }
-        let shared = Rc::new(Prepared::new(&Incoming::of(&plan.template)));
+        let shared = Rc::new(PreparedPod::new(&IncomingPod::from_pod(&plan.template)));
         for (pod, pinned) in &plan.new {
             let prepared = match pod.spec == plan.template.spec {
                 true => shared.clone(),
-                false => Rc::new(Prepared::new(&Incoming::of(pod)).among([&*shared].into_iter())),
+                false => Rc::new(
+                    PreparedPod::new(&IncomingPod::from_pod(pod))
+                        .sharing_cache_with([&*shared].into_iter()),
+                ),
             };
             let model = self.pod_model(pod, Some(index), own);
             self.pods.push(PodModel {
@@ -316,18 +329,18 @@ impl<'a> Model<'a> {
             refusal: None,
             never_ready: None,
             obstacles: Vec::new(),
-            ports: host_ports::bound(&plan.template.spec),
+            ports: host_ports::bound_ports(&plan.template.spec),
             webhooks: Vec::new(),
         };
         if !self.simulator.room_only {
             rollout.refusal = self.refusal(plan);
             rollout.never_ready = never_ready(self.snapshot(), plan);
             rollout.webhooks = self.interceptions(&plan.template);
-            let ran_on = plan.old.iter().find_map(|pod| placement.index(pod.node()?));
+            let ran_on = plan.old.iter().find_map(|pod| placement.node_id(pod.node()?));
             if let Some(node) = ran_on.filter(|_| !is_daemon_set) {
-                let incoming = Incoming::of(&plan.template);
+                let incoming = IncomingPod::from_pod(&plan.template);
                 rollout.obstacles =
-                    running::obstacles(placement, &incoming, placement.node(node).node());
+                    runnability::obstacles(placement, &incoming, placement.node(node).node());
             }
             self.add_unmodeled(plan);
         }
@@ -340,7 +353,7 @@ impl<'a> Model<'a> {
         rollout: Option<usize>,
         own: &BTreeSet<(&str, &str)>,
     ) -> PodModel<'a> {
-        let Incoming { namespace, labels, spec } = Incoming::of(pod);
+        let IncomingPod { namespace, labels, spec } = IncomingPod::from_pod(pod);
         let selects = |route: &PodRoute<'_>| route.selects(namespace, labels, spec);
         let backends = self.simulator.backends.iter().enumerate();
         let backends = backends.filter(|(_, it)| it.route.as_ref().is_some_and(selects));
@@ -353,7 +366,10 @@ impl<'a> Model<'a> {
             pinned: None,
             prepared: None,
             backends: backends.map(|(index, _)| index).collect(),
-            charge: quotas.first().and_then(|_| Charge::of(spec, false).ok()).unwrap_or_default(),
+            charge: quotas
+                .first()
+                .and_then(|_| QuotaUsage::for_pod(spec, false).ok())
+                .unwrap_or_default(),
             quotas,
             disks: claims(spec)
                 .filter_map(|it| disk(self.snapshot(), namespace, it, own))
@@ -363,17 +379,17 @@ impl<'a> Model<'a> {
 
     /// Returns the message with which admission rejects every pod of the new template.
     fn refusal(&self, plan: &Plan<'_>) -> Option<String> {
-        let Incoming { namespace, labels, spec } = Incoming::of(&plan.template);
-        for obstacle in creation::obstacles(self.snapshot(), namespace, labels, spec) {
+        let IncomingPod { namespace, labels, spec } = IncomingPod::from_pod(&plan.template);
+        for obstacle in pod_admission::obstacles(self.snapshot(), namespace, labels, spec) {
             // The running pods are evidence that what cannot be evaluated admits such pods.
             self.add_gap(match obstacle {
-                Obstacle::Refused(why) => return Some(why),
-                Obstacle::Unread { what, missing } => Gap::unread(what, &missing),
-                Obstacle::Undecided { what, why, .. } => Gap::undecided(what, why),
+                AdmissionObstacle::Refused(why) => return Some(why),
+                AdmissionObstacle::Unread { what, missing } => Gap::unread(what, &missing),
+                AdmissionObstacle::Undecided { what, why, .. } => Gap::undecided(what, why),
             });
         }
         let mut quotas = self.quotas.iter().filter(|(quota, _)| counts(quota, &plan.template));
-        quotas.find_map(|(quota, _)| quota.unstated(spec))
+        quotas.find_map(|(quota, _)| quota.missing_resources(spec))
     }
 
     fn interceptions(&self, pod: &Pod) -> Vec<Interception<'a>> {
@@ -386,10 +402,15 @@ impl<'a> Model<'a> {
         let (meta, mut found) = (&pod.metadata, Vec::new());
         for (webhook, backend) in self.simulator.webhooks.iter().copied() {
             for (request, operation, subresource) in requests {
-                let sent = Request::pod(operation, subresource, &meta.namespace, &meta.labels);
-                let called = admission::called(self.snapshot(), webhook, &sent);
-                if called != admission::Called::No {
-                    let certain = called == admission::Called::Yes;
+                let sent = AdmissionRequest::for_pod(
+                    operation,
+                    subresource,
+                    &meta.namespace,
+                    &meta.labels,
+                );
+                let called = admission::matches_request(self.snapshot(), webhook, &sent);
+                if called != admission::WebhookMatch::No {
+                    let certain = called == admission::WebhookMatch::Yes;
                     found.push(Interception { request, webhook: &webhook.name, backend, certain });
                 }
             }
@@ -401,12 +422,12 @@ impl<'a> Model<'a> {
     fn add_unmodeled(&self, plan: &Plan<'_>) {
         let name = &plan.rollout.workload.metadata().name;
         let must_surge = matches!(plan.strategy, Strategy::Rolling { unavailable: 0, .. });
-        let queued = plan.old.iter().any(|pod| tenants::admitted_by_kueue(pod));
+        let queued = plan.old.iter().any(|pod| tenants::is_managed_by_kueue(pod));
         let why = if plan.replicas == MAX_REPLICAS {
             "it has too many replicas to simulate"
         } else if queued && (must_surge || !plan.rollout.keeps_spec()) {
             "Kueue holds a new pod until its queue has quota for it"
-        } else if scheduling::gated(&plan.template.spec) && !queued {
+        } else if scheduling::is_gated(&plan.template.spec) && !queued {
             "its pods have a scheduling gate"
         } else {
             return;
@@ -430,14 +451,15 @@ impl<'a> Model<'a> {
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
         let has_room = |pod: &PodModel<'_>| {
             let Some(prepared) = &pod.prepared else { return false };
-            let fits =
-                scheduling::taking(placement, prepared).get(&Decision::Fits).map(|it| it.len());
+            let fits = scheduling::feasible_nodes(placement, prepared)
+                .get(&Decision::Fits)
+                .map(|it| it.len());
             pod.disks.is_empty() && pod.quotas.is_empty() && fits.is_some_and(|it| it >= unplaced)
         };
         self.rollouts.iter().all(|rollout| {
             rollout.ports.is_empty()
                 && rollout.obstacles.is_empty()
-                && !scheduling::minds_others(&rollout.plan.template.spec)
+                && !scheduling::depends_on_other_pods(&rollout.plan.template.spec)
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
                 && self.pods[rollout.new.clone()].iter().all(has_room)
         })
@@ -449,13 +471,13 @@ impl<'a> Model<'a> {
 }
 
 fn counts(quota: &Quota<'_>, pod: &Pod) -> bool {
-    pod.metadata.namespace == quota.namespace() && quota.counts(&pod.spec) != Some(false)
+    pod.metadata.namespace == quota.namespace() && quota.matches_scopes(&pod.spec) != Some(false)
 }
 
 fn never_ready(snapshot: &Snapshot, plan: &Plan<'_>) -> Option<String> {
     let siblings = plan.old.iter().copied().filter(|_| plan.rollout.keeps_spec());
-    readiness::gate_without_setter(snapshot, &plan.template.spec)
-        .or_else(|| readiness::unconfigurable(siblings))
+    readiness::gate_controller_down(snapshot, &plan.template.spec)
+        .or_else(|| readiness::container_config_error(siblings))
         .map(|it| it.reason)
 }
 
@@ -470,9 +492,12 @@ fn disk<'a>(
     claim: &'a str,
     own: &BTreeSet<(&str, &str)>,
 ) -> Option<Disk<'a>> {
-    let volume = scheduling::single_node(snapshot, snapshot.claims.find(namespace, claim)?)?;
-    let other_user = snapshot.pods.seen_in(namespace).find(|pod| {
-        claims(&pod.spec).any(|it| it == claim) && snapshot.runs(pod) && !own.contains(&pod.key())
+    let volume =
+        scheduling::single_attach_volume(snapshot, snapshot.claims.find(namespace, claim)?)?;
+    let other_user = snapshot.pods.loaded_in_namespace(namespace).find(|pod| {
+        claims(&pod.spec).any(|it| it == claim)
+            && snapshot.is_pod_running(pod)
+            && !own.contains(&pod.key())
     });
     Some(Disk { claim, certain: volume.certain, other_user })
 }

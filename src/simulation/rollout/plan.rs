@@ -8,7 +8,7 @@ use crate::cluster::objects::{
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants;
-use crate::kubernetes::creation::{self, injected};
+use crate::kubernetes::pod_admission::{self, injected};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::surge;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
@@ -111,7 +111,7 @@ impl Workload {
     pub fn replicas(&self) -> Option<i64> {
         match self {
             Self::Deployment(it) => Some(it.spec.replicas.unwrap_or(1)),
-            Self::StatefulSet(it) => Some(stateful_set::wanted(it)),
+            Self::StatefulSet(it) => Some(stateful_set::desired_replicas(it)),
             Self::DaemonSet(_) => None,
         }
     }
@@ -238,7 +238,7 @@ impl<'a> Plan<'a> {
             Workload::Deployment(it) => (0..count(it.spec.replicas.unwrap_or(1)).min(MAX_REPLICAS))
                 .map(|number| (renamed(&template, format!("{owner}-more-{number}")), None))
                 .collect(),
-            Workload::StatefulSet(set) => (0..stateful_set::wanted(set))
+            Workload::StatefulSet(set) => (0..stateful_set::desired_replicas(set))
                 .take(MAX_REPLICAS)
                 .map(|number| (stateful_pod(set, &template, number), None))
                 .collect(),
@@ -298,7 +298,7 @@ fn template_pod(snapshot: &Snapshot, rollout: &Rollout, old: &[&Pod]) -> Pod {
         // Webhooks add labels, too. Those of a single pod, such as a StatefulSet's pod name, are
         // told apart by their absence from its siblings.
         for (name, value) in pod.metadata.labels.iter() {
-            let shared = old.iter().all(|it| it.metadata.labels.text(name) == Some(value));
+            let shared = old.iter().all(|it| it.metadata.labels.get_str(name) == Some(value));
             if shared && !template.metadata.labels.contains_key(name) && !labels.contains_key(name)
             {
                 labels.insert(name.clone(), value.clone());
@@ -326,7 +326,7 @@ fn template_pod(snapshot: &Snapshot, rollout: &Rollout, old: &[&Pod]) -> Pod {
     pod.metadata.namespace = key.namespace.into();
     pod.metadata.labels = labels;
     pod.metadata.owner_references = Shared::new(vec![owner]);
-    pod.status = evidence.map(|(old, _)| PodStatus::replacing(old)).unwrap_or_default();
+    pod.status = evidence.map(|(old, _)| PodStatus::for_replacement(old)).unwrap_or_default();
     pod.status.phase = "Pending".to_owned().into();
     pod
 }
@@ -339,15 +339,15 @@ fn admission_evidence<'p>(
     old: &[&'p Pod],
 ) -> Option<(&'p Pod, &'p PodTemplate)> {
     let previous = rollout.previous.as_ref()?;
-    let mut pods = old.iter().copied().filter(|pod| replica_set::active(pod));
+    let mut pods = old.iter().copied().filter(|pod| replica_set::is_active(pod));
     let pod = match previous {
         Workload::StatefulSet(set) => {
-            pods.find(|pod| stateful_set::shows(set, stateful_set::Made::ByTemplate, pod))?
+            pods.find(|pod| stateful_set::has_revision(set, stateful_set::Revision::Update, pod))?
         }
-        _ => pods.max_by_key(|pod| (pod.ready(), pod.status.start_time))?,
+        _ => pods.max_by_key(|pod| (pod.is_ready(), pod.status.start_time))?,
     };
     let of_replica_set = matches!(previous, Workload::Deployment(_))
-        .then(|| workloads::owner(snapshot, pod).template());
+        .then(|| workloads::resolve_owner(snapshot, pod).template());
     Some((pod, of_replica_set.flatten().unwrap_or(previous.template())))
 }
 
@@ -360,16 +360,16 @@ fn admitted_spec(
     let namespace = &rollout.workload.metadata().namespace;
     let template = &rollout.workload.template().spec;
     let Some((pod, PodTemplate { spec: old, .. })) = evidence else {
-        return creation::admitted(snapshot, namespace, template);
+        return pod_admission::apply_mutations(snapshot, namespace, template);
     };
     let mut spec = (**template).clone();
     let mut added = added_by_admission(&pod.spec, old);
     // The DaemonSet controller and Kueue choose the nodes again for each pod.
-    if matches!(rollout.workload, Workload::DaemonSet(_)) || tenants::admitted_by_kueue(pod) {
+    if matches!(rollout.workload, Workload::DaemonSet(_)) || tenants::is_managed_by_kueue(pod) {
         (added.affinity, added.node_selector) = Default::default();
     }
-    injected::add(&mut spec, &added);
-    let mut spec = creation::admitted(snapshot, namespace, &spec);
+    injected::add_injected_fields(&mut spec, &added);
+    let mut spec = pod_admission::apply_mutations(snapshot, namespace, &spec);
     if template.priority_class_name == old.priority_class_name {
         spec.priority = spec.priority.or(pod.spec.priority);
     }
@@ -379,7 +379,7 @@ fn admitted_spec(
     unchanged.containers.retain(|new| {
         old.containers.iter().any(|old| old.name == new.name && old.resources == new.resources)
     });
-    injected::add_resources(&mut spec, &unchanged, &pod.spec, injected::Origin::Unsure);
+    injected::add_resources(&mut spec, &unchanged, &pod.spec, injected::ResourceOrigin::Unsure);
     spec
 }
 

@@ -6,8 +6,8 @@ use fastrand::Rng;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Condition, Pod};
-use crate::kubernetes::creation::quota::Charge;
-use crate::kubernetes::scheduling::{self, Incoming, Placement};
+use crate::kubernetes::pod_admission::quota::QuotaUsage;
+use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
 use super::model::{self, Model, PodModel, PodRequest};
@@ -91,7 +91,7 @@ pub(super) struct Run<'a> {
     pub controllers: Vec<Controller>,
     pub endpoints: Vec<Endpoints>,
     /// The change of each quota's usage.
-    pub usage: Vec<Charge>,
+    pub usage: Vec<QuotaUsage>,
     pub preempted: Vec<BTreeSet<(String, String)>>,
     /// For each rollout, the nodes on which an old pod has left room that no new one has taken.
     pub vacated: Vec<Vec<NodeId>>,
@@ -151,7 +151,8 @@ impl<'a> Run<'a> {
             vacated: vec![Vec::new(); model.rollouts.len()],
             timelines: model.rollouts.iter().map(|it| first_step(&pods[it.old.clone()])).collect(),
             generation: 0,
-            contended: model.rollouts.len() > 1 || templates.any(|it| scheduling::minds_others(it)),
+            contended: model.rollouts.len() > 1
+                || templates.any(|it| scheduling::depends_on_other_pods(it)),
             clock: 0,
             rng,
             pods,
@@ -218,7 +219,7 @@ impl<'a> Run<'a> {
         let mut stopping = self.in_phase(Phase::Terminating);
         stopping.retain(|index| {
             let pod = &self.model.pods[*index];
-            pod.updated || snapshot.node_answers(pod.pod)
+            pod.updated || snapshot.is_kubelet_responsive(pod.pod)
         });
         let mut starting = self.in_phase(Phase::Starting);
         let waiting = starting.len();
@@ -332,9 +333,9 @@ impl<'a> Run<'a> {
         });
         let mut nodes = Vec::from_iter(nodes.map(str::to_owned));
         nodes.sort_unstable();
-        let template = Incoming::of(&rollout.plan.template);
+        let template = IncomingPod::from_pod(&rollout.plan.template);
         let spreads = stall.is_none() && !template.spec.topology_spread_constraints.is_empty();
-        let broken = spreads.then(|| scheduling::broken_spreads(&self.placement, &template));
+        let broken = spreads.then(|| scheduling::violated_spreads(&self.placement, &template));
         let timeline = &self.timelines[index];
         RunResult {
             stall,
@@ -368,16 +369,16 @@ impl<'a> Run<'a> {
             if pod.node().is_none() {
                 let node = state.node.map_or("", name);
                 pod.node_name = node.to_owned().into();
-                pod.spec = Pod::asks((*pod.spec).clone(), node);
+                pod.spec = Pod::intern_spec((*pod.spec).clone(), node);
             }
-            if state.phase == Phase::Ready && !pod.ready() {
+            if state.phase == Phase::Ready && !pod.is_ready() {
                 let (kind, status) = ("Ready".to_owned().into(), "True".to_owned().into());
                 pod.status.phase = "Running".to_owned().into();
                 pod.status.conditions =
                     vec![Condition { kind, status, ..Condition::default() }].into();
             }
             // A pod on a dead node stays, but no longer counts as a replica.
-            if state.phase == Phase::Terminating && !pod.metadata.terminating() {
+            if state.phase == Phase::Terminating && !pod.metadata.is_terminating() {
                 let now = self.model.snapshot().observed_at.unwrap_or_default();
                 pod.metadata.deletion_timestamp = now.into();
             }
@@ -390,15 +391,17 @@ impl<'a> Run<'a> {
 fn initial_state(model: &Model<'_>, PodModel { pod, updated, .. }: &PodModel<'_>) -> PodState {
     let phase = match pod.node() {
         _ if *updated => Phase::Planned,
-        _ if pod.metadata.terminating() => Phase::Terminating,
+        _ if pod.metadata.is_terminating() => Phase::Terminating,
         _ if model::is_ready(model.snapshot(), pod) => Phase::Ready,
         None => Phase::Pending,
-        Some(_) if pod.starting() && model.snapshot().node_answers(pod) => Phase::Starting,
+        Some(_) if pod.is_starting() && model.snapshot().is_kubelet_responsive(pod) => {
+            Phase::Starting
+        }
         Some(_) => Phase::Unready,
     };
     PodState {
         phase,
-        node: pod.node().and_then(|node| model.simulator.placement.index(node)),
+        node: pod.node().and_then(|node| model.simulator.placement.node_id(node)),
         started: pod.node().is_some() && pod.status.phase != "Pending",
         refused_at: None,
         since: 0,

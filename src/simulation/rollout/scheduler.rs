@@ -7,7 +7,7 @@ use crate::document::gap::Gap;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{
-    self, Decision, Decisions, Incoming, NodeSet, Occupant, Preferences,
+    self, Decision, Decisions, IncomingPod, NodeSet, Occupant, ScoringInputs,
 };
 
 use super::model::PodRequest;
@@ -26,7 +26,7 @@ impl<'a> Run<'a> {
         let mut pods = self.in_phase(Phase::Pending);
         pods.retain(|pod| self.is_due(*pod, backs_off));
         self.rng.shuffle(&mut pods);
-        pods.sort_by_key(|pod| Reverse(preemption::priority(&self.model.pods[*pod].pod.spec)));
+        pods.sort_by_key(|pod| Reverse(preemption::pod_priority(&self.model.pods[*pod].pod.spec)));
         let mut any = false;
         for index in pods {
             match self.find_node(index) {
@@ -40,7 +40,7 @@ impl<'a> Run<'a> {
 
     fn bind(&mut self, index: usize, node: NodeId) {
         let pod = &self.model.pods[index];
-        self.placement.bind(node, Occupant::of(pod.pod));
+        self.placement.bind(node, Occupant::from_pod(pod.pod));
         self.pods[index].node = Some(node);
         if let Some(vacated) = pod.rollout.map(|it| &mut self.vacated[it])
             && let Some(position) = vacated.iter().position(|it| *it == node)
@@ -68,10 +68,14 @@ impl<'a> Run<'a> {
         let Some(prepared) = &pod.prepared else { return NodeSet::default() };
         let decisions = match pod.pinned {
             Some(node) => {
-                let decision = scheduling::decide_on(&self.placement, &Incoming::of(pod.pod), node);
+                let decision = scheduling::decide_on_node(
+                    &self.placement,
+                    &IncomingPod::from_pod(pod.pod),
+                    node,
+                );
                 Decisions::from([(decision, NodeSet::from_iter([node]))]).into()
             }
-            None => scheduling::taking(&self.placement, prepared),
+            None => scheduling::feasible_nodes(&self.placement, prepared),
         };
         let fits = decisions.get(&Decision::Fits).filter(|nodes| !nodes.is_empty());
         let Some(rollout) = pod.rollout.filter(|_| fits.is_none()) else {
@@ -84,7 +88,7 @@ impl<'a> Run<'a> {
                 let what = format!("where the new pods of {} fit", plan.rollout.key().name);
                 let missing = undecided.missing.clone();
                 gaps.push(Gap { missing, ..Gap::undecided(what, &undecided.why) }.decisive());
-                nodes.add(those);
+                nodes.union_with(those);
             }
         }
         // A pod fits where one with the same spec has just left.
@@ -117,10 +121,11 @@ impl<'a> Run<'a> {
             nodes.rotate_left(first);
             nodes.truncate(MAX_SCORED_NODES);
         }
-        let incoming = Incoming::of(self.model.pods[index].pod);
-        let load = Load::of(&incoming);
-        let scores = Preferences::new(&self.placement, &incoming, &load, &NodeSet::default(), true)
-            .scores(&self.placement, &nodes, &[]);
+        let incoming = IncomingPod::from_pod(self.model.pods[index].pod);
+        let load = Load::for_pod(&incoming);
+        let scores =
+            ScoringInputs::new(&self.placement, &incoming, &load, &NodeSet::default(), true)
+                .score_nodes(&self.placement, &nodes, &[]);
         let best = scores.iter().copied().max().unwrap_or(0);
         let good = nodes.into_iter().zip(scores).filter(|(_, score)| score + leeway >= best);
         self.rng.choice(Vec::from_iter(good)).map(|(node, _)| node)
@@ -129,8 +134,9 @@ impl<'a> Run<'a> {
     /// Returns the nodes of a rollout's new pods, if sharing one can do harm.
     fn nodes_of_new_siblings(&self, index: usize) -> NodeSet {
         let rollout = self.model.pods[index].rollout.map(|it| &self.model.rollouts[it]);
-        let rollout = rollout
-            .filter(|it| !it.ports.is_empty() || scheduling::minds_others(&it.plan.template.spec));
+        let rollout = rollout.filter(|it| {
+            !it.ports.is_empty() || scheduling::depends_on_other_pods(&it.plan.template.spec)
+        });
         let pods = rollout.into_iter().flat_map(|it| &self.pods[it.new.clone()]);
         pods.filter_map(|pod| pod.node).collect()
     }
@@ -139,30 +145,37 @@ impl<'a> Run<'a> {
     fn preempt(&mut self, index: usize) -> Option<NodeId> {
         let pod = &self.model.pods[index];
         let rollout = pod.rollout.filter(|_| preemption::may_preempt(&pod.pod.spec))?;
-        let (incoming, priority) = (Incoming::of(pod.pod), preemption::priority(&pod.pod.spec));
+        let (incoming, priority) =
+            (IncomingPod::from_pod(pod.pod), preemption::pod_priority(&pod.pod.spec));
         // The room of an old pod that is stopping is as good as free, so nobody has to give way.
         let old = &self.pods[self.model.rollouts[rollout].old.clone()];
-        let stops = |node| !self.placement.is_silent(self.placement.node(node).name());
+        let stops = |node| !self.placement.is_unreachable(self.placement.node(node).name());
         if priority <= self.model.simulator.lowest_priority()
             || old.iter().any(|it| it.phase == Phase::Terminating && it.node.is_some_and(stops))
                 && self.luck != Luck::Worst
         {
             return None;
         }
-        let decisions = scheduling::decide(&self.placement, &incoming);
+        let decisions = scheduling::decide_per_node(&self.placement, &incoming);
         let mut nodes = preemption::preemption_candidates(&self.placement, &decisions, priority);
         nodes.retain(|node| pod.pinned.is_none_or(|pinned| pinned == *node));
         self.rng.shuffle(&mut nodes);
-        let rules = preemption::Rules {
+        let rules = preemption::PreemptionInputs {
             priority,
-            guards: &[],
-            since: &|_| None,
-            takes: &|decision| !matches!(decision, Decision::Refused(_)),
+            budgets: &[],
+            start_time: &|_| None,
+            counts_as_fit: &|decision| !matches!(decision, Decision::Refused(_)),
         };
         let options = nodes.into_iter().filter_map(|node| {
-            preemption::victims(&self.placement, &incoming, &rules, node, self.luck == Luck::Worst)
+            preemption::select_victims(
+                &self.placement,
+                &incoming,
+                &rules,
+                node,
+                self.luck == Luck::Worst,
+            )
         });
-        let options = preemption::best(options.take(MAX_PREEMPTION_NODES).collect());
+        let options = preemption::best_options(options.take(MAX_PREEMPTION_NODES).collect());
         let chosen = self.rng.choice(options)?;
         for victim in &chosen.victims {
             if !victim.terminating {

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::cluster::ids::NodeId;
-use crate::document::words::some_of;
+use crate::document::phrasing::abbreviated_list;
 use crate::kubernetes::host_ports::{self, BoundPort};
-use crate::kubernetes::scheduling::{self, Decision, Incoming, NodeSet, node_ports};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_ports};
 
 use super::model::PodRequest;
 use super::plan::Strategy;
@@ -98,7 +98,7 @@ impl Stall {
         match self {
             Self::NoNode { refusals, .. } => refusals
                 .iter()
-                .map(|(why, nodes)| format!("{}: {why}", some_of(nodes, 4)))
+                .map(|(why, nodes)| format!("{}: {why}", abbreviated_list(nodes, 4)))
                 .collect(),
             Self::HostPort { holders, .. } => holders.iter().map(ToString::to_string).collect(),
             Self::Volume { holder, node, .. } => vec![
@@ -113,7 +113,7 @@ impl Stall {
 impl fmt::Display for PortHolder {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let pod = self.pod.as_deref().unwrap_or("another new pod");
-        write!(out, "{}: {pod} binds {} ({})", self.node, self.port.port, self.port.from)
+        write!(out, "{}: {pod} binds {} ({})", self.node, self.port.port, self.port.source)
     }
 }
 
@@ -158,8 +158,9 @@ impl Run<'_> {
     /// Returns why the API server rejects a pod now.
     pub(super) fn creation_blocker(&self, index: usize) -> Option<Stall> {
         let pod = &self.model.pods[index];
-        let exceeded =
-            |quota: &usize| self.model.quotas[*quota].0.exceeded(&self.usage[*quota], &pod.charge);
+        let exceeded = |quota: &usize| {
+            self.model.quotas[*quota].0.rejection_message(&self.usage[*quota], &pod.charge)
+        };
         (self.model.rollouts[pod.rollout?].refusal.clone().map(Stall::Refused))
             .or_else(|| self.webhook_blocker(index, PodRequest::Create))
             .or_else(|| pod.quotas.iter().find_map(exceeded).map(Stall::Quota))
@@ -170,7 +171,7 @@ impl Run<'_> {
             return stall;
         }
         let pod = &self.model.pods[index];
-        let incoming = Incoming::of(pod.pod);
+        let incoming = IncomingPod::from_pod(pod.pod);
         let mut without_old = self.placement.clone();
         for old in self.model.rollouts[rollout].old.clone() {
             if let Some(node) = self.pods[old].node {
@@ -189,7 +190,7 @@ impl Run<'_> {
             .iter_mut()
             .chain(spec.init_containers.iter_mut())
             .for_each(|it| it.ports.clear());
-        let portless = Incoming { spec: &portless, ..incoming };
+        let portless = IncomingPod { spec: &portless, ..incoming };
         for (decision, nodes) in decisions {
             let Decision::Refused(refusal) = decision else { continue };
             let nodes: NodeSet =
@@ -197,7 +198,7 @@ impl Run<'_> {
             for node in nodes.iter().filter(|_| refusal.plugin == node_ports::PLUGIN) {
                 // The port is the cause only where nothing else is in the way.
                 if !matches!(
-                    scheduling::decide_on(&self.placement, &portless, node),
+                    scheduling::decide_on_node(&self.placement, &portless, node),
                     Decision::Refused(_)
                 ) {
                     holders.extend(self.port_holders(index, node, true));
@@ -206,7 +207,7 @@ impl Run<'_> {
             let names =
                 Vec::from_iter(nodes.iter().map(|it| self.placement.node(it).name().to_owned()));
             if !names.is_empty() {
-                refusals.entry(refusal.words).or_default().extend(names);
+                refusals.entry(refusal.message).or_default().extend(names);
             }
         }
         if !holders.is_empty() {
@@ -216,9 +217,9 @@ impl Run<'_> {
         let old_pods_block = pod.updated
             && match pod.pinned {
                 Some(node) => {
-                    scheduling::decide_on(&without_old, &incoming, node) == Decision::Fits
+                    scheduling::decide_on_node(&without_old, &incoming, node) == Decision::Fits
                 }
-                None => scheduling::finds_place(&without_old, &incoming, true),
+                None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
         Stall::NoNode { refusals, old_pods_block }
     }
@@ -229,10 +230,13 @@ impl Run<'_> {
         let (rollout, node) = (&self.model.rollouts[pod.rollout?], node?);
         let name = self.placement.node(node).name();
         let obstacle = rollout.obstacles.iter().find(|it| {
-            it.nodes.contains(node) && (it.certain || !it.only_choice && self.luck == Luck::Worst)
+            it.nodes.contains(node)
+                && (it.certain || !it.only_as_last_resort && self.luck == Luck::Worst)
         });
         let why = (obstacle.map(|it| format!("on {name}, {}", it.why)))
-            .or_else(|| self.placement.is_silent(name).then(|| format!("{name} does not respond")))
+            .or_else(|| {
+                self.placement.is_unreachable(name).then(|| format!("{name} does not respond"))
+            })
             .or_else(|| rollout.never_ready.clone().filter(|_| pod.updated));
         if let Some(why) = why {
             return Some(Stall::NotRunning(why));
@@ -254,7 +258,7 @@ impl Run<'_> {
                     && other.pod.metadata.namespace == pod.pod.metadata.namespace
             });
             let users = users.map(|(other, state)| (other.pod, state.node));
-            let other_user = disk.other_user.map(|it| (it, self.placement.index(&it.node_name)));
+            let other_user = disk.other_user.map(|it| (it, self.placement.node_id(&it.node_name)));
             let (holder, at) = users.chain(other_user).find(|(_, at)| *at != Some(node))?;
             Some(Stall::Volume {
                 claim: disk.claim.to_owned(),
@@ -274,9 +278,9 @@ impl Run<'_> {
         let state = self.placement.node(node);
         let mut holders = Vec::new();
         for occupant in state.occupants() {
-            let mut ports = host_ports::bound(occupant.spec).into_iter();
+            let mut ports = host_ports::bound_ports(occupant.spec).into_iter();
             let Some(port) =
-                ports.find(|port| wanted.iter().any(|it| host_ports::collide(it, port)))
+                ports.find(|port| wanted.iter().any(|it| host_ports::ports_conflict(it, port)))
             else {
                 continue;
             };

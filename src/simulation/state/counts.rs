@@ -1,27 +1,27 @@
 //! Counts Ready pods and endpoints, and recomputes what each PDB allows.
 
-use crate::document::gap::Class;
-use crate::kubernetes::disruption::Counted;
+use crate::document::gap::GapClass;
+use crate::kubernetes::disruption::BudgetPod;
 use crate::kubernetes::eviction::{self, Allowance};
 
-use super::super::ids::{BackendId, BudgetId, CandidateId, ControllerId, List, WorkloadId};
-use super::super::model::{Budget, Model, count, counted};
-use super::{MinCount, PodFate, Progress, Replacement, State};
+use super::super::ids::{BackendId, BudgetId, CandidateId, ControllerId, IdVec, WorkloadId};
+use super::super::model::{Budget, Model, saturating_i64, to_budget_pod};
+use super::{MinCount, PodFate, ReplacementStage, RunState, SimulatedPod};
 
-impl<'a> State<'a> {
+impl<'a> RunState<'a> {
     pub(super) fn count_ready_replacements(
         &self,
         model: &Model<'a>,
         only_sure: bool,
-        belongs: impl Fn(&Replacement) -> bool,
+        belongs: impl Fn(&SimulatedPod) -> bool,
     ) -> i64 {
-        count(
+        saturating_i64(
             self.replacements
                 .iter()
                 .filter(|replacement| {
                     belongs(replacement)
-                        && (replacement.sure || !only_sure)
-                        && self.ready(model, replacement)
+                        && (replacement.certainly_ready || !only_sure)
+                        && self.is_ready(model, replacement)
                 })
                 .count(),
         )
@@ -29,24 +29,24 @@ impl<'a> State<'a> {
 
     /// Returns two Ready counts per workload: one with all Ready replacements, and one with only
     /// those that were certainly Ready in time.
-    pub(super) fn ready_by_workload(&self, model: &Model<'a>) -> List<WorkloadId, (i64, i64)> {
+    pub(super) fn ready_by_workload(&self, model: &Model<'a>) -> IdVec<WorkloadId, (i64, i64)> {
         let mut ready =
             model.workloads.map(|workload| (workload.ready_staying, workload.ready_staying));
         for (candidate, fate) in model.candidates.iter().zip(&self.fates) {
-            if let Some(workload) = candidate.workload.filter(|_| fate.stands())
-                && candidate.pod.ready()
-                && !candidate.pod.metadata.terminating()
+            if let Some(workload) = candidate.workload.filter(|_| fate.is_in_place())
+                && candidate.pod.is_ready()
+                && !candidate.pod.metadata.is_terminating()
             {
                 ready[workload].0 += 1;
                 ready[workload].1 += 1;
             }
         }
         for replacement in
-            self.replacements.iter().filter(|replacement| self.ready(model, replacement))
+            self.replacements.iter().filter(|replacement| self.is_ready(model, replacement))
         {
             let workload = &mut ready[model.controllers[replacement.controller].workload];
             workload.0 += 1;
-            workload.1 += i64::from(replacement.sure);
+            workload.1 += i64::from(replacement.certainly_ready);
         }
         for workload in model.workloads.ids() {
             ready[workload].0 -= self.ready_in_broken_groups(model, workload, false);
@@ -66,14 +66,14 @@ impl<'a> State<'a> {
         let mut idle = 0;
         for group in &model.workloads[workload].groups {
             let (here, lost): (Vec<CandidateId>, Vec<_>) =
-                group.candidates.iter().partition(|id| self.stands(**id));
+                group.candidates.iter().partition(|id| self.is_in_place(**id));
             let back = self.count_ready_replacements(model, only_sure, |replacement| {
                 replacement.replaces.is_some_and(|old| lost.contains(&old))
             });
-            if back < count(lost.len()) {
+            if back < saturating_i64(lost.len()) {
                 let pods = here.iter().map(|id| model.candidates[*id].pod);
-                let ready = pods.filter(|pod| pod.ready() && !pod.metadata.terminating());
-                idle += group.ready_staying + count(ready.count()) + back;
+                let ready = pods.filter(|pod| pod.is_ready() && !pod.metadata.is_terminating());
+                idle += group.ready_staying + saturating_i64(ready.count()) + back;
             }
         }
         idle
@@ -81,24 +81,25 @@ impl<'a> State<'a> {
 
     /// Returns the number of endpoints of a backend. With `only_sure`, replacements count only if
     /// they were certainly Ready in time.
-    pub fn endpoints(&self, model: &Model<'a>, backend: BackendId, only_sure: bool) -> i64 {
+    pub fn count_endpoints(&self, model: &Model<'a>, backend: BackendId, only_sure: bool) -> i64 {
         let entry = &model.backends[backend];
-        let here = entry.candidates.iter().filter(|candidate| self.stands(**candidate)).count();
-        count(entry.others.len() + here)
+        let here =
+            entry.candidates.iter().filter(|candidate| self.is_in_place(**candidate)).count();
+        saturating_i64(entry.others.len() + here)
             + self.count_ready_replacements(model, only_sure, |replacement| {
-                entry.controllers.contains(&replacement.controller) && replacement.published
+                entry.controllers.contains(&replacement.controller) && replacement.in_endpoints
             })
     }
 
     /// Recomputes the status of each PDB, as the disruption controller does.
     pub fn recompute_budgets(&mut self, model: &Model<'a>) {
-        let mut by_controller: List<ControllerId, Vec<&Replacement>> =
+        let mut by_controller: IdVec<ControllerId, Vec<&SimulatedPod>> =
             model.controllers.map(|_| Vec::new());
         self.replacements
             .iter()
             .for_each(|replacement| by_controller[replacement.controller].push(replacement));
         let allowances = model.budgets.with_ids().map(|(index, budget)| {
-            let replacements: Vec<&Replacement> = budget
+            let replacements: Vec<&SimulatedPod> = budget
                 .controllers
                 .iter()
                 .flat_map(|controller| &by_controller[*controller])
@@ -108,7 +109,7 @@ impl<'a> State<'a> {
                 Some(known) if replacements.is_empty() && self.selects_same_pods(model, budget) => {
                     *known
                 }
-                _ => self.allowance(model, index, &replacements),
+                _ => self.compute_allowance(model, index, &replacements),
             }
         });
         self.allowances = allowances.collect();
@@ -117,13 +118,13 @@ impl<'a> State<'a> {
     /// Returns whether a PDB without replacements still counts the same pods as before the drain.
     fn selects_same_pods(&self, model: &Model<'a>, budget: &Budget<'a>) -> bool {
         model.waiting.is_empty()
-            && budget.candidates.iter().all(|candidate| self.stands(*candidate))
+            && budget.candidates.iter().all(|candidate| self.is_in_place(*candidate))
     }
 
     /// Returns whether a pod that only this PDB selects has been evicted.
     pub(super) fn lost_exclusive_pod(&self, model: &Model<'a>, budget: BudgetId) -> bool {
         model.budgets[budget].candidates.iter().any(|candidate| {
-            model.candidates[*candidate].budgets.len() == 1 && !self.fates[*candidate].stands()
+            model.candidates[*candidate].budgets.len() == 1 && !self.fates[*candidate].is_in_place()
         })
     }
 
@@ -132,52 +133,53 @@ impl<'a> State<'a> {
         &self,
         model: &Model<'a>,
         budget: &Budget<'a>,
-        replacements: &[&Replacement],
+        replacements: &[&SimulatedPod],
     ) -> Allowance {
-        let missing = budget.candidates.iter().filter(|candidate| !self.stands(**candidate));
-        let missing = count(missing.count());
-        let back = replacements
-            .iter()
-            .filter(|replacement| replacement.replaces.is_some() && self.ready(model, replacement));
-        let back = count(back.count());
+        let missing = budget.candidates.iter().filter(|candidate| !self.is_in_place(**candidate));
+        let missing = saturating_i64(missing.count());
+        let back = replacements.iter().filter(|replacement| {
+            replacement.replaces.is_some() && self.is_ready(model, replacement)
+        });
+        let back = saturating_i64(back.count());
         if budget.unread {
             // Depending on the assumption, allow one missing pod at a time or none at all.
-            let allowed = i64::from(model.assume.one_at_a_time() && missing <= back);
+            let allowed = i64::from(model.assumptions.one_at_a_time() && missing <= back);
             return Allowance { allowed, ..Allowance::default() };
         }
-        let back = if model.assume.worst(Class::Budgets) { 0 } else { back };
-        let allowed = budget.first.allowed - missing + back;
-        Allowance { allowed: allowed.clamp(0, budget.first.allowed.max(0)), ..budget.first }
+        let back = if model.assumptions.is_worst(GapClass::Budgets) { 0 } else { back };
+        let allowed = budget.initial.allowed - missing + back;
+        Allowance { allowed: allowed.clamp(0, budget.initial.allowed.max(0)), ..budget.initial }
     }
 
     /// Computes a PDB's allowance, given the replacements that it selects.
-    fn allowance(
+    fn compute_allowance(
         &self,
         model: &Model<'a>,
         index: BudgetId,
-        replacements: &[&Replacement],
+        replacements: &[&SimulatedPod],
     ) -> Allowance {
         let budget = &model.budgets[index];
-        if budget.unread || budget.fixed.is_some() {
+        if budget.unread || budget.missing_for_status.is_some() {
             return self.allowance_without_status(model, budget, replacements);
         }
         // The controller may not resync this PDB until a pod changes that only it selects.
-        if budget.neglected && !budget.first.stale && !self.lost_exclusive_pod(model, index) {
-            return budget.first;
+        if budget.may_stay_stale && !budget.initial.stale && !self.lost_exclusive_pod(model, index)
+        {
+            return budget.initial;
         }
         let mut pods = budget.others.clone();
         for candidate in &budget.candidates {
-            let pod = counted(model.candidates[*candidate].pod);
+            let pod = to_budget_pod(model.candidates[*candidate].pod);
             match self.fates[*candidate] {
                 PodFate::Gone(_) => {}
-                PodFate::Terminating(_) => pods.push(Counted { healthy: false, ..pod }),
-                PodFate::Here | PodFate::Failed(_) => pods.push(pod),
+                PodFate::Terminating(_) => pods.push(BudgetPod { healthy: false, ..pod }),
+                PodFate::InPlace | PodFate::Failed(_) => pods.push(pod),
             }
         }
         // A pod in `status.disruptedPods` counts as healthy again after two minutes if it has not
         // been deleted (`buildDisruptedPodMap`).
         for pod in &mut pods {
-            match self.others_act {
+            match self.third_parties_cooperate {
                 true => pod.healthy |= budget.starting.contains(&pod.name),
                 false => pod.healthy &= !budget.budget.status.disrupted_pods.contains_key(pod.name),
             }
@@ -185,7 +187,7 @@ impl<'a> State<'a> {
         let made = replacements.iter().filter_map(|replacement| {
             Some((*replacement, model.candidates[replacement.replaces?].pod))
         });
-        let others: &[Replacement] =
+        let others: &[SimulatedPod] =
             if model.waiting.is_empty() { &[] } else { &self.replacements };
         let waited = others
             .iter()
@@ -193,9 +195,12 @@ impl<'a> State<'a> {
         let waited = waited.filter(|(_, pod)| eviction::selects(budget.budget, pod));
         for (replacement, pod) in made
             .chain(waited)
-            .filter(|(replacement, _)| replacement.progress != Progress::NotCreated)
+            .filter(|(replacement, _)| replacement.progress != ReplacementStage::NotCreated)
         {
-            pods.push(Counted { healthy: self.ready(model, replacement), ..counted(pod) });
+            pods.push(BudgetPod {
+                healthy: self.is_ready(model, replacement),
+                ..to_budget_pod(pod)
+            });
         }
         model.compute_allowance(budget, &pods)
     }
@@ -212,16 +217,17 @@ impl<'a> State<'a> {
         for replacement in self
             .replacements
             .iter()
-            .filter(|replacement| replacement.published && self.ready(model, replacement))
+            .filter(|replacement| replacement.in_endpoints && self.is_ready(model, replacement))
         {
             back[replacement.controller].0 += 1;
-            back[replacement.controller].1 += i64::from(replacement.sure);
+            back[replacement.controller].1 += i64::from(replacement.certainly_ready);
         }
         for (index, entry) in model.backends.with_ids() {
-            let here = entry.candidates.iter().filter(|candidate| self.stands(**candidate)).count();
+            let here =
+                entry.candidates.iter().filter(|candidate| self.is_in_place(**candidate)).count();
             let back = entry.controllers.iter().map(|controller| back[*controller]);
             let (all, sure) = back.fold((0, 0), |sum, back| (sum.0 + back.0, sum.1 + back.1));
-            let stay = count(entry.others.len() + here);
+            let stay = saturating_i64(entry.others.len() + here);
             update_minimum(&mut self.backend_lows[index], stay + at_best(all, sure), stay + sure);
         }
     }

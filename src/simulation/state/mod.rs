@@ -1,6 +1,6 @@
 //! The mutable state of a simulation run, as an overlay on the immutable snapshot.
 //!
-//! [`State`] tracks the fate of each candidate, the progress of each replacement and the allowance
+//! [`RunState`] tracks the fate of each candidate, the progress of each replacement and the allowance
 //! of each PDB. `owners` creates replacements, `serving` decides which webhooks and controllers are
 //! available, and `counts` derives Ready counts and PDB statuses.
 
@@ -13,17 +13,17 @@ use std::collections::BTreeSet;
 use serving::webhook_candidates;
 
 use crate::cluster::ids::NodeId;
-use crate::document::gap::Class;
+use crate::document::gap::GapClass;
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::eviction::Allowance;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::scheduling::{
-    self, Decision, Decisions, Incoming, NodeSet, Occupant, Placement,
+    self, Decision, Decisions, IncomingPod, NodeSet, Occupant, Placement,
 };
 
 use super::failure::Timeline;
 use super::ids::{
-    BackendId, BudgetId, CandidateId, ControllerId, List, ReplacementId, WaitingId, WorkloadId,
+    BackendId, BudgetId, CandidateId, ControllerId, IdVec, ReplacementId, WaitingId, WorkloadId,
 };
 use super::model::{DeletionBlocker, Model};
 
@@ -31,7 +31,7 @@ use super::model::{DeletionBlocker, Model};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PodFate {
     /// The pod has not been removed.
-    Here,
+    InPlace,
     /// The eviction was accepted, but the pod still exists.
     Terminating(u32),
     /// The pod has been deleted.
@@ -44,7 +44,7 @@ impl PodFate {
     /// Returns the round in which the removal was accepted or failed.
     pub fn round(self) -> Option<u32> {
         match self {
-            Self::Here => None,
+            Self::InPlace => None,
             Self::Terminating(round) | Self::Gone(round) | Self::Failed(round) => Some(round),
         }
     }
@@ -54,14 +54,14 @@ impl PodFate {
     }
 
     /// Returns whether the pod is still in place, neither terminating nor deleted.
-    pub fn stands(self) -> bool {
-        matches!(self, Self::Here | Self::Failed(_))
+    pub fn is_in_place(self) -> bool {
+        matches!(self, Self::InPlace | Self::Failed(_))
     }
 }
 
 /// The lifecycle stage of a replacement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Progress {
+pub enum ReplacementStage {
     /// The creation is blocked, temporarily or permanently.
     NotCreated,
     /// A scheduling gate holds the pod back.
@@ -82,9 +82,9 @@ pub enum Progress {
     },
 }
 
-impl Progress {
+impl ReplacementStage {
     /// Returns whether the pod is Pending or nominated.
-    pub fn waits(self) -> bool {
+    pub fn is_waiting(self) -> bool {
         matches!(self, Self::Pending | Self::Nominated { .. })
     }
 
@@ -111,37 +111,37 @@ pub enum Victim {
 
 /// A pod that the simulation schedules: a replacement, or a pod that was already Pending.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Replacement {
+pub struct SimulatedPod {
     pub controller: ControllerId,
     pub replaces: Option<CandidateId>,
     /// The original pod, if it was already Pending before the drain.
     pub waiting: Option<WaitingId>,
-    pub progress: Progress,
+    pub progress: ReplacementStage,
     /// The equivalent nodes that the pod could be on without changing the rest of the run.
     pub nodes: NodeSet,
     /// Whether the pod was certainly Ready when the latest round began.
-    pub sure: bool,
+    pub certainly_ready: bool,
     /// Whether the kubelet was able to update the pod's status, and its readiness gates are set.
-    pub reported: bool,
+    pub status_updated: bool,
     /// Whether the pod was added to the endpoints of its Services.
-    pub published: bool,
+    pub in_endpoints: bool,
     /// When the scheduler retries the pod.
-    pub retry: Retry,
+    pub retry: RetryState,
 }
 
 /// The retry state of an unschedulable pod (`pkg/scheduler/backend/queue/scheduling_queue.go`). The
 /// scheduler retries it on an event that a rejecting filter registered for, and otherwise after
 /// five minutes (flushUnschedulablePodsLeftover).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Retry {
+pub enum RetryState {
     /// The pod is retried on the next change.
     #[default]
-    AtOnce,
+    OnNextChange,
     /// The pod was tried while terminating pods were still present, and their deletion does not
     /// requeue it.
     Tried,
     /// The pod waits for the periodic retry, for up to five minutes.
-    Waits,
+    Periodic,
 }
 
 /// The minimum of a Ready or endpoint count over a run, under the best and the worst timing.
@@ -168,38 +168,38 @@ pub enum TerminationGrace {
 
 /// The simulated cluster at one point in a run.
 #[derive(Clone, Debug)]
-pub struct State<'a> {
+pub struct RunState<'a> {
     /// The pods on each node.
     pub placement: Placement<'a>,
     /// The position of the current node in the drain order.
-    pub turn: usize,
+    pub drain_position: usize,
     /// The number of eviction rounds on the current node so far.
     pub round: u32,
-    pub fates: List<CandidateId, PodFate>,
-    pub replacements: List<ReplacementId, Replacement>,
-    pub allowances: List<BudgetId, Allowance>,
+    pub fates: IdVec<CandidateId, PodFate>,
+    pub replacements: IdVec<ReplacementId, SimulatedPod>,
+    pub allowances: IdVec<BudgetId, Allowance>,
     /// The minimum number of Ready pods of each workload.
-    pub workload_lows: List<WorkloadId, MinCount>,
+    pub workload_lows: IdVec<WorkloadId, MinCount>,
     /// The minimum number of endpoints of each backend.
-    pub backend_lows: List<BackendId, MinCount>,
+    pub backend_lows: IdVec<BackendId, MinCount>,
     /// The outcome for each node that has been drained so far.
-    pub ended: Vec<DrainOutcome>,
+    pub node_outcomes: Vec<DrainOutcome>,
     /// Whether unknown third parties behave favorably: unknown finalizers are removed, and pods
     /// that were marked for disruption are not deleted.
-    pub others_act: bool,
+    pub third_parties_cooperate: bool,
     /// How long a terminating backend keeps serving.
     pub termination_grace: TerminationGrace,
     /// The controllers that are subject to quotas, in the order in which they create replacements.
-    pub order: Vec<ControllerId>,
+    pub quota_order: Vec<ControllerId>,
     /// Whether the run ignored the scheduler's scores.
-    pub unusual: bool,
+    pub adversarial: bool,
     /// Each preempting controller with its victim.
     pub preempted: BTreeSet<(ControllerId, Preempted)>,
     /// Whether operators' webhooks reject evictions permanently. They do unless the operator is old
     /// or configured otherwise.
     pub operators_deny: bool,
     /// Whether webhooks that validate evictions reject them.
-    pub judges_refuse: bool,
+    pub eviction_webhooks_deny: bool,
     /// Whether pods of a template that has never run fail to become Ready.
     pub new_templates_fail: bool,
     /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
@@ -209,54 +209,55 @@ pub struct State<'a> {
 }
 
 /// Ignores the placement, which is derived from the other fields.
-impl PartialEq for State<'_> {
+impl PartialEq for RunState<'_> {
     fn eq(&self, other: &Self) -> bool {
         let Self {
             placement: _,
-            turn,
+            drain_position: turn,
             round,
             fates,
             replacements,
             allowances,
             workload_lows,
             backend_lows,
-            ended,
-            others_act,
+            node_outcomes: ended,
+            third_parties_cooperate: others_act,
             termination_grace,
-            order,
-            unusual,
+            quota_order: order,
+            adversarial: unusual,
             preempted,
             operators_deny,
-            judges_refuse,
+            eviction_webhooks_deny: judges_refuse,
             new_templates_fail,
             unblocked_by_operator,
             timeline: _,
         } = self;
-        *turn == other.turn
+        *turn == other.drain_position
             && *round == other.round
             && *fates == other.fates
             && *replacements == other.replacements
             && *allowances == other.allowances
             && *workload_lows == other.workload_lows
             && *backend_lows == other.backend_lows
-            && *ended == other.ended
-            && *others_act == other.others_act
+            && *ended == other.node_outcomes
+            && *others_act == other.third_parties_cooperate
             && *termination_grace == other.termination_grace
-            && *order == other.order
-            && *unusual == other.unusual
+            && *order == other.quota_order
+            && *unusual == other.adversarial
             && *preempted == other.preempted
             && *operators_deny == other.operators_deny
-            && *judges_refuse == other.judges_refuse
+            && *judges_refuse == other.eviction_webhooks_deny
             && *new_templates_fail == other.new_templates_fail
             && *unblocked_by_operator == other.unblocked_by_operator
     }
 }
 
-impl<'a> State<'a> {
+impl<'a> RunState<'a> {
     /// Returns the number of replacements and previously Pending pods that are bound to a node.
-    pub fn placed(&self) -> usize {
-        let has_node =
-            |replacement: &&Replacement| matches!(replacement.progress, Progress::Placed { .. });
+    pub fn count_placed(&self) -> usize {
+        let has_node = |replacement: &&SimulatedPod| {
+            matches!(replacement.progress, ReplacementStage::Placed { .. })
+        };
         self.replacements.iter().filter(has_node).count()
     }
 
@@ -265,38 +266,38 @@ impl<'a> State<'a> {
         let low = |count| MinCount { certain: count, possible: count };
         let mut state = Self {
             placement: model.placement.clone(),
-            turn: 0,
+            drain_position: 0,
             round: 0,
-            fates: model.candidates.map(|_| PodFate::Here),
+            fates: model.candidates.map(|_| PodFate::InPlace),
             replacements: model
                 .waiting
                 .with_ids()
-                .map(|(id, waiting)| Replacement {
+                .map(|(id, waiting)| SimulatedPod {
                     controller: waiting.controller,
                     replaces: None,
                     waiting: Some(id),
-                    progress: match scheduling::gated(&waiting.pod.spec) {
-                        true => Progress::Gated,
-                        false => Progress::Pending,
+                    progress: match scheduling::is_gated(&waiting.pod.spec) {
+                        true => ReplacementStage::Gated,
+                        false => ReplacementStage::Pending,
                     },
                     nodes: NodeSet::default(),
-                    sure: false,
-                    reported: false,
-                    published: false,
-                    retry: Retry::AtOnce,
+                    certainly_ready: false,
+                    status_updated: false,
+                    in_endpoints: false,
+                    retry: RetryState::OnNextChange,
                 })
                 .collect(),
-            allowances: List::default(),
+            allowances: IdVec::default(),
             workload_lows: model.workloads.map(|workload| low(workload.ready_before)),
-            backend_lows: model.backends.map(|backend| low(backend.before())),
-            ended: Vec::new(),
-            others_act,
+            backend_lows: model.backends.map(|backend| low(backend.initial_endpoints())),
+            node_outcomes: Vec::new(),
+            third_parties_cooperate: others_act,
             termination_grace,
-            order: Vec::new(),
-            unusual: false,
+            quota_order: Vec::new(),
+            adversarial: false,
             preempted: BTreeSet::new(),
             operators_deny: false,
-            judges_refuse: false,
+            eviction_webhooks_deny: false,
             new_templates_fail: false,
             unblocked_by_operator: BTreeSet::new(),
             timeline: Timeline::default(),
@@ -314,16 +315,16 @@ impl<'a> State<'a> {
     /// Returns whether a controller's new pods become Ready once they run.
     pub fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let controller = &model.controllers[controller];
-        controller.becomes_ready && !(self.new_templates_fail && controller.untried)
+        controller.becomes_ready && !(self.new_templates_fail && controller.template_untried)
     }
 
     /// Returns whether a replacement is Ready, given enough time.
-    pub fn ready(&self, model: &Model<'a>, replacement: &Replacement) -> bool {
+    pub fn is_ready(&self, model: &Model<'a>, replacement: &SimulatedPod) -> bool {
         match replacement.progress {
-            Progress::Placed { node, crashes: false } => {
+            ReplacementStage::Placed { node, crashes: false } => {
                 // Nothing starts on a node whose kubelet is unreachable.
-                self.placement.node(node).node().ready()
-                    && replacement.reported
+                self.placement.node(node).node().is_ready()
+                    && replacement.status_updated
                     && self.becomes_ready(model, replacement.controller)
                     && !self.waits_for_volume(model, replacement.controller, node)
             }
@@ -333,25 +334,29 @@ impl<'a> State<'a> {
 
     /// Applies the pod status and EndpointSlice updates of placed replacements, unless a webhook
     /// rejects them. Returns whether anything changed.
-    pub fn report(&mut self, model: &Model<'a>) -> bool {
+    pub fn publish_statuses(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         let reportable = self.replacements.ids_where(|replacement| {
-            !replacement.reported
-                && matches!(replacement.progress, Progress::Placed { .. })
-                && self.admits(model, &model.controllers[replacement.controller].start.status)
-                && self.awaited_gate_setter(model, replacement).is_none()
+            !replacement.status_updated
+                && matches!(replacement.progress, ReplacementStage::Placed { .. })
+                && self
+                    .admits(model, &model.controllers[replacement.controller].start_requests.status)
+                && self.unavailable_gate_controller(model, replacement).is_none()
         });
         for index in reportable {
-            self.replacements[index].reported = true;
+            self.replacements[index].status_updated = true;
             any = true;
         }
         let publishable = self.replacements.ids_where(|replacement| {
-            !replacement.published
-                && replacement.reported
-                && self.admits(model, &model.controllers[replacement.controller].start.endpoints)
+            !replacement.in_endpoints
+                && replacement.status_updated
+                && self.admits(
+                    model,
+                    &model.controllers[replacement.controller].start_requests.endpoints,
+                )
         });
         for index in publishable {
-            self.replacements[index].published = true;
+            self.replacements[index].in_endpoints = true;
             any = true;
         }
         any
@@ -361,8 +366,8 @@ impl<'a> State<'a> {
     fn waits_for_volume(&self, model: &Model<'a>, controller: ControllerId, node: NodeId) -> bool {
         let entry = &model.controllers[controller];
         let namespace = entry.template.map_or("", |template| template.namespace);
-        entry.single_node.iter().any(|(claim, certain)| {
-            (*certain || model.assume.worst(Class::Nodes))
+        entry.single_attach_claims.iter().any(|(claim, certain)| {
+            (*certain || model.assumptions.is_worst(GapClass::Nodes))
                 && (self.timeline.attached.contains(&controller)
                     || self.placement.ids().any(|other| {
                         other != node && self.placement.node(other).uses_claim(namespace, claim)
@@ -372,7 +377,7 @@ impl<'a> State<'a> {
 
     /// Returns whether a candidate still uses capacity on its node. It stops once its containers
     /// have ended, even if the object remains.
-    fn occupies(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
+    fn occupies_node(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         let entry = &model.candidates[candidate];
         let meta = &entry.pod.metadata;
         let mut occupants = self.placement.node(entry.node).occupants();
@@ -385,23 +390,23 @@ impl<'a> State<'a> {
         model.candidates[candidate].deletion_blockers.iter().all(|blocker| match blocker {
             DeletionBlocker::JobTracking
             | DeletionBlocker::Kueue { .. }
-            | DeletionBlocker::Nobody(_)
-            | DeletionBlocker::Unfamiliar(_) => true,
-            DeletionBlocker::Deletion | DeletionBlocker::Overdue | DeletionBlocker::Node => {
-                self.lets_go(model, candidate, blocker)
-            }
+            | DeletionBlocker::OrphanedFinalizer(_)
+            | DeletionBlocker::UnknownFinalizer(_) => true,
+            DeletionBlocker::Deletion
+            | DeletionBlocker::Overdue
+            | DeletionBlocker::UnreachableNode => self.blocker_clears(model, candidate, blocker),
         })
     }
 
     /// Returns whether any deletion blocker still holds a terminating pod.
     fn is_held(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
         let mut deletion_blockers = model.candidates[candidate].deletion_blockers.iter();
-        deletion_blockers.any(|blocker| !self.lets_go(model, candidate, blocker))
+        deletion_blockers.any(|blocker| !self.blocker_clears(model, candidate, blocker))
     }
 
     /// Deletes terminating pods that are no longer blocked, and frees the capacity of those that
     /// have ended. Returns whether anything changed.
-    pub fn release(&mut self, model: &Model<'a>) -> bool {
+    pub fn delete_unblocked_pods(&mut self, model: &Model<'a>) -> bool {
         // Evaluate all pods before deleting any, because a terminating backend serves every pod
         // that terminates along with it.
         let ending = self.fates.with_ids().filter_map(|(index, fate)| match fate {
@@ -412,7 +417,7 @@ impl<'a> State<'a> {
             ending.partition(|(index, _)| self.is_held(model, *index));
         // Delete webhook backends last, so that they also admit the replacements of the others.
         let answers = |index: CandidateId| {
-            model.hooks.ids().any(|hook| webhook_candidates(model, hook).contains(&index))
+            model.webhooks.ids().any(|hook| webhook_candidates(model, hook).contains(&index))
         };
         if self.termination_grace != TerminationGrace::No
             && going.iter().any(|(index, _)| !answers(*index))
@@ -439,18 +444,22 @@ impl<'a> State<'a> {
     fn bind_nominated(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         for index in self.replacements.ids() {
-            let Progress::Nominated { node } = self.replacements[index].progress else {
+            let ReplacementStage::Nominated { node } = self.replacements[index].progress else {
                 continue;
             };
-            let Some(occupant) = self.occupant(model, index) else { continue };
+            let Some(occupant) = self.as_occupant(model, index) else { continue };
             let bound = self.admits_binding(model, self.replacements[index].controller);
             self.placement.remove(node, occupant.namespace, occupant.name);
-            let incoming = Incoming {
+            let incoming = IncomingPod {
                 namespace: occupant.namespace,
                 labels: occupant.labels,
                 spec: occupant.spec,
             };
-            if bound && Self::takes(model, &scheduling::decide_on(&self.placement, &incoming, node))
+            if bound
+                && Self::is_feasible(
+                    model,
+                    &scheduling::decide_on_node(&self.placement, &incoming, node),
+                )
             {
                 self.bind(model, index, node, NodeSet::from_iter([node]));
                 any = true;
@@ -481,7 +490,7 @@ impl<'a> State<'a> {
                     self.preempted.insert((controller, Preempted::Candidate(victim)));
                 }
                 Victim::Replacement(victim) => {
-                    if let Some(occupant) = self.occupant(model, victim) {
+                    if let Some(occupant) = self.as_occupant(model, victim) {
                         self.placement.remove(node, occupant.namespace, occupant.name);
                     }
                     self.preempted.insert((
@@ -489,17 +498,20 @@ impl<'a> State<'a> {
                         Preempted::Replacement(self.replacements[victim].controller),
                     ));
                     let replacement = &mut self.replacements[victim];
-                    replacement.progress = Progress::Pending;
+                    replacement.progress = ReplacementStage::Pending;
                     replacement.nodes = NodeSet::default();
-                    (replacement.sure, replacement.reported, replacement.published) =
-                        (false, false, false);
+                    (
+                        replacement.certainly_ready,
+                        replacement.status_updated,
+                        replacement.in_endpoints,
+                    ) = (false, false, false);
                 }
             }
         }
-        if let Some(occupant) = self.occupant(model, index) {
+        if let Some(occupant) = self.as_occupant(model, index) {
             self.placement.bind(node, occupant);
         }
-        self.replacements[index].progress = Progress::Nominated { node };
+        self.replacements[index].progress = ReplacementStage::Nominated { node };
         self.replacements[index].nodes = NodeSet::from_iter([node]);
         self.record_minimums(model);
     }
@@ -515,25 +527,27 @@ impl<'a> State<'a> {
     /// Binds a replacement to `node`, and records `nodes` as the equivalent alternatives.
     pub fn bind(&mut self, model: &Model<'a>, index: ReplacementId, node: NodeId, nodes: NodeSet) {
         let crashes = self.crashes(model, index, node);
-        if let Some(occupant) = self.occupant(model, index) {
-            let Replacement { controller, waiting, .. } = self.replacements[index];
+        if let Some(occupant) = self.as_occupant(model, index) {
+            let SimulatedPod { controller, waiting, .. } = self.replacements[index];
             match waiting {
                 Some(_) => self.placement.bind(node, occupant),
-                None => {
-                    self.placement.bind_with(node, occupant, &model.controllers[controller].load)
-                }
+                None => self.placement.bind_with_requests(
+                    node,
+                    occupant,
+                    &model.controllers[controller].load,
+                ),
             }
         }
-        self.replacements[index].progress = Progress::Placed { node, crashes };
+        self.replacements[index].progress = ReplacementStage::Placed { node, crashes };
         self.replacements[index].nodes = nodes;
-        self.replacements[index].retry = Retry::AtOnce;
+        self.replacements[index].retry = RetryState::OnNextChange;
         // Binding a pod requeues the pods that have affinity to it.
-        for other in self.replacements.ids_where(|other| other.retry != Retry::AtOnce) {
+        for other in self.replacements.ids_where(|other| other.retry != RetryState::OnNextChange) {
             if let (Some(placed), Some(waits)) =
-                (self.occupant(model, index), self.occupant(model, other))
-                && scheduling::wants_to_be_near(&self.placement, &waits, &placed)
+                (self.as_occupant(model, index), self.as_occupant(model, other))
+                && scheduling::satisfies_affinity_of(&self.placement, &waits, &placed)
             {
-                self.replacements[other].retry = Retry::AtOnce;
+                self.replacements[other].retry = RetryState::OnNextChange;
             }
         }
     }
@@ -545,24 +559,24 @@ impl<'a> State<'a> {
             return;
         }
         for index in self.replacements.ids() {
-            if self.replacements[index].progress != Progress::Pending
-                || self.replacements[index].retry != Retry::AtOnce
+            if self.replacements[index].progress != ReplacementStage::Pending
+                || self.replacements[index].retry != RetryState::OnNextChange
             {
                 continue;
             }
-            let Some(occupant) = self.occupant(model, index) else { continue };
-            if !scheduling::wants_company(occupant.spec) {
+            let Some(occupant) = self.as_occupant(model, index) else { continue };
+            if !scheduling::has_required_affinity(occupant.spec) {
                 continue;
             }
-            let incoming = Incoming {
+            let incoming = IncomingPod {
                 namespace: occupant.namespace,
                 labels: occupant.labels,
                 spec: occupant.spec,
             };
             let decisions = scheduling::decide_all(&self.placement, &incoming);
-            let lasting = |decision: &Decision| matches!(decision, Decision::Refused(refusal) if !refusal.ends_with_pods());
+            let lasting = |decision: &Decision| matches!(decision, Decision::Refused(refusal) if !refusal.is_retried_on_pod_deletion());
             if decisions.keys().all(lasting) {
-                self.replacements[index].retry = Retry::Tried;
+                self.replacements[index].retry = RetryState::Tried;
             }
         }
     }
@@ -571,17 +585,17 @@ impl<'a> State<'a> {
     /// another obstacle.
     pub fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: NodeId) -> bool {
         let controller = &model.controllers[self.replacements[index].controller];
-        controller.obstacle(node).is_some_and(|obstacle| obstacle.certain)
-            || self.port_taken(&controller.ports, node)
+        controller.obstacle_on(node).is_some_and(|obstacle| obstacle.certain)
+            || self.is_port_taken(&controller.ports, node)
     }
 
-    fn port_taken(&self, ports: &[BoundPort], node: NodeId) -> bool {
+    fn is_port_taken(&self, ports: &[BoundPort], node: NodeId) -> bool {
         !ports.is_empty()
             && self.placement.node(node).occupants().any(|occupant| {
                 !occupant.terminating
-                    && host_ports::bound(occupant.spec)
-                        .iter()
-                        .any(|taken| ports.iter().any(|port| host_ports::collide(port, taken)))
+                    && host_ports::bound_ports(occupant.spec).iter().any(|taken| {
+                        ports.iter().any(|port| host_ports::ports_conflict(port, taken))
+                    })
             })
     }
 
@@ -600,13 +614,13 @@ impl<'a> State<'a> {
     }
 
     /// Returns a replacement as the scheduler's filters see a pod to be scheduled.
-    pub fn incoming(&self, model: &Model<'a>, index: ReplacementId) -> Option<Incoming<'a>> {
-        let Occupant { namespace, labels, spec, .. } = self.occupant(model, index)?;
-        Some(Incoming { namespace, labels, spec })
+    pub fn as_incoming(&self, model: &Model<'a>, index: ReplacementId) -> Option<IncomingPod<'a>> {
+        let Occupant { namespace, labels, spec, .. } = self.as_occupant(model, index)?;
+        Some(IncomingPod { namespace, labels, spec })
     }
 
     /// Returns a replacement as the scheduler's filters see a pod that is already on a node.
-    pub fn occupant(&self, model: &Model<'a>, index: ReplacementId) -> Option<Occupant<'a>> {
+    pub fn as_occupant(&self, model: &Model<'a>, index: ReplacementId) -> Option<Occupant<'a>> {
         let replacement = &self.replacements[index];
         if let Some(waiting) = replacement.waiting {
             let pod = model.waiting[waiting].pod;
@@ -621,7 +635,7 @@ impl<'a> State<'a> {
         let template = model.controllers[replacement.controller].template?;
         let name = replacement
             .replaces
-            .and_then(|candidate| model.names.get(candidate))
+            .and_then(|candidate| model.replacement_names.get(candidate))
             .map_or("", String::as_str);
         Some(Occupant {
             namespace: template.namespace,
@@ -633,20 +647,22 @@ impl<'a> State<'a> {
     }
 
     /// Returns the feasible nodes, resolving unknown decisions by the current assumptions.
-    pub fn taking(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
+    pub fn feasible_nodes(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
         let mut taking = NodeSet::default();
-        for (_, nodes) in decisions.iter().filter(|(decision, _)| Self::takes(model, decision)) {
-            taking.add(nodes);
+        for (_, nodes) in
+            decisions.iter().filter(|(decision, _)| Self::is_feasible(model, decision))
+        {
+            taking.union_with(nodes);
         }
         taking
     }
 
     /// Returns whether a decision means that the pod fits, under the current assumptions.
-    pub fn takes(model: &Model<'a>, decision: &Decision) -> bool {
+    pub fn is_feasible(model: &Model<'a>, decision: &Decision) -> bool {
         match decision {
             Decision::Fits => true,
             Decision::Refused(_) => false,
-            Decision::Unknown(_) => !model.assume.worst(Class::Nodes),
+            Decision::Unknown(_) => !model.assumptions.is_worst(GapClass::Nodes),
         }
     }
 }

@@ -1,19 +1,19 @@
 //! Simulates the controllers that replace evicted pods.
 
 use crate::cluster::objects::Pod;
-use crate::document::gap::Class;
-use crate::kubernetes::creation::quota::Charge;
+use crate::document::gap::GapClass;
+use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::NodeSet;
-use crate::kubernetes::workloads::{Owner, When, job, replica_set, stateful_set};
+use crate::kubernetes::workloads::{Owner, ReplacementTiming, job, replica_set, stateful_set};
 
-use super::super::ids::{CandidateId, ControllerId, List};
-use super::super::model::{AppliedQuota, Model, count};
-use super::{PodFate, Progress, Replacement, Retry, State};
+use super::super::ids::{CandidateId, ControllerId, IdVec};
+use super::super::model::{AppliedQuota, Model, saturating_i64};
+use super::{PodFate, ReplacementStage, RetryState, RunState, SimulatedPod};
 
-impl<'a> State<'a> {
+impl<'a> RunState<'a> {
     /// Creates the replacements that are due in this state. Returns whether anything changed.
-    pub fn create(&mut self, model: &Model<'a>) -> bool {
-        self.end_jobs(model);
+    pub fn create_replacements(&mut self, model: &Model<'a>) -> bool {
+        self.remove_failed_job_pods(model);
         let mut any = false;
         let mut replaced = model.candidates.map(|_| false);
         let mut made = model.controllers.map(|_| 0);
@@ -28,24 +28,25 @@ impl<'a> State<'a> {
             while let Some(candidate) = self.next_to_replace(model, controller, &replaced, made) {
                 replaced[candidate] = true;
                 made += 1;
-                self.replacements.add(Replacement {
+                self.replacements.add(SimulatedPod {
                     controller,
                     replaces: Some(candidate),
                     waiting: None,
-                    progress: Progress::NotCreated,
+                    progress: ReplacementStage::NotCreated,
                     nodes: NodeSet::default(),
-                    sure: false,
-                    reported: false,
-                    published: false,
-                    retry: Retry::AtOnce,
+                    certainly_ready: false,
+                    status_updated: false,
+                    in_endpoints: false,
+                    retry: RetryState::OnNextChange,
                 });
                 any = true;
             }
         }
-        let mut order =
-            self.replacements.ids_where(|replacement| replacement.progress == Progress::NotCreated);
+        let mut order = self
+            .replacements
+            .ids_where(|replacement| replacement.progress == ReplacementStage::NotCreated);
         order.sort_by_key(|index| {
-            self.order
+            self.quota_order
                 .iter()
                 .position(|controller| *controller == self.replacements[*index].controller)
         });
@@ -53,15 +54,20 @@ impl<'a> State<'a> {
             let controller = &model.controllers[self.replacements[index].controller];
             let waits = controller.ordered
                 && self.replacements[index].replaces.is_some_and(|candidate| {
-                    !self.in_order(model, self.replacements[index].controller, candidate)
+                    !self.lower_ordinals_ready(
+                        model,
+                        self.replacements[index].controller,
+                        candidate,
+                    )
                 });
-            let refused = self.creation_refused(model, self.replacements[index].controller);
+            let refused = self.is_creation_rejected(model, self.replacements[index].controller);
             if waits || refused {
                 continue;
             }
             self.replacements[index].progress =
-                if controller.gated { Progress::Gated } else { Progress::Pending };
-            if let Some(node) = controller.pinned.and_then(|node| self.placement.index(node)) {
+                if controller.gated { ReplacementStage::Gated } else { ReplacementStage::Pending };
+            if let Some(node) = controller.pinned_node.and_then(|node| self.placement.node_id(node))
+            {
                 self.bind(model, index, node, NodeSet::from_iter([node]));
             }
             any = true;
@@ -70,28 +76,31 @@ impl<'a> State<'a> {
     }
 
     /// Returns whether admission or a quota currently rejects a controller's new pod.
-    pub fn creation_refused(&self, model: &Model<'a>, controller: ControllerId) -> bool {
-        let creation = &model.controllers[controller].start.creation;
-        !self.admits_during_grace(model, creation) || self.over_quota(model, controller).is_some()
+    pub fn is_creation_rejected(&self, model: &Model<'a>, controller: ControllerId) -> bool {
+        let creation = &model.controllers[controller].start_requests.creation;
+        !self.admits_during_grace(model, creation)
+            || self.quota_rejection(model, controller).is_some()
     }
 
     /// Returns the reason if a quota currently rejects a controller's new pod.
-    pub fn over_quota(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
+    pub fn quota_rejection(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
         let mut quotas =
             model.quotas.iter().filter(|rationed| rationed.controllers.contains(&controller));
-        let charge = &model.controllers[controller].start.charge;
-        quotas.find_map(|rationed| rationed.quota.exceeded(&self.charged(model, rationed), charge))
+        let charge = &model.controllers[controller].start_requests.quota_usage;
+        quotas.find_map(|rationed| {
+            rationed.quota.rejection_message(&self.quota_usage_change(model, rationed), charge)
+        })
     }
 
     /// Returns the net change in a quota's usage since the snapshot.
-    pub fn charged(&self, model: &Model<'a>, rationed: &AppliedQuota<'a>) -> Charge {
-        let mut since = Charge::none();
+    pub fn quota_usage_change(&self, model: &Model<'a>, rationed: &AppliedQuota<'a>) -> QuotaUsage {
+        let mut since = QuotaUsage::zero();
         for replacement in &self.replacements {
             if replacement.replaces.is_some()
-                && replacement.progress != Progress::NotCreated
+                && replacement.progress != ReplacementStage::NotCreated
                 && rationed.controllers.contains(&replacement.controller)
             {
-                since.add(&model.controllers[replacement.controller].start.charge);
+                since.add(&model.controllers[replacement.controller].start_requests.quota_usage);
             }
         }
         for (candidate, charge) in &rationed.candidates {
@@ -111,30 +120,32 @@ impl<'a> State<'a> {
         controller: ControllerId,
     ) -> impl Iterator<Item = CandidateId> {
         let members = model.controllers[controller].members.iter().copied();
-        members.filter(|index| !self.fates[*index].stands())
+        members.filter(|index| !self.fates[*index].is_in_place())
     }
 
     /// Returns whether the controller is a Job that has failed because of its lost pods.
     pub(super) fn job_failed(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let Owner::Job(owner) = &model.controllers[controller].owner else { return false };
-        let (judgement, _) = job::judgements(owner, !model.flags.disable_eviction);
+        let (judgement, _) = job::failure_effects(owner, !model.flags.disable_eviction);
         // A pod that was already terminating has already been counted.
         let lost = self
             .lost_pods(model, controller)
-            .filter(|index| !model.candidates[*index].pod.metadata.terminating());
-        job::fails(owner, judgement, count(lost.count()))
+            .filter(|index| !model.candidates[*index].pod.metadata.is_terminating());
+        job::loss_fails_job(owner, judgement, saturating_i64(lost.count()))
     }
 
     /// Removes the replacements of failed Jobs.
-    pub(super) fn end_jobs(&mut self, model: &Model<'a>) {
-        let failed: List<ControllerId, bool> =
+    pub(super) fn remove_failed_job_pods(&mut self, model: &Model<'a>) {
+        let failed: IdVec<ControllerId, bool> =
             model.controllers.ids().map(|controller| self.job_failed(model, controller)).collect();
         for index in self.replacements.ids().rev() {
             if !failed[self.replacements[index].controller] {
                 continue;
             }
-            if let (Progress::Placed { node, .. } | Progress::Nominated { node }, Some(occupant)) =
-                (self.replacements[index].progress, self.occupant(model, index))
+            if let (
+                ReplacementStage::Placed { node, .. } | ReplacementStage::Nominated { node },
+                Some(occupant),
+            ) = (self.replacements[index].progress, self.as_occupant(model, index))
             {
                 self.placement.remove(node, occupant.namespace, occupant.name);
             }
@@ -148,13 +159,16 @@ impl<'a> State<'a> {
         &self,
         model: &Model<'a>,
         controller: ControllerId,
-        replaced: &List<CandidateId, bool>,
+        replaced: &IdVec<CandidateId, bool>,
         made: i64,
     ) -> Option<CandidateId> {
         let entry = &model.controllers[controller];
-        let when = match (entry.when, entry.unknown && !model.assume.worst(Class::Replacements)) {
+        let when = match (
+            entry.replacement_timing,
+            entry.replacement_unknown && !model.assumptions.is_worst(GapClass::Replacements),
+        ) {
             (Some(when), ..) => when,
-            (None, true) => When::AfterGone,
+            (None, true) => ReplacementTiming::AfterDeleted,
             _ => return None,
         };
         if self.job_failed(model, controller) {
@@ -162,27 +176,27 @@ impl<'a> State<'a> {
         }
         let gone = self
             .lost_pods(model, controller)
-            .filter(|index| replica_set::active(model.candidates[*index].pod));
-        match (&entry.owner, entry.wanted) {
+            .filter(|index| replica_set::is_active(model.candidates[*index].pod));
+        match (&entry.owner, entry.desired) {
             // A StatefulSet decides per ordinal instead of by replica count.
             (Owner::StatefulSet(_), _) | (_, None) => {}
-            (_, Some(wanted)) if entry.active - count(gone.count()) + made >= wanted => {
+            (_, Some(wanted)) if entry.active - saturating_i64(gone.count()) + made >= wanted => {
                 return None;
             }
             _ => {}
         }
         self.lost_pods(model, controller)
-            .filter(|index| self.wanted_again(model, controller, *index))
+            .filter(|index| self.is_still_wanted(model, controller, *index))
             .filter(|index| !replaced[*index])
             .find(|index| match when {
-                When::AtOnce => true,
-                When::AfterEnd => !self.occupies(model, *index),
-                When::AfterGone => matches!(self.fates[*index], PodFate::Gone(_)),
+                ReplacementTiming::OnTerminating => true,
+                ReplacementTiming::AfterStopped => !self.occupies_node(model, *index),
+                ReplacementTiming::AfterDeleted => matches!(self.fates[*index], PodFate::Gone(_)),
             })
     }
 
     /// Returns whether the controller still wants a lost pod's ordinal or completion index.
-    pub(super) fn wanted_again(
+    pub(super) fn is_still_wanted(
         &self,
         model: &Model<'a>,
         controller: ControllerId,
@@ -190,17 +204,17 @@ impl<'a> State<'a> {
     ) -> bool {
         let pod = model.candidates[candidate].pod;
         match &model.controllers[controller].owner {
-            Owner::StatefulSet(set) => stateful_set::wants(set, &pod.metadata.name),
+            Owner::StatefulSet(set) => stateful_set::wants_pod(set, &pod.metadata.name),
             Owner::Job(owner) => {
-                let (judgement, _) = job::judgements(owner, !model.flags.disable_eviction);
-                !job::gives_up_index(owner, pod, judgement)
+                let (judgement, _) = job::failure_effects(owner, !model.flags.disable_eviction);
+                !job::loss_fails_index(owner, pod, judgement)
             }
             _ => true,
         }
     }
 
     /// Returns whether every lower ordinal of a StatefulSet pod has a Ready pod.
-    pub fn in_order(
+    pub fn lower_ordinals_ready(
         &self,
         model: &Model<'a>,
         controller: ControllerId,
@@ -216,14 +230,14 @@ impl<'a> State<'a> {
             return true;
         };
         // The other pods were not read, which is reported as a separate gap.
-        if !workload.counted {
+        if !workload.fully_read {
             return true;
         }
         let lower = |name: &str| stateful_set::ordinal(name).is_some_and(|ordinal| ordinal < own);
         let below = |pod: &Pod| {
-            stateful_set::wants(stateful, &pod.metadata.name) && lower(&pod.metadata.name)
+            stateful_set::wants_pod(stateful, &pod.metadata.name) && lower(&pod.metadata.name)
         };
-        let staying = workload.staying.iter().filter(|pod| below(pod) && pod.ready()).count();
+        let staying = workload.staying.iter().filter(|pod| below(pod) && pod.is_ready()).count();
         let candidates = self
             .fates
             .ids()
@@ -232,15 +246,15 @@ impl<'a> State<'a> {
                     && below(model.candidates[*other].pod)
             })
             .filter(|other| match self.fates[*other] {
-                PodFate::Here | PodFate::Failed(_) => {
+                PodFate::InPlace | PodFate::Failed(_) => {
                     let pod = model.candidates[*other].pod;
-                    model.leaves(&model.candidates[*other])
+                    model.may_be_removed(&model.candidates[*other])
                         && !self.placement.node(model.candidates[*other].node).has_failed()
-                        && pod.ready()
-                        && !pod.metadata.terminating()
+                        && pod.is_ready()
+                        && !pod.metadata.is_terminating()
                 }
                 _ => self.replacements.iter().any(|replacement| {
-                    replacement.replaces == Some(*other) && self.ready(model, replacement)
+                    replacement.replaces == Some(*other) && self.is_ready(model, replacement)
                 }),
             })
             .count();
@@ -251,9 +265,10 @@ impl<'a> State<'a> {
                 replacement.waiting.is_some_and(|waiting| {
                     model.controllers[replacement.controller].workload == index
                         && below(model.waiting[waiting].pod)
-                }) && self.ready(model, replacement)
+                }) && self.is_ready(model, replacement)
             })
             .count();
-        count(staying + candidates + waiting) >= stateful_set::below(stateful, own)
+        saturating_i64(staying + candidates + waiting)
+            >= stateful_set::ordinal_offset(stateful, own)
     }
 }

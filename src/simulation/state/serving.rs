@@ -1,64 +1,69 @@
 //! Decides which webhooks and controllers are available, and which requests fail without them.
 
-use crate::document::gap::Class;
+use crate::document::gap::GapClass;
 
 use super::super::api_call::ApiCall;
 use super::super::ids::{CandidateId, ControllerId, WebhookId};
-use super::super::model::{ComponentPods, DeletionBlocker, GateSetter, Model};
-use super::{PodFate, Progress, Replacement, State, TerminationGrace};
+use super::super::model::{ComponentPods, DeletionBlocker, GateController, Model};
+use super::{PodFate, ReplacementStage, RunState, SimulatedPod, TerminationGrace};
 
-impl<'a> State<'a> {
-    pub(super) fn stands(&self, candidate: CandidateId) -> bool {
-        self.fates[candidate].stands()
+impl<'a> RunState<'a> {
+    pub(super) fn is_in_place(&self, candidate: CandidateId) -> bool {
+        self.fates[candidate].is_in_place()
     }
 
     /// Returns whether at least one pod of a component is running.
     pub(super) fn is_running(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
         alive.others > 0
-            || alive.unsure && !model.assume.worst(Class::Calls)
-            || alive.candidates.iter().any(|candidate| self.stands(*candidate))
+            || alive.may_be_incomplete && !model.assumptions.is_worst(GapClass::Webhooks)
+            || alive.candidates.iter().any(|candidate| self.is_in_place(*candidate))
             || self.replacements.iter().any(|replacement| {
                 alive.controllers.contains(&replacement.controller)
                     && self.becomes_ready(model, replacement.controller)
-                    && matches!(replacement.progress, Progress::Placed { node, crashes: false } if self.placement.node(node).node().ready())
+                    && matches!(replacement.progress, ReplacementStage::Placed { node, crashes: false } if self.placement.node(node).node().is_ready())
             })
     }
 
     /// Returns the controller that a placed replacement needs for a readiness gate, if it is down.
-    pub fn awaited_gate_setter<'m>(
+    pub fn unavailable_gate_controller<'m>(
         &self,
         model: &'m Model<'a>,
-        replacement: &Replacement,
-    ) -> Option<&'m GateSetter> {
-        let waits =
-            !replacement.reported && matches!(replacement.progress, Progress::Placed { .. });
+        replacement: &SimulatedPod,
+    ) -> Option<&'m GateController> {
+        let waits = !replacement.status_updated
+            && matches!(replacement.progress, ReplacementStage::Placed { .. });
         let mut setters = model.controllers[replacement.controller].gate_setters.iter();
         setters.find(|setter| waits && !self.is_running(model, &setter.pods))
     }
 
     /// Returns whether calls to a webhook currently fail.
-    pub fn down(&self, model: &Model<'a>, hook: WebhookId) -> bool {
-        let hook = &model.hooks[hook];
+    pub fn is_webhook_down(&self, model: &Model<'a>, hook: WebhookId) -> bool {
+        let hook = &model.webhooks[hook];
         match hook.backend {
             Some(backend) if model.backends[backend].unknown.is_some() => {
-                model.assume.worst(Class::Calls)
+                model.assumptions.is_worst(GapClass::Webhooks)
             }
             Some(backend) => {
                 model.backends[backend].broken.is_some()
-                    || self.endpoints(model, backend, false) == 0
+                    || self.count_endpoints(model, backend, false) == 0
             }
             None => hook.url.is_none(),
         }
     }
 
     /// Returns whether a webhook that validates evictions rejects this candidate's eviction.
-    pub fn refused_by_judge(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
-        let judge = model.candidates[candidate].removal.judged_by;
-        self.judges_refuse && judge.is_some_and(|judge| !self.down(model, judge))
+    pub fn is_rejected_by_eviction_webhook(
+        &self,
+        model: &Model<'a>,
+        candidate: CandidateId,
+    ) -> bool {
+        let judge = model.candidates[candidate].removal.eviction_webhook;
+        self.eviction_webhooks_deny
+            && judge.is_some_and(|judge| !self.is_webhook_down(model, judge))
     }
 
     /// Returns whether a deletion blocker of the candidate clears in this state.
-    pub fn lets_go(
+    pub fn blocker_clears(
         &self,
         model: &Model<'a>,
         candidate: CandidateId,
@@ -72,30 +77,33 @@ impl<'a> State<'a> {
             // race if the webhook's last pod is evicted later.
             DeletionBlocker::JobTracking => {
                 self.admits(model, update)
-                    || (self.admits_during_grace(model, update) && model.is_throttled(entry.turn))
+                    || (self.admits_during_grace(model, update)
+                        && model.is_throttled(entry.drain_position))
             }
-            DeletionBlocker::Deletion => self.admits_end(model, candidate),
+            DeletionBlocker::Deletion => self.admits_termination(model, candidate),
             DeletionBlocker::Kueue { worker: true } => {
                 let both = [&model.kueue, &model.worker];
                 (both.iter().all(|alive| self.is_running(model, alive))
                     && self.admits(model, update))
-                    || (both.iter().all(|alive| self.still_works(model, alive))
+                    || (both.iter().all(|alive| self.may_still_work(model, alive))
                         && self.admits_during_grace(model, update)
-                        && model.is_throttled(entry.turn))
+                        && model.is_throttled(entry.drain_position))
             }
             // Kueue removes its finalizer as soon as it sees the deletion, without waiting for the
             // pod to end (`pkg/controller/jobs/pod/pod_controller.go`, Load). It may therefore
             // succeed even if it is evicted in the same round.
             DeletionBlocker::Kueue { worker: false } => {
-                self.still_works(model, &model.kueue) && self.admits_during_grace(model, update)
+                self.may_still_work(model, &model.kueue) && self.admits_during_grace(model, update)
             }
-            DeletionBlocker::Unfamiliar(_) | DeletionBlocker::Overdue => self.others_act,
-            DeletionBlocker::Nobody(_) | DeletionBlocker::Node => false,
+            DeletionBlocker::UnknownFinalizer(_) | DeletionBlocker::Overdue => {
+                self.third_parties_cooperate
+            }
+            DeletionBlocker::OrphanedFinalizer(_) | DeletionBlocker::UnreachableNode => false,
         }
     }
 
     /// Returns whether a component is running, or is terminating in this round and may still work.
-    fn still_works(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
+    fn may_still_work(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
         self.is_running(model, alive) || self.any_in_grace_period(&alive.candidates)
     }
 
@@ -107,7 +115,7 @@ impl<'a> State<'a> {
 
     /// Returns whether the API server currently admits the binding of a controller's replacements.
     pub fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
-        let binding = &model.controllers[controller].start.binding;
+        let binding = &model.controllers[controller].start_requests.binding;
         match self.termination_grace {
             TerminationGrace::UntilCreated => self.admits(model, binding),
             TerminationGrace::No | TerminationGrace::UntilBound => {
@@ -130,8 +138,8 @@ impl<'a> State<'a> {
     /// Returns whether the kubelet can report that a pod has ended. A pod may end before the
     /// webhook's last backend, evicted in the same round, leaves the endpoints. That backend itself
     /// cannot.
-    fn admits_end(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
-        self.admits_where(model, &model.candidates[candidate].removal.end, |hook| {
+    fn admits_termination(&self, model: &Model<'a>, candidate: CandidateId) -> bool {
+        self.admits_where(model, &model.candidates[candidate].removal.termination, |hook| {
             self.has_terminating_backend(model, hook)
                 && !webhook_candidates(model, hook).contains(&candidate)
         })
@@ -140,5 +148,5 @@ impl<'a> State<'a> {
 
 /// Returns the candidates that serve a webhook.
 pub(super) fn webhook_candidates<'c>(model: &'c Model<'_>, hook: WebhookId) -> &'c [CandidateId] {
-    model.hooks[hook].backend.map_or(&[], |backend| &model.backends[backend].candidates)
+    model.webhooks[hook].backend.map_or(&[], |backend| &model.backends[backend].candidates)
 }

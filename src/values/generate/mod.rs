@@ -9,14 +9,14 @@
 mod site;
 mod text;
 
-use crate::gpustack::components::{ComponentId, NAME};
-use crate::gpustack::setting::{Setting, Value, map};
+use crate::gpustack::components::{ComponentId, NAME_LABEL};
+use crate::gpustack::setting::{HelmSetting, HelmValue, ordered_map};
 use crate::gpustack::values::{
-    HOST_NAME, affinity_setting, constraint, preferred_apart, replicas_setting, selector,
-    tolerations_value,
+    HOSTNAME_LABEL, affinity_setting, match_labels_selector, preferred_anti_affinity,
+    replicas_setting, spread_constraint, tolerations_value,
 };
 
-pub use site::{MAX_USEFUL_NODES, Site};
+pub use site::{MAX_USEFUL_NODES, TargetCluster};
 
 /// The key used to detect HA support. Charts without it can only set the worker's replicas.
 const WORKER_PDB_KEY: &str = "worker.podDisruptionBudget";
@@ -25,31 +25,31 @@ const MATCH_LABEL_KEYS_SINCE: u32 = 27;
 
 /// A setting with an optional explanatory comment.
 #[derive(Clone, Debug, PartialEq)]
-struct Line {
-    setting: Setting,
-    why: Option<String>,
+struct CommentedSetting {
+    setting: HelmSetting,
+    comment: Option<String>,
 }
 
-impl Line {
-    fn because(setting: Setting, why: impl Into<String>) -> Self {
+impl CommentedSetting {
+    fn with_comment(setting: HelmSetting, why: impl Into<String>) -> Self {
         let why = Some(why.into());
-        Self { setting, why }
+        Self { setting, comment: why }
     }
 }
 
-impl From<Setting> for Line {
-    fn from(setting: Setting) -> Self {
-        Self { setting, why: None }
+impl From<HelmSetting> for CommentedSetting {
+    fn from(setting: HelmSetting) -> Self {
+        Self { setting, comment: None }
     }
 }
 
 /// Generates the values file for a cluster.
-pub fn generate(site: &Site) -> String {
-    text::write(&header_comments(site), site.home, &lines(site))
+pub fn generate(site: &TargetCluster) -> String {
+    text::render_values(&header_comments(site), site.location, &all_settings(site))
 }
 
 /// Returns the header comments of the generated file.
-fn header_comments(site: &Site) -> Vec<String> {
+fn header_comments(site: &TargetCluster) -> Vec<String> {
     let nodes = match site.nodes {
         1 => "one node".to_owned(),
         nodes => format!("{nodes} nodes"),
@@ -71,8 +71,8 @@ fn header_comments(site: &Site) -> Vec<String> {
     if !site.cordoned.is_empty() {
         said.push(format!("Counted though cordoned now: {}.", site.cordoned.join(", ")));
     }
-    if !site.reads(WORKER_PDB_KEY) {
-        let (minor, patch) = site.home.version.unwrap_or_default();
+    if !site.supports_key(WORKER_PDB_KEY) {
+        let (minor, patch) = site.location.version.unwrap_or_default();
         said.push(format!(
             "The installed chart 0.{minor}.{patch} has no PDBs and no spreads: upgrade it, and \
                 ask again."
@@ -81,76 +81,84 @@ fn header_comments(site: &Site) -> Vec<String> {
     said
 }
 
-fn lines(site: &Site) -> Vec<Line> {
-    let replicas = replicas(site);
-    if !site.reads(WORKER_PDB_KEY) {
+fn all_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+    let replicas = replica_count(site);
+    if !site.supports_key(WORKER_PDB_KEY) {
         return vec![replicas_setting(ComponentId::Worker, replicas).into()];
     }
-    [worker(site), kueue(site), nfd(site), nfs(site), s3(site)].concat()
+    [
+        worker_settings(site),
+        kueue_settings(site),
+        nfd_settings(site),
+        nfs_settings(site),
+        s3_settings(site),
+    ]
+    .concat()
 }
 
-fn replicas(site: &Site) -> u32 {
+fn replica_count(site: &TargetCluster) -> u32 {
     site.nodes.clamp(1, MAX_USEFUL_NODES).try_into().unwrap_or(1)
 }
 
-fn worker(site: &Site) -> Vec<Line> {
+fn worker_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::Worker;
-    let mut lines = vec![replicas_setting(id, replicas(site)).into()];
-    lines.extend(budget(site, id));
+    let mut lines = vec![replicas_setting(id, replica_count(site)).into()];
+    lines.extend(budget_line(site, id));
     // The chart adds the worker's label selector itself.
-    lines.extend(spread(
+    lines.extend(spread_line(
         site,
         id,
         None,
         "On different nodes, so that losing one takes one replica.",
     ));
-    lines.extend(tolerations(site, id));
+    lines.extend(tolerations_line(site, id));
     lines
 }
 
-fn kueue(site: &Site) -> Vec<Line> {
+fn kueue_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::Kueue;
     let (name, given) = component_name(site, "kueue.nameOverride", "kueue");
-    let labels = [(NAME, name.as_str()), ("control-plane", "controller-manager")];
-    let mut lines: Vec<Line> = given.into_iter().map(Line::from).collect();
-    lines.push(replicas_setting(id, replicas(site)).into());
-    lines.extend(budget(site, id));
-    lines.extend(spread(
+    let labels = [(NAME_LABEL, name.as_str()), ("control-plane", "controller-manager")];
+    let mut lines: Vec<CommentedSetting> = given.into_iter().map(CommentedSetting::from).collect();
+    lines.push(replicas_setting(id, replica_count(site)).into());
+    lines.extend(budget_line(site, id));
+    lines.extend(spread_line(
         site,
         id,
         Some(label_selector(&labels)),
         "The chart adds no selector here, and without one it would count no pod.",
     ));
-    lines.extend(tolerations(site, id));
+    lines.extend(tolerations_line(site, id));
     lines
 }
 
-fn nfd(site: &Site) -> Vec<Line> {
+fn nfd_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::NfdMaster;
-    let mut lines = vec![replicas_setting(id, replicas(site)).into()];
-    lines.extend(budget(site, id));
+    let mut lines = vec![replicas_setting(id, replica_count(site)).into()];
+    lines.extend(budget_line(site, id));
     if site.nodes > 1 {
-        let labels = label_selector(&[(NAME, "node-feature-discovery"), ("role", "master")]);
-        let apart = affinity_setting(id, preferred_apart(labels));
+        let labels = label_selector(&[(NAME_LABEL, "node-feature-discovery"), ("role", "master")]);
+        let apart = affinity_setting(id, preferred_anti_affinity(labels));
         lines.extend(apart.map(|apart| {
-            Line::because(
+            CommentedSetting::with_comment(
                 apart,
                 "Its chart has no spread. Its own preference for control-plane nodes stays.",
             )
         }));
     }
-    lines.extend(tolerations(site, id));
-    lines.extend(tolerations(site, ComponentId::NfdGc));
+    lines.extend(tolerations_line(site, id));
+    lines.extend(tolerations_line(site, ComponentId::NfdGc));
     lines
 }
 
 /// Returns the NFS controller's settings. It uses the host network, so two replicas cannot share a
 /// node and a rolling update needs a free one.
-fn nfs(site: &Site) -> Vec<Line> {
+fn nfs_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::NfsController;
     let (name, given) =
         component_name(site, "csi-driver-nfs.controller.name", "csi-nfs-controller");
-    let spreads = site.spreads_nfs || id.info().spread_key.is_some_and(|key| site.reads(key));
+    let spreads =
+        site.spreads_nfs || id.info().spread_key.is_some_and(|key| site.supports_key(key));
     let several = site.nodes > 1 && spreads;
     let rolls = site.nodes >= MAX_USEFUL_NODES;
     let why = match (several, rolls) {
@@ -170,109 +178,138 @@ fn nfs(site: &Site) -> Vec<Line> {
                 port."
         }
     };
-    let mut lines: Vec<Line> = given.into_iter().map(Line::from).collect();
-    lines.push(Line::because(replicas_setting(id, if several { 2 } else { 1 }), why));
-    lines.extend(strategy(id, several && rolls));
+    let mut lines: Vec<CommentedSetting> = given.into_iter().map(CommentedSetting::from).collect();
+    lines.push(CommentedSetting::with_comment(
+        replicas_setting(id, if several { 2 } else { 1 }),
+        why,
+    ));
+    lines.extend(strategy_line(id, several && rolls));
     if several {
-        lines.extend(spread(
+        lines.extend(spread_line(
             site,
             id,
             Some(label_selector(&[("app", &name)])),
             "Never leave this out with two replicas.",
         ));
     } else if spreads {
-        lines.extend(id.info().spread_key.map(|key| Setting::new(key, Vec::<Value>::new()).into()));
+        lines.extend(
+            id.info().spread_key.map(|key| HelmSetting::new(key, Vec::<HelmValue>::new()).into()),
+        );
     }
-    lines.extend(tolerations(site, id));
+    lines.extend(tolerations_line(site, id));
     lines
 }
 
-fn s3(site: &Site) -> Vec<Line> {
+fn s3_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::S3Controller;
     let (name, given) = component_name(site, "csi-driver-s3.controller.name", "csi-s3-controller");
     let several = site.nodes > 1;
-    let mut lines: Vec<Line> = given.into_iter().map(Line::from).collect();
+    let mut lines: Vec<CommentedSetting> = given.into_iter().map(CommentedSetting::from).collect();
     lines.push(replicas_setting(id, if several { 2 } else { 1 }).into());
-    lines.extend(strategy(id, several));
+    lines.extend(strategy_line(id, several));
     if several {
-        let apart = affinity_setting(id, preferred_apart(label_selector(&[("app", &name)])));
+        let apart =
+            affinity_setting(id, preferred_anti_affinity(label_selector(&[("app", &name)])));
         lines.extend(apart.map(|apart| {
-            Line::because(apart, "Without the nodeAffinity the chart would drop the rest, too.")
+            CommentedSetting::with_comment(
+                apart,
+                "Without the nodeAffinity the chart would drop the rest, too.",
+            )
         }));
     } else {
         lines.extend(
-            id.info().affinity_key.map(|key| Setting::new(key, Value::Map(Vec::new())).into()),
+            id.info()
+                .affinity_key
+                .map(|key| HelmSetting::new(key, HelmValue::Map(Vec::new())).into()),
         );
     }
-    lines.extend(tolerations(site, id));
+    lines.extend(tolerations_line(site, id));
     lines
 }
 
 /// Returns a PDB that allows one eviction at a time. It is disabled for a single replica.
-fn budget(site: &Site, id: ComponentId) -> Option<Line> {
+fn budget_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
     let (key, switch) = id.info().budget?;
-    let replicas = replicas(site);
-    let setting = Setting::new(
+    let replicas = replica_count(site);
+    let setting = HelmSetting::new(
         key,
-        map([(switch, (replicas > 1).into()), ("minAvailable", (replicas - 1).max(1).into())]),
+        ordered_map([
+            (switch, (replicas > 1).into()),
+            ("minAvailable", (replicas - 1).max(1).into()),
+        ]),
     );
     Some(match (replicas, id) {
-        (1, _) => Line::because(setting, "Off: with one replica it would stop every drain."),
+        (1, _) => CommentedSetting::with_comment(
+            setting,
+            "Off: with one replica it would stop every drain.",
+        ),
         (_, ComponentId::NfdMaster) => {
-            Line::because(setting, "`enable`, not `enabled`, in this one.")
+            CommentedSetting::with_comment(setting, "`enable`, not `enabled`, in this one.")
         }
-        _ => Line::because(setting, "A drain takes one at a time."),
+        _ => CommentedSetting::with_comment(setting, "A drain takes one at a time."),
     })
 }
 
 /// Returns a hard spread constraint across nodes and a soft one across zones, so that losing a zone
 /// does not block scheduling.
-fn spread(site: &Site, id: ComponentId, selector: Option<Value>, why: &str) -> Option<Line> {
+fn spread_line(
+    site: &TargetCluster,
+    id: ComponentId,
+    selector: Option<HelmValue>,
+    why: &str,
+) -> Option<CommentedSetting> {
     let key = id.info().spread_key?;
     if site.nodes < 2 {
-        return Some(Setting::new(key, Vec::<Value>::new()).into());
+        return Some(HelmSetting::new(key, Vec::<HelmValue>::new()).into());
     }
-    let mut constraints = vec![constraint(HOST_NAME, "DoNotSchedule", selector.clone())];
+    let mut constraints =
+        vec![spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", selector.clone())];
     if site.zones > 1 {
-        constraints.push(constraint("topology.kubernetes.io/zone", "ScheduleAnyway", selector));
+        constraints.push(spread_constraint(
+            "topology.kubernetes.io/zone",
+            "ScheduleAnyway",
+            selector,
+        ));
     }
     // `matchLabelKeys` keeps the pods spread after a rolling update. NFS cannot use it, because an
     // old and a new pod could then share a node and collide on a port.
     if id == ComponentId::Kueue && site.minor.is_none_or(|minor| minor >= MATCH_LABEL_KEYS_SINCE) {
         for constraint in &mut constraints {
-            if let Value::Map(fields) = constraint {
+            if let HelmValue::Map(fields) = constraint {
                 fields.push(("matchLabelKeys".to_owned(), vec!["pod-template-hash"].into()));
             }
         }
     }
-    Some(Line::because(Setting::new(key, constraints), why))
+    Some(CommentedSetting::with_comment(HelmSetting::new(key, constraints), why))
 }
 
-fn strategy(id: ComponentId, several: bool) -> Option<Line> {
+fn strategy_line(id: ComponentId, several: bool) -> Option<CommentedSetting> {
     let kind = if several { "RollingUpdate" } else { "Recreate" };
-    Some(Setting::new(id.info().strategy_key?, kind).into())
+    Some(HelmSetting::new(id.info().strategy_key?, kind).into())
 }
 
-fn tolerations(site: &Site, id: ComponentId) -> Option<Line> {
-    let taint = site.dedicated.as_ref()?;
+fn tolerations_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
+    let taint = site.dedicated_taint.as_ref()?;
     let why =
         format!("The chart's own, and {}, without which too few nodes take replicas.", taint.key);
-    Some(Line::because(
-        Setting::new(id.info().tolerations_key, tolerations_value(Some(taint))),
+    Some(CommentedSetting::with_comment(
+        HelmSetting::new(id.info().tolerations_key, tolerations_value(Some(taint))),
         why,
     ))
 }
 
 /// Returns the name in a component's pod labels, and the installation's override of it, if any.
-fn component_name(site: &Site, key: &str, usual: &str) -> (String, Option<Setting>) {
-    let given = site.names.iter().find(|setting| setting.path == key).cloned();
+fn component_name(site: &TargetCluster, key: &str, usual: &str) -> (String, Option<HelmSetting>) {
+    let given = site.name_overrides.iter().find(|setting| setting.path == key).cloned();
     let name = match &given {
-        Some(Setting { value: Value::Text(name), .. }) => name.as_str(),
+        Some(HelmSetting { value: HelmValue::Text(name), .. }) => name.as_str(),
         _ => usual,
     };
     (name.to_owned(), given)
 }
 
-fn label_selector(labels: &[(&str, &str)]) -> Value {
-    selector(labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())))
+fn label_selector(labels: &[(&str, &str)]) -> HelmValue {
+    match_labels_selector(
+        labels.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())),
+    )
 }

@@ -6,18 +6,18 @@ use std::collections::BTreeSet;
 use crate::cluster::objects;
 use crate::cluster::objects::{Node, PodSpec, Taint};
 use crate::cluster::snapshot::{NotRead, Snapshot};
-use crate::gpustack::components::{ComponentId, NAME};
+use crate::gpustack::components::{ComponentId, NAME_LABEL};
 use crate::gpustack::install::Install;
-use crate::gpustack::setting::{Home, Setting};
+use crate::gpustack::setting::{HelmSetting, ValuesLocation};
 use crate::gpustack::values::tolerations_value;
-use crate::kubernetes::scheduling::{self, Decision, NodeChoice};
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 
 /// The node count above which the generated values no longer change.
 pub const MAX_USEFUL_NODES: usize = 3;
 
 /// The cluster in which the chart is, or will be, installed.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Site {
+pub struct TargetCluster {
     /// The number of nodes that can run replicas.
     pub nodes: usize,
     /// The number of zones that those nodes are in.
@@ -25,28 +25,28 @@ pub struct Site {
     /// The eligible nodes that are cordoned. They count, because they are expected to return.
     pub cordoned: Vec<String>,
     /// A taint on some eligible nodes that needs an explicit toleration.
-    pub dedicated: Option<Taint>,
+    pub dedicated_taint: Option<Taint>,
     /// The API server's minor version.
     pub minor: Option<u32>,
     /// The key prefix of the operator's values, and the chart version.
-    pub home: Home,
+    pub location: ValuesLocation,
     /// Whether the installed NFS controller has topology spread constraints.
     pub spreads_nfs: bool,
     /// The installation's overrides of component names.
-    pub names: Vec<Setting>,
+    pub name_overrides: Vec<HelmSetting>,
 }
 
 /// For each component with a configurable name: the pod label that holds the name, the values key
 /// that overrides it, and the default.
 const NAME_OVERRIDES: [(ComponentId, &str, &str, &str); 3] = [
-    (ComponentId::Kueue, NAME, "kueue.nameOverride", "kueue"),
+    (ComponentId::Kueue, NAME_LABEL, "kueue.nameOverride", "kueue"),
     (ComponentId::NfsController, "app", "csi-driver-nfs.controller.name", "csi-nfs-controller"),
     (ComponentId::S3Controller, "app", "csi-driver-s3.controller.name", "csi-s3-controller"),
 ];
 
-impl Site {
+impl TargetCluster {
     /// Describes a cluster of which only the node count is known.
-    pub fn of_size(nodes: usize) -> Self {
+    pub fn with_nodes(nodes: usize) -> Self {
         Self { nodes, ..Self::default() }
     }
 
@@ -54,32 +54,35 @@ impl Site {
     ///
     /// # Errors
     /// Fails if the nodes were not read.
-    pub fn of(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Result<Self, NotRead> {
+    pub fn from_snapshot(
+        snapshot: &Snapshot,
+        install: Option<&Install<'_>>,
+    ) -> Result<Self, NotRead> {
         let ready: Vec<&Node> =
-            snapshot.nodes.all()?.iter().filter(|node| node.ready() && is_linux(node)).collect();
+            snapshot.nodes.all()?.iter().filter(|node| node.is_ready() && is_linux(node)).collect();
         let (dedicated, nodes) = eligible_nodes(snapshot, &ready);
         let zones: BTreeSet<&str> = nodes
             .iter()
-            .filter_map(|node| node.metadata.labels.text("topology.kubernetes.io/zone"))
+            .filter_map(|node| node.metadata.labels.get_str("topology.kubernetes.io/zone"))
             .collect();
         let cordoned = nodes.iter().filter(|node| node.spec.unschedulable);
         Ok(Self {
             nodes: nodes.len(),
             zones: zones.len(),
             cordoned: cordoned.map(|node| node.metadata.name.to_string()).collect(),
-            dedicated,
+            dedicated_taint: dedicated,
             minor: snapshot.server_version.as_ref().and_then(|version| version.minor()),
-            home: install.and_then(Install::home).unwrap_or_default(),
+            location: install.and_then(Install::values_location).unwrap_or_default(),
             spreads_nfs: install
                 .and_then(|install| install.component(ComponentId::NfsController))
                 .is_some_and(|nfs| !nfs.spec.template.spec.topology_spread_constraints.is_empty()),
-            names: install.map(name_overrides).unwrap_or_default(),
+            name_overrides: install.map(name_overrides).unwrap_or_default(),
         })
     }
 
     /// Returns whether the installed chart supports a key. A future installation is assumed to.
-    pub fn reads(&self, path: &str) -> bool {
-        self.home.since(path).is_none()
+    pub fn supports_key(&self, path: &str) -> bool {
+        self.location.required_version(path).is_none()
     }
 }
 
@@ -116,13 +119,14 @@ fn schedulable_nodes<'a>(
 ) -> Vec<&'a Node> {
     let tolerations = objects::from_json(&tolerations_value(dedicated));
     let spec = PodSpec { tolerations: tolerations.unwrap_or_default(), ..PodSpec::default() };
-    let choice = NodeChoice::of(&spec);
-    let suits = |node: &&&Node| scheduling::suits(snapshot, node, &choice) == Decision::Fits;
+    let choice = NodeConstraints::from_spec(&spec);
+    let suits =
+        |node: &&&Node| scheduling::could_ever_run(snapshot, node, &choice) == Decision::Fits;
     nodes.iter().filter(suits).copied().collect()
 }
 
 fn is_linux(node: &Node) -> bool {
-    node.metadata.labels.text("kubernetes.io/os").is_none_or(|system| system == "linux")
+    node.metadata.labels.get_str("kubernetes.io/os").is_none_or(|system| system == "linux")
 }
 
 /// Returns whether the node has an extended resource, recognized by its vendor prefix.
@@ -130,11 +134,11 @@ fn has_extended_resource(node: &Node) -> bool {
     node.status.allocatable.keys().any(|resource| resource.contains('/'))
 }
 
-fn name_overrides(install: &Install<'_>) -> Vec<Setting> {
+fn name_overrides(install: &Install<'_>) -> Vec<HelmSetting> {
     let given = NAME_OVERRIDES.iter().filter_map(|(id, label, key, usual)| {
         let pods = &install.component(*id)?.spec.template.metadata.labels;
-        let name = pods.text(label).filter(|name| name != usual)?;
-        Some(Setting::new(key, name))
+        let name = pods.get_str(label).filter(|name| name != usual)?;
+        Some(HelmSetting::new(key, name))
     });
     given.collect()
 }

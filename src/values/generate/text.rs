@@ -1,19 +1,19 @@
 //! Renders settings as a commented values file.
 
-use crate::gpustack::setting::{Home, Value, flow, quoted};
-use crate::text::harmless;
+use crate::gpustack::setting::{HelmValue, ValuesLocation, quote_if_needed, to_flow_yaml};
+use crate::text::escape;
 
-use super::Line;
+use super::CommentedSetting;
 
 /// Maximum width of a comment line.
 const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
-pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
+pub fn render_values(head: &[String], home: ValuesLocation, lines: &[CommentedSetting]) -> String {
     let mut text: String = head.iter().map(|said| render_comment(said, "")).collect();
     let mut open: Vec<String> = Vec::new();
-    for Line { setting, why } in lines {
-        let path = home.key(setting.path);
+    for CommentedSetting { setting, comment: why } in lines {
+        let path = home.full_key(setting.path);
         let keys: Vec<&str> = path.split('.').collect();
         let shared = open.iter().zip(&keys).take_while(|(before, key)| before == key).count();
         let (last, parents) = (keys.len() - 1, &keys[..keys.len() - 1]);
@@ -30,40 +30,43 @@ pub fn write(head: &[String], home: Home, lines: &[Line]) -> String {
 }
 
 /// Renders the part after a key's colon, either inline or as an indented block.
-fn render_value(value: &Value, indent: &str) -> String {
+fn render_value(value: &HelmValue, indent: &str) -> String {
     let below = format!("{indent}  ");
     match value {
-        Value::Map(entries) if !entries.is_empty() => {
+        HelmValue::Map(entries) if !entries.is_empty() => {
             format!("\n{}", render_fields(entries, &below))
         }
-        Value::List(items) if items.iter().any(|item| matches!(item, Value::Map(_))) => {
-            format!("\n{}", items.iter().map(|item| list_item(item, &below)).collect::<String>())
+        HelmValue::List(items) if items.iter().any(|item| matches!(item, HelmValue::Map(_))) => {
+            format!(
+                "\n{}",
+                items.iter().map(|item| render_list_item(item, &below)).collect::<String>()
+            )
         }
-        short => format!(" {}\n", flow(short)),
+        short => format!(" {}\n", to_flow_yaml(short)),
     }
 }
 
 /// Renders one item of a block list, indented by `below`.
-fn list_item(item: &Value, below: &str) -> String {
+fn render_list_item(item: &HelmValue, below: &str) -> String {
     match item {
-        Value::Map(entries) => {
+        HelmValue::Map(entries) => {
             let text = render_fields(entries, &format!("{below}  "));
             format!("{below}- {}", text.trim_start())
         }
-        other => format!("{below}- {}\n", flow(other)),
+        other => format!("{below}- {}\n", to_flow_yaml(other)),
     }
 }
 
-fn render_fields(entries: &[(String, Value)], indent: &str) -> String {
-    let field = |(key, value): &(String, Value)| {
-        format!("{indent}{}:{}", quoted(key), render_value(value, indent))
+fn render_fields(entries: &[(String, HelmValue)], indent: &str) -> String {
+    let field = |(key, value): &(String, HelmValue)| {
+        format!("{indent}{}:{}", quote_if_needed(key), render_value(value, indent))
     };
     entries.iter().map(field).collect()
 }
 
 fn render_comment(text: &str, indent: &str) -> String {
     let mut lines = vec![String::new()];
-    for word in harmless(text, false).split_whitespace() {
+    for word in escape(text, false).split_whitespace() {
         match lines.last_mut() {
             Some(line) if indent.len() + line.len() + word.len() + 3 <= MAX_COMMENT_WIDTH => {
                 line.push(' ');

@@ -2,14 +2,14 @@
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values::{affinity_setting, preferred_apart, selector};
-use crate::values::reader::{Data, Node};
+use crate::gpustack::values::{affinity_setting, match_labels_selector, preferred_anti_affinity};
+use crate::values::reader::{YamlData, YamlNode};
 
 use super::spread::{Separation, node_separation, own_selector, term_mismatch};
-use super::{Chart, Fault, join};
+use super::{ConfiguredChart, Fault, join_path};
 
 /// Appends the affinity faults to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
     if chart.is_enabled(ComponentId::Worker) {
         found.extend(replaced_worker_default(chart));
     }
@@ -18,17 +18,17 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
             found.extend(csi_affinity_fault(chart, id));
         }
     }
-    for id in chart.components().filter(|id| chart.replicas(*id) > 1) {
-        found.extend(wrong_anti_affinity(chart, id));
+    for id in chart.enabled_components().filter(|id| chart.replicas(*id) > 1) {
+        found.extend(anti_affinity_fault(chart, id));
     }
 }
 
 /// Reports an anti-affinity that does not select the component's own pods.
-fn wrong_anti_affinity(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn anti_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
     let entry = chart.get(path).filter(|entry| is_rendered(id, &entry.value))?;
     let apart = entry.value.find(&["podAntiAffinity"])?;
-    let listed = |key: &str| apart.find(&[key]).map(Node::items).unwrap_or_default();
+    let listed = |key: &str| apart.find(&[key]).map(YamlNode::items).unwrap_or_default();
     let required = listed("requiredDuringSchedulingIgnoredDuringExecution").iter();
     let preferred = listed("preferredDuringSchedulingIgnoredDuringExecution").iter();
     let terms =
@@ -40,34 +40,35 @@ fn wrong_anti_affinity(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let fault = Fault::at(
         Code::ValuesSelectorMismatch,
         at,
-        join(path, "podAntiAffinity"),
+        join_path(path, "podAntiAffinity"),
         format!("the anti-affinity does not mean {title}'s own pods: {what}"),
     );
-    let fault =
-        fault.renders("the affinity as it is").consequence("it keeps no two replicas apart");
-    Some(fault.advice(format!("write `labelSelector: {}`", own_selector(chart, id))))
+    let fault = fault
+        .with_rendered("the affinity as it is")
+        .with_consequence("it keeps no two replicas apart");
+    Some(fault.with_advice(format!("write `labelSelector: {}`", own_selector(chart, id))))
 }
 
 /// Returns whether the component's template renders the affinity. The CSI driver templates only do
 /// so if it contains `nodeSelectorTerms`.
-pub(super) fn is_rendered(id: ComponentId, affinity: &Node) -> bool {
+pub(super) fn is_rendered(id: ComponentId, affinity: &YamlNode) -> bool {
     let driver = matches!(id, ComponentId::NfsController | ComponentId::S3Controller);
     !affinity.is_empty() && (!driver || contains_key(affinity, "nodeSelectorTerms"))
 }
 
 /// Returns whether `key` occurs at any depth in the value.
-fn contains_key(node: &Node, key: &str) -> bool {
+fn contains_key(node: &YamlNode, key: &str) -> bool {
     match &node.data {
-        Data::Map(map) => {
+        YamlData::Map(map) => {
             map.entries.iter().any(|entry| entry.key == key || contains_key(&entry.value, key))
         }
-        Data::List(items) => items.iter().any(|item| contains_key(item, key)),
+        YamlData::List(items) => items.iter().any(|item| contains_key(item, key)),
         _ => false,
     }
 }
 
 /// Reports a custom worker affinity that removes the default anti-affinity.
-fn replaced_worker_default(chart: &Chart<'_>) -> Option<Fault> {
+fn replaced_worker_default(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let id = ComponentId::Worker;
     let entry = chart.get("worker.affinity").filter(|entry| !entry.value.is_empty())?;
     if chart.replicas(id) < 2
@@ -78,20 +79,22 @@ fn replaced_worker_default(chart: &Chart<'_>) -> Option<Fault> {
     }
     let fault = Fault::at(
         Code::ValuesReplacesDefault,
-        entry.at,
+        entry.span,
         "worker.affinity",
         "this replaces the worker's default podAntiAffinity",
     );
     let fault = fault
-        .renders("this affinity alone")
-        .consequence("replicas may share a node, and be lost with it");
+        .with_rendered("this affinity alone")
+        .with_consequence("replicas may share a node, and be lost with it");
     Some(
-        fault.advice("add a podAntiAffinity, or spread them with worker.topologySpreadConstraints"),
+        fault.with_advice(
+            "add a podAntiAffinity, or spread them with worker.topologySpreadConstraints",
+        ),
     )
 }
 
 /// Reports a CSI controller affinity that is dropped, overrides `runOnControlPlane`, or is missing.
-fn csi_affinity_fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let path = info.affinity_key?;
     let entry = chart.get(path).filter(|entry| !entry.value.is_empty());
@@ -99,44 +102,46 @@ fn csi_affinity_fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         ComponentId::S3Controller => ("csi-driver-s3.controller.name", "csi-s3-controller"),
         _ => ("csi-driver-nfs.controller.name", "csi-nfs-controller"),
     };
-    let name = chart.get(app.0).and_then(|entry| entry.value.text()).unwrap_or(app.1);
-    let right =
-        affinity_setting(id, preferred_apart(selector([("app".to_owned(), name.to_owned())])));
+    let name = chart.get(app.0).and_then(|entry| entry.value.as_str()).unwrap_or(app.1);
+    let right = affinity_setting(
+        id,
+        preferred_anti_affinity(match_labels_selector([("app".to_owned(), name.to_owned())])),
+    );
     if let Some(entry) = entry {
         if !is_rendered(id, &entry.value) {
             let message = format!("{} drops an affinity without nodeSelectorTerms", info.title);
             let fault = Fault::at(
                 Code::ValuesIgnoredKey,
-                entry.at,
+                entry.span,
                 path,
                 format!("the template of {message}"),
             );
             let fault = fault
-                .renders("no affinity")
-                .consequence("replicas may share a node, and be lost with it");
+                .with_rendered("no affinity")
+                .with_consequence("replicas may share a node, and be lost with it");
             return Some(
                 fault
-                    .advice("put a nodeAffinity that every node meets next to it: then both render")
-                    .setting(right),
+                    .with_advice(
+                        "put a nodeAffinity that every node meets next to it: then both render",
+                    )
+                    .with_setting(right),
             );
         }
         let below = path.replace("affinity", "runOnControlPlane");
-        let on_control_plane = chart.get(&below).filter(|_| chart.flag(&below, false))?;
+        let on_control_plane = chart.get(&below).filter(|_| chart.bool_or(&below, false))?;
         let fault = Fault::at(
             Code::ValuesIgnoredKey,
-            on_control_plane.at,
+            on_control_plane.span,
             below,
             "runOnControlPlane has no effect next to an affinity",
         );
         let fault = fault
-            .renders("the affinity alone")
-            .consequence("the pods may run on any node that it allows");
-        let key = join(path, "nodeAffinity");
-        return Some(
-            fault.advice(format!(
-                "ask for the label node-role.kubernetes.io/control-plane in {key}"
-            )),
-        );
+            .with_rendered("the affinity alone")
+            .with_consequence("the pods may run on any node that it allows");
+        let key = join_path(path, "nodeAffinity");
+        return Some(fault.with_advice(format!(
+            "ask for the label node-role.kubernetes.io/control-plane in {key}"
+        )));
     }
     if id != ComponentId::S3Controller || chart.replicas(id) < 2 {
         return None;
@@ -144,14 +149,15 @@ fn csi_affinity_fault(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesNoNodeRedundancy,
-        entry.at,
+        entry.span,
         path,
         "nothing keeps the S3 CSI controller's replicas on different nodes",
     );
-    let fault = fault.renders("no affinity").consequence("one drain may take all of them");
+    let fault =
+        fault.with_rendered("no affinity").with_consequence("one drain may take all of them");
     Some(
         fault
-            .advice("add an anti-affinity, next to a nodeAffinity that every node meets")
-            .setting(right),
+            .with_advice("add an anti-affinity, next to a nodeAffinity that every node meets")
+            .with_setting(right),
     )
 }

@@ -2,62 +2,70 @@
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::Setting;
+use crate::gpustack::setting::HelmSetting;
 use crate::gpustack::values::budget_setting;
-use crate::values::reader::{Data, Node};
+use crate::values::reader::{YamlData, YamlNode};
 
-use super::{Chart, Edit, Fault};
+use super::{ConfiguredChart, Fault, TextEdit};
 
 /// Appends the PDB faults to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
     found.extend(
         chart
-            .components()
+            .enabled_components()
             .filter_map(|id| invalid_or_blocking_pdb(chart, id).or_else(|| missing_pdb(chart, id))),
     );
 }
 
 /// Reports multiple replicas without a PDB, which a drain may evict all at once.
-fn missing_pdb(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn missing_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let keys = pdb_keys(id).filter(|_| id != ComponentId::NfdGc)?;
     let info = id.info();
     let replicas = chart.replicas(id);
-    if replicas < 2 || chart.flag(keys.switch, false) || chart.nodes(id).is_some_and(|n| n < 2) {
+    if replicas < 2
+        || chart.bool_or(keys.enabled, false)
+        || chart.eligible_node_count(id).is_some_and(|n| n < 2)
+    {
         return None;
     }
-    let (budget, _) = keys.switch.rsplit_once('.')?;
-    if chart.values.release.home.since(budget).is_some() {
+    let (budget, _) = keys.enabled.rsplit_once('.')?;
+    if chart.values.release.location.required_version(budget).is_some() {
         return None;
     }
     // A malformed PDB is already reported by the shape check.
-    let known = [keys.switch, keys.min].map(|key| key.rsplit('.').next().unwrap_or(key));
+    let known = [keys.enabled, keys.min].map(|key| key.rsplit('.').next().unwrap_or(key));
     if let Some(entry) = chart.get(budget)
         && entry
             .value
-            .map()
+            .as_map()
             .is_none_or(|map| map.entries.iter().any(|entry| !known.contains(&entry.key.as_str())))
     {
         return None;
     }
-    let (path, entry) = chart.entry_to_report(&[keys.switch, info.replicas_key])?;
+    let (path, entry) = chart.entry_to_report(&[keys.enabled, info.replicas_key])?;
     let message = format!("no PDB guards the {replicas} replicas of {}", info.title);
-    let fault = Fault::at(Code::PdbMissing, entry.at, path, message);
-    let fault = fault.renders("no PDB").consequence("a drain may take every replica together");
+    let fault = Fault::at(Code::PdbMissing, entry.span, path, message);
+    let fault =
+        fault.with_rendered("no PDB").with_consequence("a drain may take every replica together");
     let right = budget_setting(id, u32::try_from(replicas - 1).ok()?);
-    let fault = fault.advice("allow one eviction at a time").setting(right);
+    let fault = fault.with_advice("allow one eviction at a time").with_setting(right);
     // Use the same severities as `verify`.
-    Some(if matches!(id, ComponentId::Worker | ComponentId::Kueue) { fault } else { fault.info() })
+    Some(if matches!(id, ComponentId::Worker | ComponentId::Kueue) {
+        fault
+    } else {
+        fault.with_info_severity()
+    })
 }
 
 /// The values paths of a component's PDB settings.
 struct PdbKeys {
-    switch: &'static str,
+    enabled: &'static str,
     min: &'static str,
     max: &'static str,
 }
 
 fn pdb_keys(id: ComponentId) -> Option<PdbKeys> {
-    let keys = |switch, min, max| Some(PdbKeys { switch, min, max });
+    let keys = |switch, min, max| Some(PdbKeys { enabled: switch, min, max });
     match id {
         ComponentId::Worker => keys(
             "worker.podDisruptionBudget.enabled",
@@ -84,94 +92,96 @@ fn pdb_keys(id: ComponentId) -> Option<PdbKeys> {
 }
 
 /// Reports an enabled PDB that is invalid or never allows an eviction.
-fn invalid_or_blocking_pdb(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn invalid_or_blocking_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let keys = pdb_keys(id)?;
     let info = id.info();
     let title = info.title;
-    if !chart.flag(keys.switch, false) {
+    if !chart.bool_or(keys.enabled, false) {
         return None;
     }
     // NFD's template renders the whole map, while the others render only `minAvailable`.
     let nfd = matches!(id, ComponentId::NfdMaster | ComponentId::NfdGc);
     let min = chart.get(keys.min);
-    let max = chart.get(keys.max).filter(|entry| nfd && entry.value.data != Data::Null);
+    let max = chart.get(keys.max).filter(|entry| nfd && entry.value.data != YamlData::Null);
     let replicas = chart.replicas(id);
     let blocks = "every drain of a node with one of them hangs, until the PDB is changed";
     let wanted = match (min.map(|entry| &entry.value), max) {
-        (Some(Node { data: Data::Null, .. }), Some(max)) => {
+        (Some(YamlNode { data: YamlData::Null, .. }), Some(max)) => {
             let left = resolve_replicas(&max.value, replicas)?;
             if left > 0 {
                 return None;
             }
             replicas
         }
-        (Some(Node { data: Data::Null, .. }), None) => {
+        (Some(YamlNode { data: YamlData::Null, .. }), None) => {
             let fault = Fault::at(
                 Code::ValuesBudgetBlocks,
-                min?.at,
+                min?.span,
                 keys.min,
                 format!("without minAvailable {title}'s PDB never allows an eviction"),
             );
             let right = u32::try_from(replicas - 1).unwrap_or_default().max(1);
             let fault = fault
-                .renders("a PDB with neither minAvailable nor maxUnavailable")
-                .consequence(blocks);
+                .with_rendered("a PDB with neither minAvailable nor maxUnavailable")
+                .with_consequence(blocks);
             return Some(
                 fault
-                    .advice("give a number below the replicas")
-                    .setting(Some(Setting::new(keys.min, right))),
+                    .with_advice("give a number below the replicas")
+                    .with_setting(Some(HelmSetting::new(keys.min, right))),
             );
         }
         (_, Some(max)) => {
             let fault = Fault::at(
                 Code::ValuesRefused,
-                max.at,
+                max.span,
                 keys.max,
                 "a PDB takes minAvailable or maxUnavailable, and the chart sets minAvailable",
             );
-            let fault = fault
-                .renders("both")
-                .consequence("the API server rejects the PDB, and the install or upgrade fails");
-            return Some(fault.advice("write `minAvailable: null` next to it"));
+            let fault = fault.with_rendered("both").with_consequence(
+                "the API server rejects the PDB, and the install or upgrade fails",
+            );
+            return Some(fault.with_advice("write `minAvailable: null` next to it"));
         }
         (Some(value), None) => match resolve_replicas(value, replicas) {
-            Some(_) if nfd && value.text().is_some_and(|text| !text.ends_with('%')) => {
-                return Some(quoted_number(min?, keys.min));
+            Some(_) if nfd && value.as_str().is_some_and(|text| !text.ends_with('%')) => {
+                return Some(quoted_number_fault(min?, keys.min));
             }
             Some(wanted) => wanted,
-            None => return Some(invalid_amount(min?, keys.min)),
+            None => return Some(invalid_amount_fault(min?, keys.min)),
         },
         (None, None) => 1,
     };
     if wanted < replicas || replicas == 0 {
         return None;
     }
-    let (path, entry) = chart.entry_to_report(&[keys.min, info.replicas_key, keys.switch])?;
+    let (path, entry) = chart.entry_to_report(&[keys.min, info.replicas_key, keys.enabled])?;
     let fault = Fault::at(
         Code::ValuesBudgetBlocks,
-        entry.at,
+        entry.span,
         path,
         format!(
             "{title}'s PDB requires {wanted} of {replicas} replicas, so it never allows an \
                 eviction"
         ),
     );
-    let fault = fault.renders(format!("minAvailable {wanted} for {replicas}")).consequence(blocks);
+    let fault = fault
+        .with_rendered(format!("minAvailable {wanted} for {replicas}"))
+        .with_consequence(blocks);
     Some(if replicas == 1 {
-        let off = Setting::new(keys.switch, false);
-        fault.advice("switch the PDB off, or run more replicas").setting(Some(off))
+        let off = HelmSetting::new(keys.enabled, false);
+        fault.with_advice("switch the PDB off, or run more replicas").with_setting(Some(off))
     } else {
-        let right = Setting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
-        fault.advice("allow one eviction at a time").setting(Some(right))
+        let right = HelmSetting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
+        fault.with_advice("allow one eviction at a time").with_setting(Some(right))
     })
 }
 
 /// Resolves an integer or a percentage to a number of replicas. Percentages round up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
-fn resolve_replicas(value: &Node, replicas: i64) -> Option<i64> {
-    let text = match value.count() {
+fn resolve_replicas(value: &YamlNode, replicas: i64) -> Option<i64> {
+    let text = match value.as_integer() {
         Some(count) => return Some(count),
-        None => value.text()?,
+        None => value.as_str()?,
     };
     match text.strip_suffix('%') {
         Some(percent) => {
@@ -184,30 +194,30 @@ fn resolve_replicas(value: &Node, replicas: i64) -> Option<i64> {
 }
 
 /// Reports a quoted number, which NFD's template renders as a string.
-fn quoted_number(entry: &crate::values::reader::Entry, path: &str) -> Fault {
-    let text = entry.value.text().unwrap_or_default();
+fn quoted_number_fault(entry: &crate::values::reader::MapEntry, path: &str) -> Fault {
+    let text = entry.value.as_str().unwrap_or_default();
     let fault = Fault::at(
         Code::ValuesType,
-        entry.at,
+        entry.span,
         path,
         format!("\"{text}\" is text, and text has to be a percentage here"),
     );
     let fault = fault
-        .renders(format!("minAvailable: \"{text}\""))
-        .consequence("the API server rejects the PDB, and the install or upgrade fails");
+        .with_rendered(format!("minAvailable: \"{text}\""))
+        .with_consequence("the API server rejects the PDB, and the install or upgrade fails");
     fault
-        .advice(format!("write `{}: {text}`", entry.key))
-        .edit(Some(Edit { at: entry.value.at, text: text.to_owned() }))
+        .with_advice(format!("write `{}: {text}`", entry.key))
+        .with_edit(Some(TextEdit { span: entry.value.span, text: text.to_owned() }))
 }
 
-fn invalid_amount(entry: &crate::values::reader::Entry, path: &str) -> Fault {
+fn invalid_amount_fault(entry: &crate::values::reader::MapEntry, path: &str) -> Fault {
     let fault = Fault::at(
         Code::ValuesRefused,
-        entry.at,
+        entry.span,
         path,
         format!("`{}` takes a whole number or a percentage such as 50%", entry.key),
     );
     fault
-        .consequence("the API server rejects the PDB, and the install or upgrade fails")
-        .advice("write the number of replicas that have to stay")
+        .with_consequence("the API server rejects the PDB, and the install or upgrade fails")
+        .with_advice("write the number of replicas that have to stay")
 }

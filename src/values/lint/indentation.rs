@@ -1,39 +1,43 @@
 //! Detects lines that lost their indentation, and so became siblings of their parent.
 
-use crate::values::keys::{self, Takes, is_read};
-use crate::values::reader::{Data, Entry, Map};
+use crate::values::reader::{MapEntry, YamlData, YamlMap};
+use crate::values::schema::{self, KeyType, is_read};
 use crate::values::source::Span;
 
-use super::{Chart, Edit, Fault, join};
+use super::{ConfiguredChart, Fault, TextEdit, join_path};
 
 /// The entries after an empty key that the chart has below that key.
-pub(super) struct Slip<'m> {
-    parent: &'m Entry,
+pub(super) struct UnderIndentedBlock<'m> {
+    parent: &'m MapEntry,
     /// Each entry, with the number of levels that it has lost.
-    lines: Vec<(&'m Entry, usize)>,
+    lines: Vec<(&'m MapEntry, usize)>,
     /// Whether the last entry is also valid where it is, so that the block's end is not certain.
     ambiguous: bool,
 }
 
-impl<'m> Slip<'m> {
+impl<'m> UnderIndentedBlock<'m> {
     /// Finds the slipped entries after `entries[0]`, in the map at `place`.
-    pub(super) fn after(chart: &Chart<'_>, place: &str, entries: &'m [Entry]) -> Option<Self> {
+    pub(super) fn find_after(
+        chart: &ConfiguredChart<'_>,
+        place: &str,
+        entries: &'m [MapEntry],
+    ) -> Option<Self> {
         let (parent, rest) = entries.split_first().filter(|(first, _)| is_blank(chart, first))?;
-        let mut open = vec![join(place, &parent.key)];
-        if !matches!(keys::takes(&open[0]), Some(Takes::Keys(_))) {
+        let mut open = vec![join_path(place, &parent.key)];
+        if !matches!(schema::key_type(&open[0]), Some(KeyType::Section(_))) {
             return None;
         }
         let mut lines = Vec::new();
-        for entry in rest.iter().take_while(|entry| follows(chart, parent, entry)) {
-            let has_key = |path: &String| keys::takes(&join(path, &entry.key)).is_some();
+        for entry in rest.iter().take_while(|entry| is_on_later_line(chart, parent, entry)) {
+            let has_key = |path: &String| schema::key_type(&join_path(path, &entry.key)).is_some();
             let Some(level) = open.iter().rposition(has_key) else { break };
             open.truncate(level + 1);
             lines.push((entry, level + 1));
             if is_blank(chart, entry) {
-                open.push(join(&open[level], &entry.key));
+                open.push(join_path(&open[level], &entry.key));
             }
         }
-        let ambiguous = is_read(&join(place, &lines.last()?.0.key));
+        let ambiguous = is_read(&join_path(place, &lines.last()?.0.key));
         Some(Self { parent, lines, ambiguous })
     }
 
@@ -43,7 +47,7 @@ impl<'m> Slip<'m> {
     }
 
     /// Replaces the message and the fix of the fault that the empty parent causes.
-    pub(super) fn explain(&self, chart: &Chart<'_>, empty_parent: Fault) -> Fault {
+    pub(super) fn explain(&self, chart: &ConfiguredChart<'_>, empty_parent: Fault) -> Fault {
         let key = &self.parent.key;
         let names: Vec<String> =
             self.lines.iter().map(|(entry, _)| format!("`{}`", entry.key)).collect();
@@ -52,7 +56,7 @@ impl<'m> Slip<'m> {
             true => (format!("indent the lines that belong below `{key}`"), Vec::new()),
             false => {
                 let lines = self.lines.iter();
-                let edits = lines.flat_map(|(entry, levels)| indent(chart, entry, *levels));
+                let edits = lines.flat_map(|(entry, levels)| indent_edits(chart, entry, *levels));
                 (format!("indent {names} below `{key}`"), edits.collect())
             }
         };
@@ -62,59 +66,70 @@ impl<'m> Slip<'m> {
 }
 
 /// Returns the advice to indent a misplaced entry, if it belongs into the block above it.
-pub(super) fn advice(chart: &Chart<'_>, place: &str, entry: &Entry, map: &Map) -> Option<String> {
-    let mut earlier = map.entries.iter().rev().filter(|other| follows(chart, other, entry));
+pub(super) fn indent_advice(
+    chart: &ConfiguredChart<'_>,
+    place: &str,
+    entry: &MapEntry,
+    map: &YamlMap,
+) -> Option<String> {
+    let mut earlier =
+        map.entries.iter().rev().filter(|other| is_on_later_line(chart, other, entry));
     // Skip the lines above that have slipped too.
-    let mut above = earlier.find(|other| is_read(&join(place, &other.key)))?;
-    let mut path = join(place, &above.key);
+    let mut above = earlier.find(|other| is_read(&join_path(place, &other.key)))?;
+    let mut path = join_path(place, &above.key);
     // An empty key whose content is not checked, such as `resources`, accepts any line.
-    let unchecked = matches!(keys::takes(&path), Some(Takes::Any | Takes::Labels | Takes::Object));
+    let unchecked =
+        matches!(schema::key_type(&path), Some(KeyType::Any | KeyType::Labels | KeyType::Object));
     let mut parent = (unchecked && is_blank(chart, above)).then(|| path.clone());
-    while let Some(children) = above.value.map() {
-        if children.get(&entry.key).is_none() && is_read(&join(&path, &entry.key)) {
+    while let Some(children) = above.value.as_map() {
+        if children.get(&entry.key).is_none() && is_read(&join_path(&path, &entry.key)) {
             parent = Some(path.clone());
         }
         let Some(last) = children.entries.last() else { break };
-        (above, path) = (last, join(&path, &last.key));
+        (above, path) = (last, join_path(&path, &last.key));
     }
     Some(format!("indent it below `{}`", parent?))
 }
 
 /// Returns the advice to indent an entry that directly follows an empty key.
-pub(super) fn advice_after_blank(chart: &Chart<'_>, entry: &Entry, map: &Map) -> Option<String> {
-    let above = map.entries.iter().rev().find(|other| follows(chart, other, entry))?;
+pub(super) fn advice_after_blank(
+    chart: &ConfiguredChart<'_>,
+    entry: &MapEntry,
+    map: &YamlMap,
+) -> Option<String> {
+    let above = map.entries.iter().rev().find(|other| is_on_later_line(chart, other, entry))?;
     is_blank(chart, above).then(|| format!("indent it below `{}`", above.key))
 }
 
 /// Returns whether nothing follows the key's colon. An explicit `null` is deliberate.
-fn is_blank(chart: &Chart<'_>, entry: &Entry) -> bool {
-    let written = chart.values.sources[entry.at.file].slice(entry.value.at);
-    entry.value.data == Data::Null && written.is_empty()
+fn is_blank(chart: &ConfiguredChart<'_>, entry: &MapEntry) -> bool {
+    let written = chart.values.sources[entry.span.file].slice(entry.value.span);
+    entry.value.data == YamlData::Null && written.is_empty()
 }
 
 /// Returns whether both keys start a line of the same file, and `later` comes after `earlier`.
-fn follows(chart: &Chart<'_>, earlier: &Entry, later: &Entry) -> bool {
-    earlier.at.file == later.at.file
-        && earlier.at.start < later.at.start
+fn is_on_later_line(chart: &ConfiguredChart<'_>, earlier: &MapEntry, later: &MapEntry) -> bool {
+    earlier.span.file == later.span.file
+        && earlier.span.start < later.span.start
         && indentation(chart, earlier).is_some()
         && indentation(chart, later).is_some()
 }
 
 /// Returns the number of spaces before the key, or `None` if the key does not start its line.
-fn indentation(chart: &Chart<'_>, entry: &Entry) -> Option<usize> {
-    let source = &chart.values.sources[entry.at.file];
-    let before = source.text.get(..entry.at.start)?;
+fn indentation(chart: &ConfiguredChart<'_>, entry: &MapEntry) -> Option<usize> {
+    let source = &chart.values.sources[entry.span.file];
+    let before = source.text.get(..entry.span.start)?;
     let rest = before.trim_end_matches(' ');
-    let is_written_here = source.slice(entry.at).trim_matches(['"', '\'']) == entry.key;
+    let is_written_here = source.slice(entry.span).trim_matches(['"', '\'']) == entry.key;
     (is_written_here && (rest.is_empty() || rest.ends_with('\n')))
         .then(|| before.len() - rest.len())
 }
 
 /// Returns the edits that indent every line of an entry by two spaces for each level.
-fn indent(chart: &Chart<'_>, entry: &Entry, levels: usize) -> Vec<Edit> {
+fn indent_edits(chart: &ConfiguredChart<'_>, entry: &MapEntry, levels: usize) -> Vec<TextEdit> {
     let Some(column) = indentation(chart, entry) else { return Vec::new() };
-    let mut start = entry.at.start - column;
-    let text = chart.values.sources[entry.at.file].text.get(start..).unwrap_or_default();
+    let mut start = entry.span.start - column;
+    let text = chart.values.sources[entry.span.file].text.get(start..).unwrap_or_default();
     let mut edits = Vec::new();
     for line in text.split_inclusive('\n') {
         let content = line.trim_start_matches(' ');
@@ -126,8 +141,8 @@ fn indent(chart: &Chart<'_>, entry: &Entry, levels: usize) -> Vec<Edit> {
             if !edits.is_empty() && depth <= column && !is_item {
                 break;
             }
-            let at = Span { start, end: start, ..entry.at };
-            edits.push(Edit { at, text: "  ".repeat(levels) });
+            let at = Span { start, end: start, ..entry.span };
+            edits.push(TextEdit { span: at, text: "  ".repeat(levels) });
         }
         start += line.len();
     }

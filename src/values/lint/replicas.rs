@@ -3,17 +3,17 @@
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
-use crate::gpustack::setting::Setting;
-use crate::gpustack::values::{replicas_setting, selector, spread_setting};
+use crate::gpustack::setting::HelmSetting;
+use crate::gpustack::values::{match_labels_selector, replicas_setting, spread_setting};
 
 use super::spread::{Separation, node_separation};
-use super::{Chart, Fault, Nodes};
+use super::{ConfiguredChart, Fault, NodeInfo};
 
 const NFS: ComponentId = ComponentId::NfsController;
 
 /// Appends the replica faults to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    for id in chart.components() {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+    for id in chart.enabled_components() {
         found.extend(
             negative_replicas(chart, id)
                 .or_else(|| no_eligible_node(chart, id))
@@ -21,32 +21,33 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
         );
         found.extend(recreate_strategy(chart, id));
     }
-    found.extend(called_by_address(chart));
+    found.extend(external_worker_replicas(chart));
     if chart.is_enabled(NFS) {
         found.extend(replica_port_collision(chart).or_else(|| surge_port_collision(chart)));
         found.extend(health_port_collision(chart));
     }
 }
 
-fn negative_replicas(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn negative_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().replicas_key;
     let entry = chart.get(path).filter(|_| chart.replicas(id) < 0)?;
     let fault =
-        Fault::at(Code::ValuesRefused, entry.at, path, "there cannot be fewer than 0 replicas");
-    let fault = fault
-        .consequence("the API server rejects the Deployment, and the install or upgrade fails");
-    Some(fault.advice("write 1 or more"))
+        Fault::at(Code::ValuesRefused, entry.span, path, "there cannot be fewer than 0 replicas");
+    let fault = fault.with_consequence(
+        "the API server rejects the Deployment, and the install or upgrade fails",
+    );
+    Some(fault.with_advice("write 1 or more"))
 }
 
 /// Reports a component that no node can run.
-fn no_eligible_node(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn no_eligible_node(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
-    if chart.nodes(id)? > 0 || chart.replicas(id) < 1 {
+    if chart.eligible_node_count(id)? > 0 || chart.replicas(id) < 1 {
         return None;
     }
-    let Nodes::Of(snapshot) = chart.nodes else { return None };
+    let NodeInfo::Snapshot(snapshot) = chart.nodes else { return None };
     let keys = chart.required_topology_keys(id);
-    let mut nodes = snapshot.nodes.seen().iter();
+    let mut nodes = snapshot.nodes.loaded().iter();
     let spread = info.spread_key.filter(|_| {
         !nodes.any(|node| keys.iter().all(|key| node.metadata.labels.contains_key(*key)))
     });
@@ -62,32 +63,32 @@ fn no_eligible_node(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         stated.into_iter().flatten().find_map(|path| Some((path.to_owned(), chart.get(path)?)))?;
     let fault = Fault::at(
         Code::ValuesTooManyReplicas,
-        entry.at,
+        entry.span,
         path,
         format!("no node takes {}'s pods", info.title),
     );
-    let fault = fault.renders("as written").consequence("all of them stay Pending");
-    Some(fault.advice("ask for what a node has, or label the nodes that it is meant for"))
+    let fault = fault.with_rendered("as written").with_consequence("all of them stay Pending");
+    Some(fault.with_advice("ask for what a node has, or label the nodes that it is meant for"))
 }
 
 /// Reports more replicas than there are nodes to spread them over, or than the component supports.
-fn too_many_replicas(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn too_many_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let wanted = chart.replicas(id);
     if id == ComponentId::NfdGc && wanted > 1 {
         let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
         let fault = Fault::at(
             Code::ValuesTooManyReplicas,
-            entry.at,
+            entry.span,
             path,
             "the NFD garbage collector elects no leader, so that all replicas collect",
         );
         let fault = fault
-            .renders(format!("{wanted} replicas"))
-            .consequence("they do the same work side by side");
-        return Some(fault.advice("run one").setting(Some(replicas_setting(id, 1))));
+            .with_rendered(format!("{wanted} replicas"))
+            .with_consequence("they do the same work side by side");
+        return Some(fault.with_advice("run one").with_setting(Some(replicas_setting(id, 1))));
     }
-    let nodes = chart.nodes(id)?;
+    let nodes = chart.eligible_node_count(id)?;
     if wanted <= nodes.max(1) || node_separation(chart, id) != Separation::Enforced {
         return None;
     }
@@ -96,42 +97,43 @@ fn too_many_replicas(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let (path, entry) = chart.entry_to_report(&keys)?;
     let fault = Fault::at(
         Code::ValuesTooManyReplicas,
-        entry.at,
+        entry.span,
         path,
         format!("{wanted} replicas cannot each have a node of their own: {nodes} can run them"),
     );
-    let fault = fault.renders("as written").consequence(format!(
+    let fault = fault.with_rendered("as written").with_consequence(format!(
         "{} of {}'s pods must share a node, or stay Pending where a rule forbids that",
         wanted - nodes,
         info.title
     ));
     let right = u32::try_from(nodes.max(1)).ok()?;
-    let fault = fault.advice(
+    let fault = fault.with_advice(
         "run as many as there are nodes, or make the constraint a preference (ScheduleAnyway)",
     );
-    Some(fault.setting(Some(replicas_setting(id, right))))
+    Some(fault.with_setting(Some(replicas_setting(id, right))))
 }
 
 /// Reports extra worker replicas if the cluster calls the worker at one external address, so that
 /// they would get no requests.
-fn called_by_address(chart: &Chart<'_>) -> Option<Fault> {
+fn external_worker_replicas(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let key = ComponentId::Worker.info().replicas_key;
-    let Nodes::Of(snapshot) = chart.nodes else { return None };
+    let NodeInfo::Snapshot(snapshot) = chart.nodes else { return None };
     let entry = chart.get(key).filter(|_| chart.replicas(ComponentId::Worker) > 1)?;
-    if !install::called_by_address(snapshot) {
+    if !install::is_called_by_url(snapshot) {
         return None;
     }
     let message = "this cluster calls the worker by one address, which no values change";
-    let fault = Fault::at(Code::WebhookSingleEndpoint, entry.at, key, message);
-    let fault = fault.renders("as written").consequence("the other replicas get no requests");
-    Some(fault.advice("run one").setting(Some(replicas_setting(ComponentId::Worker, 1))))
+    let fault = Fault::at(Code::WebhookSingleEndpoint, entry.span, key, message);
+    let fault =
+        fault.with_rendered("as written").with_consequence("the other replicas get no requests");
+    Some(fault.with_advice("run one").with_setting(Some(replicas_setting(ComponentId::Worker, 1))))
 }
 
 /// Reports a `Recreate` strategy, which stops all replicas during an upgrade.
-fn recreate_strategy(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn recreate_strategy(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let info = id.info();
     let key = info.strategy_key?;
-    let strategy = chart.get(key).and_then(|entry| entry.value.text()).unwrap_or("Recreate");
+    let strategy = chart.get(key).and_then(|entry| entry.value.as_str()).unwrap_or("Recreate");
     let wanted = chart.replicas(id);
     if wanted < 2 || !strategy.eq_ignore_ascii_case("Recreate") {
         return None;
@@ -139,35 +141,35 @@ fn recreate_strategy(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
     let (path, entry) = chart.entry_to_report(&[key, info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesRecreate,
-        entry.at,
+        entry.span,
         path,
         format!(
             "an upgrade stops all {wanted} replicas of {} before the first new one starts",
             info.title
         ),
     );
-    let fault = fault.renders("strategy Recreate");
+    let fault = fault.with_rendered("strategy Recreate");
     Some(match id {
         ComponentId::Worker => fault
-            .info()
-            .consequence("its API pauses during every upgrade; the chart means it so")
-            .advice("leave it: two versions of its API would undo each other's registration"),
+            .with_info_severity()
+            .with_consequence("its API pauses during every upgrade; the chart means it so")
+            .with_advice("leave it: two versions of its API would undo each other's registration"),
         // Without a spare node, a rolling update would never finish.
-        NFS if chart.nodes(id).is_some_and(|nodes| nodes <= wanted) => fault
-            .info()
-            .consequence("no volume is provisioned during an upgrade")
-            .advice("leave it: old and new need the same port of a node"),
+        NFS if chart.eligible_node_count(id).is_some_and(|nodes| nodes <= wanted) => fault
+            .with_info_severity()
+            .with_consequence("no volume is provisioned during an upgrade")
+            .with_advice("leave it: old and new need the same port of a node"),
         _ => fault
-            .consequence(
+            .with_consequence(
                 "no other replica takes over during an upgrade, though there are replicas for it",
             )
-            .advice("roll them")
-            .setting(Some(Setting::new(key, "RollingUpdate"))),
+            .with_advice("roll them")
+            .with_setting(Some(HelmSetting::new(key, "RollingUpdate"))),
     })
 }
 
 /// Reports NFS controller replicas that may share a node and collide on a host port.
-fn replica_port_collision(chart: &Chart<'_>) -> Option<Fault> {
+fn replica_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let info = NFS.info();
     if chart.replicas(NFS) < 2 || node_separation(chart, NFS) != Separation::No {
         return None;
@@ -175,50 +177,57 @@ fn replica_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let (path, entry) = chart.entry_to_report(&[info.replicas_key])?;
     let fault = Fault::at(
         Code::ValuesSpreadRequired,
-        entry.at,
+        entry.span,
         path,
         "two NFS CSI controllers may be scheduled on one node, and bind the same port of it",
     );
     let fault = fault
-        .renders("pods on the host's network without a hard constraint")
-        .consequence("the second one crash-loops, and the Deployment never completes");
-    let name = chart.get("csi-driver-nfs.controller.name").and_then(|entry| entry.value.text());
+        .with_rendered("pods on the host's network without a hard constraint")
+        .with_consequence("the second one crash-loops, and the Deployment never completes");
+    let name = chart.get("csi-driver-nfs.controller.name").and_then(|entry| entry.value.as_str());
     let app = name.unwrap_or("csi-nfs-controller").to_owned();
-    let right = spread_setting(NFS, selector([("app".to_owned(), app)]));
-    Some(fault.advice("keep them on different nodes, or run one").setting(right))
+    let right = spread_setting(NFS, match_labels_selector([("app".to_owned(), app)]));
+    Some(fault.with_advice("keep them on different nodes, or run one").with_setting(right))
 }
 
 /// Reports an NFS controller rolling update whose surge pod has no free node.
-fn surge_port_collision(chart: &Chart<'_>) -> Option<Fault> {
+fn surge_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let info = NFS.info();
     let key = info.strategy_key?;
-    let strategy = chart.get(key).filter(|entry| entry.value.text() == Some("RollingUpdate"))?;
+    let strategy = chart.get(key).filter(|entry| entry.value.as_str() == Some("RollingUpdate"))?;
     let wanted = chart.replicas(NFS);
-    if !super::rollouts::stalls_on_host_port(wanted, chart.nodes(NFS)?) {
+    if !super::rollouts::stalls_on_host_port(wanted, chart.eligible_node_count(NFS)?) {
         return None;
     }
     let fault = Fault::at(
         Code::SurgePortCollision,
-        strategy.at,
+        strategy.span,
         key,
         format!(
             "a rolling update starts one more NFS CSI controller, and all {wanted} nodes have one"
         ),
     );
-    let fault = fault.renders("strategy RollingUpdate, which starts a new pod first").consequence(
-        "it needs a port of the node that the old one has: the next upgrade never ends",
-    );
-    Some(fault.advice("stop the old ones first").setting(Some(Setting::new(key, "Recreate"))))
+    let fault = fault
+        .with_rendered("strategy RollingUpdate, which starts a new pod first")
+        .with_consequence(
+            "it needs a port of the node that the old one has: the next upgrade never ends",
+        );
+    Some(
+        fault
+            .with_advice("stop the old ones first")
+            .with_setting(Some(HelmSetting::new(key, "Recreate"))),
+    )
 }
 
 /// Reports an NFS controller and node plugin that use the same health port.
-fn health_port_collision(chart: &Chart<'_>) -> Option<Fault> {
+fn health_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let (controller, node) = (
         "csi-driver-nfs.controller.livenessProbe.healthPort",
         "csi-driver-nfs.node.livenessProbe.healthPort",
     );
-    let port =
-        |path, default| chart.get(path).and_then(|entry| entry.value.count()).unwrap_or(default);
+    let port = |path, default| {
+        chart.get(path).and_then(|entry| entry.value.as_integer()).unwrap_or(default)
+    };
     let taken = port(node, 29653);
     if port(controller, 29652) != taken {
         return None;
@@ -226,12 +235,12 @@ fn health_port_collision(chart: &Chart<'_>) -> Option<Fault> {
     let (path, entry) = chart.entry_to_report(&[controller, node])?;
     let fault = Fault::at(
         Code::HostPortCollision,
-        entry.at,
+        entry.span,
         path,
         format!("the NFS CSI controller and the driver's pod on every node bind port {taken}"),
     );
     let fault = fault
-        .renders("both on the host's network")
-        .consequence("the controller crash-loops on every node");
-    Some(fault.advice("leave the ports to the chart: 29652 and 29653"))
+        .with_rendered("both on the host's network")
+        .with_consequence("the controller crash-loops on every node");
+    Some(fault.with_advice("leave the ports to the chart: 29652 and 29653"))
 }

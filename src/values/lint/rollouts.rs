@@ -6,16 +6,16 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::values::HOST_NAME;
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{Predicted, Rollout, Simulator, TEMPLATE_HASH};
-use crate::simulation::trace::Outcomes;
-use crate::values::reader::Node;
+use crate::simulation::trace::Frequency;
+use crate::values::reader::YamlNode;
 
 use super::affinity::is_rendered;
 use super::spread::{Separation, node_separation, term_mismatch};
-use super::{Chart, Fault, join};
+use super::{ConfiguredChart, Fault, join_path};
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
@@ -23,8 +23,8 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const MAX_REPLICAS: usize = 20;
 
 /// Appends the faults of components that are updated by a rolling update.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    for id in chart.components().filter(|id| rolls(chart, *id)) {
+pub fn faults(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+    for id in chart.enabled_components().filter(|id| rolls(chart, *id)) {
         // The host port of the NFS controller decides its rollout, which is reported separately.
         if id.info().health_port_key.is_none() && node_separation(chart, id) == Separation::Enforced
         {
@@ -33,37 +33,38 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
     }
 }
 
-fn rolls(chart: &Chart<'_>, id: ComponentId) -> bool {
+fn rolls(chart: &ConfiguredChart<'_>, id: ComponentId) -> bool {
     match id.info().strategy_key {
-        Some(key) => chart.get(key).and_then(|entry| entry.value.text()) == Some("RollingUpdate"),
+        Some(key) => chart.get(key).and_then(|entry| entry.value.as_str()) == Some("RollingUpdate"),
         None => id != ComponentId::SnapshotController,
     }
 }
 
-fn is(node: &Node, key: &str, value: &str) -> bool {
-    node.find(&[key]).and_then(Node::text) == Some(value)
+fn is(node: &YamlNode, key: &str, value: &str) -> bool {
+    node.find(&[key]).and_then(YamlNode::as_str) == Some(value)
 }
 
 /// Returns a term or a constraint that selects the simulated pods instead of the component's.
-fn simulated_rule(rule: &Node) -> Value {
-    let mut keys = rule.find(&["matchLabelKeys"]).map(Node::items).unwrap_or_default().iter();
-    let by_revision = keys.any(|key| key.text() == Some(TEMPLATE_HASH));
-    json!({"topologyKey": HOST_NAME, "labelSelector": {"matchLabels": {"app": "web"}},
+fn simulated_rule(rule: &YamlNode) -> Value {
+    let mut keys = rule.find(&["matchLabelKeys"]).map(YamlNode::items).unwrap_or_default().iter();
+    let by_revision = keys.any(|key| key.as_str() == Some(TEMPLATE_HASH));
+    json!({"topologyKey": HOSTNAME_LABEL, "labelSelector": {"matchLabels": {"app": "web"}},
         "matchLabelKeys": Vec::from_iter(by_revision.then_some(TEMPLATE_HASH))})
 }
 
 /// Reports a required anti-affinity that leaves no node for the extra pod of a rollout.
-fn stall(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn stall(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
     let affinity = chart.get(path).filter(|entry| is_rendered(id, &entry.value))?;
-    let mut rules = affinity.value.find(&["podAntiAffinity"])?.map()?.entries.iter();
+    let mut rules = affinity.value.find(&["podAntiAffinity"])?.as_map()?.entries.iter();
     let required = rules.find(|entry| entry.key == REQUIRED)?;
     let mut terms = required.value.items().iter();
-    let term = terms
-        .find(|it| is(it, "topologyKey", HOST_NAME) && term_mismatch(chart, id, it).is_none())?;
+    let term = terms.find(|it| {
+        is(it, "topologyKey", HOSTNAME_LABEL) && term_mismatch(chart, id, it).is_none()
+    })?;
     let spec = json!({"affinity": {"podAntiAffinity": {REQUIRED: [simulated_rule(term)]}}});
-    let nodes = chart.nodes(id)?;
-    if simulate(&spec, chart.replicas(id), nodes)?.stalls == Outcomes::Never {
+    let nodes = chart.eligible_node_count(id)?;
+    if simulate(&spec, chart.replicas(id), nodes)?.stalls == Frequency::Never {
         return None;
     }
     let message = format!(
@@ -71,37 +72,39 @@ fn stall(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
         id.info().title
     );
     Some(
-        Fault::at(Code::RolloutStalls, affinity.at, join(path, "podAntiAffinity"), message)
-            .renders("a rolling update, which starts a new pod first")
-            .consequence("the new pod stays Pending: the next upgrade never ends")
-            .advice(
+        Fault::at(Code::RolloutStalls, affinity.span, join_path(path, "podAntiAffinity"), message)
+            .with_rendered("a rolling update, which starts a new pod first")
+            .with_consequence("the new pod stays Pending: the next upgrade never ends")
+            .with_advice(
                 "add `matchLabelKeys: [pod-template-hash]` to the term, or make it a preferred one",
             ),
     )
 }
 
 /// Reports a hard spread constraint that a rollout can leave violated.
-fn broken_spread(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
+fn broken_spread(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().spread_key?;
     let mut constraints = chart.get(path)?.value.items().iter();
     let constraint = constraints.find(|it| {
-        is(it, "topologyKey", HOST_NAME) && is(it, "whenUnsatisfiable", "DoNotSchedule")
+        is(it, "topologyKey", HOSTNAME_LABEL) && is(it, "whenUnsatisfiable", "DoNotSchedule")
     })?;
     let mut rule = simulated_rule(constraint);
     json_patch::merge(&mut rule, &json!({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}));
     let replicas = chart.replicas(id);
     let spec = json!({"topologySpreadConstraints": [rule]});
-    simulate(&spec, replicas, chart.nodes(id).unwrap_or(replicas))?.breaks_spread?;
+    simulate(&spec, replicas, chart.eligible_node_count(id).unwrap_or(replicas))?.breaks_spread?;
     let message = format!(
         "without matchLabelKeys, a rollout may leave two pods of {} on one node",
         id.info().title
     );
     Some(
-        Fault::at(Code::RolloutBreaksSpread, constraint.at, path, message)
-            .info()
-            .renders("a constraint that counts old and new pods together")
-            .consequence("the scheduler moves no running pod, so they stay there and fail together")
-            .advice("add `matchLabelKeys: [pod-template-hash]` to the constraint"),
+        Fault::at(Code::RolloutBreaksSpread, constraint.span, path, message)
+            .with_info_severity()
+            .with_rendered("a constraint that counts old and new pods together")
+            .with_consequence(
+                "the scheduler moves no running pod, so they stay there and fail together",
+            )
+            .with_advice("add `matchLabelKeys: [pod-template-hash]` to the constraint"),
     )
 }
 
@@ -109,7 +112,7 @@ fn broken_spread(chart: &Chart<'_>, id: ComponentId) -> Option<Fault> {
 pub(super) fn stalls_on_host_port(replicas: i64, nodes: i64) -> bool {
     let spec =
         json!({"hostNetwork": true, "containers": [{"name": "main", "args": ["--port=29652"]}]});
-    simulate(&spec, replicas, nodes).is_some_and(|it| it.stalls == Outcomes::Always)
+    simulate(&spec, replicas, nodes).is_some_and(|it| it.stalls == Frequency::Always)
 }
 
 /// Simulates the restart of a Deployment with the default strategy and one pod on each of the first
@@ -134,7 +137,7 @@ fn simulate(spec: &Value, replicas: i64, nodes: i64) -> Option<Predicted> {
         let node = format!("node-{index}");
         objects.push((
             Kind::Node,
-            json!({"metadata": {"name": node, "labels": {HOST_NAME: node}},
+            json!({"metadata": {"name": node, "labels": {HOSTNAME_LABEL: node}},
             "status": {"allocatable": {"pods": "110"}, "conditions": ready}}),
         ));
         let mut pod = json!({"spec": spec, "status": {"phase": "Running", "conditions": ready},
@@ -145,10 +148,12 @@ fn simulate(spec: &Value, replicas: i64, nodes: i64) -> Option<Predicted> {
     }
     let mut snapshot = Snapshot::default();
     for (kind, object) in objects {
-        snapshot.objects.store(kind, object).ok()?;
+        snapshot.objects.upsert(kind, object).ok()?;
     }
-    Kind::ALL.iter().for_each(|kind| snapshot.objects.cover(*kind, Scope::Cluster, Ok(())));
-    let key = WorkloadKey::of(snapshot.deployments.seen().first()?);
+    Kind::ALL
+        .iter()
+        .for_each(|kind| snapshot.objects.record_coverage(*kind, Scope::Cluster, Ok(())));
+    let key = WorkloadKey::from_deployment(snapshot.deployments.loaded().first()?);
     let rollout = Rollout::restart(&snapshot, &key)?;
     Simulator::room_only(Placement::new(&snapshot)).predict(&[rollout]).rollouts.pop()
 }

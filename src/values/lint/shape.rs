@@ -1,19 +1,19 @@
 //! Lints unknown or ignored keys, and values of the wrong type.
 
-use crate::cluster::connect::closest;
+use crate::cluster::connect::closest_name;
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::gpustack::setting::quoted;
-use crate::values::keys::{self, KEYS, Takes};
-use crate::values::reader::{Data, Entry, Map, Node};
+use crate::gpustack::setting::quote_if_needed;
+use crate::values::reader::{MapEntry, YamlData, YamlMap, YamlNode};
+use crate::values::schema::{self, KEYS, KeyType};
 use crate::values::source::Span;
 
-use super::indentation::{self, Slip};
+use super::indentation::{self, UnderIndentedBlock};
 use super::switches::{is_in_disabled_component, would_disable};
-use super::{Chart, Edit, Fault, join};
+use super::{ConfiguredChart, Fault, TextEdit, join_path};
 
 /// The header lines that `helm get values` prints above the values.
-const HEADERS: [&str; 2] = ["USER-SUPPLIED VALUES", "COMPUTED VALUES"];
+const HELM_GET_HEADERS: [&str; 2] = ["USER-SUPPLIED VALUES", "COMPUTED VALUES"];
 
 /// Keys that only occur together in a full copy of the chart's default values.
 const FULL_DUMP_KEYS: [&str; 6] = [
@@ -46,14 +46,14 @@ const API_FIELDS: &[(&str, &[&str])] = &[
 ];
 
 /// Appends the key and type faults to `found`. Returns whether the input is a values file at all.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) -> bool {
     let root = &chart.values.root;
     if let (Some(first), Some(kind)) = (root.get("apiVersion"), root.get("kind")) {
         found.push(manifest_fault(first, kind));
         return false;
     }
     let mut shape = ShapeChecker { chart, found };
-    shape.map("", root);
+    shape.check_map("", root);
     for (key, at) in &chart.values.unread {
         let fault = Fault::at(
             Code::ValuesIgnoredKey,
@@ -61,48 +61,49 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) -> bool {
             key,
             "helm reads only the first document of a file, and this is another",
         );
-        let fault = fault.consequence("nothing from here on has an effect");
-        shape
-            .found
-            .push(fault.advice("remove the `---` above, or give helm a file of its own with -f"));
+        let fault = fault.with_consequence("nothing from here on has an effect");
+        shape.found.push(
+            fault.with_advice("remove the `---` above, or give helm a file of its own with -f"),
+        );
     }
     shape.report_full_dump();
     true
 }
 
 /// Reports a Kubernetes manifest that was passed in place of a values file.
-fn manifest_fault(first: &Entry, kind: &Entry) -> Fault {
+fn manifest_fault(first: &MapEntry, kind: &MapEntry) -> Fault {
     // Manifests that declare a GPUStack release were already unpacked, so this one has none.
-    let kind = kind.value.text().unwrap_or("Kubernetes object");
+    let kind = kind.value.as_str().unwrap_or("Kubernetes object");
     let fault = Fault::at(
         Code::ValuesUnknownKey,
-        first.at,
+        first.span,
         &first.key,
         format!("this is a {kind}, and nothing in the file installs a chart of GPUStack's"),
     );
     let fault = fault
-        .renders("the chart's defaults")
-        .consequence("as a values file no key of it has an effect");
-    fault.advice("name the values file, or the one that holds GPUStack's release")
+        .with_rendered("the chart's defaults")
+        .with_consequence("as a values file no key of it has an effect");
+    fault.with_advice("name the values file, or the one that holds GPUStack's release")
 }
 
 struct ShapeChecker<'a> {
-    chart: &'a Chart<'a>,
+    chart: &'a ConfiguredChart<'a>,
     found: &'a mut Vec<Fault>,
 }
 
 impl ShapeChecker<'_> {
-    fn map(&mut self, path: &str, map: &Map) {
+    fn check_map(&mut self, path: &str, map: &YamlMap) {
         self.report_duplicates(path, map);
         // A parent chart's `global` is shared with other subcharts, so it cannot be checked.
-        let shared = path.is_empty() && self.chart.values.release.beside.get("global").is_some();
+        let shared =
+            path.is_empty() && self.chart.values.release.parent_values.get("global").is_some();
         let mut rest = map.entries.as_slice();
         while let Some(entry) = rest.first() {
-            let below = join(path, &entry.key);
-            let slip = Slip::after(self.chart, path, rest)
+            let below = join_path(path, &entry.key);
+            let slip = UnderIndentedBlock::find_after(self.chart, path, rest)
                 .filter(|_| !is_in_disabled_component(self.chart, &below));
-            rest = &rest[1 + slip.as_ref().map_or(0, Slip::entry_count)..];
-            match (slip, keys::takes(&below).filter(|_| !entry.key.contains('.'))) {
+            rest = &rest[1 + slip.as_ref().map_or(0, UnderIndentedBlock::entry_count)..];
+            match (slip, schema::key_type(&below).filter(|_| !entry.key.contains('.'))) {
                 _ if shared && entry.key == "global" => {}
                 (Some(slip), _) => {
                     let empty_parent = null_map_fault(self.chart, &below, entry);
@@ -115,60 +116,65 @@ impl ShapeChecker<'_> {
     }
 
     /// Reports keys that are overridden by a later duplicate in the same map.
-    fn report_duplicates(&mut self, path: &str, map: &Map) {
-        for (entry, by) in &map.lost {
+    fn report_duplicates(&mut self, path: &str, map: &YamlMap) {
+        for (entry, by) in &map.overridden {
             let line = self.chart.values.sources[by.file].excerpt(by.start, by.end).line;
             let key = &entry.key;
             let fault = Fault::at(
                 Code::ValuesIgnoredKey,
-                entry.at,
-                join(path, key),
+                entry.span,
+                join_path(path, key),
                 format!("`{key}` is given again in line {line}, and only that one counts"),
             );
-            let fault = fault.consequence("nothing that stands below this one has an effect");
-            self.found.push(fault.advice("put both into one"));
+            let fault = fault.with_consequence("nothing that stands below this one has an effect");
+            self.found.push(fault.with_advice("put both into one"));
         }
     }
 
-    fn check_entry(&mut self, path: &str, takes: Takes, entry: &Entry, map: &Map) {
+    fn check_entry(&mut self, path: &str, takes: KeyType, entry: &MapEntry, map: &YamlMap) {
         let value = &entry.value;
-        if let Some((minor, patch)) = self.chart.values.release.home.since(path) {
+        if let Some((minor, patch)) = self.chart.values.release.location.required_version(path) {
             let message = format!("charts before 0.{minor}.{patch} do not read `{path}`");
-            let fault = Fault::at(Code::ValuesIgnoredKey, entry.at, path, message);
-            let fault = fault.renders(default(path, path)).consequence(consequence_if_unset(path));
-            return self.found.push(fault.advice("upgrade the chart, or leave it out"));
+            let fault = Fault::at(Code::ValuesIgnoredKey, entry.span, path, message);
+            let fault = fault
+                .with_rendered(describe_default(path, path))
+                .with_consequence(consequence_if_unset(path));
+            return self.found.push(fault.with_advice("upgrade the chart, or leave it out"));
         }
         match (takes, &value.data) {
-            (Takes::Meant(meant), _) => self.report_misplaced(path, meant, entry, map),
-            (Takes::Nothing(instead), _) => self.report_ignored(path, instead, entry, map),
-            (Takes::Keys(_), Data::Map(map)) => self.map(path, map),
+            (KeyType::Misspelled(meant), _) => self.report_misplaced(path, meant, entry, map),
+            (KeyType::Ignored(instead), _) => self.report_ignored(path, instead, entry, map),
+            (KeyType::Section(_), YamlData::Map(map)) => self.check_map(path, map),
             // A disabled component is not rendered, so its null maps do no harm.
-            (Takes::Keys(_), Data::Null) if is_in_disabled_component(self.chart, path) => {}
-            (Takes::Keys(_), Data::Null) => {
+            (KeyType::Section(_), YamlData::Null) if is_in_disabled_component(self.chart, path) => {
+            }
+            (KeyType::Section(_), YamlData::Null) => {
                 self.found.push(null_map_fault(self.chart, path, entry))
             }
             // Null removes the default, which is valid for any type.
-            (Takes::Any, _) | (_, Data::Null) => {}
-            (Takes::Flag, Data::Flag(_)) | (Takes::Count, Data::Number(_)) => {}
-            (Takes::Share, Data::Number(_) | Data::Text(_)) => {}
-            (Takes::Choice(words), Data::Text(text)) if words.contains(&text.as_str()) => {}
-            (Takes::Labels, Data::Map(labels)) => self.check_labels(path, labels),
-            (Takes::Object, Data::Map(map)) => self.check_api_fields(path, map),
-            (Takes::Entries, Data::List(items)) => {
+            (KeyType::Any, _) | (_, YamlData::Null) => {}
+            (KeyType::Bool, YamlData::Bool(_)) | (KeyType::Integer, YamlData::Number(_)) => {}
+            (KeyType::IntOrPercent, YamlData::Number(_) | YamlData::Text(_)) => {}
+            (KeyType::Choice(words), YamlData::Text(text)) if words.contains(&text.as_str()) => {}
+            (KeyType::Labels, YamlData::Map(labels)) => self.check_labels(path, labels),
+            (KeyType::Object, YamlData::Map(map)) => self.check_api_fields(path, map),
+            (KeyType::MapList, YamlData::List(items)) => {
                 items.iter().for_each(|item| self.check_list_item(path, item, entry))
             }
-            (Takes::Texts, Data::List(_)) => {}
-            _ => self.found.push(self.wrong_type(path, takes, entry)),
+            (KeyType::StringList, YamlData::List(_)) => {}
+            _ => self.found.push(self.wrong_type_fault(path, takes, entry)),
         }
     }
 
     /// Reports a key that is a known misspelling or is in the wrong place.
-    fn report_misplaced(&mut self, path: &str, meant: &str, entry: &Entry, map: &Map) {
+    fn report_misplaced(&mut self, path: &str, meant: &str, entry: &MapEntry, map: &YamlMap) {
         let (place, right) = meant.rsplit_once('.').unwrap_or(("", meant));
         let here = path.rsplit_once('.').map_or("", |(place, _)| place);
         let fault =
-            Fault::at(code_for_path(path, Code::ValuesWrongKey), entry.at, path, String::new());
-        let fault = fault.renders(default(path, meant)).consequence(consequence_if_unset(meant));
+            Fault::at(code_for_path(path, Code::ValuesWrongKey), entry.span, path, String::new());
+        let fault = fault
+            .with_rendered(describe_default(path, meant))
+            .with_consequence(consequence_if_unset(meant));
         self.found.push(if place == here && map.get(right).is_some() {
             Fault {
                 message: format!(
@@ -177,13 +183,13 @@ impl ShapeChecker<'_> {
                 ),
                 consequence: "what reads manifests strictly rejects the field".to_owned(),
                 renders: "a field that the API server does not know".to_owned(),
-                ..fault.advice(format!("remove `{}`", entry.key))
+                ..fault.with_advice(format!("remove `{}`", entry.key))
             }
         } else if place == here && would_disable(meant, &entry.value) {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
                 consequence: "it has no effect, so the component is there".to_owned(),
-                ..fault.advice(format!(
+                ..fault.with_advice(format!(
                     "remove it: with `{right}` the next upgrade would delete the component"
                 ))
             }
@@ -192,20 +198,24 @@ impl ShapeChecker<'_> {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
                 consequence: "a PDB over one replica would stop every drain".to_owned(),
                 ..fault
-                    .advice(format!("run two replicas or more and write `{right}`, or remove it"))
-                    .edit(self.rename(here, entry, right))
+                    .with_advice(format!(
+                        "run two replicas or more and write `{right}`, or remove it"
+                    ))
+                    .with_edit(self.rename_edit(here, entry, right))
             }
         } else if place == here {
             Fault {
                 message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
-                ..fault.advice(format!("write `{right}`")).edit(self.rename(here, entry, right))
+                ..fault
+                    .with_advice(format!("write `{right}`"))
+                    .with_edit(self.rename_edit(here, entry, right))
             }
-        } else if let Some(advice) = indentation::advice(self.chart, here, entry, map) {
-            Fault { message: format!("nothing reads `{path}`"), ..fault.advice(advice) }
+        } else if let Some(advice) = indentation::indent_advice(self.chart, here, entry, map) {
+            Fault { message: format!("nothing reads `{path}`"), ..fault.with_advice(advice) }
         } else {
             Fault {
                 message: format!("nothing reads `{path}`; the key is `{meant}`"),
-                ..fault.advice(format!("move it to `{meant}`"))
+                ..fault.with_advice(format!("move it to `{meant}`"))
             }
         });
     }
@@ -217,10 +227,13 @@ impl ShapeChecker<'_> {
         id.is_some_and(|id| self.chart.replicas(*id) < 2)
     }
 
-    fn report_ignored(&mut self, path: &str, instead: &str, entry: &Entry, map: &Map) {
+    fn report_ignored(&mut self, path: &str, instead: &str, entry: &MapEntry, map: &YamlMap) {
         let message = format!("nothing reads `{path}`: {instead}");
-        let fault = Fault::at(code_for_path(path, Code::ValuesIgnoredKey), entry.at, path, message);
-        let fault = fault.renders(default(path, path)).consequence(consequence_if_unset(path));
+        let fault =
+            Fault::at(code_for_path(path, Code::ValuesIgnoredKey), entry.span, path, message);
+        let fault = fault
+            .with_rendered(describe_default(path, path))
+            .with_consequence(consequence_if_unset(path));
         let fix = match path.ends_with(MAX_UNAVAILABLE) {
             true => {
                 "write minAvailable in its place, with one less than there are replicas".to_owned()
@@ -228,78 +241,80 @@ impl ShapeChecker<'_> {
             false => format!("remove it: {instead}"),
         };
         let place = path.rsplit_once('.').map_or("", |(place, _)| place);
-        let fix = indentation::advice(self.chart, place, entry, map).unwrap_or(fix);
-        self.found.push(fault.advice(fix));
+        let fix = indentation::indent_advice(self.chart, place, entry, map).unwrap_or(fix);
+        self.found.push(fault.with_advice(fix));
     }
 
     /// Reports a key that the chart does not have.
-    fn report_unknown(&mut self, place: &str, entry: &Entry, map: &Map) {
+    fn report_unknown(&mut self, place: &str, entry: &MapEntry, map: &YamlMap) {
         let key = &entry.key;
-        let path = join(place, key);
+        let path = join_path(place, key);
         // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
         let own = key.starts_with("x-") || key.starts_with(['_', '.']);
         let carries = |at: &Span| {
-            at.file == entry.at.file && (entry.at.start..=entry.value.at.end).contains(&at.start)
+            at.file == entry.span.file
+                && (entry.span.start..=entry.value.span.end).contains(&at.start)
         };
         // SOPS stores its decryption metadata under this key.
         let sealed = key == "sops" && entry.value.find(&["mac"]).is_some();
         if own
             || sealed
             || self.chart.values.anchors.iter().any(carries)
-            || place.is_empty() && HEADERS.contains(&key.as_str())
+            || place.is_empty() && HELM_GET_HEADERS.contains(&key.as_str())
         {
             return;
         }
         let fault = |message: String| {
-            Fault::at(Code::ValuesUnknownKey, entry.at, &path, message).renders("nothing")
+            Fault::at(Code::ValuesUnknownKey, entry.span, &path, message).with_rendered("nothing")
         };
-        if key.contains('.') && keys::takes(&path).is_some() {
+        if key.contains('.') && schema::key_type(&path).is_some() {
             let fault = fault(format!("`{key}` is one key with dots in it, which nothing reads"));
             let nested = key.split('.').collect::<Vec<_>>().join(": {");
             let braces = "}".repeat(key.matches('.').count());
-            let value = self.chart.values.sources[entry.at.file].slice(entry.value.at);
+            let value = self.chart.values.sources[entry.span.file].slice(entry.value.span);
             let value = if value.contains('\n') { "…" } else { value };
             let fix = format!("write `{nested}: {value}{braces}`; the dots are for helm's --set");
-            self.found.push(fault.consequence(consequence_if_unset(&path)).advice(fix));
+            self.found.push(fault.with_consequence(consequence_if_unset(&path)).with_advice(fix));
             return;
         }
         if let Some(odd) = key.chars().find(|character| !character.is_ascii_graphic()) {
             let plain: String = key.chars().filter(char::is_ascii_graphic).collect();
-            let known = keys::takes(&join(place, &plain)).is_some();
+            let known = schema::key_type(&join_path(place, &plain)).is_some();
             let fault = fault(format!(
                 "the key has the character U+{:04X} in it, which nothing reads",
                 u32::from(odd)
             ));
-            let rename = known.then(|| self.rename(place, entry, &plain)).flatten();
+            let rename = known.then(|| self.rename_edit(place, entry, &plain)).flatten();
             self.found.push(
                 fault
-                    .consequence(consequence_if_unset(&path))
-                    .advice(format!("write `{plain}`"))
-                    .edit(rename),
+                    .with_consequence(consequence_if_unset(&path))
+                    .with_advice(format!("write `{plain}`"))
+                    .with_edit(rename),
             );
             return;
         }
         let what = if place.is_empty() { "the chart" } else { place };
-        let unknown = fault(format!("{what} has no key `{key}`")).consequence("it has no effect");
+        let unknown =
+            fault(format!("{what} has no key `{key}`")).with_consequence("it has no effect");
         // A near miss in the same map is more likely than a lost indentation, unless the key above
         // has exactly this child.
-        let is_typo =
-            nearest_name(key, &keys::child_keys(place)).is_some() && homes(key).is_empty();
+        let is_typo = nearest_name(key, &schema::child_keys(place)).is_some()
+            && valid_paths_for_key(key).is_empty();
         if let Some(advice) =
-            indentation::advice(self.chart, place, entry, map).filter(|_| !is_typo)
+            indentation::indent_advice(self.chart, place, entry, map).filter(|_| !is_typo)
         {
-            return self.found.push(unknown.advice(advice));
+            return self.found.push(unknown.with_advice(advice));
         }
         let Some(meant) = suggest_key(place, key) else {
             // The Topograph subchart, whose keys are not checked, may read further global keys.
-            if place != "global" || !self.chart.flag("topograph.enabled", false) {
-                self.found.push(unknown.advice(move_or_remove(place, key)));
+            if place != "global" || !self.chart.bool_or("topograph.enabled", false) {
+                self.found.push(unknown.with_advice(move_or_remove(place, key)));
             }
             return;
         };
         let (home, right) = meant.rsplit_once('.').unwrap_or(("", &meant));
-        let rename =
-            (home == place && map.get(right).is_none()).then(|| self.rename(place, entry, right));
+        let rename = (home == place && map.get(right).is_none())
+            .then(|| self.rename_edit(place, entry, right));
         let fault = fault(format!("nothing reads `{path}`; did you mean `{meant}`?"));
         let fix = if home == place {
             format!("write `{right}`")
@@ -307,86 +322,90 @@ impl ShapeChecker<'_> {
             format!("move it to `{meant}`")
         };
         self.found.push(
-            fault.consequence(consequence_if_unset(&meant)).advice(fix).edit(rename.flatten()),
+            fault
+                .with_consequence(consequence_if_unset(&meant))
+                .with_advice(fix)
+                .with_edit(rename.flatten()),
         );
     }
 
     /// Returns the edit that renames a key. Returns `None` if the key comes from an alias, or if
     /// the rename would disable a component.
-    fn rename(&self, place: &str, entry: &Entry, name: &str) -> Option<Edit> {
-        if would_disable(&join(place, name), &entry.value) {
+    fn rename_edit(&self, place: &str, entry: &MapEntry, name: &str) -> Option<TextEdit> {
+        if would_disable(&join_path(place, name), &entry.value) {
             return None;
         }
-        let written = self.chart.values.sources[entry.at.file].slice(entry.at);
+        let written = self.chart.values.sources[entry.span.file].slice(entry.span);
         let text = name.to_owned();
-        (written.trim_matches(['"', '\'']) == entry.key).then_some(Edit { at: entry.at, text })
+        (written.trim_matches(['"', '\'']) == entry.key)
+            .then_some(TextEdit { span: entry.span, text })
     }
 
     /// Checks that node or pod label values are strings.
-    fn check_labels(&mut self, path: &str, labels: &Map) {
+    fn check_labels(&mut self, path: &str, labels: &YamlMap) {
         for entry in &labels.entries {
-            let written = self.chart.values.sources[entry.at.file].slice(entry.value.at);
+            let written = self.chart.values.sources[entry.span.file].slice(entry.value.span);
             let text = match &entry.value.data {
-                Data::Text(_) | Data::Null => continue,
-                Data::Flag(flag) => flag.to_string(),
+                YamlData::Text(_) | YamlData::Null => continue,
+                YamlData::Bool(flag) => flag.to_string(),
                 _ => written.to_owned(),
             };
             let fault = Fault::at(
                 Code::ValuesType,
-                entry.at,
-                join(path, &entry.key),
-                format!("a label is text, and this is {}", entry.value.data.kind()),
+                entry.span,
+                join_path(path, &entry.key),
+                format!("a label is text, and this is {}", entry.value.data.type_name()),
             );
-            let fault = fault
-                .renders(format!("`{text}` without quotes"))
-                .consequence("the API server rejects the object, and the install or upgrade fails");
-            let edit =
-                (written == text).then(|| Edit { at: entry.value.at, text: format!("\"{text}\"") });
+            let fault = fault.with_rendered(format!("`{text}` without quotes")).with_consequence(
+                "the API server rejects the object, and the install or upgrade fails",
+            );
+            let edit = (written == text)
+                .then(|| TextEdit { span: entry.value.span, text: format!("\"{text}\"") });
             self.found.push(if entry.key.starts_with("node-role.kubernetes.io/") {
-                fault.advice(format!(
+                fault.with_advice(format!(
                     "write \"{text}\", or \"\", as your nodes have it: kubectl get nodes \
                         --show-labels"
                 ))
             } else {
-                fault.advice(format!("write \"{text}\"")).edit(edit)
+                fault.with_advice(format!("write \"{text}\"")).with_edit(edit)
             });
         }
     }
 
     /// Checks an item in a list of maps.
-    fn check_list_item(&mut self, path: &str, item: &Node, entry: &Entry) {
-        if let Some(map) = item.map() {
+    fn check_list_item(&mut self, path: &str, item: &YamlNode, entry: &MapEntry) {
+        if let Some(map) = item.as_map() {
             return self.check_api_fields(path, map);
         }
         let fault = Fault::at(
             Code::ValuesType,
-            item.at,
+            item.span,
             path,
-            format!("`{}` is a list of maps, and this is {}", entry.key, item.data.kind()),
+            format!("`{}` is a list of maps, and this is {}", entry.key, item.data.type_name()),
         );
-        let fault = fault.consequence("helm stops: nothing is installed");
-        let edit = item
-            .text()
-            .filter(|_| entry.key == "imagePullSecrets")
-            .map(|name| Edit { at: item.at, text: format!("{{name: {}}}", quoted(name)) });
+        let fault = fault.with_consequence("helm stops: nothing is installed");
+        let edit = item.as_str().filter(|_| entry.key == "imagePullSecrets").map(|name| TextEdit {
+            span: item.span,
+            text: format!("{{name: {}}}", quote_if_needed(name)),
+        });
         let fix = match &edit {
             Some(edit) => format!("write `{}`", edit.text),
             None => "write a map".to_owned(),
         };
-        self.found.push(fault.advice(fix).edit(edit));
+        self.found.push(fault.with_advice(fix).with_edit(edit));
     }
 
     /// Checks the field names of a structure that is passed to the API server unchanged.
-    fn check_api_fields(&mut self, path: &str, map: &Map) {
+    fn check_api_fields(&mut self, path: &str, map: &YamlMap) {
         self.report_duplicates(path, map);
         let name = path.rsplit('.').next().unwrap_or(path);
         let Some((_, fields)) = API_FIELDS.iter().find(|(known, _)| *known == name) else {
             return;
         };
         for entry in &map.entries {
-            let below = join(path, &entry.key);
+            let below = join_path(path, &entry.key);
             if fields.contains(&entry.key.as_str()) {
-                if let (Some(map), "labelSelector") = (entry.value.map(), entry.key.as_str()) {
+                if let (Some(map), "labelSelector") = (entry.value.as_map(), entry.key.as_str()) {
                     self.check_api_fields(&below, map);
                 }
                 continue;
@@ -394,7 +413,7 @@ impl ShapeChecker<'_> {
             let right = nearest_name(&entry.key, fields);
             let fault = Fault::at(
                 Code::ValuesWrongKey,
-                entry.at,
+                entry.span,
                 &below,
                 match right {
                     Some(right) => {
@@ -403,120 +422,125 @@ impl ShapeChecker<'_> {
                     None => format!("the API server knows no `{}` here", entry.key),
                 },
             );
-            let fault =
-                fault.renders("a field that the API server drops").consequence(match right {
+            let fault = fault.with_rendered("a field that the API server drops").with_consequence(
+                match right {
                     Some("labelSelector") => {
                         "the constraint counts no pod, and spreads nothing".to_owned()
                     }
                     _ => "it has no effect".to_owned(),
-                });
+                },
+            );
             let rename = right
                 .filter(|right| map.get(right).is_none())
-                .and_then(|right| self.rename(path, entry, right));
+                .and_then(|right| self.rename_edit(path, entry, right));
             let fix = right
                 .map(|right| format!("write `{right}`"))
                 .or_else(|| indentation::advice_after_blank(self.chart, entry, map))
                 .unwrap_or_else(|| "remove it".to_owned());
-            self.found.push(fault.advice(fix).edit(rename));
+            self.found.push(fault.with_advice(fix).with_edit(rename));
         }
     }
 
-    fn wrong_type(&self, path: &str, takes: Takes, entry: &Entry) -> Fault {
-        let (wanted, right) = match (takes, entry.value.text()) {
-            (Takes::Flag, text) => {
+    fn wrong_type_fault(&self, path: &str, takes: KeyType, entry: &MapEntry) -> Fault {
+        let (wanted, right) = match (takes, entry.value.as_str()) {
+            (KeyType::Bool, text) => {
                 ("true or false", text.filter(|text| ["true", "false"].contains(text)))
             }
-            (Takes::Count, text) => {
+            (KeyType::Integer, text) => {
                 ("a whole number", text.filter(|text| text.parse::<u32>().is_ok()))
             }
-            (Takes::Share, _) => ("a whole number or a percentage", None),
-            (Takes::Choice(words), Some(text)) => {
+            (KeyType::IntOrPercent, _) => ("a whole number or a percentage", None),
+            (KeyType::Choice(words), Some(text)) => {
                 let same = |word: &&&str| word.eq_ignore_ascii_case(text);
                 ("Recreate or RollingUpdate", words.iter().find(same).copied())
             }
-            (Takes::Choice(_), None) => ("Recreate or RollingUpdate", None),
-            (Takes::Entries | Takes::Texts, _) => ("a list", None),
+            (KeyType::Choice(_), None) => ("Recreate or RollingUpdate", None),
+            (KeyType::MapList | KeyType::StringList, _) => ("a list", None),
             _ => ("a map", None),
         };
         let kind = match (&entry.value.data, takes) {
-            (Data::Text(text), _) if text.len() < 30 => format!("the text \"{text}\""),
-            (data, _) => data.kind().to_owned(),
+            (YamlData::Text(text), _) if text.len() < 30 => format!("the text \"{text}\""),
+            (data, _) => data.type_name().to_owned(),
         };
         let fault = Fault::at(
             Code::ValuesType,
-            entry.at,
+            entry.span,
             path,
             format!("`{}` takes {wanted}, and this is {kind}", entry.key),
         );
-        let fault = fault.consequence("helm stops: nothing is installed");
-        let edit = right.map(|right| Edit { at: entry.value.at, text: right.to_owned() });
-        let written = self.chart.values.sources[entry.at.file].slice(entry.value.at);
+        let fault = fault.with_consequence("helm stops: nothing is installed");
+        let edit = right.map(|right| TextEdit { span: entry.value.span, text: right.to_owned() });
+        let written = self.chart.values.sources[entry.span.file].slice(entry.value.span);
         fault
-            .advice(right.map_or_else(
+            .with_advice(right.map_or_else(
                 || format!("write {wanted}"),
                 |right| format!("write `{}: {right}`", entry.key),
             ))
-            .edit(edit.filter(|_| !written.starts_with('*') && !would_disable(path, &entry.value)))
+            .with_edit(
+                edit.filter(|_| !written.starts_with('*') && !would_disable(path, &entry.value)),
+            )
     }
 
     /// Reports a file that is a full dump of a release's or the chart's values.
     fn report_full_dump(&mut self) {
         let root = &self.chart.values.root;
         let whole = FULL_DUMP_KEYS.iter().all(|path| self.chart.get(path).is_some());
-        let Some(first) = root.get(HEADERS[1]).or_else(|| root.entries.first().filter(|_| whole))
+        let Some(first) =
+            root.get(HELM_GET_HEADERS[1]).or_else(|| root.entries.first().filter(|_| whole))
         else {
             return;
         };
         let fault = Fault::at(
             Code::ValuesReplacesDefault,
-            first.at,
+            first.span,
             &first.key,
             "this states the chart's defaults too, as `helm get values -a` prints them",
         );
         let fault = fault
-            .renders(
+            .with_rendered(
                 "images, tolerations and configuration of the chart that they were copied from",
             )
-            .consequence("after an upgrade the new chart runs the old images");
-        self.found.push(
-            fault.advice(
-                "keep what is your own: `helm get values RELEASE`, without -a, prints that",
-            ),
-        );
+            .with_consequence("after an upgrade the new chart runs the old images");
+        self.found.push(fault.with_advice(
+            "keep what is your own: `helm get values RELEASE`, without -a, prints that",
+        ));
     }
 }
 
 /// Reports a map that is set to null, which removes all of its defaults.
-fn null_map_fault(chart: &Chart<'_>, path: &str, entry: &Entry) -> Fault {
+fn null_map_fault(chart: &ConfiguredChart<'_>, path: &str, entry: &MapEntry) -> Fault {
     let fault = Fault::at(
         Code::ValuesType,
-        entry.at,
+        entry.span,
         path,
         format!("`{}` is empty, which takes all of its defaults away", entry.key),
     );
     let fault = match path {
         "kueue" => fault
-            .renders(
+            .with_rendered(
                 "Kueue as its own project ships it: other names, image and configuration, no \
                 tolerations",
             )
-            .consequence("GPUStack does not find it"),
-        "csi-driver-nfs" | "csi-driver-s3" => fault
-            .renders("the driver under its own project's name")
-            .consequence("no storage class of GPUStack asks for it, so no volume is provisioned"),
-        _ => fault.consequence("helm stops: nothing is installed"),
-    };
-    let source = &chart.values.sources[entry.at.file];
-    let colon = source.text[entry.at.end..].find(':').map(|colon| entry.at.end + colon + 1);
-    let written = source.slice(entry.value.at);
-    let edit = match (written, colon) {
-        ("", Some(colon)) => {
-            Some(Edit { at: Span { start: colon, end: colon, ..entry.at }, text: " {}".to_owned() })
+            .with_consequence("GPUStack does not find it"),
+        "csi-driver-nfs" | "csi-driver-s3" => {
+            fault.with_rendered("the driver under its own project's name").with_consequence(
+                "no storage class of GPUStack asks for it, so no volume is provisioned",
+            )
         }
-        ("null" | "~", _) => Some(Edit { at: entry.value.at, text: "{}".to_owned() }),
+        _ => fault.with_consequence("helm stops: nothing is installed"),
+    };
+    let source = &chart.values.sources[entry.span.file];
+    let colon = source.text[entry.span.end..].find(':').map(|colon| entry.span.end + colon + 1);
+    let written = source.slice(entry.value.span);
+    let edit = match (written, colon) {
+        ("", Some(colon)) => Some(TextEdit {
+            span: Span { start: colon, end: colon, ..entry.span },
+            text: " {}".to_owned(),
+        }),
+        ("null" | "~", _) => Some(TextEdit { span: entry.value.span, text: "{}".to_owned() }),
         _ => None,
     };
-    fault.advice(format!("write `{}: {{}}`, or remove the line", entry.key)).edit(edit)
+    fault.with_advice(format!("write `{}: {{}}`, or remove the line", entry.key)).with_edit(edit)
 }
 
 /// Returns the unknown-key code for keys at the top level or under `global`, and `within` for all
@@ -531,11 +555,11 @@ fn code_for_path(path: &str, within: Code) -> Code {
 /// Suggests the path of the intended key: a similar key in the same map, or else the only key with
 /// that name elsewhere.
 fn suggest_key(place: &str, key: &str) -> Option<String> {
-    let here = keys::child_keys(place);
+    let here = schema::child_keys(place);
     if let Some(right) = nearest_name(key, &here) {
-        return Some(join(place, right));
+        return Some(join_path(place, right));
     }
-    let all = homes(key);
+    let all = valid_paths_for_key(key);
     let below: Vec<&str> = all
         .iter()
         .copied()
@@ -548,9 +572,10 @@ fn suggest_key(place: &str, key: &str) -> Option<String> {
 }
 
 /// Returns the paths at which the chart reads a key of this name.
-fn homes(key: &str) -> Vec<&'static str> {
-    let live =
-        KEYS.iter().filter(|(_, takes)| !matches!(takes, Takes::Meant(_) | Takes::Nothing(_)));
+fn valid_paths_for_key(key: &str) -> Vec<&'static str> {
+    let live = KEYS
+        .iter()
+        .filter(|(_, takes)| !matches!(takes, KeyType::Misspelled(_) | KeyType::Ignored(_)));
     let named =
         |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
     live.map(|(path, _)| *path).filter(named).collect()
@@ -558,7 +583,7 @@ fn homes(key: &str) -> Vec<&'static str> {
 
 /// Advises on a key that has no single correct place.
 fn move_or_remove(place: &str, key: &str) -> String {
-    let homes = homes(key);
+    let homes = valid_paths_for_key(key);
     let below = homes.iter().find(|path| path.starts_with(&format!("{place}.")));
     match below.or(homes.first()) {
         Some(example) => format!("move it below the component that it is for, such as `{example}`"),
@@ -569,7 +594,7 @@ fn move_or_remove(place: &str, key: &str) -> String {
 /// Returns the known name that differs from `key` only in case, separators or a typo.
 fn nearest_name<'a>(key: &str, known: &[&'a str]) -> Option<&'a str> {
     let spelled = known.iter().copied().find(|name| same_normalized(name, key));
-    spelled.or_else(|| closest(key, known.iter().copied()).filter(|_| key.len() > 3))
+    spelled.or_else(|| closest_name(key, known.iter().copied()).filter(|_| key.len() > 3))
 }
 
 /// Compares two names, ignoring case, dashes and underscores.
@@ -586,7 +611,7 @@ fn normalized_bytes(text: &str) -> impl Iterator<Item = u8> {
 const MAX_UNAVAILABLE: &str = "podDisruptionBudget.maxUnavailable";
 
 /// Describes what the chart renders when the intended key is not set.
-fn default(path: &str, meant: &str) -> &'static str {
+fn describe_default(path: &str, meant: &str) -> &'static str {
     match meant {
         _ if meant.ends_with(MAX_UNAVAILABLE) => "the PDB by its minAvailable",
         _ if meant.contains("podDisruptionBudget") => "no PDB for it",

@@ -6,13 +6,15 @@ use std::collections::HashMap;
 use crate::cluster::objects;
 use crate::cluster::objects::{LabelSelector, StringMap};
 use crate::document::codes::Code;
-use crate::gpustack::components::{COMPONENT, ComponentId, INSTANCE, NAME, PART_OF};
-use crate::gpustack::setting::{Value, flow, map};
-use crate::gpustack::values::HOST_NAME;
+use crate::gpustack::components::{
+    COMPONENT_LABEL, ComponentId, INSTANCE_LABEL, NAME_LABEL, PART_OF_LABEL,
+};
+use crate::gpustack::setting::{HelmValue, ordered_map, to_flow_yaml};
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::selectors;
-use crate::values::reader::{Data, Entry, Node};
+use crate::values::reader::{MapEntry, YamlData, YamlNode};
 
-use super::{Chart, Edit, Fault, join, join_with_and};
+use super::{ConfiguredChart, Fault, TextEdit, join_path, join_with_and};
 
 /// How reliably a component's replicas are kept on different nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,16 +28,16 @@ pub(super) enum Separation {
 }
 
 /// Appends the topology spread faults to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    for id in chart.components() {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+    for id in chart.enabled_components() {
         let Some(path) = id.info().spread_key else { continue };
         let mut seen: Vec<(&str, &str)> = Vec::new();
         for item in chart.get(path).map(|entry| entry.value.items()).unwrap_or_default() {
-            if item.map().is_none() {
+            if item.as_map().is_none() {
                 continue;
             }
             found.extend(selector_fault(chart, id, path, item));
-            let text = |key| item.find(&[key]).and_then(Node::text).unwrap_or_default();
+            let text = |key| item.find(&[key]).and_then(YamlNode::as_str).unwrap_or_default();
             let pair = (text("topologyKey"), text("whenUnsatisfiable"));
             match rejection_reason(item, pair, seen.contains(&pair)) {
                 Some(why) => found.push(rejected_constraint(item, path, &why)),
@@ -46,8 +48,8 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
 }
 
 /// Returns the reason why the API server rejects a constraint, if it does.
-fn rejection_reason(item: &Node, (key, mode): (&str, &str), repeated: bool) -> Option<String> {
-    let skew = item.find(&["maxSkew"]).and_then(Node::count);
+fn rejection_reason(item: &YamlNode, (key, mode): (&str, &str), repeated: bool) -> Option<String> {
+    let skew = item.find(&["maxSkew"]).and_then(YamlNode::as_integer);
     if skew.is_none_or(|skew| skew < 1) {
         return Some("a constraint needs a maxSkew of 1 or more".to_owned());
     }
@@ -62,19 +64,24 @@ fn rejection_reason(item: &Node, (key, mode): (&str, &str), repeated: bool) -> O
     repeated.then(|| format!("there is another {mode} constraint on {key}"))
 }
 
-fn rejected_constraint(item: &Node, path: &str, why: &str) -> Fault {
-    Fault::at(Code::ValuesRefused, item.at, path, why)
-        .consequence("the API server rejects the Deployment, and the install or upgrade fails")
-        .advice("complete the constraint, or remove it")
+fn rejected_constraint(item: &YamlNode, path: &str, why: &str) -> Fault {
+    Fault::at(Code::ValuesRefused, item.span, path, why)
+        .with_consequence("the API server rejects the Deployment, and the install or upgrade fails")
+        .with_advice("complete the constraint, or remove it")
 }
 
 /// Reports a constraint whose label selector is missing, empty or selects the wrong pods.
-fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -> Option<Fault> {
+fn selector_fault(
+    chart: &ConfiguredChart<'_>,
+    id: ComponentId,
+    path: &str,
+    item: &YamlNode,
+) -> Option<Fault> {
     let title = id.info().title;
     let entry =
-        item.map()?.entries.iter().find(|entry| entry.key.eq_ignore_ascii_case("labelSelector"));
-    let labels = map([("matchLabels", own_labels(chart, id))]);
-    let right = format!("labelSelector: {}", flow(&labels));
+        item.as_map()?.entries.iter().find(|entry| entry.key.eq_ignore_ascii_case("labelSelector"));
+    let labels = ordered_map([("matchLabels", own_labels(chart, id))]);
+    let right = format!("labelSelector: {}", to_flow_yaml(&labels));
     let Some(entry) = entry else {
         // The worker's template adds its own selector.
         if id == ComponentId::Worker {
@@ -82,47 +89,54 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
         }
         let fault = Fault::at(
             Code::ValuesMissingSelector,
-            item.at,
+            item.span,
             path,
             "the constraint has no labelSelector, so it counts no pod",
         );
         let fault = fault
-            .renders("the constraint as it is")
-            .consequence("it spreads nothing, and holds nothing back");
+            .with_rendered("the constraint as it is")
+            .with_consequence("it spreads nothing, and holds nothing back");
         return Some(
-            fault.advice(format!("add `{right}`")).edit(add_selector_edit(chart, item, &right)),
+            fault
+                .with_advice(format!("add `{right}`"))
+                .with_edit(add_selector_edit(chart, item, &right)),
         );
     };
     if entry.key != "labelSelector" {
         return None;
     }
-    let all = |node: &Node| {
-        node.map().is_some_and(|map| map.entries.iter().all(|entry| entry.value.is_empty()))
+    let all = |node: &YamlNode| {
+        node.as_map().is_some_and(|map| map.entries.iter().all(|entry| entry.value.is_empty()))
     };
     if entry.value.is_empty() || all(&entry.value) {
-        let fault =
-            Fault::at(Code::ValuesMissingSelector, entry.at, join(path, "labelSelector"), "");
-        let written = chart.values.sources[entry.at.file].slice(entry.value.at);
+        let fault = Fault::at(
+            Code::ValuesMissingSelector,
+            entry.span,
+            join_path(path, "labelSelector"),
+            "",
+        );
+        let written = chart.values.sources[entry.span.file].slice(entry.value.span);
         return Some(if id == ComponentId::Worker {
             Fault {
                 message: "the worker's own labelSelector is added next to an empty one".to_owned(),
                 ..fault
-                    .info()
-                    .renders("the key twice, of which helm keeps the right one")
-                    .consequence("post-renderers and strict readers reject the manifest")
-                    .advice("remove the line")
+                    .with_info_severity()
+                    .with_rendered("the key twice, of which helm keeps the right one")
+                    .with_consequence("post-renderers and strict readers reject the manifest")
+                    .with_advice("remove the line")
             }
         } else {
             Fault {
                 message: "an empty labelSelector counts no pod".to_owned(),
                 ..fault
-                    .renders("the constraint as it is")
-                    .consequence("it spreads nothing, and holds nothing back")
-                    .advice(format!("write `{right}`"))
-                    .edit(
-                        written
-                            .starts_with('{')
-                            .then(|| Edit { at: entry.value.at, text: flow(&labels) }),
+                    .with_rendered("the constraint as it is")
+                    .with_consequence("it spreads nothing, and holds nothing back")
+                    .with_advice(format!("write `{right}`"))
+                    .with_edit(
+                        written.starts_with('{').then(|| TextEdit {
+                            span: entry.value.span,
+                            text: to_flow_yaml(&labels),
+                        }),
                     )
             }
         });
@@ -133,49 +147,54 @@ fn selector_fault(chart: &Chart<'_>, id: ComponentId, path: &str, item: &Node) -
     let fault = Fault::at(
         Code::ValuesSelectorMismatch,
         at.0,
-        join(path, &format!("labelSelector{}", at.1)),
+        join_path(path, &format!("labelSelector{}", at.1)),
         format!("the constraint does not count {title}'s pods alone: {what}"),
     );
-    let fault =
-        fault.renders("the constraint as it is").consequence("it keeps no two replicas apart");
-    Some(fault.advice(format!("write `{right}`")))
+    let fault = fault
+        .with_rendered("the constraint as it is")
+        .with_consequence("it keeps no two replicas apart");
+    Some(fault.with_advice(format!("write `{right}`")))
 }
 
 /// Returns the edit that adds a selector to a constraint. In block style, it goes on a new line
 /// after the last scalar field.
-fn add_selector_edit(chart: &Chart<'_>, item: &Node, right: &str) -> Option<Edit> {
-    let source = &chart.values.sources[item.at.file];
-    if source.slice(item.at).starts_with('{') {
-        let end = item.at.end - 1;
-        let at = super::Span { start: end, end, ..item.at };
-        return Some(Edit { at, text: format!(", {right}") });
+fn add_selector_edit(
+    chart: &ConfiguredChart<'_>,
+    item: &YamlNode,
+    right: &str,
+) -> Option<TextEdit> {
+    let source = &chart.values.sources[item.span.file];
+    if source.slice(item.span).starts_with('{') {
+        let end = item.span.end - 1;
+        let at = super::Span { start: end, end, ..item.span };
+        return Some(TextEdit { span: at, text: format!(", {right}") });
     }
-    let plain = |entry: &&Entry| {
-        !matches!(entry.value.data, Data::Map(_) | Data::List(_) | Data::Null)
-            && entry.value.at.end > entry.at.end
+    let plain = |entry: &&MapEntry| {
+        !matches!(entry.value.data, YamlData::Map(_) | YamlData::List(_) | YamlData::Null)
+            && entry.value.span.end > entry.span.end
     };
-    let entry = item.map()?.entries.iter().rev().find(plain)?;
-    let rest = &source.text[entry.value.at.end..];
-    let end = entry.value.at.end + rest.find(['\r', '\n']).unwrap_or(rest.len());
+    let entry = item.as_map()?.entries.iter().rev().find(plain)?;
+    let rest = &source.text[entry.value.span.end..];
+    let end = entry.value.span.end + rest.find(['\r', '\n']).unwrap_or(rest.len());
     let newline = if source.text[end..].starts_with("\r\n") { "\r\n" } else { "\n" };
-    let column = source.excerpt(entry.at.start, entry.at.start).column() - 1;
-    let at = super::Span { start: end, end, ..item.at };
-    Some(Edit { at, text: format!("{newline}{:column$}{right}", "") })
+    let column = source.excerpt(entry.span.start, entry.span.start).column() - 1;
+    let at = super::Span { start: end, end, ..item.span };
+    Some(TextEdit { span: at, text: format!("{newline}{:column$}{right}", "") })
 }
 
 /// Returns the labels that distinguish a component's pods from all others.
-fn own_labels(chart: &Chart<'_>, id: ComponentId) -> Value {
+fn own_labels(chart: &ConfiguredChart<'_>, id: ComponentId) -> HelmValue {
     let labels = pod_labels(chart, id);
     let told = labels.into_iter().filter(|(key, _)| identifies_component(id, key));
-    map(told.filter_map(|(key, value)| Some((key, Value::Text(value?)))))
+    ordered_map(told.filter_map(|(key, value)| Some((key, HelmValue::Text(value?)))))
 }
 
 /// Returns whether a label key is one of those that identify the component's pods.
 fn identifies_component(id: ComponentId, key: &str) -> bool {
     match id {
         ComponentId::NfsController | ComponentId::S3Controller => key == "app",
-        ComponentId::Worker => [PART_OF, COMPONENT].contains(&key),
-        _ => [NAME, "control-plane", "role"].contains(&key),
+        ComponentId::Worker => [PART_OF_LABEL, COMPONENT_LABEL].contains(&key),
+        _ => [NAME_LABEL, "control-plane", "role"].contains(&key),
     }
 }
 
@@ -192,14 +211,14 @@ fn label_may_match(has: &str, value: &str) -> bool {
 
 /// Returns the labels of a component's pods, in the order of the chart's documentation. A value is
 /// `None` if it depends on the release.
-fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<String>)> {
+fn pod_labels(chart: &ConfiguredChart<'_>, id: ComponentId) -> Vec<(&'static str, Option<String>)> {
     let text = |path: &str, default: &str| {
         let value =
-            chart.get(path).and_then(|entry| entry.value.text()).filter(|text| !text.is_empty());
+            chart.get(path).and_then(|entry| entry.value.as_str()).filter(|text| !text.is_empty());
         Some(value.unwrap_or(default).to_owned())
     };
     let fixed = |value: &str| Some(value.to_owned());
-    let instance = (INSTANCE, chart.values.release.name.clone());
+    let instance = (INSTANCE_LABEL, chart.values.release.name.clone());
     let release = [
         instance.clone(),
         ("app.kubernetes.io/managed-by", fixed("Helm")),
@@ -208,34 +227,34 @@ fn pod_labels(chart: &Chart<'_>, id: ComponentId) -> Vec<(&'static str, Option<S
     let version = ("app.kubernetes.io/version", None);
     match id {
         ComponentId::Worker => {
-            let full = chart.get("fullnameOverride").and_then(|entry| entry.value.text());
+            let full = chart.get("fullnameOverride").and_then(|entry| entry.value.as_str());
             let name = full.filter(|name| !name.is_empty()).unwrap_or(WILDCARD);
             let own = [
-                (PART_OF, fixed("gpustack-operator")),
-                (COMPONENT, fixed("operator")),
-                (NAME, Some(format!("{name}-worker"))),
+                (PART_OF_LABEL, fixed("gpustack-operator")),
+                (COMPONENT_LABEL, fixed("operator")),
+                (NAME_LABEL, Some(format!("{name}-worker"))),
                 version,
             ];
             own.into_iter().chain(release).collect()
         }
         ComponentId::Kueue => vec![
-            (NAME, text("kueue.nameOverride", "kueue")),
+            (NAME_LABEL, text("kueue.nameOverride", "kueue")),
             ("control-plane", fixed("controller-manager")),
             instance,
         ],
         ComponentId::NfdMaster | ComponentId::NfdGc => vec![
-            (NAME, text("node-feature-discovery.nameOverride", "node-feature-discovery")),
+            (NAME_LABEL, text("node-feature-discovery.nameOverride", "node-feature-discovery")),
             ("role", fixed(if id == ComponentId::NfdGc { "gc" } else { "master" })),
             instance,
         ],
         ComponentId::NfsController => {
             let app = text("csi-driver-nfs.controller.name", "csi-nfs-controller");
-            let own = [("app", app), (NAME, fixed("csi-driver-nfs")), version];
+            let own = [("app", app), (NAME_LABEL, fixed("csi-driver-nfs")), version];
             own.into_iter().chain(release).collect()
         }
         ComponentId::S3Controller => {
             let app = text("csi-driver-s3.controller.name", "csi-s3-controller");
-            let own = [("app", app), (NAME, fixed("csi-driver-s3")), version];
+            let own = [("app", app), (NAME_LABEL, fixed("csi-driver-s3")), version];
             own.into_iter().chain(release).collect()
         }
         ComponentId::SnapshotController => {
@@ -250,11 +269,11 @@ type SelectorLocation = (super::Span, String);
 /// Returns the first requirement of the selector that the pod labels do not meet.
 fn first_mismatch(
     pod: &[(&str, Option<String>)],
-    selector: &Entry,
+    selector: &MapEntry,
 ) -> Option<(SelectorLocation, String)> {
-    let wanted = selector.value.find(&["matchLabels"]).and_then(Node::map);
+    let wanted = selector.value.find(&["matchLabels"]).and_then(YamlNode::as_map);
     for entry in wanted.map(|map| map.entries.as_slice()).unwrap_or_default() {
-        let value = entry.value.text().unwrap_or_default();
+        let value = entry.value.as_str().unwrap_or_default();
         let what = match pod.iter().find(|(key, _)| *key == entry.key) {
             None => format!("they have no label `{}`", entry.key),
             Some((_, Some(has))) if !label_may_match(has, value) => {
@@ -263,16 +282,17 @@ fn first_mismatch(
                     None => format!("their `{}` is {has}, not {value}", entry.key),
                 }
             }
-            Some((INSTANCE, None)) if !may_name_release(value) => foreign_instance(value),
+            Some((INSTANCE_LABEL, None)) if !may_name_release(value) => foreign_instance(value),
             Some(_) => continue,
         };
-        return Some(((entry.at, format!(".matchLabels.{}", entry.key)), what));
+        return Some(((entry.span, format!(".matchLabels.{}", entry.key)), what));
     }
-    for item in selector.value.find(&["matchExpressions"]).map(Node::items).unwrap_or_default() {
-        let key = item.find(&["key"]).and_then(Node::text).unwrap_or_default();
+    for item in selector.value.find(&["matchExpressions"]).map(YamlNode::items).unwrap_or_default()
+    {
+        let key = item.find(&["key"]).and_then(YamlNode::as_str).unwrap_or_default();
         let has = pod.iter().find(|(known, _)| *known == key);
-        if let (Some((INSTANCE, None)), Some(name)) = (has, only_foreign_instances(item)) {
-            return Some(((item.at, ".matchExpressions".to_owned()), foreign_instance(name)));
+        if let (Some((INSTANCE_LABEL, None)), Some(name)) = (has, only_foreign_instances(item)) {
+            return Some(((item.span, ".matchExpressions".to_owned()), foreign_instance(name)));
         }
         if has.is_some_and(|(_, value)| {
             value.as_ref().is_none_or(|value| value.starts_with(WILDCARD))
@@ -280,9 +300,9 @@ fn first_mismatch(
             continue;
         }
         let labels = has.and_then(|(key, value)| Some(((*key).to_owned(), value.clone()?)));
-        if !selector_matches(&serde_json::json!({"matchExpressions": [item.json()]}), labels) {
+        if !selector_matches(&serde_json::json!({"matchExpressions": [item.to_json()]}), labels) {
             return Some((
-                (item.at, ".matchExpressions".to_owned()),
+                (item.span, ".matchExpressions".to_owned()),
                 format!("they do not meet what it says of `{key}`"),
             ));
         }
@@ -299,47 +319,47 @@ fn may_name_release(name: &str) -> bool {
 
 fn foreign_instance(name: &str) -> String {
     format!(
-        "their `{INSTANCE}` is the name of GPUStack's release. If that is {name}, say so with \
+        "their `{INSTANCE_LABEL}` is the name of GPUStack's release. If that is {name}, say so with \
             --release"
     )
 }
 
 /// Returns the first value of an `In` requirement, if none of its values may name the release.
-fn only_foreign_instances(requirement: &Node) -> Option<&str> {
-    let is_in = requirement.find(&["operator"]).and_then(Node::text) == Some("In");
-    let names = || requirement.find(&["values"]).into_iter().flat_map(Node::items);
-    let foreign = !names().filter_map(Node::text).any(may_name_release);
-    names().find_map(Node::text).filter(|_| is_in && foreign)
+fn only_foreign_instances(requirement: &YamlNode) -> Option<&str> {
+    let is_in = requirement.find(&["operator"]).and_then(YamlNode::as_str) == Some("In");
+    let names = || requirement.find(&["values"]).into_iter().flat_map(YamlNode::items);
+    let foreign = !names().filter_map(YamlNode::as_str).any(may_name_release);
+    names().find_map(YamlNode::as_str).filter(|_| is_in && foreign)
 }
 
 /// Returns where and why an affinity term fails to select the component's own pods.
 pub(super) fn term_mismatch(
-    chart: &Chart<'_>,
+    chart: &ConfiguredChart<'_>,
     id: ComponentId,
-    term: &Node,
+    term: &YamlNode,
 ) -> Option<(super::Span, String)> {
-    let mut fields = term.map()?.entries.iter();
+    let mut fields = term.as_map()?.entries.iter();
     let selector = fields.find(|entry| entry.key == "labelSelector")?;
     first_mismatch(&pod_labels(chart, id), selector).map(|((at, _), what)| (at, what))
 }
 
 /// Returns a selector for the component's own pods, in YAML flow style.
-pub(super) fn own_selector(chart: &Chart<'_>, id: ComponentId) -> String {
-    flow(&map([("matchLabels", own_labels(chart, id))]))
+pub(super) fn own_selector(chart: &ConfiguredChart<'_>, id: ComponentId) -> String {
+    to_flow_yaml(&ordered_map([("matchLabels", own_labels(chart, id))]))
 }
 
 /// Returns where and why a selector also matches the pods of other components.
 fn other_components_matched(
-    chart: &Chart<'_>,
+    chart: &ConfiguredChart<'_>,
     id: ComponentId,
-    selector: &Entry,
+    selector: &MapEntry,
 ) -> Option<(SelectorLocation, String)> {
     let others = ComponentId::ALL.iter().copied().filter(|other| *other != id);
     let counted: Vec<&str> = others
         .filter(|other| first_mismatch(&pod_labels(chart, *other), selector).is_none())
         .map(|other| other.info().title)
         .collect();
-    let place = (selector.at, String::new());
+    let place = (selector.span, String::new());
     (!counted.is_empty())
         .then(|| (place, format!("it counts those of {} too", join_with_and(&counted))))
 }
@@ -356,17 +376,18 @@ fn selector_matches(selector: &serde_json::Value, labels: Option<(String, String
 }
 
 /// Returns how reliably the values keep a component's replicas on different nodes.
-pub(super) fn node_separation(chart: &Chart<'_>, id: ComponentId) -> Separation {
+pub(super) fn node_separation(chart: &ConfiguredChart<'_>, id: ComponentId) -> Separation {
     let info = id.info();
     let constraints = info.spread_key.and_then(|path| Some((path, chart.get(path)?)));
     let mut best = Separation::No;
     for item in constraints.map(|(_, entry)| entry.value.items()).unwrap_or_default() {
-        let is = |key: &str, value: &str| item.find(&[key]).and_then(Node::text) == Some(value);
-        let one = item.find(&["maxSkew"]).and_then(Node::count).unwrap_or(1) == 1;
-        if !is("topologyKey", HOST_NAME) || !is("whenUnsatisfiable", "DoNotSchedule") || !one {
+        let is =
+            |key: &str, value: &str| item.find(&[key]).and_then(YamlNode::as_str) == Some(value);
+        let one = item.find(&["maxSkew"]).and_then(YamlNode::as_integer).unwrap_or(1) == 1;
+        if !is("topologyKey", HOSTNAME_LABEL) || !is("whenUnsatisfiable", "DoNotSchedule") || !one {
             continue;
         }
-        let misspelt = item.map().is_some_and(|map| {
+        let misspelt = item.as_map().is_some_and(|map| {
             map.entries.iter().any(|entry| {
                 entry.key != "labelSelector" && entry.key.eq_ignore_ascii_case("labelSelector")
             })
@@ -384,8 +405,8 @@ pub(super) fn node_separation(chart: &Chart<'_>, id: ComponentId) -> Separation 
         affinity.filter(|entry| super::affinity::is_rendered(id, &entry.value)).and_then(|entry| {
             entry.value.find(&["podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"])
         });
-    let by_node = |term: &Node| {
-        term.find(&["topologyKey"]).and_then(Node::text) == Some(HOST_NAME)
+    let by_node = |term: &YamlNode| {
+        term.find(&["topologyKey"]).and_then(YamlNode::as_str) == Some(HOSTNAME_LABEL)
             && term_mismatch(chart, id, term).is_none()
     };
     if required.is_some_and(|terms| terms.items().iter().any(by_node)) {

@@ -2,9 +2,9 @@
 
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
-use crate::values::reader::{Data, Node};
+use crate::values::reader::{YamlData, YamlNode};
 
-use super::{Chart, Fault, Nodes};
+use super::{ConfiguredChart, Fault, NodeInfo};
 
 /// A key that enables or disables a component.
 struct Switch {
@@ -68,59 +68,59 @@ const SWITCHES: &[Switch] = &[
 ];
 
 /// Appends a fault for each disabled component to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
-    found.extend(SWITCHES.iter().filter_map(|switch| fault(chart, switch)));
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+    found.extend(SWITCHES.iter().filter_map(|switch| disabled_component_fault(chart, switch)));
 }
 
-fn fault(chart: &Chart<'_>, switch: &Switch) -> Option<Fault> {
+fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Option<Fault> {
     let entry = chart.get(switch.key).filter(|entry| is_off(switch.key, &entry.value))?;
     let fault = Fault::at(
         Code::ValuesRemovesComponent,
-        entry.at,
+        entry.span,
         switch.key,
         format!("this switches {} off", switch.title),
     );
     // Nothing is lost if the cluster does not have the component.
     let gone = match (chart.nodes, switch.id) {
-        (Nodes::Of(snapshot), Some(id)) => snapshot
-            .deployments
-            .all()
-            .is_ok_and(|all| !all.iter().any(|deployment| ComponentId::of(deployment) == Some(id))),
+        (NodeInfo::Snapshot(snapshot), Some(id)) => snapshot.deployments.all().is_ok_and(|all| {
+            !all.iter().any(|deployment| ComponentId::from_deployment(deployment) == Some(id))
+        }),
         _ => false,
     };
     let (home, _) = switch.key.rsplit_once('.')?;
     // An empty `podDisruptionBudget` next to the switch suggests an indentation mistake.
     let slipped = chart.get(&format!("{home}.podDisruptionBudget"));
-    let slipped = slipped.is_some_and(|budget| budget.value.data == Data::Null);
-    let fault = fault.renders("nothing of it");
+    let slipped = slipped.is_some_and(|budget| budget.value.data == YamlData::Null);
+    let fault = fault.with_rendered("nothing of it");
     Some(match (gone, slipped) {
-        (true, _) => {
-            fault.info().consequence("this cluster does not have it").advice("leave it so")
-        }
+        (true, _) => fault
+            .with_info_severity()
+            .with_consequence("this cluster does not have it")
+            .with_advice("leave it so"),
         (_, true) => fault
-            .consequence(format!("the next upgrade deletes {}", switch.loss))
-            .advice("indent it below podDisruptionBudget, if it is the PDB that is to be off"),
-        _ => {
-            fault.consequence(format!("the next upgrade deletes {}", switch.loss)).advice(format!(
+            .with_consequence(format!("the next upgrade deletes {}", switch.loss))
+            .with_advice("indent it below podDisruptionBudget, if it is the PDB that is to be off"),
+        _ => fault
+            .with_consequence(format!("the next upgrade deletes {}", switch.loss))
+            .with_advice(format!(
                 "remove the line, or accept it with --accept values-removes-component={}",
-                chart.values.release.home.key(switch.key)
-            ))
-        }
+                chart.values.release.location.full_key(switch.key)
+            )),
     })
 }
 
 /// Returns whether this value disables the component. A subchart condition only reacts to `false`,
 /// but a template's `if` also treats null as off.
-fn is_off(key: &str, value: &Node) -> bool {
+fn is_off(key: &str, value: &YamlNode) -> bool {
     match value.data {
-        Data::Flag(flag) => !flag,
-        Data::Null => key == "worker.enabled" || key.ends_with(".enable"),
+        YamlData::Bool(flag) => !flag,
+        YamlData::Null => key == "worker.enabled" || key.ends_with(".enable"),
         _ => false,
     }
 }
 
 /// Returns whether `path` belongs to a disabled component.
-pub(super) fn is_in_disabled_component(chart: &Chart<'_>, path: &str) -> bool {
+pub(super) fn is_in_disabled_component(chart: &ConfiguredChart<'_>, path: &str) -> bool {
     SWITCHES.iter().any(|switch| {
         let home = switch.key.rsplit_once('.').map_or("", |(home, _)| home);
         let below = path.strip_prefix(home).is_some_and(|rest| rest.starts_with('.'));
@@ -129,7 +129,7 @@ pub(super) fn is_in_disabled_component(chart: &Chart<'_>, path: &str) -> bool {
 }
 
 /// Returns whether `value` would disable a component if it were moved to `path`.
-pub(super) fn would_disable(path: &str, value: &Node) -> bool {
+pub(super) fn would_disable(path: &str, value: &YamlNode) -> bool {
     SWITCHES.iter().any(|switch| {
         let below = match switch.key.strip_prefix(path) {
             Some("") => Some(value),
@@ -139,7 +139,8 @@ pub(super) fn would_disable(path: &str, value: &Node) -> bool {
             None => None,
         };
         below.is_some_and(|value| {
-            matches!(value.data, Data::Flag(false) | Data::Null) || value.text() == Some("false")
+            matches!(value.data, YamlData::Bool(false) | YamlData::Null)
+                || value.as_str() == Some("false")
         })
     })
 }

@@ -1,12 +1,12 @@
 //! Lints tolerations that let pods return to a drained node, or that replace the defaults.
 
 use crate::document::codes::Code;
-use crate::gpustack::setting::{Setting, map};
-use crate::gpustack::values::{TOLERATED, tolerations_setting};
-use crate::values::reader::Node;
+use crate::gpustack::setting::{HelmSetting, ordered_map};
+use crate::gpustack::values::{CONTROL_PLANE_TAINTS, tolerations_setting};
+use crate::values::reader::YamlNode;
 
 use super::switches::is_in_disabled_component;
-use super::{Chart, Fault};
+use super::{ConfiguredChart, Fault};
 
 /// DaemonSets that must run on every node: the tolerations key, the display name, and the
 /// consequence for a node without them.
@@ -29,16 +29,16 @@ const NODE_AGENTS: [(&str, &str, &str); 3] = [
 ];
 
 /// Returns whether a toleration is a wildcard for taints that block scheduling or evict pods.
-fn tolerates_everything(item: &Node) -> bool {
-    let text = |key| item.find(&[key]).and_then(Node::text).unwrap_or_default();
+fn tolerates_everything(item: &YamlNode) -> bool {
+    let text = |key| item.find(&[key]).and_then(YamlNode::as_str).unwrap_or_default();
     text("key").is_empty()
         && text("operator") == "Exists"
         && text("effect") != "PreferNoSchedule"
-        && item.map().is_some()
+        && item.as_map().is_some()
 }
 
 /// Reports DaemonSets whose tolerations keep them off nodes that need them.
-fn check_node_agents(chart: &Chart<'_>, found: &mut Vec<Fault>) {
+fn check_node_agents(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
     for (path, title, consequence) in NODE_AGENTS {
         let Some(entry) = chart.get(path).filter(|_| !is_in_disabled_component(chart, path)) else {
             continue;
@@ -48,26 +48,26 @@ fn check_node_agents(chart: &Chart<'_>, found: &mut Vec<Fault>) {
         }
         let fault = Fault::at(
             Code::ValuesReplacesDefault,
-            entry.at,
+            entry.span,
             path,
             format!("this replaces the toleration of every taint that {title} has by default"),
         );
-        let every = map([("operator", "Exists".into())]);
+        let every = ordered_map([("operator", "Exists".into())]);
         found.push(
             fault
-                .renders("this list alone")
-                .consequence(consequence)
-                .advice("tolerate everything there, or remove the key")
-                .setting(Some(Setting::new(path, vec![every]))),
+                .with_rendered("this list alone")
+                .with_consequence(consequence)
+                .with_advice("tolerate everything there, or remove the key")
+                .with_setting(Some(HelmSetting::new(path, vec![every]))),
         );
     }
 }
 
 /// Appends the toleration faults to `found`.
-pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
+pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
     check_node_agents(chart, found);
     let mut seen = Vec::new();
-    for id in chart.components() {
+    for id in chart.enabled_components() {
         let info = id.info();
         let path = info.tolerations_key;
         // The snapshot controller shares the NFS controller's tolerations.
@@ -76,27 +76,29 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
         }
         seen.push(path);
         let Some(entry) = chart.get(path) else { continue };
-        let text = |item: &Node, key| {
-            item.find(&[key]).and_then(Node::text).unwrap_or_default().to_owned()
+        let text = |item: &YamlNode, key| {
+            item.find(&[key]).and_then(YamlNode::as_str).unwrap_or_default().to_owned()
         };
         let items = entry.value.items();
         if let Some(item) = items.iter().find(|item| tolerates_everything(item)) {
             let fault = Fault::at(
                 Code::ToleratesEverything,
-                item.at,
+                item.span,
                 path,
                 format!("{} tolerates every taint, that of a cordon too", info.title),
             );
             let fault = fault
-                .renders("as written")
-                .consequence("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
-            found.push(fault.advice("name the taint").setting(Some(tolerations_setting(id))));
+                .with_rendered("as written")
+                .with_consequence("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
+            found.push(
+                fault.with_advice("name the taint").with_setting(Some(tolerations_setting(id))),
+            );
         } else if !items.is_empty()
-            && !items.iter().any(|item| TOLERATED.contains(&text(item, "key").as_str()))
+            && !items.iter().any(|item| CONTROL_PLANE_TAINTS.contains(&text(item, "key").as_str()))
         {
             let fault = Fault::at(
                 Code::ValuesReplacesDefault,
-                entry.at,
+                entry.span,
                 path,
                 format!(
                     "this replaces the tolerations of control-plane nodes that {} has by default",
@@ -104,9 +106,13 @@ pub fn faults(chart: &Chart<'_>, found: &mut Vec<Fault>) {
                 ),
             );
             let fault = fault
-                .renders("this list alone")
-                .consequence("it does not run on control-plane nodes any more");
-            found.push(fault.advice("state those as well").setting(Some(tolerations_setting(id))));
+                .with_rendered("this list alone")
+                .with_consequence("it does not run on control-plane nodes any more");
+            found.push(
+                fault
+                    .with_advice("state those as well")
+                    .with_setting(Some(tolerations_setting(id))),
+            );
         }
     }
 }

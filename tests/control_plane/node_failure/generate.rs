@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
-use crate::volumes::ATTACHES;
+use crate::volumes::ATTACH_LABEL;
 
 /// The first letter of a node's name is its zone. Zone `c` never fails.
 const NODES: [&str; 9] = ["a1", "a2", "a3", "a4", "a5", "b1", "b2", "c1", "c2"];
@@ -60,7 +60,7 @@ pub fn failed_nodes(seed: u64) -> &'static [&'static str] {
 }
 
 /// Returns the text of a state file.
-pub fn state(seed: u64, settings: &Settings<'_>) -> String {
+pub fn state_file_text(seed: u64, settings: &Settings<'_>) -> String {
     let mut generator = Generator {
         rng: Rng::with_seed(seed),
         failed: failed_nodes(seed),
@@ -80,7 +80,7 @@ pub fn state(seed: u64, settings: &Settings<'_>) -> String {
             "spec": {"containers": [{"name": "main", "image": "app"}]}}}}));
     (0..settings.workloads).for_each(|index| generator.add_workload(format!("w{index}")));
     let nodes = NODES.map(|name| {
-        json!({"name": name, "labels": {ZONE: &name[..1], ATTACHES: "true"}, "allocatable": {GPU: GPUS_PER_NODE.to_string()}})
+        json!({"name": name, "labels": {ZONE: &name[..1], ATTACH_LABEL: "true"}, "allocatable": {GPU: GPUS_PER_NODE.to_string()}})
     });
     let first = json!({"kind": "State", "title": format!("node failure {seed}"), "rule": "", "nodes": nodes,
         "place": generator.place, "steps": []});
@@ -95,7 +95,7 @@ fn static_pod(component: &str, flags: &[&str]) -> Value {
         "spec": {"nodeName": "c1", "containers": [{"name": component, "image": component, "args": flags}]}})
 }
 
-fn among(key: &str, values: &[&str]) -> Value {
+fn in_requirement(key: &str, values: &[&str]) -> Value {
     json!({"nodeSelectorTerms": [{"matchExpressions": [{"key": key, "operator": "In", "values": values}]}]})
 }
 
@@ -199,8 +199,7 @@ impl Generator {
         if key == HOST && self.percent(70) {
             let mut pool = workload.nodes.clone();
             pool.extend(self.percent(30).then_some("c2"));
-            workload.pod["affinity"]["nodeAffinity"] =
-                json!({"requiredDuringSchedulingIgnoredDuringExecution": among(HOST, &pool)});
+            workload.pod["affinity"]["nodeAffinity"] = json!({"requiredDuringSchedulingIgnoredDuringExecution": in_requirement(HOST, &pool)});
         }
     }
 
@@ -246,8 +245,7 @@ impl Generator {
                 _ => volume["csi"] = json!({"driver": "disk.example.com", "volumeHandle": claim}),
             }
             if let Some(key) = scope {
-                volume["nodeAffinity"] =
-                    json!({"required": among(key, &[if key == ZONE { &node[..1] } else { node }])});
+                volume["nodeAffinity"] = json!({"required": in_requirement(key, &[if key == ZONE { &node[..1] } else { node }])});
             }
             let mut spec = claim_spec(mode);
             spec["volumeName"] = json!(claim);

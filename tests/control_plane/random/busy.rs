@@ -6,35 +6,36 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{Maker, NAMESPACES};
+use super::{Generator, NAMESPACES};
 
 /// The label for states of this kind.
 pub const BUSY: &str = "busy";
 
 /// Percentage of the total CPU that is requested before some workloads are scaled to zero.
-const FILLED: usize = 112;
+const INITIAL_CPU_PERCENT: usize = 112;
 
 /// CPU request of each DaemonSet pod, in millicores.
-const AGENT: usize = 100;
+const AGENT_MILLI_CPU: usize = 100;
 
-impl Maker {
+impl Generator {
     /// Generates 6 to 30 nodes that are 50% to 95% full, and a drain of one to three of them.
-    pub(super) fn busy(&mut self) -> Vec<Value> {
-        self.hard.insert(BUSY);
-        let cores = self.dice.pick(&[4, 8, 8, 16]);
-        let room = self.busy_nodes(cores);
-        self.agents();
-        let full = self.dice.pick(&[50, 60, 70, 70, 80, 80, 85, 90, 95]);
+    pub(super) fn generate_busy_cluster(&mut self) -> Vec<Value> {
+        self.scenarios.insert(BUSY);
+        let cores = self.rng.pick(&[4, 8, 8, 16]);
+        let room = self.generate_busy_nodes(cores);
+        self.add_agents();
+        let full = self.rng.pick(&[50, 60, 70, 70, 80, 80, 85, 90, 95]);
         // In half of the clusters, the removed workloads prefer one pool, which ends up emptier.
-        let apart = self.dice.chance(50);
-        let (mut asked, mut staying) = (2 * AGENT * self.names.len(), 2 * AGENT * self.names.len());
+        let apart = self.rng.chance(50);
+        let (mut asked, mut staying) =
+            (2 * AGENT_MILLI_CPU * self.names.len(), 2 * AGENT_MILLI_CPU * self.names.len());
         let mut leaving: BTreeMap<String, usize> = BTreeMap::new();
         for index in 0.. {
-            if asked >= room * FILLED / 100 {
+            if asked >= room * INITIAL_CPU_PERCENT / 100 {
                 break;
             }
-            let leaves = staying * FILLED >= asked * full;
-            let (key, milli_cpu) = self.tenant(index, cores, leaves && apart);
+            let leaves = staying * INITIAL_CPU_PERCENT >= asked * full;
+            let (key, milli_cpu) = self.add_tenant(index, cores, leaves && apart);
             asked += milli_cpu;
             if leaves {
                 leaving.insert(key, 0);
@@ -42,9 +43,9 @@ impl Maker {
                 staying += milli_cpu;
             }
         }
-        let mut drained = vec![self.dice.pick(&self.names)];
-        while drained.len() < 3 && self.dice.chance(25) {
-            let other = self.dice.pick(&self.names);
+        let mut drained = vec![self.rng.pick(&self.names)];
+        while drained.len() < 3 && self.rng.chance(25) {
+            let other = self.rng.pick(&self.names);
             if !drained.contains(&other) {
                 drained.push(other);
             }
@@ -57,14 +58,14 @@ impl Maker {
     }
 
     /// Generates the nodes and returns their total CPU in millicores.
-    fn busy_nodes(&mut self, cores: usize) -> usize {
-        let zones = self.dice.pick(&[2, 3, 3]);
-        let unlike = self.dice.chance(25);
+    fn generate_busy_nodes(&mut self, cores: usize) -> usize {
+        let zones = self.rng.pick(&[2, 3, 3]);
+        let unlike = self.rng.chance(25);
         let mut room = 0;
-        for index in 1..=6 + self.dice.below(25) {
+        for index in 1..=6 + self.rng.below(25) {
             let name = format!("n{index}");
-            let own = if unlike && self.dice.chance(30) { cores / 2 } else { cores };
-            let pool = if self.dice.chance(35) { "batch" } else { "general" };
+            let own = if unlike && self.rng.chance(30) { cores / 2 } else { cores };
+            let pool = if self.rng.chance(35) { "batch" } else { "general" };
             let labels =
                 json!({"topology.kubernetes.io/zone": format!("z{}", index % zones), "pool": pool});
             let allocatable = json!({"cpu": own.to_string(), "memory": format!("{}Gi", 4 * own)});
@@ -76,11 +77,11 @@ impl Maker {
     }
 
     /// Adds two typical DaemonSets.
-    fn agents(&mut self) {
+    fn add_agents(&mut self) {
         for name in ["network", "logs"] {
             let labels = json!({"app": name});
             let spec = json!({"priorityClassName": "system-node-critical", "tolerations": [{"operator": "Exists"}],
-                "containers": [container(AGENT, AGENT)]});
+                "containers": [container(AGENT_MILLI_CPU, AGENT_MILLI_CPU)]});
             self.objects.push(
                 json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": name, "namespace": "kube-system"},
                 "spec": {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": spec}}}),
@@ -89,20 +90,20 @@ impl Maker {
     }
 
     /// Adds a workload, and returns its key and its total CPU request in millicores.
-    fn tenant(&mut self, index: usize, cores: usize, apart: bool) -> (String, usize) {
-        let namespace = self.dice.pick(&NAMESPACES);
+    fn add_tenant(&mut self, index: usize, cores: usize, apart: bool) -> (String, usize) {
+        let namespace = self.rng.pick(&NAMESPACES);
         let name =
-            format!("{}-{index}", self.dice.pick(&["api", "cache", "queue", "web", "worker"]));
+            format!("{}-{index}", self.rng.pick(&["api", "cache", "queue", "web", "worker"]));
         let labels = json!({"app": name});
-        let replicas = self.dice.pick(&[1, 1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 10]).min(self.names.len());
+        let replicas = self.rng.pick(&[1, 1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 10]).min(self.names.len());
         // Between 1/80 and 1/4 of a node.
-        let milli_cpu = cores * self.dice.pick(&[12, 25, 25, 50, 50, 75, 100, 125, 250]);
-        let mebibytes = milli_cpu * self.dice.pick(&[1, 2, 4, 4, 6]);
+        let milli_cpu = cores * self.rng.pick(&[12, 25, 25, 50, 50, 75, 100, 125, 250]);
+        let mebibytes = milli_cpu * self.rng.pick(&[1, 2, 4, 4, 6]);
         let mut spec = json!({"containers": [container(milli_cpu, mebibytes)]});
         let selector = json!({"matchLabels": labels});
         let company = json!({"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"});
         let spread = |key: &str, otherwise: &str| json!([{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": otherwise, "labelSelector": selector}]);
-        match self.dice.below(100) {
+        match self.rng.below(100) {
             0..10 => {
                 spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =
                     json!([company])
@@ -124,7 +125,7 @@ impl Maker {
                 spec["topologySpreadConstraints"] =
                     spread("topology.kubernetes.io/zone", "ScheduleAnyway")
             }
-            54..58 => spec["nodeSelector"] = json!({"pool": self.dice.pick(&["batch", "general"])}),
+            54..58 => spec["nodeSelector"] = json!({"pool": self.rng.pick(&["batch", "general"])}),
             _ => {}
         }
         if apart {
@@ -132,15 +133,15 @@ impl Maker {
             spec["affinity"]["nodeAffinity"]["preferredDuringSchedulingIgnoredDuringExecution"] =
                 json!([{"weight": 100, "preference": batch}]);
         }
-        let kind = if self.dice.chance(12) { "StatefulSet" } else { "Deployment" };
+        let kind = if self.rng.chance(12) { "StatefulSet" } else { "Deployment" };
         let mut body = json!({"replicas": replicas, "selector": selector, "template": {"metadata": {"labels": labels}, "spec": spec}});
         if kind == "StatefulSet" {
             body["serviceName"] = json!(name);
         }
         self.objects
             .push(json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": body}));
-        if replicas > 1 && self.dice.chance(40) {
-            let mut limits = self.dice.pick(&[
+        if replicas > 1 && self.rng.chance(40) {
+            let mut limits = self.rng.pick(&[
                 json!({"maxUnavailable": 1}),
                 json!({"maxUnavailable": 1}),
                 json!({"maxUnavailable": "25%"}),
@@ -148,7 +149,7 @@ impl Maker {
                 json!({"minAvailable": 1}),
                 json!({"minAvailable": replicas - 1}),
             ]);
-            if self.dice.chance(4) {
+            if self.rng.chance(4) {
                 limits = json!({"minAvailable": replicas});
             }
             limits["selector"] = selector.clone();

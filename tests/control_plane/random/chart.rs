@@ -6,8 +6,8 @@ use std::sync::OnceLock;
 
 use serde_json::{Value, json};
 
-use super::Maker;
-use super::scenes::{self, Role, Scene};
+use super::Generator;
+use super::scenarios::{self, Scenario, ScenarioRole};
 
 /// The label for states that contain an installation of the chart.
 pub const CHART: &str = "the chart";
@@ -16,7 +16,7 @@ const NAMESPACE: &str = "gpustack-system";
 
 /// Returns the objects of a default installation, from the fixtures `common.yaml` and
 /// `default.yaml`.
-fn fixture() -> &'static [Value] {
+fn default_install_objects() -> &'static [Value] {
     static OBJECTS: OnceLock<Vec<Value>> = OnceLock::new();
     OBJECTS.get_or_init(|| {
         let folder =
@@ -40,15 +40,15 @@ const COMPONENTS: [(&str, &str, &[usize]); 6] = [
     ("csi-s3-controller", "", &[1, 2]),
 ];
 
-impl Maker {
-    pub(super) fn install(&mut self, scene: Scene) {
-        self.hard.insert(CHART);
+impl Generator {
+    pub(super) fn add_install(&mut self, scene: Scenario) {
+        self.scenarios.insert(CHART);
         self.kueue = true;
         let target = match scene {
-            Scene::Port => "csi-nfs-controller",
-            Scene::Finalizer => "kueue-controller-manager",
-            Scene::Free => "",
-            _ => self.dice.pick(&[
+            Scenario::Port => "csi-nfs-controller",
+            Scenario::Finalizer => "kueue-controller-manager",
+            Scenario::Free => "",
+            _ => self.rng.pick(&[
                 COMPONENTS[0].0,
                 COMPONENTS[0].0,
                 COMPONENTS[1].0,
@@ -66,9 +66,9 @@ impl Maker {
         let off: Vec<&str> =
             ["node-feature-discovery-gc", "csi-nfs-controller", "csi-s3-controller"]
                 .into_iter()
-                .filter(|name| *name != target && self.dice.chance(20))
+                .filter(|name| *name != target && self.rng.chance(20))
                 .collect();
-        for object in fixture() {
+        for object in default_install_objects() {
             let name = object["metadata"]["name"].as_str().unwrap_or_default();
             let holder = object["metadata"]["annotations"]["test.gpustack-ha/holder"]
                 .as_str()
@@ -85,31 +85,37 @@ impl Maker {
                 .find(|(component, ..)| object["kind"] == "Deployment" && *component == name)
             {
                 Some((_, budget, replicas)) => {
-                    let scene = if name == target { scene } else { Scene::Free };
-                    self.component(object.clone(), budget, replicas, scene);
+                    let scene = if name == target { scene } else { Scenario::Free };
+                    self.add_component(object.clone(), budget, replicas, scene);
                 }
                 None => self.objects.push(object.clone()),
             }
         }
     }
 
-    fn component(&mut self, mut deployment: Value, budget: &str, replicas: &[usize], scene: Scene) {
+    fn add_component(
+        &mut self,
+        mut deployment: Value,
+        budget: &str,
+        replicas: &[usize],
+        scene: Scenario,
+    ) {
         let name = deployment["metadata"]["name"].as_str().unwrap_or_default().to_owned();
         let labels = deployment["spec"]["selector"]["matchLabels"].clone();
         let mut template = deployment["spec"]["template"].take();
-        let role = if scene == Scene::Free {
-            self.anyhow(&name, budget, replicas, &labels, &mut template)
+        let role = if scene == Scenario::Free {
+            self.random_configuration(&name, budget, replicas, &labels, &mut template)
         } else {
-            self.role(scene, &labels, &mut template)
+            self.pick_role(scene, &labels, &mut template)
         };
         if name == "csi-nfs-controller"
             && role.replicas > 1
             && self.drained.iter().any(|node| role.place.contains(node))
         {
-            self.hard.extend([scenes::PORT, scenes::BLIND]);
+            self.scenarios.extend([scenarios::PORT, scenarios::MISSED_BY_DRY_RUN]);
         }
-        if self.dice.chance(25) {
-            deployment["spec"]["strategy"] = self.dice.pick(&[
+        if self.rng.chance(25) {
+            deployment["spec"]["strategy"] = self.rng.pick(&[
                 json!({"type": "Recreate"}),
                 json!({"type": "RollingUpdate"}),
                 json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}}),
@@ -129,47 +135,48 @@ impl Maker {
         self.objects.push(deployment);
         self.place.insert(format!("Deployment/{NAMESPACE}/{name}"), role.place);
         let budget = if budget.is_empty() { &name } else { budget };
-        self.budgets(NAMESPACE, budget, &labels, role.budgets);
+        self.add_budgets(NAMESPACE, budget, &labels, role.budgets);
     }
 
     /// Picks a random configuration for a component that is not part of the scenario.
-    fn anyhow(
+    fn random_configuration(
         &mut self,
         name: &str,
         budget: &str,
         replicas: &[usize],
         labels: &Value,
         template: &mut Value,
-    ) -> Role {
-        let replicas = self.dice.pick(replicas);
+    ) -> ScenarioRole {
+        let replicas = self.rng.pick(replicas);
         let mut place: Vec<String> =
             (0..replicas).map(|index| self.names[index % self.names.len()].clone()).collect();
-        if self.dice.chance(35) {
-            place = (0..replicas).map(|_| self.near()).collect();
+        if self.rng.chance(35) {
+            place = (0..replicas).map(|_| self.pick_node()).collect();
         }
         // Leave the other pods to the scheduler, but place one, because a Lease needs a holder.
-        if self.dice.chance(20) {
+        if self.rng.chance(20) {
             place.truncate(1);
         }
         // The chart has no value for the topology spread of this component.
-        if !name.starts_with("csi-s3") && self.dice.chance(45) {
-            let key = self.dice.pick(&[
+        if !name.starts_with("csi-s3") && self.rng.chance(45) {
+            let key = self.rng.pick(&[
                 "kubernetes.io/hostname",
                 "kubernetes.io/hostname",
                 "topology.kubernetes.io/zone",
             ]);
-            template["spec"]["topologySpreadConstraints"] = json!([self.spread(name, labels, key)]);
+            template["spec"]["topologySpreadConstraints"] =
+                json!([self.random_spread(name, labels, key)]);
         }
-        if self.dice.chance(4) {
+        if self.rng.chance(4) {
             template["metadata"]["annotations"]["test.gpustack-ha/never-ready"] = json!("true");
         }
-        if self.dice.chance(12) {
+        if self.rng.chance(12) {
             // Older charts set this toleration.
             template["spec"]["tolerations"] = json!([{"operator": "Exists"}]);
         }
         let likely = if replicas > 1 { 35 } else { 8 };
-        let budgets = if !budget.is_empty() && self.dice.chance(likely) {
-            vec![self.dice.pick(&[
+        let budgets = if !budget.is_empty() && self.rng.chance(likely) {
+            vec![self.rng.pick(&[
                 json!({"minAvailable": 1}),
                 json!({"minAvailable": 1}),
                 json!({"minAvailable": 2}),
@@ -180,6 +187,6 @@ impl Maker {
         } else {
             Vec::new()
         };
-        Role { replicas, place, budgets }
+        ScenarioRole { replicas, place, budgets }
     }
 }

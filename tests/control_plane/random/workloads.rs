@@ -2,61 +2,61 @@
 
 use serde_json::{Map, Value, json};
 
-use super::scenes::Scene;
-use super::{Maker, NAMESPACES};
+use super::scenarios::Scenario;
+use super::{Generator, NAMESPACES};
 
-impl Maker {
-    pub(super) fn workloads(&mut self) {
-        if !self.kueue && self.dice.chance(35) {
-            self.kueue(false);
+impl Generator {
+    pub(super) fn add_workloads(&mut self) {
+        if !self.kueue && self.rng.chance(35) {
+            self.add_kueue(false);
         }
-        if self.dice.chance(20) {
-            self.aggregated();
+        if self.rng.chance(20) {
+            self.add_aggregated_api();
         }
-        if !self.chart && self.dice.chance(15) {
-            self.storage();
+        if !self.chart && self.rng.chance(15) {
+            self.add_storage_controllers();
         }
         let least = usize::from(!self.chart);
-        for index in 0..self.dice.pick(&[least, 1, 1, 2]) {
-            let namespace = self.dice.pick(&NAMESPACES);
-            match self.dice.below(12) {
-                0..6 => self.deployment(namespace, &format!("web-{index}")),
-                6..8 => self.stateful_set(namespace, &format!("db-{index}")),
-                8..10 => self.with_volume(namespace, &format!("disk-{index}")),
-                10 => self.job(namespace, &format!("train-{index}")),
-                _ => self.bare_pod(namespace, &format!("alone-{index}")),
+        for index in 0..self.rng.pick(&[least, 1, 1, 2]) {
+            let namespace = self.rng.pick(&NAMESPACES);
+            match self.rng.below(12) {
+                0..6 => self.add_deployment(namespace, &format!("web-{index}")),
+                6..8 => self.add_stateful_set(namespace, &format!("db-{index}")),
+                8..10 => self.add_workload_with_volume(namespace, &format!("disk-{index}")),
+                10 => self.add_job(namespace, &format!("train-{index}")),
+                _ => self.add_bare_pod(namespace, &format!("alone-{index}")),
             }
         }
-        if self.dice.chance(15) {
-            self.job("tenant", "batch");
+        if self.rng.chance(15) {
+            self.add_job("tenant", "batch");
         }
-        if self.dice.chance(10) {
-            self.bare_pod("app", "tool");
+        if self.rng.chance(10) {
+            self.add_bare_pod("app", "tool");
         }
-        if self.dice.chance(20) {
-            let tolerations = self.dice.pick(&[json!([]), json!([{"operator": "Exists"}])]);
-            self.daemon_set("agent", tolerations);
+        if self.rng.chance(20) {
+            let tolerations = self.rng.pick(&[json!([]), json!([{"operator": "Exists"}])]);
+            self.add_daemon_set("agent", tolerations);
         }
         for namespace in NAMESPACES {
             // A PDB that may select several workloads, or overlap another PDB.
-            if self.dice.chance(6) {
-                let selector = self.dice.pick(&[
+            if self.rng.chance(6) {
+                let selector = self.rng.pick(&[
                     Some(json!({})),
                     Some(json!({"matchLabels": {"team": "red"}})),
                     Some(json!({"matchExpressions": [{"key": "app", "operator": "Exists"}]})),
                     None,
                 ]);
-                self.budget(namespace, "shared", selector);
+                self.add_budget(namespace, "shared", selector);
             }
-            if self.dice.chance(10) {
-                self.quota(namespace);
+            if self.rng.chance(10) {
+                self.add_quota(namespace);
             }
         }
     }
 
     /// May add two PriorityClasses: one that preempts, and a higher one that never does.
-    pub(super) fn priorities(&mut self) {
-        if !self.dice.chance(35) {
+    pub(super) fn maybe_add_priority_classes(&mut self) {
+        if !self.rng.chance(35) {
             return;
         }
         let class = |name: &str, value: u32, policy: &str| json!({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name}, "value": value, "preemptionPolicy": policy});
@@ -65,26 +65,26 @@ impl Maker {
     }
 
     /// Adds a pod quota that is exactly full, has room for one or two more, or is already exceeded.
-    fn quota(&mut self, namespace: &str) {
+    fn add_quota(&mut self, namespace: &str) {
         let pods = self.pods.get(namespace).copied().unwrap_or_default();
         let quota = |pods: usize| json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "few", "namespace": namespace}, "spec": {"hard": {"pods": pods.to_string()}}});
-        if pods > 1 && self.dice.chance(25) {
+        if pods > 1 && self.rng.chance(25) {
             self.first_steps.push(json!({"apply": [quota(pods - 1)]}));
         } else {
-            let room = self.dice.below(3);
+            let room = self.rng.below(3);
             self.objects.push(quota(pods + room));
         }
     }
 
     /// Adds a workload with a volume that is tied to a node, tied to a zone, or free to move.
-    fn with_volume(&mut self, namespace: &str, name: &str) {
-        let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
-        let mut template = self.template(namespace, name, &labels, 8080);
+    fn add_workload_with_volume(&mut self, namespace: &str, name: &str) {
+        let labels = json!({"app": name, "team": self.rng.pick(&["red", "blue"])});
+        let mut template = self.random_template(namespace, name, &labels, 8080);
         for field in ["nodeSelector", "affinity", "topologySpreadConstraints"] {
             template["spec"].as_object_mut().map(|spec| spec.remove(field));
         }
-        let node = self.near();
-        let mode = self.dice.pick(&["ReadWriteOnce", "ReadWriteOnce", "ReadWriteOncePod"]);
+        let node = self.pick_node();
+        let mode = self.rng.pick(&["ReadWriteOnce", "ReadWriteOnce", "ReadWriteOncePod"]);
         let zone = self
             .nodes
             .iter()
@@ -92,12 +92,12 @@ impl Maker {
             .map(|node| node["labels"]["topology.kubernetes.io/zone"].clone())
             .filter(Value::is_string);
         let within = |key: &str, value: &Value| json!({"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}]}});
-        let affinity = match (self.dice.below(3), zone) {
+        let affinity = match (self.rng.below(3), zone) {
             (0, _) => Some(within("kubernetes.io/hostname", &json!(node))),
             (1, Some(zone)) => Some(within("topology.kubernetes.io/zone", &zone)),
             _ => None,
         };
-        let stateful = self.dice.chance(40);
+        let stateful = self.rng.chance(40);
         let claim = if stateful { format!("data-{name}-0") } else { name.to_owned() };
         let mut volume = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": format!("{namespace}-{name}")},
             "spec": {"capacity": {"storage": "1Gi"}, "accessModes": [mode], "csi": {"driver": "disk.example.com", "volumeHandle": name},
@@ -122,7 +122,7 @@ impl Maker {
             spec["template"]["spec"]["volumes"] =
                 json!([{"name": "data", "persistentVolumeClaim": {"claimName": name}}]);
             spec["strategy"] =
-                self.dice.pick(&[json!({"type": "Recreate"}), json!({"type": "RollingUpdate"})]);
+                self.rng.pick(&[json!({"type": "Recreate"}), json!({"type": "RollingUpdate"})]);
         }
         self.objects
             .push(json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": spec}));
@@ -132,32 +132,47 @@ impl Maker {
     }
 
     /// Adds Kueue, its pod webhook, and pods with its finalizer.
-    pub(super) fn kueue(&mut self, scene: bool) {
+    pub(super) fn add_kueue(&mut self, scene: bool) {
         self.kueue = true;
         let namespace = "queue-system";
         let labels =
             json!({"app.kubernetes.io/name": "kueue", "control-plane": "controller-manager"});
-        let mut template = self.template(namespace, "kueue", &labels, 9443);
-        if self.dice.chance(70) {
+        let mut template = self.random_template(namespace, "kueue", &labels, 9443);
+        if self.rng.chance(70) {
             template["metadata"]["annotations"] = json!({"test.gpustack-ha/start-delay": "2"});
         }
         if scene {
             for field in ["nodeSelector", "affinity", "topologySpreadConstraints"] {
                 template["spec"].as_object_mut().map(|spec| spec.remove(field));
             }
-            let role = self.role(Scene::Finalizer, &labels, &mut template);
-            self.act("Deployment", namespace, "kueue-controller-manager", &labels, template, role);
+            let role = self.pick_role(Scenario::Finalizer, &labels, &mut template);
+            self.add_workload_for_role(
+                "Deployment",
+                namespace,
+                "kueue-controller-manager",
+                &labels,
+                template,
+                role,
+            );
         } else {
-            let replicas = self.dice.pick(&[1, 1, 2, 2, 3]);
+            let replicas = self.rng.pick(&[1, 1, 2, 2, 3]);
             let name = "kueue-controller-manager";
-            self.own("Deployment", namespace, name, replicas, &labels, template, json!({}));
+            self.add_controller(
+                "Deployment",
+                namespace,
+                name,
+                replicas,
+                &labels,
+                template,
+                json!({}),
+            );
         }
         self.objects.push(
             json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "kueue-webhook-service", "namespace": namespace},
             "spec": {"selector": labels, "ports": [{"port": 443, "targetPort": 9443}]}}),
         );
         let name = "kueue-validating-webhook-configuration";
-        let (operations, resource) = self.dice.pick(&[
+        let (operations, resource) = self.rng.pick(&[
             (json!(["CREATE", "UPDATE"]), "pods"),
             (json!(["CREATE", "UPDATE"]), "pods"),
             (json!(["CREATE", "UPDATE"]), "pods"),
@@ -167,8 +182,8 @@ impl Maker {
             (json!(["UPDATE"]), "pods/status"),
             (json!(["DELETE"]), "pods"),
         ]);
-        let policy = self.dice.pick(&["Fail", "Fail", "Fail", "Ignore"]);
-        let left_out = self.dice.pick(&[
+        let policy = self.rng.pick(&["Fail", "Fail", "Fail", "Ignore"]);
+        let left_out = self.rng.pick(&[
             json!(["kube-system", namespace]),
             json!(["kube-system", namespace]),
             json!(["kube-system"]),
@@ -188,15 +203,15 @@ impl Maker {
             self.probes.push(json!({"webhook": {"name": name, "namespace": "other"}}));
         }
         if !scene {
-            for index in 0..self.dice.pick(&[0, 1, 1, 2]) {
-                let node = self.near();
-                self.queued(&format!("model-{index}"), node);
+            for index in 0..self.rng.pick(&[0, 1, 1, 2]) {
+                let node = self.pick_node();
+                self.add_queued_pod(&format!("model-{index}"), node);
             }
         }
     }
 
     /// Adds a pod that Kueue has admitted. It is deleted only once Kueue removes its finalizer.
-    pub(super) fn queued(&mut self, name: &str, node: String) {
+    pub(super) fn add_queued_pod(&mut self, name: &str, node: String) {
         self.place.insert(format!("Instance/tenant/{name}"), vec![node]);
         *self.pods.entry("tenant".to_owned()).or_default() += 1;
         self.objects.push(json!({"apiVersion": "v1", "kind": "Pod",
@@ -206,11 +221,11 @@ impl Maker {
             "spec": {"containers": [{"name": "main", "image": "example"}]}}));
     }
 
-    fn aggregated(&mut self) {
+    fn add_aggregated_api(&mut self) {
         let labels = json!({"app": "metrics"});
-        let template = self.template("app", "metrics", &labels, 8443);
-        let replicas = self.dice.pick(&[1, 1, 2]);
-        self.own("Deployment", "app", "metrics", replicas, &labels, template, json!({}));
+        let template = self.random_template("app", "metrics", &labels, 8443);
+        let replicas = self.rng.pick(&[1, 1, 2]);
+        self.add_controller("Deployment", "app", "metrics", replicas, &labels, template, json!({}));
         self.objects.push(
             json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "metrics", "namespace": "app"},
             "spec": {"selector": labels, "ports": [{"port": 443, "targetPort": 8443}]}}),
@@ -224,12 +239,12 @@ impl Maker {
     }
 
     /// Adds `hostNetwork` controllers whose port is either declared or appears only in a probe.
-    fn storage(&mut self) {
-        let labels = json!({"app": "storage", "team": self.dice.pick(&["red", "blue"])});
-        let declared = self.dice.chance(35);
+    fn add_storage_controllers(&mut self) {
+        let labels = json!({"app": "storage", "team": self.rng.pick(&["red", "blue"])});
+        let declared = self.rng.chance(35);
         let template = self.storage_template("app", &labels, declared);
-        let replicas = self.dice.pick(&[1, 2, 2, 3]);
-        self.own("Deployment", "app", "storage", replicas, &labels, template, json!({}));
+        let replicas = self.rng.pick(&[1, 2, 2, 3]);
+        self.add_controller("Deployment", "app", "storage", replicas, &labels, template, json!({}));
     }
 
     pub(super) fn storage_template(
@@ -238,7 +253,7 @@ impl Maker {
         labels: &Value,
         declared: bool,
     ) -> Value {
-        let mut template = self.template(namespace, "storage", labels, 0);
+        let mut template = self.random_template(namespace, "storage", labels, 0);
         template["spec"]["hostNetwork"] = json!(true);
         template["spec"]["containers"] = json!([{"name": "driver", "image": "example",
             "ports": if declared { json!([{"containerPort": 29652}]) } else { json!([]) },
@@ -246,12 +261,12 @@ impl Maker {
         template
     }
 
-    fn deployment(&mut self, namespace: &str, name: &str) {
-        let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
-        let template = self.template(namespace, name, &labels, 8080);
-        let replicas = self.dice.pick(&[1, 2, 2, 3, 3, 3, 4, 5]);
-        let strategy = self.dice.pick(&["RollingUpdate", "Recreate"]);
-        self.own(
+    fn add_deployment(&mut self, namespace: &str, name: &str) {
+        let labels = json!({"app": name, "team": self.rng.pick(&["red", "blue"])});
+        let template = self.random_template(namespace, name, &labels, 8080);
+        let replicas = self.rng.pick(&[1, 2, 2, 3, 3, 3, 4, 5]);
+        let strategy = self.rng.pick(&["RollingUpdate", "Recreate"]);
+        self.add_controller(
             "Deployment",
             namespace,
             name,
@@ -262,28 +277,28 @@ impl Maker {
         );
     }
 
-    fn stateful_set(&mut self, namespace: &str, name: &str) {
-        let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
-        let template = self.template(namespace, name, &labels, 8080);
-        let replicas = self.dice.pick(&[1, 2, 3, 3]);
-        let management = self.dice.pick(&["OrderedReady", "Parallel"]);
+    fn add_stateful_set(&mut self, namespace: &str, name: &str) {
+        let labels = json!({"app": name, "team": self.rng.pick(&["red", "blue"])});
+        let template = self.random_template(namespace, name, &labels, 8080);
+        let replicas = self.rng.pick(&[1, 2, 3, 3]);
+        let management = self.rng.pick(&["OrderedReady", "Parallel"]);
         let more = json!({"serviceName": name, "podManagementPolicy": management});
-        self.own("StatefulSet", namespace, name, replicas, &labels, template, more);
+        self.add_controller("StatefulSet", namespace, name, replicas, &labels, template, more);
     }
 
-    fn job(&mut self, namespace: &str, name: &str) {
-        let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
-        let mut template = self.template(namespace, name, &labels, 0);
+    fn add_job(&mut self, namespace: &str, name: &str) {
+        let labels = json!({"app": name, "team": self.rng.pick(&["red", "blue"])});
+        let mut template = self.random_template(namespace, name, &labels, 0);
         template["spec"]["restartPolicy"] = json!("Never");
-        if self.dice.chance(15) {
+        if self.rng.chance(15) {
             template["metadata"]["annotations"]["test.gpustack-ha/completes"] = json!("1");
         }
-        let parallelism = self.dice.pick(&[1, 1, 2, 3]);
-        let mut spec = json!({"template": template, "parallelism": parallelism, "completions": parallelism + self.dice.below(2)});
-        if self.dice.chance(25) {
-            spec["backoffLimit"] = json!(self.dice.below(2));
+        let parallelism = self.rng.pick(&[1, 1, 2, 3]);
+        let mut spec = json!({"template": template, "parallelism": parallelism, "completions": parallelism + self.rng.below(2)});
+        if self.rng.chance(25) {
+            spec["backoffLimit"] = json!(self.rng.below(2));
         }
-        if self.dice.chance(25) {
+        if self.rng.chance(25) {
             spec["podReplacementPolicy"] = json!("Failed");
         }
         *self.pods.entry(namespace.to_owned()).or_default() += parallelism;
@@ -293,15 +308,15 @@ impl Maker {
             .push(json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name, "namespace": namespace}, "spec": spec}));
     }
 
-    fn bare_pod(&mut self, namespace: &str, name: &str) {
+    fn add_bare_pod(&mut self, namespace: &str, name: &str) {
         self.bare_pods = true;
-        let labels = json!({"app": name, "team": self.dice.pick(&["red", "blue"])});
-        let mut pod = self.template(namespace, name, &labels, 8080);
+        let labels = json!({"app": name, "team": self.rng.pick(&["red", "blue"])});
+        let mut pod = self.random_template(namespace, name, &labels, 8080);
         pod["metadata"]["name"] = json!(name);
         pod["metadata"]["namespace"] = json!(namespace);
         pod["apiVersion"] = json!("v1");
         pod["kind"] = json!("Pod");
-        if self.dice.chance(4) {
+        if self.rng.chance(4) {
             pod["metadata"]["finalizers"] = json!(["example.com/keep"]);
         }
         *self.pods.entry(namespace.to_owned()).or_default() += 1;
@@ -310,14 +325,14 @@ impl Maker {
         self.objects.push(pod);
     }
 
-    pub(super) fn daemon_set(&mut self, name: &str, tolerations: Value) {
+    pub(super) fn add_daemon_set(&mut self, name: &str, tolerations: Value) {
         let labels = json!({"app": name});
         *self.pods.entry("app".to_owned()).or_default() += self.names.len();
         let mut spec = json!({"tolerations": tolerations, "containers": [{"name": "main", "image": "example"}]});
-        if !self.chart && self.dice.chance(40) {
+        if !self.chart && self.rng.chance(40) {
             spec["hostNetwork"] = json!(true);
             spec["containers"][0]["ports"] =
-                json!([{"containerPort": self.dice.pick(&[29652, 9100])}]);
+                json!([{"containerPort": self.rng.pick(&[29652, 9100])}]);
         }
         self.objects.push(
             json!({"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": name, "namespace": "app"},
@@ -329,7 +344,7 @@ impl Maker {
         clippy::too_many_arguments,
         reason = "one call makes a workload with everything around it"
     )]
-    fn own(
+    fn add_controller(
         &mut self,
         kind: &str,
         namespace: &str,
@@ -354,50 +369,50 @@ impl Maker {
     }
 
     /// Picks a node, favoring the first ones, which are drained more often.
-    pub(super) fn near(&mut self) -> String {
-        let bound = if self.dice.chance(60) { self.names.len().min(2) } else { self.names.len() };
-        let index = self.dice.below(bound);
+    pub(super) fn pick_node(&mut self) -> String {
+        let bound = if self.rng.chance(60) { self.names.len().min(2) } else { self.names.len() };
+        let index = self.rng.below(bound);
         let keeps = |index: usize| self.nodes[index]["taints"][0]["effect"] != "NoExecute";
         self.names[if keeps(index) { index } else { 0 }].clone()
     }
 
     fn maybe_place(&mut self, kind: &str, namespace: &str, name: &str, count: usize) {
-        if self.dice.chance(45) {
-            let nodes = (0..count).map(|_| self.near()).collect();
+        if self.rng.chance(45) {
+            let nodes = (0..count).map(|_| self.pick_node()).collect();
             self.place.insert(format!("{kind}/{namespace}/{name}"), nodes);
         }
     }
 
     pub(super) fn maybe_budget(&mut self, namespace: &str, name: &str, labels: &Value) {
-        if !self.dice.chance(22) {
+        if !self.rng.chance(22) {
             return;
         }
-        let selector = match self.dice.below(20) {
+        let selector = match self.rng.below(20) {
             0 => None,
             1 => Some(json!({})),
             2 => Some(json!({"matchLabels": {"app": "nobody"}})),
             _ => Some(json!({"matchLabels": labels})),
         };
-        self.budget(namespace, name, selector);
+        self.add_budget(namespace, name, selector);
     }
 
-    pub(super) fn budget(&mut self, namespace: &str, name: &str, selector: Option<Value>) {
-        let mut spec = match self.dice.below(9) {
+    pub(super) fn add_budget(&mut self, namespace: &str, name: &str, selector: Option<Value>) {
+        let mut spec = match self.rng.below(9) {
             0..2 => json!({"minAvailable": 1}),
             2 => json!({"minAvailable": 2}),
-            3 => json!({"minAvailable": self.dice.pick(&["50%", "34%", "100%"])}),
+            3 => json!({"minAvailable": self.rng.pick(&["50%", "34%", "100%"])}),
             4..7 => json!({"maxUnavailable": 1}),
             7 => {
-                json!({"maxUnavailable": self.dice.pick(&[json!("50%"), json!("10%"), json!(0), json!(2)])})
+                json!({"maxUnavailable": self.rng.pick(&[json!("50%"), json!("10%"), json!(0), json!(2)])})
             }
             _ => json!({}),
         };
         if let Some(selector) = selector {
             spec["selector"] = selector;
         }
-        if self.dice.chance(20) {
+        if self.rng.chance(20) {
             spec["unhealthyPodEvictionPolicy"] =
-                json!(self.dice.pick(&["AlwaysAllow", "IfHealthyBudget"]));
+                json!(self.rng.pick(&["AlwaysAllow", "IfHealthyBudget"]));
         }
         self.objects.push(
             json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name, "namespace": namespace}, "spec": spec}),
@@ -405,7 +420,7 @@ impl Maker {
     }
 
     /// Generates a pod template with random scheduling constraints and runtime behavior.
-    pub(super) fn template(
+    pub(super) fn random_template(
         &mut self,
         namespace: &str,
         name: &str,
@@ -413,43 +428,43 @@ impl Maker {
         port: u16,
     ) -> Value {
         let mut annotations = Map::new();
-        if self.dice.chance(20) {
+        if self.rng.chance(20) {
             annotations.insert(
                 "test.gpustack-ha/start-delay".to_owned(),
-                json!(self.dice.pick(&["2", "4"])),
+                json!(self.rng.pick(&["2", "4"])),
             );
         }
-        if self.dice.chance(20) {
+        if self.rng.chance(20) {
             annotations.insert(
                 "test.gpustack-ha/stop-delay".to_owned(),
-                json!(self.dice.pick(&["0.1", "3"])),
+                json!(self.rng.pick(&["0.1", "3"])),
             );
         }
-        if self.dice.chance(6) {
+        if self.rng.chance(6) {
             annotations.insert("test.gpustack-ha/never-ready".to_owned(), json!("true"));
         }
         let mut container = json!({"name": "main", "image": "example"});
         if port > 0 {
             container["ports"] = json!([{"containerPort": port}]);
-            if namespace != "queue-system" && self.dice.chance(6) {
+            if namespace != "queue-system" && self.rng.chance(6) {
                 container["ports"][0]["hostPort"] = json!(port);
             }
         }
-        if self.dice.chance(35) {
+        if self.rng.chance(35) {
             container["resources"] =
-                json!({"requests": {"cpu": self.dice.pick(&["200m", "600m", "1500m", "7"])}});
+                json!({"requests": {"cpu": self.rng.pick(&["200m", "600m", "1500m", "7"])}});
         }
         let mut spec = json!({"containers": [container]});
-        if self.dice.chance(10) {
+        if self.rng.chance(10) {
             spec["volumes"] = json!([{"name": "scratch", "emptyDir": {}}]);
         }
         if self.objects.iter().any(|object| object["kind"] == "PriorityClass")
-            && self.dice.chance(40)
+            && self.rng.chance(40)
         {
-            spec["priorityClassName"] = json!(self.dice.pick(&["high", "meek", "meek"]));
+            spec["priorityClassName"] = json!(self.rng.pick(&["high", "meek", "meek"]));
         }
-        if self.dice.chance(18) {
-            spec["tolerations"] = self.dice.pick(&[
+        if self.rng.chance(18) {
+            spec["tolerations"] = self.rng.pick(&[
                 json!([{"operator": "Exists"}]),
                 json!([{"operator": "Exists", "effect": "NoSchedule"}]),
                 json!([{"key": "dedicated", "operator": "Exists"}]),
@@ -457,12 +472,12 @@ impl Maker {
                 json!([{"key": "node.kubernetes.io/unschedulable", "operator": "Exists"}]),
             ]);
         }
-        if self.dice.chance(8) {
+        if self.rng.chance(8) {
             spec["nodeSelector"] = json!({"pool": "a"});
         }
         let mut affinity = Map::new();
-        if self.dice.chance(8) {
-            let expression = self.dice.pick(&[
+        if self.rng.chance(8) {
+            let expression = self.rng.pick(&[
                 json!({"key": "pool", "operator": "In", "values": ["a", "b"]}),
                 json!({"key": "pool", "operator": "NotIn", "values": ["b"]}),
                 json!({"key": "topology.kubernetes.io/zone", "operator": "Exists"}),
@@ -473,52 +488,52 @@ impl Maker {
                 json!({"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}}),
             );
         }
-        if self.dice.chance(15) {
-            affinity.insert("podAntiAffinity".to_owned(), self.terms(labels));
+        if self.rng.chance(15) {
+            affinity.insert("podAntiAffinity".to_owned(), self.random_affinity_terms(labels));
         }
-        if self.dice.chance(7) {
-            affinity.insert("podAffinity".to_owned(), self.terms(labels));
+        if self.rng.chance(7) {
+            affinity.insert("podAffinity".to_owned(), self.random_affinity_terms(labels));
         }
         if !affinity.is_empty() {
             spec["affinity"] = Value::Object(affinity);
         }
         // The API allows one constraint per topology key.
         let mut keys = ["kubernetes.io/hostname", "topology.kubernetes.io/zone"];
-        if self.dice.chance(30) {
+        if self.rng.chance(30) {
             keys.reverse();
         }
-        let count = self.dice.pick(&[0, 0, 0, 1, 1, 2]);
+        let count = self.rng.pick(&[0, 0, 0, 1, 1, 2]);
         let spreads: Vec<Value> =
-            keys.iter().take(count).map(|key| self.spread(name, labels, key)).collect();
+            keys.iter().take(count).map(|key| self.random_spread(name, labels, key)).collect();
         if !spreads.is_empty() {
             spec["topologySpreadConstraints"] = json!(spreads);
         }
         json!({"metadata": {"labels": labels, "annotations": annotations}, "spec": spec})
     }
 
-    pub(super) fn terms(&mut self, labels: &Value) -> Value {
-        let key = self.dice.pick(&[
+    pub(super) fn random_affinity_terms(&mut self, labels: &Value) -> Value {
+        let key = self.rng.pick(&[
             "kubernetes.io/hostname",
             "kubernetes.io/hostname",
             "topology.kubernetes.io/zone",
         ]);
-        let selector = self.dice.pick(&[
+        let selector = self.rng.pick(&[
             json!({"matchLabels": labels}),
             json!({"matchLabels": labels}),
             json!({"matchLabels": {"team": "red"}}),
         ]);
         let mut term = json!({"topologyKey": key, "labelSelector": selector});
-        if self.dice.chance(15) {
+        if self.rng.chance(15) {
             term["namespaces"] = json!(NAMESPACES);
         }
         json!({"requiredDuringSchedulingIgnoredDuringExecution": [term]})
     }
 
-    pub(super) fn spread(&mut self, name: &str, labels: &Value, key: &str) -> Value {
-        let hard = self.dice.chance(88);
-        let mut constraint = json!({"topologyKey": key, "maxSkew": self.dice.pick(&[1, 1, 1, 2]),
+    pub(super) fn random_spread(&mut self, name: &str, labels: &Value, key: &str) -> Value {
+        let hard = self.rng.chance(88);
+        let mut constraint = json!({"topologyKey": key, "maxSkew": self.rng.pick(&[1, 1, 1, 2]),
             "whenUnsatisfiable": if hard { "DoNotSchedule" } else { "ScheduleAnyway" }});
-        match self.dice.below(12) {
+        match self.rng.below(12) {
             0 => {}
             1 => constraint["labelSelector"] = json!({}),
             2 => constraint["labelSelector"] = json!({"matchLabels": {"team": "red"}}),
@@ -527,16 +542,16 @@ impl Maker {
             }
             _ => constraint["labelSelector"] = json!({"matchLabels": labels}),
         }
-        if self.dice.chance(30) {
-            constraint["nodeTaintsPolicy"] = json!(self.dice.pick(&["Honor", "Honor", "Ignore"]));
+        if self.rng.chance(30) {
+            constraint["nodeTaintsPolicy"] = json!(self.rng.pick(&["Honor", "Honor", "Ignore"]));
         }
-        if self.dice.chance(8) {
+        if self.rng.chance(8) {
             constraint["nodeAffinityPolicy"] = json!("Ignore");
         }
-        if hard && self.dice.chance(20) {
-            constraint["minDomains"] = json!(self.dice.pick(&[2, 3]));
+        if hard && self.rng.chance(20) {
+            constraint["minDomains"] = json!(self.rng.pick(&[2, 3]));
         }
-        if constraint["labelSelector"].is_object() && self.dice.chance(8) {
+        if constraint["labelSelector"].is_object() && self.rng.chance(8) {
             constraint["matchLabelKeys"] = json!(["pod-template-hash"]);
         }
         constraint

@@ -7,32 +7,32 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::drainers::Happened;
-use crate::foreign::Foreign;
+use crate::drainers::ObservedRun;
+use crate::third_party::ThirdPartyProgram;
 
-use super::{BUDGET, Case, Stage};
+use super::{BUDGET, Case, DrainerCluster};
 
 pub const CASES: [Case; 11] = [
-    case("karpenter-free", "", "karpenter", gone),
-    case("karpenter-budget", BUDGET, "karpenter", waits),
-    case("karpenter-awaited", NOTEBOOK, "karpenter", waits),
-    case("karpenter-awaited-everywhere", AGENT, "karpenter", waits),
-    case("karpenter-grace", BUDGET, "karpenter", forced),
-    case("karpenter-finalizer", FINALIZER, "karpenter", gone),
-    case("karpenter-tolerates", TOLERATES, "karpenter", gone),
-    case("karpenter-room", SEARCH, "karpenter", gone),
-    case("karpenter-drift-free", "", "karpenter-drift", replaced),
-    case("karpenter-drift-budget", BUDGET, "karpenter-drift", left_out),
-    case("karpenter-drift-grace", BUDGET, "karpenter-drift", replaced_by_force),
+    case("karpenter-free", "", "karpenter", deleted_node_is_drained),
+    case("karpenter-budget", BUDGET, "karpenter", drain_waits_forever),
+    case("karpenter-awaited", NOTEBOOK, "karpenter", drain_waits_forever),
+    case("karpenter-awaited-everywhere", AGENT, "karpenter", drain_waits_forever),
+    case("karpenter-grace", BUDGET, "karpenter", grace_period_forces_deletion),
+    case("karpenter-finalizer", FINALIZER, "karpenter", deleted_node_is_drained),
+    case("karpenter-tolerates", TOLERATES, "karpenter", deleted_node_is_drained),
+    case("karpenter-room", SEARCH, "karpenter", deleted_node_is_drained),
+    case("karpenter-drift-free", "", "karpenter-drift", drifted_node_is_replaced),
+    case("karpenter-drift-budget", BUDGET, "karpenter-drift", blocked_node_is_skipped),
+    case("karpenter-drift-grace", BUDGET, "karpenter-drift", drifted_node_is_replaced_by_force),
 ];
 
 const fn case(
     name: &'static str,
     with: &'static str,
     by: &'static str,
-    play: fn(&mut Stage<'_>),
+    play: fn(&mut DrainerCluster<'_>),
 ) -> Case {
-    Case { name, program: "karpenter", by, with, play }
+    Case { name, program: "karpenter", by, with, run: play }
 }
 
 /// A pod that asks not to be disturbed.
@@ -94,87 +94,87 @@ spec:
     spec: {containers: [{name: search, image: search, resources: {requests: {cpu: \"3\"}}}]}
 ";
 
-const CLAIMS: &str = "/apis/karpenter.sh/v1/nodeclaims";
+const NODE_CLAIMS_PATH: &str = "/apis/karpenter.sh/v1/nodeclaims";
 
 /// The folder with the program and its definitions; builds it first if it is not there.
-pub fn built() -> Result<PathBuf, String> {
-    let karpenter = Foreign {
+pub fn ensure_built() -> Result<PathBuf, String> {
+    let karpenter = ThirdPartyProgram {
         name: "karpenter",
         module: "sigs.k8s.io/karpenter",
         version: "v1.14.1",
         package: "kwok",
         folders: &[("pkg/apis/crds", "crd"), ("kwok/apis/crds", "crd")],
     };
-    karpenter.built()
+    karpenter.ensure_built()
 }
 
 /// A deleted node is drained and goes.
-fn gone(stage: &mut Stage<'_>) {
+fn deleted_node_is_drained(stage: &mut DrainerCluster<'_>) {
     install(stage, None);
-    let predicted = stage.ask(&["a"]);
-    delete(stage);
-    stage.until(240, "a is gone", || stage.node("a").is_none());
-    if !stage.runs("ledger", "b") && !stage.runs("ledger", "spare") {
+    let predicted = stage.predict(&["a"]);
+    delete_node(stage);
+    stage.wait_until(240, "a is gone", || stage.node("a").is_none());
+    if !stage.has_running_pod("ledger", "b") && !stage.has_running_pod("ledger", "spare") {
         stage.problems.push("ledger has not moved".to_owned());
     }
-    stage.compare(&["a"], &predicted, Happened { done: 1, ..Happened::default() });
+    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// It is drained for ever.
-fn waits(stage: &mut Stage<'_>) {
+fn drain_waits_forever(stage: &mut DrainerCluster<'_>) {
     install(stage, None);
-    let predicted = stage.ask(&["a"]);
-    delete(stage);
-    stage.until(120, "a does not drain", || stage.told("FailedDraining", "a"));
+    let predicted = stage.predict(&["a"]);
+    delete_node(stage);
+    stage.wait_until(120, "a does not drain", || stage.has_event("FailedDraining", "a"));
     std::thread::sleep(std::time::Duration::from_secs(30));
     assert!(stage.node("a").is_some(), "a is gone");
-    stage.compare(&["a"], &predicted, Happened { stopped: Some(0), ..Happened::default() });
+    stage.compare(&["a"], &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
 /// With `terminationGracePeriod` the pod is deleted, whatever its budget says.
-fn forced(stage: &mut Stage<'_>) {
+fn grace_period_forces_deletion(stage: &mut DrainerCluster<'_>) {
     install(stage, Some("60s"));
-    let predicted = stage.ask(&["a"]);
-    delete(stage);
-    stage.until(60, "a does not drain", || stage.told("FailedDraining", "a"));
-    stage.until(120, "a is gone", || stage.node("a").is_none());
-    let happened = Happened { forced: vec![0], done: 1, ..Happened::default() };
+    let predicted = stage.predict(&["a"]);
+    delete_node(stage);
+    stage.wait_until(60, "a does not drain", || stage.has_event("FailedDraining", "a"));
+    stage.wait_until(120, "a is gone", || stage.node("a").is_none());
+    let happened = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
     stage.compare(&["a"], &predicted, happened);
 }
 
 /// A node of an older NodePool is replaced.
-fn replaced(stage: &mut Stage<'_>) {
+fn drifted_node_is_replaced(stage: &mut DrainerCluster<'_>) {
     install(stage, None);
-    let predicted = stage.ask(&["a"]);
-    drift(stage);
-    stage.until(180, "a is gone", || stage.node("a").is_none());
-    stage.compare(&["a"], &predicted, Happened { done: 1, ..Happened::default() });
+    let predicted = stage.predict(&["a"]);
+    mark_drifted(stage);
+    stage.wait_until(180, "a is gone", || stage.node("a").is_none());
+    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// It is left alone for the sake of a pod.
-fn left_out(stage: &mut Stage<'_>) {
+fn blocked_node_is_skipped(stage: &mut DrainerCluster<'_>) {
     install(stage, None);
-    let predicted = stage.ask(&["a"]);
-    drift(stage);
-    stage.until(120, "a is left alone", || stage.told("DisruptionBlocked", "a"));
+    let predicted = stage.predict(&["a"]);
+    mark_drifted(stage);
+    stage.wait_until(120, "a is left alone", || stage.has_event("DisruptionBlocked", "a"));
     std::thread::sleep(std::time::Duration::from_secs(30));
     let node = stage.node("a").expect("a is gone");
     assert!(!node["spec"]["taints"].to_string().contains("karpenter.sh/disrupted"), "{node}");
-    stage.compare(&["a"], &predicted, Happened { skipped: vec![0], ..Happened::default() });
+    stage.compare(&["a"], &predicted, ObservedRun { skipped: vec![0], ..ObservedRun::default() });
 }
 
 /// With `terminationGracePeriod` no pod keeps it from that.
-fn replaced_by_force(stage: &mut Stage<'_>) {
+fn drifted_node_is_replaced_by_force(stage: &mut DrainerCluster<'_>) {
     install(stage, Some("60s"));
-    let predicted = stage.ask(&["a"]);
-    drift(stage);
-    stage.until(240, "a is gone", || stage.node("a").is_none());
-    let happened = Happened { forced: vec![0], done: 1, ..Happened::default() };
+    let predicted = stage.predict(&["a"]);
+    mark_drifted(stage);
+    stage.wait_until(240, "a is gone", || stage.node("a").is_none());
+    let happened = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
     stage.compare(&["a"], &predicted, happened);
 }
 
 /// Its definitions and a pool, to which a and b belong.
-fn install(stage: &Stage<'_>, grace: Option<&str>) {
+fn install(stage: &DrainerCluster<'_>, grace: Option<&str>) {
     for file in fs::read_dir(stage.program.join("crd")).expect("the definitions") {
         let file = fs::read_to_string(file.expect("a file").path()).expect("a definition");
         stage.apply(&file);
@@ -195,7 +195,7 @@ fn install(stage: &Stage<'_>, grace: Option<&str>) {
         let more = json!({"metadata": {"labels": {"karpenter.sh/registered": "true", "karpenter.sh/initialized": "true",
             "karpenter.kwok.sh/kwoknodeclass": "default"}}});
         for change in [node, more] {
-            stage.api.merge(&format!("/api/v1/nodes/{name}"), &change).expect("the node");
+            stage.api.merge_patch(&format!("/api/v1/nodes/{name}"), &change).expect("the node");
         }
         let mut claim = json!({"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim",
             "metadata": {"name": name, "labels": labels, "finalizers": ["karpenter.sh/termination"]},
@@ -204,40 +204,43 @@ fn install(stage: &Stage<'_>, grace: Option<&str>) {
         if let Some(grace) = grace {
             claim["spec"]["terminationGracePeriod"] = json!(grace);
         }
-        stage.api.post(CLAIMS, &claim).expect("a NodeClaim");
+        stage.api.post(NODE_CLAIMS_PATH, &claim).expect("a NodeClaim");
         let conditions: Vec<Value> = ["Launched", "Registered", "Initialized", "Ready"]
             .map(|kind| json!({"type": kind, "status": "True", "reason": kind, "message": "", "lastTransitionTime": crate::kubelet::now()}))
             .into();
         let status = json!({"status": {"providerID": provider, "nodeName": name, "conditions": conditions,
             "capacity": {"cpu": "4"}, "allocatable": {"cpu": "4"}}});
-        stage.api.merge(&format!("{CLAIMS}/{name}/status"), &status).expect("its status");
+        stage
+            .api
+            .merge_patch(&format!("{NODE_CLAIMS_PATH}/{name}/status"), &status)
+            .expect("its status");
     }
 }
 
-fn start(stage: &mut Stage<'_>) {
+fn start(stage: &mut DrainerCluster<'_>) {
     let mut command = Command::new(stage.program.join("kwok"));
     command
         .args(["--disable-leader-election=true", "--log-level=debug"])
         .env("KUBECONFIG", &stage.cluster.kubeconfig);
-    stage.start("karpenter", command);
+    stage.start_process("karpenter", command);
 }
 
 /// What an expired or interrupted node comes to.
-fn delete(stage: &mut Stage<'_>) {
+fn delete_node(stage: &mut DrainerCluster<'_>) {
     start(stage);
     stage.api.delete("/api/v1/nodes/a", &json!({})).expect("a deletion");
 }
 
 /// Marks a as made from an older template of its pool.
-fn drift(stage: &mut Stage<'_>) {
+fn mark_drifted(stage: &mut DrainerCluster<'_>) {
     start(stage);
     let key = "karpenter.sh/nodepool-hash-version";
     let version = || {
         let pool = stage.api.get("/apis/karpenter.sh/v1/nodepools/default").ok()?;
         pool["metadata"]["annotations"][key].as_str().map(str::to_owned)
     };
-    stage.until(60, "the pool has a hash", || version().is_some());
+    stage.wait_until(60, "the pool has a hash", || version().is_some());
     let old =
         json!({"metadata": {"annotations": {"karpenter.sh/nodepool-hash": "1", key: version()}}});
-    stage.api.merge(&format!("{CLAIMS}/a"), &old).expect("the NodeClaim");
+    stage.api.merge_patch(&format!("{NODE_CLAIMS_PATH}/a"), &old).expect("the NodeClaim");
 }

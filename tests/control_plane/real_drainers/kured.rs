@@ -9,75 +9,85 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::api::text;
-use crate::drainers::{self, Happened};
-use crate::in_cluster::{as_pod, example};
+use crate::api::str_at;
+use crate::drainers::{self, ObservedRun};
+use crate::in_cluster::{command_as_pod, example_path};
 
-use super::{BUDGET, Case, Stage};
+use super::{BUDGET, Case, DrainerCluster};
 
 pub const CASES: [Case; 4] = [
-    Case { name: "kured-free", program: "kured", by: "kured", with: "", play: reboots },
-    Case { name: "kured-budget", program: "kured", by: "kured", with: BUDGET, play: never_ends },
-    Case { name: "kured-timeout", program: "kured", by: "kured", with: BUDGET, play: leaves_out },
+    Case { name: "kured-free", program: "kured", by: "kured", with: "", run: both_nodes_reboot },
     Case {
-        name: "kured-alert",
+        name: "kured-budget",
         program: "kured",
         by: "kured",
         with: BUDGET,
-        play: waits_for_alert,
+        run: blocked_drain_keeps_the_lock,
     },
+    Case {
+        name: "kured-timeout",
+        program: "kured",
+        by: "kured",
+        with: BUDGET,
+        run: timeout_skips_the_node,
+    },
+    Case { name: "kured-alert", program: "kured", by: "kured", with: BUDGET, run: waits_for_alert },
 ];
 
 const NODES: [&str; 2] = ["a", "b"];
 
-const SET: &str = "/apis/apps/v1/namespaces/kube-system/daemonsets/kured";
+const DAEMON_SET_PATH: &str = "/apis/apps/v1/namespaces/kube-system/daemonsets/kured";
 
 /// Both nodes reboot and come back, one after the other.
-fn reboots(stage: &mut Stage<'_>) {
+fn both_nodes_reboot(stage: &mut DrainerCluster<'_>) {
     install(stage, &[]);
-    let predicted = stage.ask(&NODES);
+    let predicted = stage.predict(&NODES);
     NODES.iter().for_each(|node| require_reboot(stage, node));
     NODES.iter().for_each(|node| start(stage, node));
-    let first = if come_back(stage, &NODES) == "a" { "b" } else { "a" };
-    come_back(stage, &[first]);
-    stage.compare(&NODES, &predicted, Happened { done: 2, ..Happened::default() });
+    let first = if complete_reboot(stage, &NODES) == "a" { "b" } else { "a" };
+    complete_reboot(stage, &[first]);
+    stage.compare(&NODES, &predicted, ObservedRun { done: 2, ..ObservedRun::default() });
 }
 
 /// The first node is drained for ever, and keeps the lock from the other one.
-fn never_ends(stage: &mut Stage<'_>) {
+fn blocked_drain_keeps_the_lock(stage: &mut DrainerCluster<'_>) {
     install(stage, &[]);
-    let predicted = stage.ask(&NODES);
+    let predicted = stage.predict(&NODES);
     require_reboot(stage, "a");
     NODES.iter().for_each(|node| start(stage, node));
-    stage.until(120, "a is cordoned", || stage.cordoned("a"));
+    stage.wait_until(120, "a is cordoned", || stage.is_cordoned("a"));
     require_reboot(stage, "b");
-    stage.until(120, "b waits for the lock", || stage.said("b", "Lock already held: a"));
+    stage.wait_until(120, "b waits for the lock", || {
+        stage.log_contains("b", "Lock already held: a")
+    });
     std::thread::sleep(Duration::from_secs(15));
-    if !stage.runs("ledger", "a") || stage.cordoned("b") {
+    if !stage.has_running_pod("ledger", "a") || stage.is_cordoned("b") {
         stage.problems.push("a was drained, or b begun".to_owned());
     }
-    stage.compare(&NODES, &predicted, Happened { stopped: Some(0), ..Happened::default() });
+    stage.compare(&NODES, &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
 /// With `--drain-timeout` the first node is given up, and the other one reboots.
-fn leaves_out(stage: &mut Stage<'_>) {
+fn timeout_skips_the_node(stage: &mut DrainerCluster<'_>) {
     install(stage, &["--drain-timeout=5s", "--period=25s"]);
-    let predicted = stage.ask(&NODES);
+    let predicted = stage.predict(&NODES);
     require_reboot(stage, "a");
     NODES.iter().for_each(|node| start(stage, node));
     let given_up = "best-effort uncordon after failed cordon and drain";
-    stage.until(160, "a is given up", || stage.said("a", given_up) && !stage.cordoned("a"));
+    stage.wait_until(160, "a is given up", || {
+        stage.log_contains("a", given_up) && !stage.is_cordoned("a")
+    });
     require_reboot(stage, "b");
-    come_back(stage, &["b"]);
-    let happened = Happened { skipped: vec![0], done: 1, ..Happened::default() };
+    complete_reboot(stage, &["b"]);
+    let happened = ObservedRun { skipped: vec![0], done: 1, ..ObservedRun::default() };
     stage.compare(&NODES, &predicted, happened);
 }
 
 /// With the patch of the examples it begins only once our alert is over.
-fn waits_for_alert(stage: &mut Stage<'_>) {
+fn waits_for_alert(stage: &mut DrainerCluster<'_>) {
     install(stage, &[]);
     let words = ["patch", "daemonset", "kured", "-n", "kube-system", "--patch-file"];
-    let file = example("kured.yaml").display().to_string();
+    let file = example_path("kured.yaml").display().to_string();
     let words: Vec<String> = words.map(str::to_owned).into_iter().chain([file]).collect();
     let patched = stage.cluster.run_kubectl(&words);
     assert!(patched.status.success(), "{}", String::from_utf8_lossy(&patched.stderr));
@@ -87,22 +97,22 @@ fn waits_for_alert(stage: &mut Stage<'_>) {
     require_reboot(stage, "a");
     start(stage, "a");
     let blocked = "Reboot blocked: 1 active alerts: [DrainDoesNotFinish]";
-    stage.until(120, "the alert holds it back", || stage.said("a", blocked));
+    stage.wait_until(120, "the alert holds it back", || stage.log_contains("a", blocked));
     std::thread::sleep(Duration::from_secs(15));
-    if stage.cordoned("a") {
+    if stage.is_cordoned("a") {
         stage.problems.push("a was cordoned while the alert was active".to_owned());
     }
     let free = json!({"spec": {"minAvailable": 0}});
     let budget = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
-    stage.api.merge(budget, &free).expect("the budget");
-    stage.rest();
-    let predicted = stage.ask(&["a"]);
-    come_back(stage, &["a"]);
-    stage.compare(&["a"], &predicted, Happened { done: 1, ..Happened::default() });
+    stage.api.merge_patch(budget, &free).expect("the budget");
+    stage.wait_until_settled();
+    let predicted = stage.predict(&["a"]);
+    complete_reboot(stage, &["a"]);
+    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// Its DaemonSet, which has the lock and the flags, and an account.
-fn install(stage: &Stage<'_>, flags: &[&str]) {
+fn install(stage: &DrainerCluster<'_>, flags: &[&str]) {
     let flags: String = flags.iter().map(|flag| format!(", {flag}")).collect();
     stage.apply(&format!(
         "
@@ -131,62 +141,62 @@ spec:
     ));
 }
 
-fn require_reboot(stage: &Stage<'_>, node: &str) {
-    fs::write(stage.cluster.file(&format!("reboot-{node}")), "").expect("a written file");
+fn require_reboot(stage: &DrainerCluster<'_>, node: &str) {
+    fs::write(stage.cluster.file_path(&format!("reboot-{node}")), "").expect("a written file");
 }
 
 /// Starts the process of a node, with the flags of the DaemonSet, but sooner.
-fn start(stage: &mut Stage<'_>, node: &str) {
-    let set = stage.api.get(SET).expect("the DaemonSet");
+fn start(stage: &mut DrainerCluster<'_>, node: &str) {
+    let set = stage.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
     let command = set.pointer("/spec/template/spec/containers/0/command");
     let flags = command.and_then(Value::as_array).expect("a command").iter().skip(1);
-    let sentinel = stage.cluster.file(&format!("reboot-{node}"));
+    let sentinel = stage.cluster.file_path(&format!("reboot-{node}"));
     let port = 8080 + NODES.iter().position(|other| *other == node).expect("a node");
-    let mut command = as_pod(stage.cluster, "kube-system", "kured", &stage.program);
+    let mut command = command_as_pod(stage.cluster, "kube-system", "kured", &stage.program);
     command
         .arg("--period=5s")
         .args(flags.filter_map(Value::as_str))
         .args(["--reboot-method=signal", "--node-id", node])
         .arg(format!("--reboot-sentinel={}", sentinel.display()))
         .arg(format!("--metrics-port={port}"));
-    stage.start(node, command);
+    stage.start_process(node, command);
 }
 
 /// Waits until one of these nodes reboots, reboots it, and waits until it takes pods again.
-fn come_back<'n>(stage: &mut Stage<'_>, nodes: &[&'n str]) -> &'n str {
-    let rebooting = |node: &&str| stage.said(node, "Triggering reboot");
-    stage.until(200, "a node reboots", || nodes.iter().any(rebooting));
+fn complete_reboot<'n>(stage: &mut DrainerCluster<'_>, nodes: &[&'n str]) -> &'n str {
+    let rebooting = |node: &&str| stage.log_contains(node, "Triggering reboot");
+    stage.wait_until(200, "a node reboots", || nodes.iter().any(rebooting));
     let node = *nodes.iter().find(|node| rebooting(node)).expect("a node");
-    if stage.runs("web", node) || !stage.cordoned(node) {
+    if stage.has_running_pod("web", node) || !stage.is_cordoned(node) {
         stage.problems.push(format!("{node} reboots, but is not drained"));
     }
     let place = stage.children.iter().position(|(name, _)| name == node).expect("a process");
     let (_, mut process) = stage.children.remove(place);
     let _ = process.kill();
     let _ = process.wait();
-    fs::remove_file(stage.cluster.file(&format!("reboot-{node}"))).expect("the file");
+    fs::remove_file(stage.cluster.file_path(&format!("reboot-{node}"))).expect("the file");
     start(stage, node);
     let free = || {
-        let set = stage.api.get(SET).expect("the DaemonSet");
+        let set = stage.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
         let lock = set["metadata"]["annotations"]["weave.works/kured-node-lock"].to_string();
-        !stage.cordoned(node) && !lock.contains(&format!("\\\"nodeID\\\":\\\"{node}\\\""))
+        !stage.is_cordoned(node) && !lock.contains(&format!("\\\"nodeID\\\":\\\"{node}\\\""))
     };
-    stage.until(120, &format!("{node} is back"), free);
+    stage.wait_until(120, &format!("{node} is back"), free);
     node
 }
 
 /// The expression of the alert that kured is to wait for, as `firing` follows it.
-const ALERT: &str = "gpustack_ha_drain_cause * on (node) group_left (outcome) \
+const ALERT_EXPRESSION: &str = "gpustack_ha_drain_cause * on (node) group_left (outcome) \
     gpustack_ha_drain_outcome{outcome!=\"finishes\", certainty=\"certain\"}";
 
 /// Answers as Prometheus does when it is asked for active alerts, by the metrics of that moment.
 fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
-    let rules = fs::read_to_string(example("alerts.yaml")).expect("the rules");
+    let rules = fs::read_to_string(example_path("alerts.yaml")).expect("the rules");
     let rules: Value = serde_saphyr::from_str(&rules).expect("the rules");
     let mut rules = rules["groups"][0]["rules"].as_array().into_iter().flatten();
     let rule = rules.find(|rule| rule["alert"] == "DrainDoesNotFinish").expect("the alert");
-    let words: Vec<&str> = text(rule, "/expr").split_whitespace().collect();
-    assert_eq!(words.join(" "), ALERT, "`firing` follows another expression");
+    let words: Vec<&str> = str_at(rule, "/expr").split_whitespace().collect();
+    assert_eq!(words.join(" "), ALERT_EXPRESSION, "`firing` follows another expression");
     for stream in listener.incoming() {
         let mut stream = stream.expect("a connection");
         let mut reader = BufReader::new(stream.try_clone().expect("the connection"));
@@ -202,7 +212,7 @@ fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
         reader.read_exact(&mut body).expect("a question");
         assert!(String::from_utf8_lossy(&body).contains("query=ALERTS"), "another question");
         let now = jiff::Timestamp::now().as_second();
-        let alerts: Vec<Value> = firing(kubeconfig)
+        let alerts: Vec<Value> = firing_nodes(kubeconfig)
             .into_iter()
             .map(|node| {
                 json!({"metric": {"__name__": "ALERTS", "alertname": "DrainDoesNotFinish", "alertstate": "firing", "node": node},
@@ -221,8 +231,8 @@ fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
 }
 
 /// The nodes for which the alert fires.
-fn firing(kubeconfig: &Path) -> Vec<String> {
-    let metrics = drainers::metrics(kubeconfig);
+fn firing_nodes(kubeconfig: &Path) -> Vec<String> {
+    let metrics = drainers::check_metrics(kubeconfig);
     let series = |name: &str| -> Vec<&str> {
         let lines = metrics.lines().filter(|line| line.starts_with(&format!("{name}{{")));
         lines.filter(|line| !line.ends_with(" 0")).collect()

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
-use crate::volumes::ATTACHES;
+use crate::volumes::ATTACH_LABEL;
 
 const GPU: &str = "nvidia.com/gpu";
 const HOSTNAME: &str = "kubernetes.io/hostname";
@@ -80,7 +80,7 @@ impl Pool<'_> {
             let (cpu, gpus) = (self.pick(&[4, 6, 8]), self.pick(&[1, 1, 2]));
             let name = format!("{}-n{index}", self.namespace);
             self.batch.nodes.push(json!({"name": name, "notReady": has_dead_node && index == 0,
-                "labels": {"pool": self.namespace, ZONE: format!("z{}", index % 2), ATTACHES: "true"},
+                "labels": {"pool": self.namespace, ZONE: format!("z{}", index % 2), ATTACH_LABEL: "true"},
                 "allocatable": {"cpu": cpu.to_string(), GPU: gpus.to_string()}}));
             self.nodes.push(Room { name, cpu, gpus });
         }

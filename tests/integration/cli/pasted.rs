@@ -7,7 +7,7 @@ use std::process::Command;
 
 use tempfile::TempDir;
 
-use super::{out, preflight};
+use super::{preflight, stdout_of};
 
 /// Two nodes, and a Deployment whose only pod runs on n1.
 pub(super) const SINGLE_REPLICA: &str = "
@@ -34,13 +34,14 @@ fn run_failing(script: &str, pattern: &str) -> (bool, String) {
     fs::set_permissions(&kubectl, fs::Permissions::from_mode(0o755)).unwrap();
     let output =
         Command::new("/bin/sh").args(["-c", script]).env("PATH", folder.path()).output().unwrap();
-    (output.status.success(), out(&output))
+    (output.status.success(), stdout_of(&output))
 }
 
 #[test]
 fn script_stops_and_reverts_if_an_earlier_node_fails_to_drain() {
     let asked = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
-    let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+    let script =
+        stdout_of(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     let (succeeds, said) = run_failing(&script, "'drain cp-1'*");
     assert!(!succeeds && !said.contains("Drained") && !said.contains("drain cp-2"), "{said}");
     let (_, undone) = said.split_once("drain cp-1").unwrap();
@@ -52,7 +53,8 @@ fn script_stops_and_reverts_if_an_earlier_node_fails_to_drain() {
 #[test]
 fn script_lists_its_assumptions_and_keeps_an_existing_cordon() {
     let asked = ["cp-1", "--with", "kubectl cordon cp-1", "-o", "sh", "--complete", "-f"];
-    let script = out(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+    let script =
+        stdout_of(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     assert!(script.contains("\n# Assumed, and not done here: kubectl cordon cp-1\n"), "{script}");
     let (succeeds, said) = run_failing(&script, "drain*");
     assert!(!succeeds && said.contains("--replicas=2") && !said.contains("uncordon"), "{said}");
@@ -61,12 +63,12 @@ fn script_lists_its_assumptions_and_keeps_an_existing_cordon() {
 #[test]
 fn one_by_one_uncordons_each_node_only_once() {
     let file = "examples/high-availability.yaml";
-    let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
+    let page = stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     let pause = page.find("Work on cp-1, then press Enter").expect("a pause");
     assert!(page[..pause].contains("drain cp-1") && page[pause..].contains("uncordon"), "{page}");
     assert!(!page.contains("After the work"), "{page}");
     let script =
-        out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
+        stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
     let (succeeds, said) = run_failing(&script, "nothing");
     assert!(succeeds && said.matches("uncordon").count() == 2, "{said}");
 }
@@ -80,7 +82,7 @@ fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
     let webhook = folder.path().join("webhook.yaml");
     fs::write(&webhook, WEBHOOK).unwrap();
     let files = ["-f", "examples/high-availability.yaml", "-f", webhook.to_str().unwrap()];
-    let page = out(&preflight(&[&["cp-1", "--complete"], &files[..]].concat()));
+    let page = stdout_of(&preflight(&[&["cp-1", "--complete"], &files[..]].concat()));
     let block = page.split("\n\n").find(|block| block.contains("--dry-run=server")).unwrap();
     assert_eq!(run_failing(block, "*--dry-run*").1.lines().count(), 1, "{block}");
     assert_eq!(run_failing(block, "nothing").1.lines().count(), 2, "{block}");
@@ -88,7 +90,8 @@ fn a_pasted_drain_does_not_run_after_its_dry_run_has_failed() {
 
 #[test]
 fn a_pasted_block_stops_at_the_first_command_that_fails() {
-    let page = out(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
+    let page =
+        stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
     let block = page.split("\n\n").find(|block| block.starts_with("  kubectl cordon")).unwrap();
     for (failing, commands_run) in [("cordon*", 1), ("scale*", 2), ("wait*", 3), ("nothing", 4)] {
         assert_eq!(run_failing(block, failing).1.lines().count(), commands_run, "{block}");
@@ -100,7 +103,8 @@ fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
     let folder = TempDir::new().unwrap();
     let file = folder.path().join("cluster.yaml");
     fs::write(&file, SINGLE_REPLICA).unwrap();
-    let script = out(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
+    let script =
+        stdout_of(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
     let (succeeds, said) = run_failing(&script, "'rollout status'*");
     assert!(!succeeds && said.contains("rollout undo deployment/web"), "{script}");
     assert!(said.contains("uncordon n1") && !said.contains("drain n1"), "{said}");
@@ -113,13 +117,14 @@ fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
 #[test]
 fn nodes_that_are_drained_one_by_one_are_not_cordoned_for_a_scale_up() {
     let file = "examples/two-kueue-replicas.yaml";
-    let page = out(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
+    let page = stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file]));
     assert!(page.contains("\n  kubectl scale ") && !page.contains("kubectl cordon"), "{page}");
 }
 
 #[test]
 fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
-    let page = out(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
+    let page =
+        stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
     let start = page.find("kubectl cordon").unwrap();
     let end = page.find("--replicas=2").unwrap() + "--replicas=2".len();
     let (_, said) = run_failing(&page[start..end], "nothing");
@@ -137,7 +142,8 @@ fn scripts_contain_no_control_characters_from_the_cluster() {
     let cluster =
         SINGLE_REPLICA.replace("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}");
     fs::write(&file, format!("{cluster}\n---\n{budget}")).unwrap();
-    let script = out(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
+    let script =
+        stdout_of(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
     assert!(script.contains("patch pdb"), "{script}");
     assert!(!script.contains('\x1b') && !script.contains("\n::error::"), "{script}");
 }

@@ -11,27 +11,27 @@ struct Script {
 
 impl Script {
     fn new(plan: &[&str], programs: &[(&str, &str)]) -> Self {
-        Self::of(SAFE, plan, programs)
+        Self::for_cluster(HA_EXAMPLE, plan, programs)
     }
 
     /// Generates the script for the cluster in `file`.
-    fn of(file: &str, plan: &[&str], programs: &[(&str, &str)]) -> Self {
+    fn for_cluster(file: &str, plan: &[&str], programs: &[(&str, &str)]) -> Self {
         let script = Self { folder: TempDir::new().unwrap() };
         for (name, text) in programs {
-            fs::write(script.at(name), text).unwrap();
-            fs::set_permissions(script.at(name), fs::Permissions::from_mode(0o755)).unwrap();
+            fs::write(script.path(name), text).unwrap();
+            fs::set_permissions(script.path(name), fs::Permissions::from_mode(0o755)).unwrap();
         }
         let words = [&["drain-plan"], plan, &["-f", file, "--complete", "-o", "sh"]].concat();
-        fs::write(script.at("plan.sh"), out(&run(&words))).unwrap();
+        fs::write(script.path("plan.sh"), stdout_of(&run(&words))).unwrap();
         script
     }
 
-    fn at(&self, name: &str) -> PathBuf {
+    fn path(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
     fn read(&self, name: &str) -> String {
-        fs::read_to_string(self.at(name)).unwrap_or_default()
+        fs::read_to_string(self.path(name)).unwrap_or_default()
     }
 
     fn command(&self, words: &[&str]) -> Command {
@@ -48,7 +48,7 @@ impl Script {
 
 /// A stub kubectl that always succeeds, logs each call with its arguments in brackets, and tracks
 /// which nodes are cordoned and tainted.
-const KUBECTL: &str = r#"#!/bin/sh
+const STUB_KUBECTL: &str = r#"#!/bin/sh
 for word in "$@"; do printf '[%s]' "$word"; done >> calls
 echo >> calls
 case "$*" in
@@ -66,25 +66,29 @@ esac 2> /dev/null
 exit 0
 "#;
 
-const SLEEPLESS: (&str, &str) = ("sleep", "#!/bin/sh\n");
+const NO_OP_SLEEP: (&str, &str) = ("sleep", "#!/bin/sh\n");
 
 /// Nodes as `kubectl get nodes -o yaml` prints them, without a capture time.
 const NODES: &str = "{apiVersion: v1, kind: List, items: [
   {apiVersion: v1, kind: Node, metadata: {name: a, uid: 1-a}, status: {conditions: [{type: Ready, status: 'True'}]}},
   {apiVersion: v1, kind: Node, metadata: {name: b, uid: 1-b}, status: {conditions: [{type: Ready, status: 'True'}]}}]}";
 
-fn got(plan: &[&str]) -> Script {
-    let file = Files::new();
-    Script::of(&file.write("nodes.yaml", NODES), plan, &[("kubectl", KUBECTL), SLEEPLESS])
+fn script_for_nodes(plan: &[&str]) -> Script {
+    let file = TempFiles::new();
+    Script::for_cluster(
+        &file.write("nodes.yaml", NODES),
+        plan,
+        &[("kubectl", STUB_KUBECTL), NO_OP_SLEEP],
+    )
 }
 
 #[test]
 fn script_preserves_arguments_with_spaces() {
     let plan = ["cp-1", "cp-2", "--pod-selector", "app notin (a, b)", "--context", "my prod"];
-    let script = Script::new(&plan, &[("kubectl", KUBECTL), SLEEPLESS]);
+    let script = Script::new(&plan, &[("kubectl", STUB_KUBECTL), NO_OP_SLEEP]);
     let output = script.run("echo \"work on $NODE\"");
-    let (calls, said) = (script.read("calls"), out(&output));
-    assert!(output.status.success(), "{said}{}", err(&output));
+    let (calls, said) = (script.read("calls"), stdout_of(&output));
+    assert!(output.status.success(), "{said}{}", stderr_of(&output));
     for node in ["cp-1", "cp-2"] {
         assert!(said.contains(&format!("work on {node}\n")), "{said}");
         let drain = calls
@@ -106,7 +110,7 @@ fn script_preserves_arguments_with_spaces() {
 
 /// A stub kubectl that reports the boot ID and whether etcd is up. The stub `sleep` below simulates
 /// a reboot by changing the boot ID.
-const STARTED: &str = r#"#!/bin/sh
+const BOOT_AWARE_KUBECTL: &str = r#"#!/bin/sh
 case "$*" in
   *control-plane*) [ ! -f etcd-is-down ] ;;
   *conditions*) printf '%s True' "$(cat boots)" ;;
@@ -120,44 +124,48 @@ esac
 "#;
 const SLEEP: &str = "#!/bin/sh\necho x >> boots\n";
 
-fn restarting(nodes: &[&str]) -> Script {
-    let script = Script::new(nodes, &[("kubectl", STARTED), ("sleep", SLEEP)]);
-    fs::write(script.at("boots"), "x\n").unwrap();
+fn script_with_reboots(nodes: &[&str]) -> Script {
+    let script = Script::new(nodes, &[("kubectl", BOOT_AWARE_KUBECTL), ("sleep", SLEEP)]);
+    fs::write(script.path("boots"), "x\n").unwrap();
     script
 }
 
 #[test]
 fn script_waits_for_the_reboot_before_it_uncordons() {
-    let script = restarting(&["cp-1"]);
+    let script = script_with_reboots(&["cp-1"]);
     let output = script.run("exit 7");
     assert!(
-        !output.status.success() && out(&output).contains("still cordoned: cp-1"),
+        !output.status.success() && stdout_of(&output).contains("still cordoned: cp-1"),
         "{}",
-        out(&output)
+        stdout_of(&output)
     );
     assert_eq!(script.read("calls"), "drain cp-1 at 1\n", "nothing more");
     // A reboot drops the SSH connection before the command ends, which gives exit code 255.
     let output = script.run("echo reboot; exit 255");
-    assert!(output.status.success(), "{}{}", out(&output), err(&output));
+    assert!(output.status.success(), "{}{}", stdout_of(&output), stderr_of(&output));
     assert_eq!(script.read("calls"), "drain cp-1 at 1\ndrain cp-1 at 1\nuncordon cp-1 at 2\n");
 }
 
 #[test]
 fn script_waits_for_etcd_and_skips_only_completed_steps() {
-    let script = restarting(&["cp-1", "cp-2"]);
+    let script = script_with_reboots(&["cp-1", "cp-2"]);
     let first = script.run("echo reboot; touch etcd-is-down");
     let calls = script.read("calls");
-    assert!(!first.status.success() && out(&first).contains("stopped before"), "{}", out(&first));
+    assert!(
+        !first.status.success() && stdout_of(&first).contains("stopped before"),
+        "{}",
+        stdout_of(&first)
+    );
     assert_eq!(calls.lines().count(), 2, "{calls}");
-    fs::remove_file(script.at("etcd-is-down")).unwrap();
+    fs::remove_file(script.path("etcd-is-down")).unwrap();
     // A single failed request must not be mistaken for a reboot.
-    fs::write(script.at("refused"), "").unwrap();
+    fs::write(script.path("refused"), "").unwrap();
     assert!(!script.run("echo reboot").status.success());
     let last = script.run("echo reboot");
     assert!(
-        last.status.success() && out(&last).contains("step 1 was done before"),
+        last.status.success() && stdout_of(&last).contains("step 1 was done before"),
         "{}",
-        out(&last)
+        stdout_of(&last)
     );
     let nodes: BTreeSet<&str> = calls.lines().filter_map(|call| call.split(' ').nth(1)).collect();
     let since = script.read("calls").replacen(&calls, "", 1);
@@ -169,85 +177,93 @@ fn script_waits_for_etcd_and_skips_only_completed_steps() {
 
 #[test]
 fn new_plan_ignores_the_progress_of_an_earlier_plan() {
-    let (first, second) = (got(&["a"]), got(&["a"]));
-    fs::write(first.at("uid"), "1-a").unwrap();
+    let (first, second) = (script_for_nodes(&["a"]), script_for_nodes(&["a"]));
+    fs::write(first.path("uid"), "1-a").unwrap();
     assert!(first.run("true").status.success());
-    fs::copy(second.at("plan.sh"), first.at("plan.sh")).unwrap();
+    fs::copy(second.path("plan.sh"), first.path("plan.sh")).unwrap();
     let output = first.run("true");
-    assert!(output.status.success(), "{}", err(&output));
-    assert_eq!(first.read("calls").matches("[drain][a]").count(), 2, "{}", out(&output));
+    assert!(output.status.success(), "{}", stderr_of(&output));
+    assert_eq!(first.read("calls").matches("[drain][a]").count(), 2, "{}", stdout_of(&output));
     let again = first.run("true");
-    assert!(out(&again).contains("step 1 was done before"), "{}", out(&again));
+    assert!(stdout_of(&again).contains("step 1 was done before"), "{}", stdout_of(&again));
 }
 
 #[test]
 fn work_command_cannot_read_a_piped_script_from_stdin() {
-    let script = got(&["a"]);
-    fs::write(script.at("uid"), "1-a").unwrap();
+    let script = script_for_nodes(&["a"]);
+    fs::write(script.path("uid"), "1-a").unwrap();
     let piped = |work: Option<&str>| {
         let mut command = script.command(&[]);
-        command.stdin(fs::File::open(script.at("plan.sh")).unwrap());
+        command.stdin(fs::File::open(script.path("plan.sh")).unwrap());
         command.envs(work.map(|work| ("WORK", work))).output().unwrap()
     };
     let output = piped(Some("if read -r line; then echo \"took $line\"; fi"));
-    assert!(output.status.success() && !out(&output).contains("took"), "{}", out(&output));
-    assert!(out(&output).ends_with("done\n"), "{}", out(&output));
+    assert!(
+        output.status.success() && !stdout_of(&output).contains("took"),
+        "{}",
+        stdout_of(&output)
+    );
+    assert!(stdout_of(&output).ends_with("done\n"), "{}", stdout_of(&output));
 }
 
 #[test]
 fn script_pins_its_context_and_refuses_another_cluster() {
-    let script = got(&["a"]);
-    fs::write(script.at("context"), "one").unwrap();
-    fs::write(script.at("uid"), "1-a").unwrap();
+    let script = script_for_nodes(&["a"]);
+    fs::write(script.path("context"), "one").unwrap();
+    fs::write(script.path("uid"), "1-a").unwrap();
     let output = script.run("printf two > context");
-    assert!(output.status.success(), "{}", err(&output));
+    assert!(output.status.success(), "{}", stderr_of(&output));
     let calls = script.read("calls");
     let others = calls.lines().skip(1).filter(|call| !call.contains("[--context=one]"));
     assert_eq!(others.collect::<Vec<_>>(), Vec::<&str>::new());
     // A different cluster that has a node with the same name.
-    let script = got(&["a"]);
-    fs::write(script.at("uid"), "2-a").unwrap();
+    let script = script_for_nodes(&["a"]);
+    fs::write(script.path("uid"), "2-a").unwrap();
     let output = script.run("true");
-    assert_eq!(output.status.code(), Some(1), "{}", out(&output));
-    assert!(out(&output).contains("another cluster"), "{}", out(&output));
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_of(&output));
+    assert!(stdout_of(&output).contains("another cluster"), "{}", stdout_of(&output));
     let calls = script.read("calls");
     assert!(!calls.contains("cordon") && !calls.contains("taint"), "{calls}");
 }
 
 #[test]
 fn script_fails_if_a_node_is_skipped_or_stays_cordoned() {
-    let programs = [("kubectl", KUBECTL), SLEEPLESS];
-    let output = Script::of(KUEUE, &[], &programs).run("true");
-    assert_eq!(output.status.code(), Some(1), "{}", out(&output));
-    assert!(out(&output).contains("left out: cp-1"), "{}", out(&output));
+    let programs = [("kubectl", STUB_KUBECTL), NO_OP_SLEEP];
+    let output = Script::for_cluster(TWO_REPLICA_EXAMPLE, &[], &programs).run("true");
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_of(&output));
+    assert!(stdout_of(&output).contains("left out: cp-1"), "{}", stdout_of(&output));
 
-    let script = got(&["a"]);
-    fs::write(script.at("uid"), "1-a").unwrap();
+    let script = script_for_nodes(&["a"]);
+    fs::write(script.path("uid"), "1-a").unwrap();
     let output = script.run("touch refused");
-    assert_eq!(output.status.code(), Some(1), "{}", out(&output));
-    assert!(out(&output).contains("a cannot be uncordoned"), "{}", out(&output));
+    assert_eq!(output.status.code(), Some(1), "{}", stdout_of(&output));
+    assert!(stdout_of(&output).contains("a cannot be uncordoned"), "{}", stdout_of(&output));
     assert!(
-        out(&output).contains("still cordoned: a; to give up: kubectl uncordon a"),
+        stdout_of(&output).contains("still cordoned: a; to give up: kubectl uncordon a"),
         "{}",
-        out(&output)
+        stdout_of(&output)
     );
-    fs::write(script.at("cordoned"), "").unwrap();
+    fs::write(script.path("cordoned"), "").unwrap();
     let output = script.run("true");
-    assert!(out(&output).contains("a cannot be cordoned"), "{}", out(&output));
-    assert_eq!(script.read("calls").matches("[drain][a]").count(), 1, "{}", out(&output));
+    assert!(stdout_of(&output).contains("a cannot be cordoned"), "{}", stdout_of(&output));
+    assert_eq!(script.read("calls").matches("[drain][a]").count(), 1, "{}", stdout_of(&output));
 }
 
 #[test]
 fn script_omits_the_token_and_requires_it_from_the_environment() {
-    let script = got(&["a", "--token", "t0p"]);
+    let script = script_for_nodes(&["a", "--token", "t0p"]);
     assert!(!script.read("plan.sh").contains("t0p"));
     let output = script.command(&["plan.sh"]).env("WORK", "true").env_remove("TOKEN").output();
     let output = output.unwrap();
-    assert!(!output.status.success() && err(&output).contains("set TOKEN to"), "{}", err(&output));
+    assert!(
+        !output.status.success() && stderr_of(&output).contains("set TOKEN to"),
+        "{}",
+        stderr_of(&output)
+    );
 }
 
 /// A stub kubectl whose preflight is unsafe on the first call and safe afterwards.
-const UNDECIDED: &str = r#"#!/bin/sh
+const UNSAFE_ONCE_KUBECTL: &str = r#"#!/bin/sh
 case "$*" in
   *drain-preflight*)
     if [ -f asked ]; then echo 'SAFE     fine'; exit 0; fi
@@ -263,12 +279,12 @@ esac
 
 #[test]
 fn script_prints_the_verdict_while_it_retries_the_preflight() {
-    let file = Files::new();
-    let programs = [("kubectl", UNDECIDED), SLEEPLESS];
-    let script = Script::of(&file.write("nodes.yaml", NODES), &["a"], &programs);
+    let file = TempFiles::new();
+    let programs = [("kubectl", UNSAFE_ONCE_KUBECTL), NO_OP_SLEEP];
+    let script = Script::for_cluster(&file.write("nodes.yaml", NODES), &["a"], &programs);
     let output = script.run("true");
-    let said = out(&output);
-    assert!(output.status.success(), "{said}{}", err(&output));
+    let said = stdout_of(&output);
+    assert!(output.status.success(), "{said}{}", stderr_of(&output));
     assert!(said.contains("asking again in 5 s\nUNSAFE   web has no Ready pod.\n"), "{said}");
     assert!(!said.contains("more"), "{said}");
 }
@@ -276,10 +292,10 @@ fn script_prints_the_verdict_while_it_retries_the_preflight() {
 /// Builds the script for a cluster whose single replica `web` runs on n1. `cases` are added to the
 /// stub kubectl.
 fn single_replica(cases: &str) -> Script {
-    let files = Files::new();
+    let files = TempFiles::new();
     let cluster = files.write("cluster.yaml", super::pasted::SINGLE_REPLICA);
-    let kubectl = KUBECTL.replace("  *conditions*)", &format!("{cases}\n  *conditions*)"));
-    Script::of(&cluster, &["n1"], &[("kubectl", &kubectl), SLEEPLESS])
+    let kubectl = STUB_KUBECTL.replace("  *conditions*)", &format!("{cases}\n  *conditions*)"));
+    Script::for_cluster(&cluster, &["n1"], &[("kubectl", &kubectl), NO_OP_SLEEP])
 }
 
 #[test]
@@ -306,14 +322,18 @@ fn a_failed_restart_stops_the_script_before_the_drain() {
         single_replica("  *field-selector*) echo app/web-1=1 ;;\n  *'rollout status'*) exit 1 ;;");
     let output = script.run("true");
     assert!(!output.status.success() && !script.read("calls").contains("[drain]"));
-    assert!(out(&output).contains("rollout undo deployment/web -n app"), "{}", out(&output));
+    assert!(
+        stdout_of(&output).contains("rollout undo deployment/web -n app"),
+        "{}",
+        stdout_of(&output)
+    );
 }
 
 #[test]
 fn the_script_stops_before_a_step_that_is_worse_than_planned() {
     let script = single_replica("  *'--fail-on at-risk'*) echo 'AT-RISK db'; exit 1 ;;");
     let output = script.run("true");
-    let said = out(&output);
+    let said = stdout_of(&output);
     assert!(said.contains("AT-RISK db") && said.contains("worse than planned"), "{said}");
     assert!(!output.status.success() && !script.read("calls").contains("[cordon]"));
     let mut lenient = script.command(&["plan.sh"]);
@@ -326,15 +346,15 @@ fn the_script_stops_before_a_step_that_is_worse_than_planned() {
 fn a_step_removes_its_extra_replicas_however_it_ends() {
     const AUTOSCALER: &str = "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, namespace: app},
         spec: {minReplicas: 1, maxReplicas: 4, scaleTargetRef: {kind: Deployment, name: web}}}";
-    let files = Files::new();
+    let files = TempFiles::new();
     let cluster = super::pasted::SINGLE_REPLICA;
     let cluster = cluster.replacen("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}", 1);
     let cluster = files.write("cluster.yaml", &format!("{cluster}\n---\n{AUTOSCALER}"));
     for (failing, succeeds) in [("nothing", true), ("*' drain '* | drain*", false)] {
-        let kubectl =
-            KUBECTL.replace("  *conditions*)", &format!("  {failing}) exit 1 ;;\n  *conditions*)"));
-        let programs = [("kubectl", kubectl.as_str()), SLEEPLESS];
-        let script = Script::of(&cluster, &["n1"], &programs);
+        let kubectl = STUB_KUBECTL
+            .replace("  *conditions*)", &format!("  {failing}) exit 1 ;;\n  *conditions*)"));
+        let programs = [("kubectl", kubectl.as_str()), NO_OP_SLEEP];
+        let script = Script::for_cluster(&cluster, &["n1"], &programs);
         assert_eq!(script.run("true").status.success(), succeeds);
         let calls = script.read("calls");
         let steps = [r#""minReplicas":2"#, "[drain]", r#""minReplicas":1"#];

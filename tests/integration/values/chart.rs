@@ -5,11 +5,11 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 use gpustack_ha::document::codes::Code;
-use gpustack_ha::values::generate::{Site, generate};
-use gpustack_ha::values::keys::{KEYS, Takes, takes};
-use gpustack_ha::values::lint::{Chart, Nodes, lint};
+use gpustack_ha::values::generate::{TargetCluster, generate};
+use gpustack_ha::values::lint::{ConfiguredChart, NodeInfo, lint};
 use gpustack_ha::values::reader::Values;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::schema::{KEYS, KeyType, key_type};
+use gpustack_ha::values::source::SourceFile;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -27,7 +27,7 @@ impl Helm {
         let chart = std::env::var("CHART").expect("CHART names the chart's folder");
         let mut helm = Self { chart, random: BTreeSet::new() };
         let [one, other] = [(); 2].map(|()| helm.render(&json!({})).expect("the chart renders"));
-        helm.random = changes(&one, &other);
+        helm.random = diff_rendered(&one, &other);
         helm
     }
 
@@ -70,38 +70,40 @@ impl Helm {
                 text(&["kind"]).unwrap_or_default(),
                 text(&["metadata", "name"]).unwrap_or_default()
             );
-            scalars(&name, &object, &mut rendered);
+            collect_scalars(&name, &object, &mut rendered);
         }
         rendered.retain(|path, _| !self.random.contains(path));
         Ok(rendered)
     }
 }
 
-fn scalars(path: &str, value: &serde_yaml::Value, into: &mut Rendered) {
+fn collect_scalars(path: &str, value: &serde_yaml::Value, into: &mut Rendered) {
     match value {
         serde_yaml::Value::Mapping(entries) => {
             let below =
                 entries.iter().map(|(key, value)| (serde_yaml::to_string(key).unwrap(), value));
             below.for_each(|(key, value)| {
-                scalars(&format!("{path}.{}", key.trim_end()), value, into)
+                collect_scalars(&format!("{path}.{}", key.trim_end()), value, into)
             });
         }
         serde_yaml::Value::Sequence(items) => {
             let below = items.iter().enumerate();
-            below.for_each(|(index, value)| scalars(&format!("{path}[{index}]"), value, into));
+            below.for_each(|(index, value)| {
+                collect_scalars(&format!("{path}[{index}]"), value, into)
+            });
         }
         scalar => drop(into.insert(path.to_owned(), serde_yaml::to_string(scalar).unwrap())),
     }
 }
 
 /// What is different, or there only once.
-fn changes(one: &Rendered, other: &Rendered) -> BTreeSet<String> {
+fn diff_rendered(one: &Rendered, other: &Rendered) -> BTreeSet<String> {
     let paths = one.keys().chain(other.keys());
     paths.filter(|path| one.get(*path) != other.get(*path)).cloned().collect()
 }
 
 /// The values with something set, or taken away.
-fn with(values: &Value, path: &str, set: Option<Value>) -> Value {
+fn with_value(values: &Value, path: &str, set: Option<Value>) -> Value {
     let mut values = values.clone();
     let (parents, key) = path.rsplit_once('.').unwrap_or(("", path));
     let mut map = values.as_object_mut().unwrap();
@@ -117,12 +119,12 @@ fn with(values: &Value, path: &str, set: Option<Value>) -> Value {
 }
 
 fn read(name: &str, text: &str) -> Values {
-    Values::read(vec![Source::text(name, text)]).unwrap()
+    Values::read(vec![SourceFile::from_text(name, text)]).unwrap()
 }
 
 fn json(values: &Values) -> Value {
     let entries = values.root.entries.iter();
-    entries.map(|entry| (entry.key.clone(), entry.value.json())).collect()
+    entries.map(|entry| (entry.key.clone(), entry.value.to_json())).collect()
 }
 
 #[test]
@@ -132,7 +134,7 @@ fn helm_does_with_the_cases_what_the_linter_says() {
     let mut wrong = Vec::new();
     for case in super::cases() {
         let values = read(&case.name, &case.text);
-        let chart = Chart { values: &values, nodes: Nodes::Unknown };
+        let chart = ConfiguredChart { values: &values, nodes: NodeInfo::Unknown };
         let faults = lint(&chart);
         let written = json(&values);
         let refused = faults.iter().any(|fault| fault.consequence.starts_with("helm stops"));
@@ -151,11 +153,11 @@ fn helm_does_with_the_cases_what_the_linter_says() {
         let dead = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
         for fault in faults.iter().filter(|fault| dead.contains(&fault.code)) {
             // What is given again further down is not in the merged values.
-            if values.get(&fault.path).is_none_or(|entry| entry.at != fault.at) {
+            if values.get(&fault.path).is_none_or(|entry| entry.span != fault.span) {
                 continue;
             }
-            let without = helm.render(&with(&written, &fault.path, None)).unwrap_or_default();
-            let changed = changes(&rendered, &without);
+            let without = helm.render(&with_value(&written, &fault.path, None)).unwrap_or_default();
+            let changed = diff_rendered(&rendered, &without);
             if !changed.is_empty() {
                 wrong.push(format!("{}: {} has an effect: {changed:?}", case.name, fault.path));
             }
@@ -165,31 +167,33 @@ fn helm_does_with_the_cases_what_the_linter_says() {
 }
 
 /// A value that the chart does not have, of the type that a key takes.
-fn sample(path: &str, takes: Takes) -> Vec<Value> {
+fn sample_value(path: &str, takes: KeyType) -> Vec<Value> {
     let toleration = json!([{"key": "probe", "operator": "Exists"}]);
     match takes {
-        Takes::Flag => vec![json!(true), json!(false)],
-        Takes::Count => vec![json!(7)],
-        Takes::Share => vec![json!(1), json!("40%")],
-        Takes::Choice(words) => words.iter().map(|word| json!(word)).collect(),
-        Takes::Labels => vec![json!({"probe": "yes"})],
-        Takes::Texts => vec![json!(["--probe"])],
-        Takes::Entries if path.ends_with("imagePullSecrets") => vec![json!([{"name": "probe"}])],
-        Takes::Entries if path.ends_with("topologySpreadConstraints") => {
+        KeyType::Bool => vec![json!(true), json!(false)],
+        KeyType::Integer => vec![json!(7)],
+        KeyType::IntOrPercent => vec![json!(1), json!("40%")],
+        KeyType::Choice(words) => words.iter().map(|word| json!(word)).collect(),
+        KeyType::Labels => vec![json!({"probe": "yes"})],
+        KeyType::StringList => vec![json!(["--probe"])],
+        KeyType::MapList if path.ends_with("imagePullSecrets") => vec![json!([{"name": "probe"}])],
+        KeyType::MapList if path.ends_with("topologySpreadConstraints") => {
             vec![
                 json!([{"maxSkew": 2, "topologyKey": "probe", "whenUnsatisfiable": "ScheduleAnyway"}]),
             ]
         }
-        Takes::Entries => vec![toleration],
-        Takes::Object if path.ends_with("strategy") => vec![json!({"type": "Recreate"})],
-        Takes::Object => {
+        KeyType::MapList => vec![toleration],
+        KeyType::Object if path.ends_with("strategy") => vec![json!({"type": "Recreate"})],
+        KeyType::Object => {
             let terms = json!([{"matchExpressions": [{"key": "probe", "operator": "Exists"}]}]);
             let required = json!({"nodeSelectorTerms": terms});
             vec![
                 json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": required}}),
             ]
         }
-        Takes::Keys(_) | Takes::Any | Takes::Meant(_) | Takes::Nothing(_) => Vec::new(),
+        KeyType::Section(_) | KeyType::Any | KeyType::Misspelled(_) | KeyType::Ignored(_) => {
+            Vec::new()
+        }
     }
 }
 
@@ -198,29 +202,30 @@ fn sample(path: &str, takes: Takes) -> Vec<Value> {
 fn the_table_of_keys_is_the_charts() {
     let helm = Helm::new();
     let plain = json!({});
-    let full = json(&read("generated", &generate(&Site::of_size(3))));
+    let full = json(&read("generated", &generate(&TargetCluster::with_nodes(3))));
     // All that other keys depend on; beside an affinity that prints, `runOnControlPlane` has no
     // effect.
-    let full = with(&full, "csi-driver-nfs.externalSnapshotter.enabled", Some(json!(true)));
-    let full =
-        with(&full, "node-feature-discovery.gc.podDisruptionBudget.enable", Some(json!(true)));
-    let full = with(&full, "csi-driver-s3.controller.affinity", None);
+    let full = with_value(&full, "csi-driver-nfs.externalSnapshotter.enabled", Some(json!(true)));
+    let full = with_value(
+        &full,
+        "node-feature-discovery.gc.podDisruptionBudget.enable",
+        Some(json!(true)),
+    );
+    let full = with_value(&full, "csi-driver-s3.controller.affinity", None);
     let [plainly, fully] = [&plain, &full].map(|values| helm.render(values).unwrap());
     let mut wrong = Vec::new();
     for (path, kind) in KEYS {
-        let effect = |values: &Value, before: &Rendered, value: Value| match helm.render(&with(
-            values,
-            path,
-            Some(value),
-        )) {
-            Ok(rendered) => !changes(before, &rendered).is_empty(),
+        let effect = |values: &Value, before: &Rendered, value: Value| match helm
+            .render(&with_value(values, path, Some(value)))
+        {
+            Ok(rendered) => !diff_rendered(before, &rendered).is_empty(),
             Err(_) => true,
         };
         match kind {
-            Takes::Meant(_) | Takes::Nothing(_) => {
+            KeyType::Misspelled(_) | KeyType::Ignored(_) => {
                 let meant = match kind {
-                    Takes::Meant(meant) => {
-                        takes(meant).map(|takes| sample(meant, takes)).unwrap_or_default()
+                    KeyType::Misspelled(meant) => {
+                        key_type(meant).map(|takes| sample_value(meant, takes)).unwrap_or_default()
                     }
                     _ => Vec::new(),
                 };
@@ -230,7 +235,7 @@ fn the_table_of_keys_is_the_charts() {
                 }
             }
             _ => {
-                let samples = sample(path, *kind);
+                let samples = sample_value(path, *kind);
                 if !samples.is_empty()
                     && !samples.into_iter().any(|value| effect(&full, &fully, value))
                 {

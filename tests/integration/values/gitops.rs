@@ -2,16 +2,16 @@
 
 use std::fs;
 
-use gpustack_ha::values::chart::Release;
-use gpustack_ha::values::fix::mended;
-use gpustack_ha::values::lint::Nodes;
+use gpustack_ha::values::chart::ReleaseInfo;
+use gpustack_ha::values::fix::fix_all;
+use gpustack_ha::values::lint::NodeInfo;
 use gpustack_ha::values::reader::Values;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::source::SourceFile;
 
-use super::{found, run};
+use super::{lint_findings, run};
 
 /// Files that hold a release, each with the code and the line of what is wrong in it.
-const HELD: &[(&str, &str, &str)] = &[
+const RELEASE_FILES: &[(&str, &str, &str)] = &[
     (
         "Flux, with the chart in a source of its own",
         "apiVersion: source.toolkit.fluxcd.io/v1\nkind: OCIRepository\nmetadata: {name: charts}\n\
@@ -58,20 +58,24 @@ const HELD: &[(&str, &str, &str)] = &[
     ),
 ];
 
-fn fixed(text: &str) -> String {
-    let sources = vec![Source::text("a.yaml", text)];
-    mended(sources, &Release::default(), Nodes::Unknown).unwrap().sources[0].text.clone()
+fn apply_fixes(text: &str) -> String {
+    let sources = vec![SourceFile::from_text("a.yaml", text)];
+    fix_all(sources, &ReleaseInfo::default(), NodeInfo::Unknown).unwrap().sources[0].text.clone()
 }
 
 #[test]
 fn findings_and_fixes_stand_in_the_real_file() {
-    for (name, text, want) in HELD {
-        assert_eq!(found(name, text.as_bytes(), None), [*want], "{name}\n{text}");
+    for (name, text, want) in RELEASE_FILES {
+        assert_eq!(lint_findings(name, text.as_bytes(), None), [*want], "{name}\n{text}");
         let right = text.replace("replicaCount", "replicas");
-        assert_eq!(fixed(text), right, "{name}");
+        assert_eq!(apply_fixes(text), right, "{name}");
         let windows = text.replace('\n', "\r\n");
-        assert_eq!(found(name, windows.as_bytes(), None), [*want], "{name}, as Windows has it");
-        assert_eq!(fixed(&windows), right.replace('\n', "\r\n"), "{name}, as Windows has it");
+        assert_eq!(
+            lint_findings(name, windows.as_bytes(), None),
+            [*want],
+            "{name}, as Windows has it"
+        );
+        assert_eq!(apply_fixes(&windows), right.replace('\n', "\r\n"), "{name}, as Windows has it");
     }
 }
 
@@ -80,10 +84,10 @@ fn findings_and_fixes_stand_in_the_real_file() {
 fn the_rest_of_gpustacks_own_values_is_left_alone() {
     let text = "global: {tolerations: [], hub: 3, what: ever}\nserver: {replicas: '1'}\nother: [1]\n\
                 gpustack-operator: {worker: {replicaCount: 1}}\n";
-    assert_eq!(found("beside", text.as_bytes(), None), ["values-wrong-key 4"]);
+    assert_eq!(lint_findings("beside", text.as_bytes(), None), ["values-wrong-key 4"]);
     let broken = "worker:\n\tenv: ${HOME}\n";
-    let error = Values::read(vec![Source::text("a.yaml", broken)]).unwrap_err();
-    assert!(error.what.contains("a tab"), "{error}");
+    let error = Values::read(vec![SourceFile::from_text("a.yaml", broken)]).unwrap_err();
+    assert!(error.message.contains("a tab"), "{error}");
 }
 
 #[test]
@@ -96,7 +100,7 @@ fn of_several_releases_each_is_judged_by_itself() {
         )
     };
     let text = release("small", 1) + &release("large", 3);
-    assert_eq!(found("two", text.as_bytes(), None), ["pdb-missing 9"]);
+    assert_eq!(lint_findings("two", text.as_bytes(), None), ["pdb-missing 9"]);
 }
 
 /// A text in quotes is not written as it is read: a part of it has no place to be changed at.
@@ -105,14 +109,14 @@ fn a_text_in_quotes_is_told_and_left_alone() {
     let text = "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: gpustack-operator}\n\
                 spec:\n  valuesContent: \"worker:\\n  replicaCount: 1\\n  enabled: 'true'\\n\"\n";
     let want = ["values-wrong-key 5", "values-type 5"];
-    let mut told = found("quoted", text.as_bytes(), None);
+    let mut told = lint_findings("quoted", text.as_bytes(), None);
     told.sort_by_key(|line| !line.contains("wrong"));
     assert_eq!(told, want);
-    assert_eq!(fixed(text), text);
+    assert_eq!(apply_fixes(text), text);
 }
 
 /// What is a template or encrypted: what it is called, and the command that makes it readable.
-const RAW: &[(&str, &str, &str, &str)] = &[
+const UNRENDERED_FILES: &[(&str, &str, &str, &str)] = &[
     ("a.yaml", "worker:\n  replicas: ${REPLICAS}\n", "a template with ${…}", "envsubst < "),
     ("a.yaml", "worker:\n  replicas: ${REPLICAS:=3}\n", "for Flux", "flux envsubst < "),
     (
@@ -148,7 +152,7 @@ const RAW: &[(&str, &str, &str, &str)] = &[
 #[test]
 fn what_is_no_values_file_yet_is_named_and_never_written() {
     let folder = tempfile::tempdir().unwrap();
-    for (name, text, what, command) in RAW {
+    for (name, text, what, command) in UNRENDERED_FILES {
         let path = folder.path().join(name);
         fs::write(&path, text).unwrap();
         let file = path.to_str().unwrap();
@@ -166,7 +170,7 @@ fn what_is_no_values_file_yet_is_named_and_never_written() {
 #[test]
 fn a_template_is_judged_as_far_as_it_is_known() {
     let text = "commonLabels: {team: \"${TEAM}\"}\nworker:\n  replicaCount: 1\n";
-    assert_eq!(found("known", text.as_bytes(), None), ["values-wrong-key 3"]);
+    assert_eq!(lint_findings("known", text.as_bytes(), None), ["values-wrong-key 3"]);
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("a.yaml");
     fs::write(&path, text).unwrap();
@@ -190,8 +194,8 @@ fn no_fix_switches_a_component_off() {
         "operator: {enabled: }\n",
         "gpustack-operator: {csi-driver-nfs: {enable: false}}\n",
     ] {
-        assert_eq!(fixed(text), text);
-        assert!(!found("off", text.as_bytes(), None).is_empty(), "{text}");
+        assert_eq!(apply_fixes(text), text);
+        assert!(!lint_findings("off", text.as_bytes(), None).is_empty(), "{text}");
     }
 }
 
@@ -202,8 +206,8 @@ fn no_fix_makes_an_upgrade_do_harm() {
         "worker: {replicas: 2, podDisruptionBudget: {enable: true, minAvailable: 2}}\n",
         "csi-nfs: {controller: {replicas: 2}}\n",
     ] {
-        assert_eq!(fixed(text), text);
+        assert_eq!(apply_fixes(text), text);
     }
     let half = "csi-nfs: {controller: {replicas: 2}}\nworker: {replicaCount: 1}\n";
-    assert_eq!(fixed(half), half.replace("replicaCount", "replicas"));
+    assert_eq!(apply_fixes(half), half.replace("replicaCount", "replicas"));
 }

@@ -1,15 +1,17 @@
 //! Lines that lost their indentation are to be indented, not removed.
 
-use gpustack_ha::values::chart::Release;
-use gpustack_ha::values::lint::{Nodes, lint_all};
-use gpustack_ha::values::releases::releases;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::chart::ReleaseInfo;
+use gpustack_ha::values::lint::{NodeInfo, lint_all};
+use gpustack_ha::values::releases::read_releases;
+use gpustack_ha::values::source::SourceFile;
 
-use super::fixed;
+use super::apply_fixes;
 
 fn advice(text: &str) -> Vec<String> {
-    let values = releases(vec![Source::text("a.yaml", text)], &Release::default()).unwrap();
-    lint_all(&values, Nodes::Unknown).into_iter().map(|fault| fault.advice).collect()
+    let values =
+        read_releases(vec![SourceFile::from_text("a.yaml", text)], &ReleaseInfo::default())
+            .unwrap();
+    lint_all(&values, NodeInfo::Unknown).into_iter().map(|fault| fault.advice).collect()
 }
 
 #[test]
@@ -19,9 +21,9 @@ fn lines_after_an_empty_key_are_indented() {
     let right = "csi-driver-nfs:\r\n  controller:\r\n    logLevel: 2 # quiet\r\n\r\n    \
         tolerations:\r\n    - operator: Exists\r\n      key: a\r\n  rbac: {}\r\n";
     assert_eq!(advice(slipped), ["indent `logLevel` and `tolerations` below `controller`"]);
-    assert_eq!(fixed(slipped), right);
+    assert_eq!(apply_fixes(slipped), right);
     assert_eq!(
-        fixed("kueue:\ncontrollerManager:\nreplicas: 1\n"),
+        apply_fixes("kueue:\ncontrollerManager:\nreplicas: 1\n"),
         "kueue:\n  controllerManager:\n    replicas: 1\n"
     );
 }
@@ -30,7 +32,7 @@ fn lines_after_an_empty_key_are_indented() {
 fn a_line_that_is_valid_at_both_levels_is_not_changed() {
     let text = "worker:\nreplicas: 1\nimage: {tag: a}\n";
     assert_eq!(advice(text), ["indent the lines that belong below `worker`"]);
-    assert_eq!(fixed(text), text);
+    assert_eq!(apply_fixes(text), text);
 }
 
 #[test]

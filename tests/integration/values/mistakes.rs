@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use gpustack_ha::document::finding::Severity;
-use gpustack_ha::values::lint::{Chart, Nodes, lint};
+use gpustack_ha::values::lint::{ConfiguredChart, NodeInfo, lint};
 use gpustack_ha::values::reader::Values;
-use gpustack_ha::values::source::Source;
+use gpustack_ha::values::source::SourceFile;
 
 /// A values file, and the codes of its findings.
 const MISTAKES: &[(&str, &str)] = &[
@@ -192,9 +192,9 @@ const MISTAKES: &[(&str, &str)] = &[
 fn each_mistake_is_told_once() {
     let mut wrong = Vec::new();
     for (text, want) in MISTAKES {
-        let values = Values::read(vec![Source::text("it", *text)]).unwrap();
-        let nodes = Nodes::Unknown;
-        let mut found: Vec<String> = lint(&Chart { values: &values, nodes })
+        let values = Values::read(vec![SourceFile::from_text("it", *text)]).unwrap();
+        let nodes = NodeInfo::Unknown;
+        let mut found: Vec<String> = lint(&ConfiguredChart { values: &values, nodes })
             .iter()
             .map(|fault| {
                 format!(

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{fixed, out, run};
+use super::{apply_fixes, run, stdout_of};
 
 /// Lints a text, and returns the exit code and the output on one line.
 fn lint(text: &str, flags: &[&str]) -> (Option<i32>, String) {
@@ -10,7 +10,7 @@ fn lint(text: &str, flags: &[&str]) -> (Option<i32>, String) {
     let file = folder.path().join("values.yaml");
     fs::write(&file, text).unwrap();
     let output = run(&[&["values", "lint", file.to_str().unwrap()], flags].concat());
-    (output.status.code(), out(&output).split_whitespace().collect::<Vec<_>>().join(" "))
+    (output.status.code(), stdout_of(&output).split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn keys_of_gpustacks_own_chart_are_left_alone() {
             "{said}"
         );
         assert!(!said.contains("Every setting"), "{said}");
-        assert_eq!(fixed(text), text);
+        assert_eq!(apply_fixes(text), text);
         let (exit, said) = lint(text, &["--chart", "operator"]);
         assert!(exit == Some(1) && said.contains("values-unknown-key"), "{said}");
     }
@@ -42,7 +42,7 @@ fn keys_of_both_charts_are_reported_and_nothing_is_changed() {
         let (exit, said) = lint(text, &[]);
         assert_eq!(exit, Some(1), "{said}");
         assert!(said.contains("chart is ambiguous") && !said.contains("remove it"), "{said}");
-        assert_eq!(fixed(text), text);
+        assert_eq!(apply_fixes(text), text);
         let (_, said) = lint(text, &["--chart", "gpustack"]);
         assert!(said.contains("move it to `gpustack-operator."), "{said}");
     }

@@ -73,7 +73,7 @@ fn reads_archives_by_content() {
     .enumerate()
     {
         let snapshot = load(archive).unwrap();
-        assert_eq!(pods(&snapshot), ["x/a"], "{index}");
+        assert_eq!(pod_names(&snapshot), ["x/a"], "{index}");
         assert_eq!(snapshot.budgets.all().unwrap().len(), 1, "{index}");
     }
 }
@@ -93,9 +93,9 @@ fn damaged_archives_are_errors() {
     .into_iter()
     .enumerate()
     {
-        assert!(fault(archive).contains("damaged or cut"), "{index}: {}", fault(archive));
+        assert!(error_text(archive).contains("damaged or cut"), "{index}: {}", error_text(archive));
     }
-    assert!(fault(b"\xfd7zXZ\0\0").contains("compressed with xz\nhint: unpack it"));
+    assert!(error_text(b"\xfd7zXZ\0\0").contains("compressed with xz\nhint: unpack it"));
 }
 
 #[test]
@@ -111,30 +111,30 @@ fn errors_name_the_member_of_an_archive() {
 
 #[test]
 fn limits_on_unpacking_and_counts_are_enforced() {
-    let refusal = |content: &[u8], limits| load_within(content, limits).unwrap_err().what;
+    let refusal = |content: &[u8], limits| load_with_limits(content, limits).unwrap_err().message;
     let log = vec![b'x'; 2 << 20];
     let members = [("pods.yaml", POD.as_bytes()), ("a.log", &log), ("pdb.yaml", PDB.as_bytes())];
-    let limits = Limits { unpacked: 1 << 19, ..Limits::DEFAULT };
+    let limits = SizeLimits { unpacked: 1 << 19, ..SizeLimits::DEFAULT };
     for archive in [gzip(tar(&members)), zip(&members), gzip(&log)] {
         assert_eq!(
             refusal(&archive, limits),
             "over the limit of 524288 bytes for one unpacked input"
         );
     }
-    let limits = Limits { zip: 100, ..Limits::DEFAULT };
+    let limits = SizeLimits { zip: 100, ..SizeLimits::DEFAULT };
     assert_eq!(refusal(&zip(&members), limits), "over the limit of 100 bytes for one zip archive");
-    let limits = Limits { files: 2, ..Limits::DEFAULT };
+    let limits = SizeLimits { files: 2, ..SizeLimits::DEFAULT };
     assert_eq!(refusal(&tar(&members), limits), "over the limit of 2 files for one input");
-    let limits = Limits { objects: 2, ..Limits::DEFAULT };
-    assert!(load_within(POD.repeat(2), limits).is_ok());
+    let limits = SizeLimits { objects: 2, ..SizeLimits::DEFAULT };
+    assert!(load_with_limits(POD.repeat(2), limits).is_ok());
     for text in [POD.repeat(3), format!("[{}]", [PDB_JSON; 4].join(","))] {
         assert_eq!(refusal(text.as_bytes(), limits), "over the limit of 2 objects for one input");
     }
     let nested = (0..6).fold(POD.as_bytes().to_vec(), |content, _| gzip(content));
-    assert_eq!(refusal(&nested, Limits::DEFAULT), "archives nested more than 5 deep");
+    assert_eq!(refusal(&nested, SizeLimits::DEFAULT), "archives nested more than 5 deep");
     // Compressing twice makes a bomb that is far below the limit on size.
     let bomb = gzip(gzip(vec![b' '; 1 << 20]).repeat(200));
-    assert_eq!(refusal(&bomb, Limits::DEFAULT), "it unpacks to more than 500 times its size");
+    assert_eq!(refusal(&bomb, SizeLimits::DEFAULT), "it unpacks to more than 500 times its size");
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn directory_entries_are_read_whatever_their_name() {
 #[test]
 fn a_backup_does_not_replace_the_current_object() {
     let old = format!("{POD}spec: {{nodeName: old}}\n");
-    assert_eq!(folder(&[("cluster.yaml.bak", old.as_bytes())]).pods.seen()[0].node(), None);
+    assert_eq!(folder(&[("cluster.yaml.bak", old.as_bytes())]).pods.loaded()[0].node(), None);
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn an_error_in_one_namespace_leaves_the_others_read() {
 fn a_saved_snapshot_keeps_an_omission() {
     let mut saved = Vec::new();
     write(&folder(&[("pdb.yaml", FORBIDDEN.as_bytes())]), &mut saved).unwrap();
-    assert!(claimed(str::from_utf8(&saved).unwrap()).budgets.all().is_err());
+    assert!(load_as_complete(str::from_utf8(&saved).unwrap()).budgets.all().is_err());
 }
 
 #[test]
@@ -243,19 +243,19 @@ fn prompts_and_warnings_are_skipped() {
         }
     }
     // A folded scalar is no prompt.
-    assert_eq!(pods(&load(format!("note: >\n  kubectl get\n{POD}")).unwrap()), ["x/a"]);
+    assert_eq!(pod_names(&load(format!("note: >\n  kubectl get\n{POD}")).unwrap()), ["x/a"]);
 }
 
 #[test]
 fn pasted_commands_and_errors_show_what_is_missing() {
-    let snapshot = claimed(&format!("$ kubectl get po,pdb -n x -o yaml\n{POD}"));
+    let snapshot = load_as_complete(&format!("$ kubectl get po,pdb -n x -o yaml\n{POD}"));
     assert!(snapshot.pods.in_namespace("x").is_ok() && snapshot.pods.all().is_err());
     assert!(snapshot.budgets.all().is_err());
-    let snapshot = claimed(&format!("$ kubectl get pods -A -l app=web -o yaml\n{POD}"));
+    let snapshot = load_as_complete(&format!("$ kubectl get pods -A -l app=web -o yaml\n{POD}"));
     assert!(snapshot.pods.in_namespace("x").is_err() && snapshot.budgets.all().is_ok());
     let json = r#"{"apiVersion": "v1", "kind": "Pod"}"#;
     for text in [format!("{POD}{FORBIDDEN}\n"), format!("{FORBIDDEN}\n{json}\n")] {
-        assert!(claimed(&text).budgets.all().is_err(), "{text}");
+        assert!(load_as_complete(&text).budgets.all().is_err(), "{text}");
     }
 }
 
@@ -268,9 +268,11 @@ fn whole_floats_are_integers() {
         json.to_owned() + &" ".repeat(1 << 20),
         json.replace("1e+09", "1000000000.0"),
     ] {
-        assert_eq!(load(text).unwrap().pods.seen()[0].spec.priority, Some(1_000_000_000));
+        assert_eq!(load(text).unwrap().pods.loaded()[0].spec.priority, Some(1_000_000_000));
     }
-    assert!(fault(format!("{POD}spec: {{priority: 1.5}}")).contains("expected a whole number"));
+    assert!(
+        error_text(format!("{POD}spec: {{priority: 1.5}}")).contains("expected a whole number")
+    );
 }
 
 #[test]
@@ -279,6 +281,6 @@ fn null_as_text_is_no_continue_token() {
     let json = r#"{"kind": "PodList", "apiVersion": "v1", "metadata": {"continue": "null"},
         "items": [{"metadata": {"creationTimestamp": "null"}}]}"#;
     for text in [yaml, json] {
-        assert_eq!(pods_of(text), 1);
+        assert_eq!(count_pods(text), 1);
     }
 }

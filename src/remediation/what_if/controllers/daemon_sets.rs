@@ -5,7 +5,7 @@ use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::rollout::daemon_set::{is_eligible, pinned, selects};
 
 use super::{pods, rollout, scheduler};
@@ -20,7 +20,7 @@ pub(super) fn reconcile(
     key: &WorkloadKey,
 ) -> Result<(), String> {
     let previous = old.daemon_sets.find(&key.namespace, &key.name);
-    let current = pods::active(old, new, key);
+    let current = pods::active_pods(old, new, key);
     let Some(set) = new.daemon_sets.find(&key.namespace, &key.name).cloned() else {
         if previous.is_some() {
             pods::delete(new, key, &current);
@@ -35,16 +35,16 @@ pub(super) fn reconcile(
     });
     let outdated = Vec::from_iter(outdated.cloned());
     pods::delete(new, key, &outdated);
-    let before = pods::active(old, old, key);
+    let before = pods::active_pods(old, old, key);
     let had_pod = |node: &Node| before.iter().any(|pod| pod.node() == Some(&node.metadata.name));
     let nodes = eligible_nodes(new, &set).into_iter().filter(|node| changed || had_pod(node));
     let nodes = Vec::from_iter(nodes.map(|node| node.metadata.name.clone()));
-    create(new, &set, &nodes)
+    create_missing_pods(new, &set, &nodes)
 }
 
 /// Creates and deletes DaemonSet pods on the nodes whose labels or taints changed.
-pub(super) fn follow_nodes(old: &Snapshot, new: &mut Snapshot) -> Result<(), String> {
-    let changed = new.nodes.seen().iter().filter(|node| {
+pub(super) fn reconcile_changed_nodes(old: &Snapshot, new: &mut Snapshot) -> Result<(), String> {
+    let changed = new.nodes.loaded().iter().filter(|node| {
         old.nodes.find("", &node.metadata.name).is_none_or(|before| {
             before.metadata.labels != node.metadata.labels || before.spec.taints != node.spec.taints
         })
@@ -53,14 +53,14 @@ pub(super) fn follow_nodes(old: &Snapshot, new: &mut Snapshot) -> Result<(), Str
     if changed.is_empty() {
         return Ok(());
     }
-    let placement = Placement::vacant(old);
-    for set in old.daemon_sets.seen() {
-        let (key, mut gained) = (workload(set), Vec::new());
+    let placement = Placement::without_pods(old);
+    for set in old.daemon_sets.loaded() {
+        let (key, mut gained) = (daemon_set_key(set), Vec::new());
         for node in &changed {
             let name = node.metadata.name.as_str();
             let before = old.nodes.find("", name);
             if before.is_some_and(|it| selects(set, it)) && !selects(set, node) {
-                let mut gone = pods::active(old, new, &key);
+                let mut gone = pods::active_pods(old, new, &key);
                 gone.retain(|pod| pod.node() == Some(name));
                 pods::delete(new, &key, &gone);
             } else if is_eligible(&placement, set, node)
@@ -69,12 +69,12 @@ pub(super) fn follow_nodes(old: &Snapshot, new: &mut Snapshot) -> Result<(), Str
                 gained.push(name.to_owned());
             }
         }
-        create(new, set, &gained)?;
+        create_missing_pods(new, set, &gained)?;
     }
     Ok(())
 }
 
-fn workload(set: &DaemonSet) -> WorkloadKey {
+fn daemon_set_key(set: &DaemonSet) -> WorkloadKey {
     WorkloadKey {
         kind: "DaemonSet".to_owned(),
         namespace: set.metadata.namespace.to_string(),
@@ -83,21 +83,25 @@ fn workload(set: &DaemonSet) -> WorkloadKey {
 }
 
 fn eligible_nodes<'a>(snapshot: &'a Snapshot, set: &DaemonSet) -> Vec<&'a Node> {
-    let placement = Placement::vacant(snapshot);
-    snapshot.nodes.seen().iter().filter(|node| is_eligible(&placement, set, node)).collect()
+    let placement = Placement::without_pods(snapshot);
+    snapshot.nodes.loaded().iter().filter(|node| is_eligible(&placement, set, node)).collect()
 }
 
 /// Creates a pod on each of the nodes that has none.
-fn create(new: &mut Snapshot, set: &DaemonSet, nodes: &[String]) -> Result<(), String> {
+fn create_missing_pods(
+    new: &mut Snapshot,
+    set: &DaemonSet,
+    nodes: &[String],
+) -> Result<(), String> {
     if nodes.is_empty() {
         return Ok(());
     }
-    let key = workload(set);
-    let existing = pods::active(new, new, &key);
+    let key = daemon_set_key(set);
+    let existing = pods::active_pods(new, new, &key);
     let owner = pods::owner_reference("DaemonSet", &key.name, &set.metadata.uid);
     let model = pods::from_template(new, &key, &set.spec.template, owner);
     let mut created = Vec::new();
-    let before = Before::new(new);
+    let before = Baseline::new(new);
     for node in nodes.iter().filter(|node| !existing.iter().any(|pod| pod.node() == Some(node))) {
         let mut pod = pinned(&model, node);
         pod.metadata.name = format!("{}-{node}", key.name);
@@ -108,5 +112,5 @@ fn create(new: &mut Snapshot, set: &DaemonSet, nodes: &[String]) -> Result<(), S
         created.push(pod);
     }
     drop(before);
-    pods::add(new, &key, created)
+    pods::add_if_admitted(new, &key, created)
 }

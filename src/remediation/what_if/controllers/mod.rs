@@ -1,6 +1,6 @@
 //! Simulates how the controllers and the scheduler react to edits.
 //!
-//! [`react`] stores the edits, lets the node and ownership controllers act, reconciles every
+//! [`apply_and_reconcile`] stores the edits, lets the node and ownership controllers act, reconciles every
 //! affected workload, schedules the new pods, and recomputes PDBs and leases.
 
 mod daemon_sets;
@@ -19,10 +19,10 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
-use crate::remediation::{altered, replicas};
+use crate::remediation::{modified_cluster, replicas};
 use crate::simulation::rollout::{Rollout, Workload};
 
-use super::edit::{Edit, items};
+use super::edit::{ObjectEdit, array_items};
 
 /// Largest number of pods that a change may scale a workload to. Simulation time grows faster than
 /// linearly with it.
@@ -32,13 +32,17 @@ const MAX_REPLICAS: i64 = 2_000;
 ///
 /// # Errors
 /// Fails if the outcome cannot be simulated, for example because a rollout may stall.
-pub fn react(old: Snapshot, edits: Vec<Edit>, seed: usize) -> Result<Snapshot, String> {
+pub fn apply_and_reconcile(
+    old: Snapshot,
+    edits: Vec<ObjectEdit>,
+    seed: usize,
+) -> Result<Snapshot, String> {
     if edits.is_empty() {
         return Ok(old);
     }
     let (mut new, affected) = store_all(&old, &edits)?;
     let restarted = edits.iter().filter(|edit| edit.sets_unread_template_field());
-    let restarted: BTreeSet<WorkloadKey> = restarted.map(Edit::workload).collect();
+    let restarted: BTreeSet<WorkloadKey> = restarted.map(ObjectEdit::workload_key).collect();
     let mut rollouts = Vec::new();
     for key in &affected {
         let requested = rollout::requested(&old, &new, key, restarted.contains(key));
@@ -70,7 +74,7 @@ fn settle(
 ) -> Result<Snapshot, String> {
     rollout::run(&mut new, rollouts, seed)?;
     scheduler::schedule(&mut new, seed)?;
-    recount_budgets(&mut new);
+    recompute_budgets(&mut new);
     move_leases(old, &mut new);
     Ok(new)
 }
@@ -79,11 +83,11 @@ fn settle(
 /// returns.
 pub(super) fn store_all(
     old: &Snapshot,
-    edits: &[Edit],
+    edits: &[ObjectEdit],
 ) -> Result<(Snapshot, BTreeSet<WorkloadKey>), String> {
     let mut new = old.clone();
     for edit in edits {
-        store(&mut new, edit)?;
+        store_edit(&mut new, edit)?;
     }
     let mut affected = affected_workloads(old, edits);
     for edit in edits {
@@ -96,7 +100,7 @@ pub(super) fn store_all(
     }
     quotas::update_usage(old, &mut new);
     if edits.iter().any(|edit| edit.kind == Kind::Node) {
-        daemon_sets::follow_nodes(old, &mut new)?;
+        daemon_sets::reconcile_changed_nodes(old, &mut new)?;
     }
     Ok((new, affected))
 }
@@ -120,20 +124,22 @@ fn scale(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey, seed: usize) -> 
     }
 }
 
-fn store(snapshot: &mut Snapshot, edit: &Edit) -> Result<(), String> {
-    let Edit { kind, namespace, name, object } = edit;
+fn store_edit(snapshot: &mut Snapshot, edit: &ObjectEdit) -> Result<(), String> {
+    let ObjectEdit { kind, namespace, name, object } = edit;
     // A deleted object disappears with its last finalizer. A pod also needs its kubelet.
     let pod = snapshot.pods.find(namespace, name).filter(|_| *kind == Kind::Pod);
     let finalized = object.as_ref().is_some_and(|object| {
         !object["metadata"]["deletionTimestamp"].is_null()
-            && items(&object["metadata"]["finalizers"]).is_empty()
-            && edit.current(snapshot).is_some_and(|it| !it["metadata"]["finalizers"].is_null())
-            && pod.is_none_or(|pod| snapshot.node_answers(pod))
+            && array_items(&object["metadata"]["finalizers"]).is_empty()
+            && edit
+                .current_object(snapshot)
+                .is_some_and(|it| !it["metadata"]["finalizers"].is_null())
+            && pod.is_none_or(|pod| snapshot.is_kubelet_responsive(pod))
     });
     match object.clone().filter(|_| !finalized) {
         Some(object) => snapshot
             .objects
-            .store(*kind, object)
+            .upsert(*kind, object)
             .map_err(|error| format!("{} {name}: {error}", kind.info().kind))?,
         None => snapshot.objects.remove(*kind, namespace, name),
     }
@@ -141,7 +147,7 @@ fn store(snapshot: &mut Snapshot, edit: &Edit) -> Result<(), String> {
 }
 
 /// Returns the workloads that were edited or lost a pod.
-fn affected_workloads(old: &Snapshot, edits: &[Edit]) -> BTreeSet<WorkloadKey> {
+fn affected_workloads(old: &Snapshot, edits: &[ObjectEdit]) -> BTreeSet<WorkloadKey> {
     let mut affected = BTreeSet::new();
     for edit in edits {
         let deleted =
@@ -153,15 +159,15 @@ fn affected_workloads(old: &Snapshot, edits: &[Edit]) -> BTreeSet<WorkloadKey> {
             | Kind::ReplicaSet
             | Kind::ReplicationController
             | Kind::Job => {
-                affected.insert(edit.workload());
+                affected.insert(edit.workload_key());
             }
             Kind::Pod if deleted => {
                 let pod = old.pods.find(&edit.namespace, &edit.name);
-                affected.extend(pod.and_then(|pod| workloads::key(old, pod)));
+                affected.extend(pod.and_then(|pod| workloads::workload_key(old, pod)));
             }
             Kind::Node if deleted => {
-                let pods = old.pods.seen_on(&edit.name);
-                affected.extend(pods.filter_map(|pod| workloads::key(old, pod)));
+                let pods = old.pods.loaded_on_node(&edit.name);
+                affected.extend(pods.filter_map(|pod| workloads::workload_key(old, pod)));
             }
             _ => {}
         }
@@ -170,7 +176,7 @@ fn affected_workloads(old: &Snapshot, edits: &[Edit]) -> BTreeSet<WorkloadKey> {
 }
 
 /// Moves the replicas of an edited autoscaler's target into its bounds, and returns the target.
-fn clamp_replicas(new: &mut Snapshot, edit: &Edit) -> Option<WorkloadKey> {
+fn clamp_replicas(new: &mut Snapshot, edit: &ObjectEdit) -> Option<WorkloadKey> {
     let target = new.autoscalers.find(&edit.namespace, &edit.name)?.spec.scale_target_ref.clone();
     let key =
         WorkloadKey { kind: target.kind, namespace: edit.namespace.clone(), name: target.name };
@@ -181,7 +187,7 @@ fn clamp_replicas(new: &mut Snapshot, edit: &Edit) -> Option<WorkloadKey> {
 
 fn within_autoscaler_bounds(snapshot: &Snapshot, key: &WorkloadKey, replicas: i64) -> i64 {
     // An autoscaler leaves a workload alone that is scaled to zero.
-    let Some(scaler) = checks::autoscaler(snapshot, key).filter(|_| replicas > 0) else {
+    let Some(scaler) = checks::find_autoscaler(snapshot, key).filter(|_| replicas > 0) else {
         return replicas;
     };
     let min = scaler.spec.min_replicas.unwrap_or(1);
@@ -194,13 +200,13 @@ fn set_replicas(new: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
         "Deployment" => {
             if let Some(mut deployment) = new.deployments.find(namespace, name).cloned() {
                 deployment.spec.replicas = Some(replicas);
-                new.objects.deployments.store(deployment);
+                new.objects.deployments.upsert(deployment);
             }
         }
         "StatefulSet" => {
             if let Some(mut set) = new.stateful_sets.find(namespace, name).cloned() {
                 set.spec.replicas = Some(replicas);
-                new.objects.stateful_sets.store(set);
+                new.objects.stateful_sets.upsert(set);
             }
         }
         _ => {}
@@ -214,15 +220,15 @@ fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Resu
         let (kind, name) = (&owner.kind, &owner.name);
         return Err(format!("{kind} {name} writes its ReplicaSets back: change that"));
     }
-    let (before, after) = (desired(old, key), desired(new, key));
-    if let Some(scaler) = checks::autoscaler(new, key).filter(|_| after > 0) {
+    let (before, after) = (desired_replicas(old, key), desired_replicas(new, key));
+    if let Some(scaler) = checks::find_autoscaler(new, key).filter(|_| after > 0) {
         if before > 0 && after != before && after != within_autoscaler_bounds(new, key, before) {
             let name = &scaler.metadata.name;
             return Err(format!("hpa {name} sets the replicas: patch its minReplicas"));
         }
         set_replicas(new, key, within_autoscaler_bounds(new, key, after));
     }
-    match desired(new, key) > before.max(MAX_REPLICAS) {
+    match desired_replicas(new, key) > before.max(MAX_REPLICAS) {
         true => Err(format!(
             "{} would have more than {MAX_REPLICAS} replicas, which is not simulated",
             key.name
@@ -232,35 +238,41 @@ fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Resu
 }
 
 /// Returns how many pods a workload's controller runs, or 0 if the workload does not exist.
-fn desired(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
+fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
     match snapshot.jobs.find(&key.namespace, &key.name).filter(|_| key.kind == "Job") {
         Some(job) if job.spec.suspend => 0,
-        Some(job) => job::wanted(job).unwrap_or(1),
+        Some(job) => job::desired_pods(job).unwrap_or(1),
         None => replicas::desired(snapshot, key).unwrap_or(0),
     }
 }
 
-fn recount_budgets(snapshot: &mut Snapshot) {
-    let budgets = snapshot.budgets.seen().iter();
-    let budgets = budgets.map(|budget| altered::recounted(snapshot, budget.clone())).collect();
-    snapshot.objects.budgets.exchange(budgets);
+fn recompute_budgets(snapshot: &mut Snapshot) {
+    let budgets = snapshot.budgets.loaded().iter();
+    let budgets = budgets
+        .map(|budget| modified_cluster::with_recomputed_status(snapshot, budget.clone()))
+        .collect();
+    snapshot.objects.budgets.upsert_all(budgets);
 }
 
 /// Hands each lease of a deleted pod to another Ready pod of the same workload.
 fn move_leases(old: &Snapshot, new: &mut Snapshot) {
     let mut moved = Vec::new();
-    for lease in new.leases.seen() {
+    for lease in new.leases.loaded() {
         let (namespace, identity) = (&lease.metadata.namespace, &lease.spec.holder_identity);
         let name = identity.split_once('_').map_or(identity.as_str(), |(name, _)| name);
         let gone =
             old.pods.find(namespace, name).filter(|_| new.pods.find(namespace, name).is_none());
-        let Some(workload) = gone.and_then(|pod| workloads::key(old, pod)) else { continue };
-        let is_sibling = |pod: &&Pod| workloads::key(new, pod).as_ref() == Some(&workload);
-        if let Some(next) = new.pods.seen_in(namespace).filter(|pod| pod.ready()).find(is_sibling) {
+        let Some(workload) = gone.and_then(|pod| workloads::workload_key(old, pod)) else {
+            continue;
+        };
+        let is_sibling = |pod: &&Pod| workloads::workload_key(new, pod).as_ref() == Some(&workload);
+        if let Some(next) =
+            new.pods.loaded_in_namespace(namespace).filter(|pod| pod.is_ready()).find(is_sibling)
+        {
             let mut lease = lease.clone();
             lease.spec.holder_identity = identity.replacen(name, &next.metadata.name, 1);
             moved.push(lease);
         }
     }
-    new.objects.leases.exchange(moved);
+    new.objects.leases.upsert_all(moved);
 }

@@ -23,39 +23,40 @@ const CONDITION_TAINTS: [&str; 6] = [
 /// Fails if a new `NoExecute` taint evicts a pod.
 pub(super) fn reconcile(old: &Snapshot, new: &mut Snapshot, name: &str) -> Result<(), String> {
     let Some(mut node) = new.nodes.find("", name).cloned() else {
-        let pods = new.pods.seen().ids().filter(|id| new.pods.at(*id).node() == Some(name));
+        let pods = new.pods.loaded().ids().filter(|id| new.pods.at(*id).node() == Some(name));
         let pods = Vec::from_iter(pods);
-        new.objects.pods.exchange(pods, Vec::new());
+        new.objects.pods.replace_pods(pods, Vec::new());
         return Ok(());
     };
     let old_taints = old.nodes.find("", name).map_or(&[][..], |node| &node.spec.taints);
     let mut taints = node.spec.taints.to_vec();
-    for taint in taints.iter().filter(|it| it.effect == "NoExecute" && !contains(old_taints, it)) {
-        reject_evictions(new, name, taint)?;
+    for taint in taints.iter().filter(|it| it.effect == "NoExecute" && !has_taint(old_taints, it)) {
+        check_no_taint_evictions(new, name, taint)?;
     }
     for taint in old_taints.iter().filter(|it| CONDITION_TAINTS.contains(&it.key.as_str())) {
-        if !contains(&taints, taint) {
+        if !has_taint(&taints, taint) {
             taints.push(taint.clone());
         }
     }
     taints.retain(|taint| node.spec.unschedulable || taint.key != CORDON_TAINT);
     node.spec.taints = taints.into();
-    new.objects.nodes.store(node);
+    new.objects.nodes.upsert(node);
     Ok(())
 }
 
-fn contains(taints: &[Taint], taint: &Taint) -> bool {
+fn has_taint(taints: &[Taint], taint: &Taint) -> bool {
     taints
         .iter()
         .any(|it| (&it.key, &it.value, &it.effect) == (&taint.key, &taint.value, &taint.effect))
 }
 
-fn reject_evictions(snapshot: &Snapshot, node: &str, taint: &Taint) -> Result<(), String> {
-    let placement = Placement::vacant(snapshot);
-    let evicted = snapshot.pods.seen_on(node).filter(|pod| replica_set::active(pod)).find(|pod| {
-        let toleration = placement.tolerating(&pod.spec.tolerations, taint);
-        toleration.is_none_or(|it| it.toleration_seconds.is_some())
-    });
+fn check_no_taint_evictions(snapshot: &Snapshot, node: &str, taint: &Taint) -> Result<(), String> {
+    let placement = Placement::without_pods(snapshot);
+    let evicted =
+        snapshot.pods.loaded_on_node(node).filter(|pod| replica_set::is_active(pod)).find(|pod| {
+            let toleration = placement.first_matching_toleration(&pod.spec.tolerations, taint);
+            toleration.is_none_or(|it| it.toleration_seconds.is_some())
+        });
     evicted.map_or(Ok(()), |pod| {
         Err(format!("what NoExecute evicts is not simulated, and it evicts {}", pod.metadata.name))
     })

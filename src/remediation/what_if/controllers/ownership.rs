@@ -4,7 +4,7 @@ use crate::cluster::objects::{OwnerReference, Pod, ReplicaSet, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, replica_set};
-use crate::remediation::what_if::edit::Edit;
+use crate::remediation::what_if::edit::ObjectEdit;
 use crate::simulation::rollout::TEMPLATE_HASH;
 
 use super::pods::owner_reference;
@@ -16,7 +16,7 @@ use super::pods::owner_reference;
 pub(super) fn reconcile(
     old: &Snapshot,
     new: &mut Snapshot,
-    edit: &Edit,
+    edit: &ObjectEdit,
 ) -> Result<Vec<WorkloadKey>, String> {
     let Some(mut pod) = new.pods.find(&edit.namespace, &edit.name).cloned() else {
         return Ok(Vec::new());
@@ -31,26 +31,27 @@ pub(super) fn reconcile(
             pod.metadata.owner_references.retain(|owner| !owner.controller);
         }
         affected.extend(
-            workloads::key(old, before)
+            workloads::workload_key(old, before)
                 .filter(|_| before.metadata.controller() != pod.metadata.controller()),
         );
     }
-    if let Some(owner) = adopter(new, &pod) {
+    if let Some(owner) = adopting_replica_set(new, &pod) {
         pod.metadata.owner_references.push(owner);
-        affected.extend(workloads::key(new, &pod));
+        affected.extend(workloads::workload_key(new, &pod));
     }
-    new.objects.pods.store(pod);
+    new.objects.pods.upsert(pod);
     Ok(affected)
 }
 
 /// Returns whether a pod's controller no longer selects it with these labels.
 fn is_released(snapshot: &Snapshot, pod: &Pod, labels: &StringMap) -> Result<bool, String> {
-    let owner = workloads::owner(snapshot, pod);
+    let owner = workloads::resolve_owner(snapshot, pod);
     let Some(reference) = pod.metadata.controller() else { return Ok(false) };
-    let lost =
-        |key: &str| pod.metadata.labels.text(key).is_some_and(|it| labels.text(key) != Some(it));
+    let lost = |key: &str| {
+        pod.metadata.labels.get_str(key).is_some_and(|it| labels.get_str(key) != Some(it))
+    };
     if let Owner::ReplicaSet { deployment: Some(deployment), .. } = &owner
-        && !selectors::empty(&deployment.spec.selector)
+        && !selectors::is_empty(&deployment.spec.selector)
     {
         return Ok(lost(TEMPLATE_HASH) || !selectors::matches(&deployment.spec.selector, labels));
     }
@@ -67,18 +68,18 @@ fn is_released(snapshot: &Snapshot, pod: &Pod, labels: &StringMap) -> Result<boo
 }
 
 /// Returns the ReplicaSet of a Deployment that adopts a pod without a controller.
-fn adopter(snapshot: &Snapshot, pod: &Pod) -> Option<OwnerReference> {
-    if pod.metadata.controller().is_some() || !replica_set::active(pod) {
+fn adopting_replica_set(snapshot: &Snapshot, pod: &Pod) -> Option<OwnerReference> {
+    if pod.metadata.controller().is_some() || !replica_set::is_active(pod) {
         return None;
     }
-    let mut sets = snapshot.replica_sets.seen_in(&pod.metadata.namespace).iter();
+    let mut sets = snapshot.replica_sets.loaded_in_namespace(&pod.metadata.namespace).iter();
     let set = sets.find(|set| selects(snapshot, set, &pod.metadata.labels))?;
     Some(owner_reference("ReplicaSet", &set.metadata.name, &set.metadata.uid))
 }
 
 fn selects(snapshot: &Snapshot, set: &ReplicaSet, labels: &StringMap) -> bool {
-    let hash = set.spec.template.metadata.labels.text(TEMPLATE_HASH);
-    hash.is_some_and(|hash| labels.text(TEMPLATE_HASH) == Some(hash))
-        && replica_set::deployment(snapshot, set)
+    let hash = set.spec.template.metadata.labels.get_str(TEMPLATE_HASH);
+    hash.is_some_and(|hash| labels.get_str(TEMPLATE_HASH) == Some(hash))
+        && replica_set::parent_deployment(snapshot, set)
             .is_some_and(|deployment| selectors::matches(&deployment.spec.selector, labels))
 }

@@ -7,12 +7,12 @@ use crate::cluster::ids::PodId;
 use crate::cluster::objects::{OwnerReference, Pod, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::creation;
+use crate::kubernetes::pod_admission;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
-use crate::remediation::{admitted, replicas};
+use crate::remediation::{admission, replicas};
 use crate::simulation::rollout::{TEMPLATE_HASH, next_template_hash};
 
-use super::{desired, quotas, scale_down};
+use super::{desired_replicas, quotas, scale_down};
 
 /// Brings a workload to its desired number of pods, without a rollout.
 pub(super) fn scale(
@@ -21,32 +21,32 @@ pub(super) fn scale(
     key: &WorkloadKey,
     seed: usize,
 ) -> Result<(), String> {
-    let (before, current) = (active(old, old, key), active(old, new, key));
-    let Some(template) = replicas::template(new, key).cloned() else {
+    let (before, current) = (active_pods(old, old, key), active_pods(old, new, key));
+    let Some(template) = replicas::pod_template(new, key).cloned() else {
         // Without a template, the workload was deleted or its kind is not simulated.
-        if replicas::template(old, key).is_some() {
+        if replicas::pod_template(old, key).is_some() {
             delete(new, key, &current);
         }
         return Ok(());
     };
-    if key.kind == "Deployment" && controllers(&before).len() > 1 {
+    if key.kind == "Deployment" && controller_names(&before).len() > 1 {
         return replace_during_rollout(old, new, key, &before, &current);
     }
-    let wanted = usize::try_from(desired(new, key)).unwrap_or(0);
-    let surplus = scale_down::surplus(new, key, &current, wanted, seed);
+    let wanted = usize::try_from(desired_replicas(new, key)).unwrap_or(0);
+    let surplus = scale_down::pods_to_delete(new, key, &current, wanted, seed);
     delete(new, key, &surplus);
     let missing = wanted.saturating_sub(current.len() - surplus.len());
     if missing > 0 {
         let model = match before.first() {
-            Some(pod) => like(new, pod),
+            Some(pod) => pending_copy(new, pod),
             None => {
                 let (owner, template) = new_revision(new, key, template);
                 from_template(new, key, &template, owner)
             }
         };
-        let added = checks::count(wanted) - checks::count(before.len());
+        let added = checks::saturating_i64(wanted) - checks::saturating_i64(before.len());
         if added > 0 {
-            replicas::within_quotas(new, key, &model, checks::count(missing))?;
+            replicas::check_quotas(new, key, &model, checks::saturating_i64(missing))?;
         }
         create(new, key, &model, missing)?;
     }
@@ -62,32 +62,33 @@ fn replace_during_rollout(
     before: &[Pod],
     current: &[Pod],
 ) -> Result<(), String> {
-    if desired(new, key) == 0 {
+    if desired_replicas(new, key) == 0 {
         delete(new, key, current);
         resize_replica_sets(new, key);
         return Ok(());
     }
-    if desired(new, key) != desired(old, key) {
+    if desired_replicas(new, key) != desired_replicas(old, key) {
         return Err(format!(
             "the rollout of {} has not finished, so it is unknown which ReplicaSet is scaled",
             key.name
         ));
     }
     for lost in before.iter().filter(|pod| !current.iter().any(|it| it.key() == pod.key())) {
-        create(new, key, &like(new, lost), 1)?;
+        create(new, key, &pending_copy(new, lost), 1)?;
     }
     Ok(())
 }
 
 /// Returns the active pods of a workload in `snapshot`. Owners are resolved in `owners`, which may
 /// be an earlier snapshot that still has a deleted workload.
-pub(super) fn active(owners: &Snapshot, snapshot: &Snapshot, key: &WorkloadKey) -> Vec<Pod> {
-    let pods = snapshot.pods.seen_in(&key.namespace).filter(|pod| replica_set::active(pod));
-    pods.filter(|pod| workloads::key(owners, pod).as_ref() == Some(key)).cloned().collect()
+pub(super) fn active_pods(owners: &Snapshot, snapshot: &Snapshot, key: &WorkloadKey) -> Vec<Pod> {
+    let pods =
+        snapshot.pods.loaded_in_namespace(&key.namespace).filter(|pod| replica_set::is_active(pod));
+    pods.filter(|pod| workloads::workload_key(owners, pod).as_ref() == Some(key)).cloned().collect()
 }
 
 /// Returns the names of the pods' controllers.
-pub(super) fn controllers(pods: &[Pod]) -> BTreeSet<&str> {
+pub(super) fn controller_names(pods: &[Pod]) -> BTreeSet<&str> {
     pods.iter().filter_map(|pod| Some(pod.metadata.controller()?.name.as_str())).collect()
 }
 
@@ -98,9 +99,9 @@ pub(super) fn delete(snapshot: &mut Snapshot, key: &WorkloadKey, pods: &[Pod]) {
 /// Deletes some pods of a workload, and adds others.
 pub(super) fn replace(snapshot: &mut Snapshot, key: &WorkloadKey, pods: &[Pod], added: Vec<Pod>) {
     let names: BTreeSet<&str> = pods.iter().map(|pod| pod.metadata.name.as_str()).collect();
-    let ids = snapshot.pods.seen_in(&key.namespace).ids();
+    let ids = snapshot.pods.loaded_in_namespace(&key.namespace).ids();
     let ids = ids.filter(|id| names.contains(snapshot.pods.at(*id).metadata.name.as_str()));
-    exchange(snapshot, key, ids.collect(), added);
+    replace_pods(snapshot, key, ids.collect(), added);
 }
 
 /// Creates up to `count` pending copies of `model`, and returns their names. A StatefulSet skips
@@ -114,7 +115,7 @@ pub(super) fn create(
     let set = snapshot.stateful_sets.find(&key.namespace, &key.name);
     let set = set.filter(|_| key.kind == "StatefulSet");
     let owner = model.metadata.controller().map_or(&key.name, |owner| &owner.name);
-    let end = set.map_or(i64::MAX, stateful_set::wanted);
+    let end = set.map_or(i64::MAX, stateful_set::desired_replicas);
     let names = (0..end).map(|number| match set {
         Some(set) => format!("{owner}-{}", set.spec.ordinals.start + number),
         None => format!("{owner}-more-{number}"),
@@ -129,40 +130,40 @@ pub(super) fn create(
         if let Some(set) = set {
             stateful_set::add_claims(set, name, &mut spec);
         }
-        pod.spec = Pod::asks(spec, "");
+        pod.spec = Pod::intern_spec(spec, "");
         pods.push(pod);
     }
-    add(snapshot, key, pods)?;
+    add_if_admitted(snapshot, key, pods)?;
     Ok(names)
 }
 
 /// Adds pods of one template, if admission allows them.
-pub(super) fn add(
+pub(super) fn add_if_admitted(
     snapshot: &mut Snapshot,
     key: &WorkloadKey,
     pods: Vec<Pod>,
 ) -> Result<(), String> {
     if let Some(pod) = pods.first() {
-        admitted::another_pod(snapshot, pod)?;
+        admission::check_pod_creation(snapshot, pod)?;
     }
-    exchange(snapshot, key, Vec::new(), pods);
+    replace_pods(snapshot, key, Vec::new(), pods);
     Ok(())
 }
 
-fn exchange(snapshot: &mut Snapshot, key: &WorkloadKey, gone: Vec<PodId>, added: Vec<Pod>) {
+fn replace_pods(snapshot: &mut Snapshot, key: &WorkloadKey, gone: Vec<PodId>, added: Vec<Pod>) {
     if gone.is_empty() && added.is_empty() {
         return;
     }
-    let has_quota = !snapshot.quotas.seen_in(&key.namespace).is_empty();
+    let has_quota = !snapshot.quotas.loaded_in_namespace(&key.namespace).is_empty();
     let before = has_quota.then(|| snapshot.clone());
     if !gone.is_empty() {
-        snapshot.objects.pods.exchange(gone, Vec::new());
+        snapshot.objects.pods.replace_pods(gone, Vec::new());
     }
     // `exchange` looks at the pod at the given index, so it cannot add to an empty list.
     let mut added = added.into_iter();
     if let Some(first) = added.next() {
-        snapshot.objects.pods.store(first);
-        snapshot.objects.pods.exchange([], added.map(|pod| (PodId::default(), pod)).collect());
+        snapshot.objects.pods.upsert(first);
+        snapshot.objects.pods.replace_pods([], added.map(|pod| (PodId::default(), pod)).collect());
     }
     if let Some(before) = before {
         quotas::update_namespace(&before, snapshot, &key.namespace);
@@ -170,10 +171,10 @@ fn exchange(snapshot: &mut Snapshot, key: &WorkloadKey, gone: Vec<PodId>, added:
 }
 
 /// Returns a pending pod like an existing one, which shows what webhooks add to the template.
-pub(super) fn like(snapshot: &Snapshot, pod: &Pod) -> Pod {
-    let mut copy = replicas::another(snapshot, pod, String::new());
+pub(super) fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
+    let mut copy = replicas::new_sibling_pod(snapshot, pod, String::new());
     // The existing pod may have been relabeled.
-    if let Some(template) = workloads::owner(snapshot, pod).template() {
+    if let Some(template) = workloads::resolve_owner(snapshot, pod).template() {
         for (key, value) in template.metadata.labels.iter() {
             copy.metadata.labels.insert(key.clone(), value.clone());
         }
@@ -192,7 +193,10 @@ pub(super) fn from_template(
     pod.metadata.namespace = key.namespace.clone().into();
     pod.metadata.labels = template.metadata.labels.clone();
     pod.metadata.owner_references = Shared::new(vec![owner]);
-    pod.spec = Pod::asks(creation::admitted(snapshot, &key.namespace, &template.spec), "");
+    pod.spec = Pod::intern_spec(
+        pod_admission::apply_mutations(snapshot, &key.namespace, &template.spec),
+        "",
+    );
     pod.status.phase = "Pending".to_owned().into();
     pod
 }
@@ -233,25 +237,27 @@ pub(super) fn new_revision(
     set.metadata.owner_references =
         Shared::new(vec![owner_reference("Deployment", &key.name, &deployment.metadata.uid)]);
     set.spec.template = template.clone();
-    snapshot.objects.replica_sets.store(set);
+    snapshot.objects.replica_sets.upsert(set);
     (owner_reference("ReplicaSet", &name(&hash), ""), template)
 }
 
 /// Sets the size of each ReplicaSet of a Deployment to its number of active pods.
 pub(super) fn resize_replica_sets(snapshot: &mut Snapshot, key: &WorkloadKey) {
     let mut sizes: BTreeMap<&str, i64> = BTreeMap::new();
-    for pod in snapshot.pods.seen_in(&key.namespace).filter(|pod| replica_set::active(pod)) {
+    for pod in
+        snapshot.pods.loaded_in_namespace(&key.namespace).filter(|pod| replica_set::is_active(pod))
+    {
         if let Some(owner) = pod.metadata.controller().filter(|it| it.kind == "ReplicaSet") {
             *sizes.entry(&owner.name).or_default() += 1;
         }
     }
     let mut resized = Vec::new();
-    for set in snapshot.replica_sets.seen_in(&key.namespace) {
+    for set in snapshot.replica_sets.loaded_in_namespace(&key.namespace) {
         if set.metadata.controller().is_some_and(|it| it.kind == key.kind && it.name == key.name) {
             let mut set = set.clone();
             set.spec.replicas = Some(sizes.get(set.metadata.name.as_str()).copied().unwrap_or(0));
             resized.push(set);
         }
     }
-    snapshot.objects.replica_sets.exchange(resized);
+    snapshot.objects.replica_sets.upsert_all(resized);
 }

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use crate::cluster::objects::{QuantityText, ResourceQuota};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::creation::quota::{Charge, Quota};
+use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::quantity::Quantity;
 
 /// Charges the quotas of `new` for the pods that were created or deleted since `old`.
 pub(super) fn update_usage(old: &Snapshot, new: &mut Snapshot) {
-    let namespaces = new.quotas.seen().iter().map(|quota| quota.metadata.namespace.to_string());
+    let namespaces = new.quotas.loaded().iter().map(|quota| quota.metadata.namespace.to_string());
     let mut namespaces = Vec::from_iter(namespaces);
     namespaces.dedup();
     for namespace in namespaces {
@@ -19,8 +19,8 @@ pub(super) fn update_usage(old: &Snapshot, new: &mut Snapshot) {
 
 /// Like [`update_usage`], for one namespace.
 pub(super) fn update_namespace(old: &Snapshot, new: &mut Snapshot, namespace: &str) {
-    for mut quota in new.quotas.seen_in(namespace).to_vec() {
-        let (before, after) = (usage(old, &quota), usage(new, &quota));
+    for mut quota in new.quotas.loaded_in_namespace(namespace).to_vec() {
+        let (before, after) = (pod_usage(old, &quota), pod_usage(new, &quota));
         let previous = old.quotas.find(namespace, &quota.metadata.name);
         for name in limited_resources(&quota) {
             let amount =
@@ -36,7 +36,7 @@ pub(super) fn update_namespace(old: &Snapshot, new: &mut Snapshot, namespace: &s
             let used = QuantityText(used.max(Quantity::default()).to_string());
             quota.status.used.insert(name.as_str().into(), used);
         }
-        new.objects.quotas.store(quota);
+        new.objects.quotas.upsert(quota);
     }
 }
 
@@ -46,7 +46,7 @@ fn limited_resources(quota: &ResourceQuota) -> Vec<String> {
 }
 
 /// Returns what the pods in a quota's scope use of each limited resource.
-fn usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Quantity> {
+fn pod_usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Quantity> {
     // The limits that would make room for the pods in a quota of zero are their usage.
     let mut zero = quota.clone();
     for name in limited_resources(quota) {
@@ -54,13 +54,13 @@ fn usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Quantit
     }
     zero.status.used = zero.spec.hard.clone();
     let Ok(zero) = Quota::new(&zero) else { return BTreeMap::new() };
-    let mut total = Charge::none();
-    for pod in snapshot.pods.seen_in(&quota.metadata.namespace) {
-        if zero.counts(&pod.spec) != Some(false)
-            && let Ok(charge) = Charge::of(&pod.spec, pod.finished())
+    let mut total = QuotaUsage::zero();
+    for pod in snapshot.pods.loaded_in_namespace(&quota.metadata.namespace) {
+        if zero.matches_scopes(&pod.spec) != Some(false)
+            && let Ok(charge) = QuotaUsage::for_pod(&pod.spec, pod.is_finished())
         {
             total.add(&charge);
         }
     }
-    zero.with_room(&Charge::none(), &total).into_iter().collect()
+    zero.limits_needed(&QuotaUsage::zero(), &total).into_iter().collect()
 }

@@ -7,7 +7,7 @@ use crate::cluster::objects::{Pod, PodTemplate, from_json};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::remediation::what_if::validation::comparable;
+use crate::remediation::what_if::validation::normalize_spec;
 use crate::simulation::rollout::{Rollout, RunResult, Simulator, TEMPLATE_HASH, Workload};
 
 use super::pods;
@@ -39,7 +39,7 @@ pub(in crate::remediation::what_if) fn same_template(
 }
 
 fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
-    let mut json = comparable(&from_json(template).ok()?);
+    let mut json = normalize_spec(&from_json(template).ok()?);
     let ignored =
         serde_json::json!({"metadata": {"digest": null, "labels": {TEMPLATE_HASH: null}}});
     json_patch::merge(&mut json, &ignored);
@@ -47,8 +47,10 @@ fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
 }
 
 fn has_outdated_pods(snapshot: &Snapshot, key: &WorkloadKey, template: &PodTemplate) -> bool {
-    pods::active(snapshot, snapshot, key).iter().any(|pod| {
-        workloads::owner(snapshot, pod).template().is_some_and(|it| !same_template(it, template))
+    pods::active_pods(snapshot, snapshot, key).iter().any(|pod| {
+        workloads::resolve_owner(snapshot, pod)
+            .template()
+            .is_some_and(|it| !same_template(it, template))
     })
 }
 
@@ -65,7 +67,10 @@ pub(super) fn run(
     let simulator = Simulator::new(Placement::new(snapshot));
     let (results, gaps) = simulator.run_once(rollouts, seed);
     if let Some(gap) = gaps.iter().find(|gap| gap.decisive) {
-        return Err(stalls(&first.key(), &format!("it is not known {} ({})", gap.what, gap.why)));
+        return Err(stall_message(
+            &first.key(),
+            &format!("it is not known {} ({})", gap.what, gap.why),
+        ));
     }
     let old_pods = rollouts.iter().map(|it| simulator.pods_of(&it.key()));
     let old_pods: Vec<Vec<Pod>> =
@@ -89,11 +94,11 @@ fn check(key: &WorkloadKey, result: &RunResult, pods: usize) -> Result<(), Strin
     let before = result.timeline.first().map_or(0, |step| step.ready);
     let is_harmless = result.outdated == 0 && before <= result.nodes.len() && before < pods;
     match result.stall.as_ref().filter(|_| !is_harmless) {
-        Some(stall) => Err(stalls(key, &stall.to_string())),
+        Some(stall) => Err(stall_message(key, &stall.to_string())),
         None => Ok(()),
     }
 }
 
-fn stalls(key: &WorkloadKey, why: &str) -> String {
+fn stall_message(key: &WorkloadKey, why: &str) -> String {
     format!("the rollout of {} may stall, as {why}", key.name)
 }

@@ -9,14 +9,14 @@ use typed_arena::Arena;
 
 use crate::cluster::objects::{Condition, Pod, PodStatus};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::scheduling::{self, Decision, Incoming, Placement};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Placement};
 use crate::kubernetes::workloads::replica_set;
-use crate::simulation::before::Before;
+use crate::simulation::baseline::Baseline;
 use crate::simulation::model::{Effort, PodTemplates};
 use crate::simulation::{successor, trace};
 
 /// Namespace, kind and name of a pod's controller.
-type Controller<'a> = (&'a str, &'a str, &'a str);
+type ControllerKey<'a> = (&'a str, &'a str, &'a str);
 
 /// Schedules all pods that fit. `seed` chooses among the nodes.
 ///
@@ -24,10 +24,10 @@ type Controller<'a> = (&'a str, &'a str, &'a str);
 /// Fails if a pod preempts others.
 pub(super) fn schedule(snapshot: &mut Snapshot, seed: usize) -> Result<(), String> {
     while let Some(pod) = bind_a_first_pod(snapshot, seed) {
-        snapshot.objects.pods.store(pod);
+        snapshot.objects.pods.upsert(pod);
     }
     let bound = bound_pods(snapshot);
-    let models = pending(snapshot).filter_map(|pod| bound.get(&controller(pod)?));
+    let models = pending_pods(snapshot).filter_map(|pod| bound.get(&controller_key(pod)?));
     let models: BTreeSet<(String, String)> =
         models.map(|pod| (pod.metadata.namespace.to_string(), pod.metadata.name.clone())).collect();
     if models.is_empty() {
@@ -35,30 +35,30 @@ pub(super) fn schedule(snapshot: &mut Snapshot, seed: usize) -> Result<(), Strin
     }
     let arena = Arena::new();
     let current: &Snapshot = arena.alloc(snapshot.clone());
-    let before = Before::new(current);
-    let effort = Effort { followed: true, quick: true };
-    let templates = PodTemplates::new(current, &[], &models).before(&[], effort);
-    let trace = trace::at_rest(&before, &templates, seed);
+    let before = Baseline::new(current);
+    let effort = Effort { has_next_drain: true, quick: true };
+    let templates = PodTemplates::new(current, &[], &models).with_later_drains(&[], effort);
+    let trace = trace::settle(&before, &templates, seed);
     if !trace.final_states[0].preempted.is_empty() || !trace.victims.is_empty() {
         return Err("new pods preempt others, which is not simulated".to_owned());
     }
-    let changes = successor::at_rest(&trace);
+    let changes = successor::settling_changes(&trace);
     drop(trace);
-    *snapshot = changes.make(before, &arena).snapshot().clone();
+    *snapshot = changes.apply(before, &arena).snapshot().clone();
     Ok(())
 }
 
 /// Returns a pending pod without a model, bound to a node that fits.
 fn bind_a_first_pod(snapshot: &Snapshot, seed: usize) -> Option<Pod> {
     let bound = bound_pods(snapshot);
-    let mut candidates = pending(snapshot)
-        .filter(|pod| controller(pod).is_none_or(|it| !bound.contains_key(&it)))
-        .filter(|pod| !scheduling::gated(&pod.spec))
+    let mut candidates = pending_pods(snapshot)
+        .filter(|pod| controller_key(pod).is_none_or(|it| !bound.contains_key(&it)))
+        .filter(|pod| !scheduling::is_gated(&pod.spec))
         .peekable();
     candidates.peek()?;
-    let placement = &Before::new(snapshot).placement;
+    let placement = &Baseline::new(snapshot).placement;
     candidates.find_map(|pod| {
-        let decisions = scheduling::decide_all(placement, &incoming(pod));
+        let decisions = scheduling::decide_all(placement, &as_incoming(pod));
         let nodes = decisions.get(&Decision::Fits)?;
         let node = nodes.iter().nth(seed.checked_rem(nodes.len())?)?;
         let mut pod = pod.clone();
@@ -69,16 +69,16 @@ fn bind_a_first_pod(snapshot: &Snapshot, seed: usize) -> Option<Pod> {
 
 /// Binds a pod to the given node if it fits there. It starts if the node is Ready.
 pub(super) fn bind_if_it_fits(placement: &Placement<'_>, pod: &mut Pod, node: &str) {
-    if let Some(id) = placement.index(node)
-        && scheduling::decide_on(placement, &incoming(pod), id) == Decision::Fits
+    if let Some(id) = placement.node_id(node)
+        && scheduling::decide_on_node(placement, &as_incoming(pod), id) == Decision::Fits
     {
-        bind(pod, node, placement.node(id).node().ready());
+        bind(pod, node, placement.node(id).node().is_ready());
     }
 }
 
 fn bind(pod: &mut Pod, node: &str, starts: bool) {
     pod.node_name = node.to_owned().into();
-    pod.spec = Pod::asks((*pod.spec).clone(), node);
+    pod.spec = Pod::intern_spec((*pod.spec).clone(), node);
     if starts {
         let (kind, status) = ("Ready".to_owned().into(), "True".to_owned().into());
         pod.status = PodStatus::default();
@@ -87,27 +87,34 @@ fn bind(pod: &mut Pod, node: &str, starts: bool) {
     }
 }
 
-fn pending(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
-    snapshot.pods.seen().filter(|pod| pod.node().is_none() && replica_set::active(pod))
+fn pending_pods(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
+    snapshot.pods.loaded().filter(|pod| pod.node().is_none() && replica_set::is_active(pod))
 }
 
 /// Returns one bound pod for each controller that has both bound and pending pods.
-fn bound_pods(snapshot: &Snapshot) -> BTreeMap<Controller<'_>, &Pod> {
-    let waiting: BTreeSet<Controller<'_>> = pending(snapshot).filter_map(controller).collect();
+fn bound_pods(snapshot: &Snapshot) -> BTreeMap<ControllerKey<'_>, &Pod> {
+    let waiting: BTreeSet<ControllerKey<'_>> =
+        pending_pods(snapshot).filter_map(controller_key).collect();
     let mut bound = BTreeMap::new();
-    for pod in snapshot.pods.seen().filter(|pod| pod.node().is_some() && replica_set::active(pod)) {
-        if let Some(controller) = controller(pod).filter(|it| waiting.contains(it)) {
+    for pod in
+        snapshot.pods.loaded().filter(|pod| pod.node().is_some() && replica_set::is_active(pod))
+    {
+        if let Some(controller) = controller_key(pod).filter(|it| waiting.contains(it)) {
             bound.entry(controller).or_insert(pod);
         }
     }
     bound
 }
 
-fn controller(pod: &Pod) -> Option<Controller<'_>> {
+fn controller_key(pod: &Pod) -> Option<ControllerKey<'_>> {
     let owner = pod.metadata.controller()?;
     Some((pod.metadata.namespace.as_str(), &owner.kind, &owner.name))
 }
 
-fn incoming(pod: &Pod) -> Incoming<'_> {
-    Incoming { namespace: &pod.metadata.namespace, labels: &pod.metadata.labels, spec: &pod.spec }
+fn as_incoming(pod: &Pod) -> IncomingPod<'_> {
+    IncomingPod {
+        namespace: &pod.metadata.namespace,
+        labels: &pod.metadata.labels,
+        spec: &pod.spec,
+    }
 }

@@ -6,12 +6,12 @@ use clap::{Args, Parser, Subcommand};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::remediation::what_if::patch::PatchType;
 
-const SUPPORTED: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
+const SUPPORTED_VERBS: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
     create, rollout, set";
 
 #[derive(Parser)]
 #[command(name = "kubectl", disable_help_flag = true, disable_help_subcommand = true)]
-pub(super) struct Command {
+pub(super) struct KubectlCommand {
     #[command(flatten)]
     pub connection: ConnectionFlags,
     #[arg(long, global = true)]
@@ -20,7 +20,7 @@ pub(super) struct Command {
     pub verb: Verb,
 }
 
-impl Command {
+impl KubectlCommand {
     pub(super) fn from_line(line: &str) -> Result<Self, String> {
         let words = shlex::split(line).ok_or("a quote is not closed")?;
         if words.first().is_none_or(|word| word != "kubectl") {
@@ -33,7 +33,7 @@ impl Command {
             let message = message.trim_start_matches("error: ");
             match error.kind() {
                 ErrorKind::InvalidSubcommand => {
-                    format!("{message}; these can be simulated: {SUPPORTED}")
+                    format!("{message}; these can be simulated: {SUPPORTED_VERBS}")
                 }
                 _ => message.to_owned(),
             }
@@ -45,7 +45,7 @@ impl Command {
 pub(super) enum Verb {
     Scale {
         #[command(flatten)]
-        objects: Objects,
+        objects: ObjectArgs,
         #[arg(long)]
         replicas: u32,
         #[arg(long)]
@@ -53,9 +53,9 @@ pub(super) enum Verb {
         #[arg(long)]
         timeout: Option<String>,
     },
-    Cordon(Objects),
-    Uncordon(Objects),
-    Delete(Delete),
+    Cordon(ObjectArgs),
+    Uncordon(ObjectArgs),
+    Delete(DeleteArgs),
     Patch {
         #[arg(required = true)]
         words: Vec<String>,
@@ -64,12 +64,12 @@ pub(super) enum Verb {
         #[arg(long = "type", default_value = "strategic")]
         patch_type: PatchType,
     },
-    Label(Pairs),
-    Annotate(Pairs),
-    Taint(Pairs),
+    Label(PairArgs),
+    Annotate(PairArgs),
+    Taint(PairArgs),
     Apply {
         #[command(flatten)]
-        files: Files,
+        files: FileArgs,
         #[arg(long)]
         server_side: bool,
         #[arg(long, requires = "server_side")]
@@ -77,21 +77,21 @@ pub(super) enum Verb {
     },
     Create {
         #[command(subcommand)]
-        object: Option<NewObject>,
+        object: Option<CreateCommand>,
         #[command(flatten)]
-        files: Files,
+        files: FileArgs,
     },
     #[command(subcommand)]
-    Rollout(Rollout),
+    Rollout(RolloutCommand),
     #[command(subcommand)]
     Set(Set),
-    Wait(Ignored),
-    Drain(Ignored),
+    Wait(IgnoredArgs),
+    Drain(IgnoredArgs),
 }
 
 /// `TYPE NAME…`, `TYPE/NAME…`, or `TYPE` with a selector.
 #[derive(Args, Clone, Default)]
-pub(super) struct Objects {
+pub(super) struct ObjectArgs {
     #[arg(num_args = 0..)]
     pub words: Vec<String>,
     #[arg(short = 'l', long)]
@@ -101,11 +101,11 @@ pub(super) struct Objects {
 }
 
 #[derive(Args)]
-pub(super) struct Delete {
+pub(super) struct DeleteArgs {
     #[command(flatten)]
-    pub objects: Objects,
+    pub objects: ObjectArgs,
     #[command(flatten)]
-    pub files: Files,
+    pub files: FileArgs,
     #[arg(long, num_args = 0..=1, require_equals = true)]
     wait: Option<Option<String>>,
     #[arg(long, num_args = 0..=1, require_equals = true)]
@@ -124,16 +124,16 @@ pub(super) struct Delete {
 
 /// Objects, followed by the labels, annotations or taints to set or remove.
 #[derive(Args)]
-pub(super) struct Pairs {
+pub(super) struct PairArgs {
     #[command(flatten)]
-    pub objects: Objects,
+    pub objects: ObjectArgs,
     #[arg(long, num_args = 0..=1, require_equals = true, default_value = "false")]
     #[arg(default_missing_value = "true", action = clap::ArgAction::Set)]
     pub overwrite: bool,
 }
 
 #[derive(Args)]
-pub(super) struct Files {
+pub(super) struct FileArgs {
     #[arg(short = 'f', long = "filename")]
     pub paths: Vec<String>,
     #[arg(short = 'R', long)]
@@ -141,13 +141,13 @@ pub(super) struct Files {
 }
 
 #[derive(Subcommand)]
-pub(super) enum NewObject {
+pub(super) enum CreateCommand {
     #[command(name = "poddisruptionbudget", visible_alias = "pdb")]
-    Budget(NewBudget),
+    Budget(CreateBudgetArgs),
 }
 
 #[derive(Args)]
-pub(super) struct NewBudget {
+pub(super) struct CreateBudgetArgs {
     pub name: String,
     #[arg(long)]
     pub selector: String,
@@ -158,27 +158,27 @@ pub(super) struct NewBudget {
 }
 
 #[derive(Subcommand)]
-pub(super) enum Rollout {
-    Restart(Objects),
-    Pause(Objects),
-    Resume(Objects),
-    Status(Ignored),
-    History(Ignored),
-    Undo(Ignored),
+pub(super) enum RolloutCommand {
+    Restart(ObjectArgs),
+    Pause(ObjectArgs),
+    Resume(ObjectArgs),
+    Status(IgnoredArgs),
+    History(IgnoredArgs),
+    Undo(IgnoredArgs),
 }
 
 #[derive(Subcommand)]
 pub(super) enum Set {
-    Image(Objects),
+    Image(ObjectArgs),
     Env {
         #[command(flatten)]
-        objects: Objects,
+        objects: ObjectArgs,
         #[arg(short, long, default_value = "*")]
         containers: String,
     },
     Resources {
         #[command(flatten)]
-        objects: Objects,
+        objects: ObjectArgs,
         #[arg(short, long, default_value = "*")]
         containers: String,
         #[arg(long, value_delimiter = ',', required_unless_present = "limits")]
@@ -190,7 +190,7 @@ pub(super) enum Set {
 
 /// The arguments of a command that changes nothing, or is rejected anyway.
 #[derive(Args)]
-pub(super) struct Ignored {
+pub(super) struct IgnoredArgs {
     #[arg(num_args = 0.., trailing_var_arg = true, allow_hyphen_values = true)]
     words: Vec<String>,
 }

@@ -12,26 +12,29 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::objects::SelectorOperator;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
-use crate::text::arguments;
+use crate::text::split_arguments;
 
-use super::edit::{Edit, existing, items, was_read};
-use super::manifest::{Manifests, Omitted};
+use super::edit::{ObjectEdit, array_items, existing_object, was_read};
+use super::manifest::{Manifests, OmittedFields};
 use super::{Invocation, patch, validation};
 
-use args::{Command, Delete, Files, NewBudget, NewObject, Objects, Rollout, Verb};
-use targets::Targets;
+use args::{
+    CreateBudgetArgs, CreateCommand, DeleteArgs, FileArgs, KubectlCommand, ObjectArgs,
+    RolloutCommand, Verb,
+};
+use targets::TargetResolver;
 
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
 /// What a command does to the cluster.
 pub(super) enum Effect {
-    Edits(Vec<Edit>),
+    Edits(Vec<ObjectEdit>),
     Apply(Manifests),
 }
 
 /// Splits a script into commands. A pasted plan ends at its `kubectl drain`, since the drain is
 /// what is being predicted.
-pub(super) fn lines(script: &str) -> Vec<String> {
+pub(super) fn split_commands(script: &str) -> Vec<String> {
     let joined = script.replace("\\\n", " ");
     let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
     let mut lines =
@@ -45,12 +48,12 @@ pub(super) fn lines(script: &str) -> Vec<String> {
 fn is_drain(line: &str) -> bool {
     // The plugin's own `drain` does not parse as a kubectl command, and neither does a shell loop.
     line.contains(" drain ")
-        && Command::from_line(line).ok().is_none_or(|it| matches!(it.verb, Verb::Drain(_)))
+        && KubectlCommand::from_line(line).ok().is_none_or(|it| matches!(it.verb, Verb::Drain(_)))
 }
 
 /// Splits a line at `&&`.
 fn split_chain(line: &str) -> Vec<String> {
-    let words = arguments(line);
+    let words = split_arguments(line);
     let commands = words.split(|word| *word == "&&").filter(|command| !command.is_empty());
     commands.map(|command| command.join(" ")).collect()
 }
@@ -60,7 +63,7 @@ pub(super) fn redacted(line: &str) -> String {
     let is_secret = |word: &str| {
         word == "env" || word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"))
     };
-    let words = arguments(line);
+    let words = split_arguments(line);
     let end = match line.starts_with("kubectl ") {
         true => words.iter().position(|word| is_secret(&word.to_lowercase())).map(|at| at + 1),
         // A manifest that was passed as text instead of as a file.
@@ -74,18 +77,19 @@ pub(super) fn redacted(line: &str) -> String {
 
 /// Returns whether a command changes the cluster in a way that can be simulated. An uncordon does
 /// not count, because it follows every maintenance anyway.
-pub fn may_help(snapshot: &Snapshot, line: &str) -> bool {
-    !line.contains(" uncordon ") && edits(snapshot, line).is_ok_and(|edits| !edits.is_empty())
+pub fn is_simulatable_change(snapshot: &Snapshot, line: &str) -> bool {
+    !line.contains(" uncordon ")
+        && command_edits(snapshot, line).is_ok_and(|edits| !edits.is_empty())
 }
 
 /// Returns the edits of a command that this program printed.
 ///
 /// # Errors
 /// Fails if the command would be rejected, or cannot be simulated.
-pub fn edits(snapshot: &Snapshot, line: &str) -> Result<Vec<Edit>, String> {
+pub fn command_edits(snapshot: &Snapshot, line: &str) -> Result<Vec<ObjectEdit>, String> {
     match evaluate(snapshot, line, &Invocation::default())? {
         Effect::Edits(edits) => Ok(edits),
-        Effect::Apply(manifests) => manifests.edits(snapshot, Omitted::Kept),
+        Effect::Apply(manifests) => manifests.to_edits(snapshot, OmittedFields::Kept),
     }
 }
 
@@ -109,9 +113,9 @@ pub(super) fn named(
     snapshot: &Snapshot,
     namespace: &str,
     words: &[String],
-) -> Result<Vec<Edit>, String> {
-    let objects = Objects { words: words.to_vec(), ..Objects::default() };
-    Targets { snapshot, namespace }.change(&objects, None, |_, _| Ok(()))
+) -> Result<Vec<ObjectEdit>, String> {
+    let objects = ObjectArgs { words: words.to_vec(), ..ObjectArgs::default() };
+    TargetResolver { snapshot, namespace }.edit_each(&objects, None, |_, _| Ok(()))
 }
 
 /// Parses a command, without the API server's validation.
@@ -120,16 +124,16 @@ pub(super) fn parse(
     line: &str,
     invocation: &Invocation,
 ) -> Result<Effect, String> {
-    let command = Command::from_line(line)?;
+    let command = KubectlCommand::from_line(line)?;
     let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
-    let targets = Targets { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
-    let read = |files: &Files| read_manifests(files, flag, invocation);
+    let targets = TargetResolver { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
+    let read = |files: &FileArgs| read_manifests(files, flag, invocation);
     let edits = match command.verb {
         Verb::Scale { objects, replicas, current_replicas, .. } => {
             scale(&targets, &objects, replicas, current_replicas)?
         }
-        Verb::Cordon(nodes) => cordon(&targets, &nodes, true)?,
-        Verb::Uncordon(nodes) => cordon(&targets, &nodes, false)?,
+        Verb::Cordon(nodes) => set_cordoned(&targets, &nodes, true)?,
+        Verb::Uncordon(nodes) => set_cordoned(&targets, &nodes, false)?,
         Verb::Delete(flags) if flags.files.paths.is_empty() => {
             return delete(snapshot, targets.resolve(&flags.objects, None)?, &flags);
         }
@@ -137,8 +141,9 @@ pub(super) fn parse(
         Verb::Patch { words, patch, patch_type } => {
             let patch: Value = serde_saphyr::from_str(&patch)
                 .map_err(|error| format!("the patch: {}", error.without_snippet()))?;
-            let objects = Objects { words, ..Objects::default() };
-            targets.change(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
+            let objects = ObjectArgs { words, ..ObjectArgs::default() };
+            targets
+                .edit_each(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
         }
         Verb::Set(set) => set::edits(&targets, &set)?,
         Verb::Label(pairs) => pairs::set_metadata(&targets, &pairs, "labels")?,
@@ -151,23 +156,29 @@ pub(super) fn parse(
         }
         Verb::Create { object, files } => {
             let manifests = match object {
-                Some(NewObject::Budget(it)) => Manifests::new(&[budget(&it)?], targets.namespace)?,
+                Some(CreateCommand::Budget(it)) => {
+                    Manifests::new(&[budget_manifest(&it)?], targets.namespace)?
+                }
                 None => read(&files)?,
             };
             require_namespaces(snapshot, &manifests.objects)?;
-            return match manifests.objects.iter().find(|it| it.current(snapshot).is_some()) {
+            return match manifests.objects.iter().find(|it| it.current_object(snapshot).is_some()) {
                 Some(it) => {
                     Err(format!("{} \"{}\" already exists", it.kind.info().plural, it.name))
                 }
                 None => Ok(Effect::Apply(manifests)),
             };
         }
-        Verb::Rollout(Rollout::Restart(objects)) => restart(&targets, objects)?,
-        Verb::Rollout(Rollout::Pause(objects)) => pause(&targets, &objects, true)?,
-        Verb::Rollout(Rollout::Resume(objects)) => pause(&targets, &objects, false)?,
-        Verb::Rollout(Rollout::Undo(_)) => return Err("a rollback is not simulated".to_owned()),
+        Verb::Rollout(RolloutCommand::Restart(objects)) => restart(&targets, objects)?,
+        Verb::Rollout(RolloutCommand::Pause(objects)) => set_paused(&targets, &objects, true)?,
+        Verb::Rollout(RolloutCommand::Resume(objects)) => set_paused(&targets, &objects, false)?,
+        Verb::Rollout(RolloutCommand::Undo(_)) => {
+            return Err("a rollback is not simulated".to_owned());
+        }
         // Every change is simulated to its end, so there is nothing to wait for.
-        Verb::Rollout(Rollout::Status(_) | Rollout::History(_)) | Verb::Wait(_) => Vec::new(),
+        Verb::Rollout(RolloutCommand::Status(_) | RolloutCommand::History(_)) | Verb::Wait(_) => {
+            Vec::new()
+        }
         Verb::Drain(_) => return Err("name the nodes of a drain as arguments instead".to_owned()),
     };
     Ok(Effect::Edits(edits))
@@ -175,7 +186,7 @@ pub(super) fn parse(
 
 /// Reads the files of `-f`. `flag` is the command's `-n`.
 fn read_manifests(
-    files: &Files,
+    files: &FileArgs,
     flag: Option<&str>,
     invocation: &Invocation,
 ) -> Result<Manifests, String> {
@@ -200,7 +211,7 @@ fn read_manifests(
 }
 
 /// Fails if an object would be created in a namespace that does not exist.
-fn require_namespaces(snapshot: &Snapshot, objects: &[Edit]) -> Result<(), String> {
+fn require_namespaces(snapshot: &Snapshot, objects: &[ObjectEdit]) -> Result<(), String> {
     // Every cluster has `default`. Files without it list only some namespaces.
     if snapshot.namespaces.find("", "default").is_none() || !was_read(snapshot, Kind::Namespace, "")
     {
@@ -216,12 +227,12 @@ fn require_namespaces(snapshot: &Snapshot, objects: &[Edit]) -> Result<(), Strin
 }
 
 fn scale(
-    targets: &Targets<'_>,
-    objects: &Objects,
+    targets: &TargetResolver<'_>,
+    objects: &ObjectArgs,
     replicas: u32,
     precondition: Option<i64>,
-) -> Result<Vec<Edit>, String> {
-    targets.change(objects, None, |kind, object| {
+) -> Result<Vec<ObjectEdit>, String> {
+    targets.edit_each(objects, None, |kind, object| {
         if !matches!(
             kind,
             Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::ReplicationController
@@ -237,8 +248,12 @@ fn scale(
     })
 }
 
-fn cordon(targets: &Targets<'_>, nodes: &Objects, cordoned: bool) -> Result<Vec<Edit>, String> {
-    targets.change(nodes, Some(Kind::Node), |kind, node| {
+fn set_cordoned(
+    targets: &TargetResolver<'_>,
+    nodes: &ObjectArgs,
+    cordoned: bool,
+) -> Result<Vec<ObjectEdit>, String> {
+    targets.edit_each(nodes, Some(Kind::Node), |kind, node| {
         if kind != Kind::Node {
             return Err("only nodes can be cordoned".to_owned());
         }
@@ -247,10 +262,13 @@ fn cordon(targets: &Targets<'_>, nodes: &Objects, cordoned: bool) -> Result<Vec<
     })
 }
 
-fn restart(targets: &Targets<'_>, mut objects: Objects) -> Result<Vec<Edit>, String> {
+fn restart(
+    targets: &TargetResolver<'_>,
+    mut objects: ObjectArgs,
+) -> Result<Vec<ObjectEdit>, String> {
     // A type without a name restarts every workload of that type in the namespace.
     objects.all |= matches!(objects.words.as_slice(), [word] if !word.contains('/'));
-    targets.change(&objects, None, |kind, object| {
+    targets.edit_each(&objects, None, |kind, object| {
         if !matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet) {
             return Err(format!("{} cannot be restarted", kind.info().plural));
         }
@@ -262,8 +280,12 @@ fn restart(targets: &Targets<'_>, mut objects: Objects) -> Result<Vec<Edit>, Str
     })
 }
 
-fn pause(targets: &Targets<'_>, objects: &Objects, paused: bool) -> Result<Vec<Edit>, String> {
-    targets.change(objects, None, |kind, object| {
+fn set_paused(
+    targets: &TargetResolver<'_>,
+    objects: &ObjectArgs,
+    paused: bool,
+) -> Result<Vec<ObjectEdit>, String> {
+    targets.edit_each(objects, None, |kind, object| {
         if kind != Kind::Deployment {
             return Err("only Deployments can be paused and resumed".to_owned());
         }
@@ -275,7 +297,11 @@ fn pause(targets: &Targets<'_>, objects: &Objects, paused: bool) -> Result<Vec<E
     })
 }
 
-fn delete(snapshot: &Snapshot, targets: Vec<Edit>, flags: &Delete) -> Result<Effect, String> {
+fn delete(
+    snapshot: &Snapshot,
+    targets: Vec<ObjectEdit>,
+    flags: &DeleteArgs,
+) -> Result<Effect, String> {
     match flags.cascade.as_ref().and_then(Option::as_deref) {
         None | Some("background" | "foreground" | "true") => {}
         Some("orphan" | "false") => {
@@ -286,7 +312,7 @@ fn delete(snapshot: &Snapshot, targets: Vec<Edit>, flags: &Delete) -> Result<Eff
     let immediate = flags.force && !flags.now && flags.grace_period.is_none_or(|it| it <= 0);
     let mut edits = Vec::new();
     for mut edit in targets {
-        let mut object = match existing(snapshot, edit.kind, &edit.namespace, &edit.name) {
+        let mut object = match existing_object(snapshot, edit.kind, &edit.namespace, &edit.name) {
             Err(_) if flags.ignore_not_found && was_read(snapshot, edit.kind, &edit.namespace) => {
                 continue;
             }
@@ -308,13 +334,19 @@ fn delete(snapshot: &Snapshot, targets: Vec<Edit>, flags: &Delete) -> Result<Eff
 }
 
 /// Returns whether a deleted object stays, because a finalizer or a dead kubelet holds it.
-fn stays_terminating(snapshot: &Snapshot, edit: &Edit, object: &Value, immediate: bool) -> bool {
+fn stays_terminating(
+    snapshot: &Snapshot,
+    edit: &ObjectEdit,
+    object: &Value,
+    immediate: bool,
+) -> bool {
     let metadata = &object["metadata"];
-    let mut pods = snapshot.pods.seen_in(&edit.namespace).iter();
+    let mut pods = snapshot.pods.loaded_in_namespace(&edit.namespace).iter();
     let is_held = match edit.kind {
         Kind::Pod => {
             let pod = snapshot.pods.find(&edit.namespace, &edit.name);
-            !immediate && pod.is_some_and(|pod| !pod.finished() && !snapshot.node_answers(pod))
+            !immediate
+                && pod.is_some_and(|pod| !pod.is_finished() && !snapshot.is_kubelet_responsive(pod))
         }
         Kind::PersistentVolumeClaim => pods.any(|pod| {
             let mut claims = pod.spec.volumes.iter().flat_map(|it| &it.persistent_volume_claim);
@@ -324,11 +356,12 @@ fn stays_terminating(snapshot: &Snapshot, edit: &Edit, object: &Value, immediate
     };
     // Deleting an object again does not remove the finalizer that it is waiting for.
     is_held
-        || !metadata["deletionTimestamp"].is_null() && !items(&metadata["finalizers"]).is_empty()
+        || !metadata["deletionTimestamp"].is_null()
+            && !array_items(&metadata["finalizers"]).is_empty()
 }
 
 /// Builds the manifest of `kubectl create poddisruptionbudget`.
-fn budget(flags: &NewBudget) -> Result<Value, String> {
+fn budget_manifest(flags: &CreateBudgetArgs) -> Result<Value, String> {
     if flags.selector.is_empty() || flags.selector.contains("!=") {
         return Err("--selector must not be empty, and does not support !=".to_owned());
     }

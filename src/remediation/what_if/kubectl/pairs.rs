@@ -3,19 +3,19 @@
 use serde_json::{Map, Value, json};
 
 use crate::cluster::kinds::Kind;
-use crate::remediation::what_if::edit::{Edit, items};
+use crate::remediation::what_if::edit::{ObjectEdit, array_items};
 use crate::remediation::what_if::validation::{TAINT_EFFECTS, is_qualified_name};
 
-use super::args::{Objects, Pairs};
-use super::targets::Targets;
+use super::args::{ObjectArgs, PairArgs};
+use super::targets::TargetResolver;
 
 /// Sets (`KEY=VALUE`) and removes (`KEY-`) entries of `metadata.labels` or `metadata.annotations`.
 pub(super) fn set_metadata(
-    targets: &Targets<'_>,
-    pairs: &Pairs,
+    targets: &TargetResolver<'_>,
+    pairs: &PairArgs,
     field: &str,
-) -> Result<Vec<Edit>, String> {
-    let (objects, changes) = split(&pairs.objects, &['='])?;
+) -> Result<Vec<ObjectEdit>, String> {
+    let (objects, changes) = split_objects_and_changes(&pairs.objects, &['='])?;
     let mut entries = Map::new();
     for change in changes {
         let (key, value) = match (change.split_once('='), change.strip_suffix('-')) {
@@ -30,7 +30,7 @@ pub(super) fn set_metadata(
             return Err(format!("{key} cannot be both set and removed"));
         }
     }
-    targets.change(&objects, None, |_, object| {
+    targets.edit_each(&objects, None, |_, object| {
         for (key, value) in entries.iter().filter(|(_, value)| !value.is_null()) {
             let old = &object["metadata"][field][key];
             if !pairs.overwrite && !old.is_null() && old != value {
@@ -43,8 +43,11 @@ pub(super) fn set_metadata(
 }
 
 /// Adds (`KEY[=VALUE]:EFFECT`) and removes (`KEY[:EFFECT]-`) taints.
-pub(super) fn taint(targets: &Targets<'_>, pairs: &Pairs) -> Result<Vec<Edit>, String> {
-    let (objects, changes) = split(&pairs.objects, &['=', ':'])?;
+pub(super) fn taint(
+    targets: &TargetResolver<'_>,
+    pairs: &PairArgs,
+) -> Result<Vec<ObjectEdit>, String> {
+    let (objects, changes) = split_objects_and_changes(&pairs.objects, &['=', ':'])?;
     let (mut added, mut removed) = (Vec::new(), Vec::new());
     for change in changes {
         match change.strip_suffix('-') {
@@ -52,15 +55,15 @@ pub(super) fn taint(targets: &Targets<'_>, pairs: &Pairs) -> Result<Vec<Edit>, S
             None => added.push(parse_taint(change, true)?),
         }
     }
-    if removed.iter().any(|pattern| added.iter().any(|taint| matches(pattern, taint))) {
+    if removed.iter().any(|pattern| added.iter().any(|taint| same_key_and_effect(pattern, taint))) {
         return Err("a taint cannot be both added and removed".to_owned());
     }
-    targets.change(&objects, None, |kind, node| {
+    targets.edit_each(&objects, None, |kind, node| {
         if kind != Kind::Node {
             return Err("only nodes have taints".to_owned());
         }
-        let old = items(&node["spec"]["taints"]);
-        let exists = |pattern: &&Value| old.iter().any(|taint| matches(pattern, taint));
+        let old = array_items(&node["spec"]["taints"]);
+        let exists = |pattern: &&Value| old.iter().any(|taint| same_key_and_effect(pattern, taint));
         if let Some(taint) = added.iter().find(exists).filter(|_| !pairs.overwrite) {
             return Err(format!(
                 "the node already has the taint {}; add --overwrite",
@@ -70,8 +73,9 @@ pub(super) fn taint(targets: &Targets<'_>, pairs: &Pairs) -> Result<Vec<Edit>, S
         if let Some(taint) = removed.iter().find(|pattern| !exists(pattern)) {
             return Err(format!("taint {} not found", taint["key"]));
         }
-        let kept =
-            old.iter().filter(|it| !added.iter().chain(&removed).any(|new| matches(new, it)));
+        let kept = old
+            .iter()
+            .filter(|it| !added.iter().chain(&removed).any(|new| same_key_and_effect(new, it)));
         node["spec"]["taints"] = added.iter().chain(kept).cloned().collect();
         Ok(())
     })
@@ -90,18 +94,21 @@ fn parse_taint(text: &str, needs_effect: bool) -> Result<Value, String> {
 }
 
 /// Compares taints by key and effect. A pattern without an effect matches every effect.
-fn matches(pattern: &Value, taint: &Value) -> bool {
+fn same_key_and_effect(pattern: &Value, taint: &Value) -> bool {
     pattern["key"] == taint["key"]
         && (pattern["effect"] == "" || pattern["effect"] == taint["effect"])
 }
 
 /// Splits the arguments into objects and changes. A change has a separator or ends with `-`.
-fn split<'a>(all: &'a Objects, separators: &[char]) -> Result<(Objects, &'a [String]), String> {
+fn split_objects_and_changes<'a>(
+    all: &'a ObjectArgs,
+    separators: &[char],
+) -> Result<(ObjectArgs, &'a [String]), String> {
     let is_change = |word: &String| word.contains(separators) || word.ends_with('-');
     let first = all.words.iter().position(is_change).ok_or("at least one update is required")?;
     let (words, changes) = all.words.split_at(first);
     match changes.iter().find(|word| !is_change(word)) {
         Some(word) => Err(format!("{word} must come before the updates")),
-        None => Ok((Objects { words: words.to_vec(), ..all.clone() }, changes)),
+        None => Ok((ObjectArgs { words: words.to_vec(), ..all.clone() }, changes)),
     }
 }

@@ -2,16 +2,16 @@
 
 use serde_json::{Value, json};
 
-use crate::remediation::what_if::edit::{Edit, text};
+use crate::remediation::what_if::edit::{ObjectEdit, str_or_empty};
 
-use super::args::{Objects, Set};
-use super::targets::Targets;
+use super::args::{ObjectArgs, Set};
+use super::targets::TargetResolver;
 
-pub(super) fn edits(targets: &Targets<'_>, set: &Set) -> Result<Vec<Edit>, String> {
+pub(super) fn edits(targets: &TargetResolver<'_>, set: &Set) -> Result<Vec<ObjectEdit>, String> {
     match set {
         Set::Image(objects) => {
             let (objects, pairs) = split(objects);
-            targets.change(&objects, None, |_, object| {
+            targets.edit_each(&objects, None, |_, object| {
                 pairs.iter().try_for_each(|pair| {
                     let (name, image) = pair.split_once('=').ok_or("write CONTAINER=IMAGE")?;
                     for_containers(object, name, |it| it["image"] = image.into())
@@ -21,14 +21,14 @@ pub(super) fn edits(targets: &Targets<'_>, set: &Set) -> Result<Vec<Edit>, Strin
         Set::Env { objects, containers } => {
             // Snapshots hold no variables, so any variable counts as a change.
             let variable = json!([{"name": "changed"}]);
-            targets.change(&split(objects).0, None, |_, object| {
+            targets.edit_each(&split(objects).0, None, |_, object| {
                 for_containers(object, containers, |it| it["env"] = variable.clone())
             })
         }
         Set::Resources { objects, containers, requests, limits } => {
             let amounts =
                 json!({"resources": {"requests": amounts(requests)?, "limits": amounts(limits)?}});
-            targets.change(objects, None, |_, object| {
+            targets.edit_each(objects, None, |_, object| {
                 for_containers(object, containers, |it| json_patch::merge(it, &amounts))
             })
         }
@@ -36,10 +36,10 @@ pub(super) fn edits(targets: &Targets<'_>, set: &Set) -> Result<Vec<Edit>, Strin
 }
 
 /// Separates the objects from the `KEY=VALUE` and `KEY-` arguments that follow them.
-fn split(objects: &Objects) -> (Objects, Vec<String>) {
+fn split(objects: &ObjectArgs) -> (ObjectArgs, Vec<String>) {
     let words = objects.words.iter().cloned();
     let (pairs, words) = words.partition(|word| word.contains('=') || word.ends_with('-'));
-    (Objects { words, ..objects.clone() }, pairs)
+    (ObjectArgs { words, ..objects.clone() }, pairs)
 }
 
 fn amounts(pairs: &[String]) -> Result<Value, String> {
@@ -58,7 +58,8 @@ fn for_containers(
     let lists = spec.ok_or("it has no pod template")?.iter_mut();
     let lists = lists.filter(|(key, _)| matches!(key.as_str(), "containers" | "initContainers"));
     let containers = lists.filter_map(|(_, list)| list.as_array_mut()).flatten();
-    let mut selected = containers.filter(|it| name == "*" || text(&it["name"]) == name).peekable();
+    let mut selected =
+        containers.filter(|it| name == "*" || str_or_empty(&it["name"]) == name).peekable();
     selected.peek().ok_or_else(|| format!("unable to find container named \"{name}\""))?;
     selected.for_each(change);
     Ok(())

@@ -5,9 +5,9 @@ use serde_json::Value;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
-use crate::remediation::what_if::edit::{Edit, existing, was_read};
+use crate::remediation::what_if::edit::{ObjectEdit, existing_object, was_read};
 
-use super::args::Objects;
+use super::args::ObjectArgs;
 
 const SHORT_NAMES: [(&str, Kind); 18] = [
     ("no", Kind::Node),
@@ -31,25 +31,26 @@ const SHORT_NAMES: [(&str, Kind); 18] = [
 ];
 
 /// The cluster and the namespace in which a command looks up objects.
-pub(super) struct Targets<'a> {
+pub(super) struct TargetResolver<'a> {
     pub snapshot: &'a Snapshot,
     pub namespace: &'a str,
 }
 
-impl Targets<'_> {
+impl TargetResolver<'_> {
     /// Applies `change` to each named object. A bare name has the kind `default_kind`.
-    pub(super) fn change(
+    pub(super) fn edit_each(
         &self,
-        objects: &Objects,
+        objects: &ObjectArgs,
         default_kind: Option<Kind>,
         mut change: impl FnMut(Kind, &mut Value) -> Result<(), String>,
-    ) -> Result<Vec<Edit>, String> {
+    ) -> Result<Vec<ObjectEdit>, String> {
         let mut edits = self.resolve(objects, default_kind)?;
         if edits.is_empty() {
             return Err("no object matches".to_owned());
         }
         for edit in &mut edits {
-            let mut object = existing(self.snapshot, edit.kind, &edit.namespace, &edit.name)?;
+            let mut object =
+                existing_object(self.snapshot, edit.kind, &edit.namespace, &edit.name)?;
             change(edit.kind, &mut object)?;
             edit.object = Some(object);
         }
@@ -59,9 +60,9 @@ impl Targets<'_> {
     /// Returns a deletion of each named object, whether or not it exists.
     pub(super) fn resolve(
         &self,
-        objects: &Objects,
+        objects: &ObjectArgs,
         default_kind: Option<Kind>,
-    ) -> Result<Vec<Edit>, String> {
+    ) -> Result<Vec<ObjectEdit>, String> {
         let (kinds, names) = match (default_kind, objects.words.split_first()) {
             (None, Some((first, names))) if !first.contains('/') => {
                 (first.split(',').map(parse_kind).collect::<Result<_, _>>()?, names)
@@ -72,7 +73,7 @@ impl Targets<'_> {
             (true, false) => {
                 return Err("a name cannot be combined with a selector or --all".into());
             }
-            (true, true) if !kinds.is_empty() => return self.select(&kinds, objects),
+            (true, true) if !kinds.is_empty() => return self.select_by_label(&kinds, objects),
             (_, true) => return Err("no object is named".to_owned()),
             (false, false) => {}
         }
@@ -90,7 +91,11 @@ impl Targets<'_> {
         Ok(found)
     }
 
-    fn select(&self, kinds: &[Kind], objects: &Objects) -> Result<Vec<Edit>, String> {
+    fn select_by_label(
+        &self,
+        kinds: &[Kind],
+        objects: &ObjectArgs,
+    ) -> Result<Vec<ObjectEdit>, String> {
         let selector = selectors::parse(objects.selector.as_deref().unwrap_or_default())
             .map_err(|error| error.to_string())?;
         let mut found = Vec::new();
@@ -113,9 +118,9 @@ impl Targets<'_> {
         if kind.info().namespaced { self.namespace } else { "" }
     }
 
-    fn target(&self, kind: Kind, name: &str) -> Edit {
+    fn target(&self, kind: Kind, name: &str) -> ObjectEdit {
         let namespace = self.namespace_of(kind).to_owned();
-        Edit { kind, namespace, name: name.to_owned(), object: None }
+        ObjectEdit { kind, namespace, name: name.to_owned(), object: None }
     }
 }
 

@@ -1,0 +1,323 @@
+//! Builds the `--one-by-one` command line, and the wait commands that must run between two drains.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::catalog::operators::{self, Recreation};
+use crate::checks::saturating_i64;
+use crate::cluster::objects::{Deployment, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::kubectl::CommandBuilder;
+use crate::document::preflight::{EvictionRow, PodAction, WorkloadLoss};
+use crate::gpustack::models;
+use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
+use crate::simulation::baseline::Baseline;
+use crate::text::shell::shell_quote;
+
+/// Timeout of the wait commands. It is generous because loading a model can take a long time.
+const WAIT_TIMEOUT: &str = "--timeout=30m";
+
+/// Builds a command line that drains and uncordons each node in turn, once without and once with
+/// a pause for the work before each uncordon.
+///
+/// Between nodes it waits for the affected workloads to recover. Otherwise the next drain would
+/// take down more of their pods than predicted.
+pub fn command_line_for_nodes(
+    kubectl: &CommandBuilder,
+    nodes: &[String],
+    flags: &[String],
+    evictions: &[EvictionRow],
+    losses: &[WorkloadLoss],
+    cluster: &Baseline<'_>,
+) -> (String, String) {
+    let mut commands = Vec::new();
+    let mut pauses = Vec::new();
+    for (index, node) in nodes.iter().enumerate() {
+        if let Some(before) = index.checked_sub(1) {
+            let gone = evictions.iter().filter(|row| row.node == nodes[before]);
+            commands.extend(wait_commands(kubectl, &nodes[..index], gone, losses, cluster));
+        }
+        let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
+        commands.push(kubectl.command_line(drain));
+        pauses.push((commands.len(), node));
+        commands.push(kubectl.command_line(["uncordon", node]));
+    }
+    let unattended = commands.join(" && ");
+    for (index, node) in pauses.into_iter().rev() {
+        let prompt = shell_quote(&format!("Work on {node}, then press Enter"));
+        commands.insert(index, format!("echo {prompt} && read -r _"));
+    }
+    (unattended, commands.join(" && "))
+}
+
+/// The objects to wait for in one namespace.
+#[derive(Default)]
+struct WaitTargets {
+    /// Workloads that `kubectl rollout status` supports.
+    workloads: BTreeSet<WorkloadKey>,
+    /// Pods that are recreated under the same name.
+    pods: BTreeSet<String>,
+}
+
+/// Builds the commands that wait for the evicted pods to be Ready again after the nodes in
+/// `drained` have been drained.
+pub fn wait_commands<'r>(
+    kubectl: &CommandBuilder,
+    drained: &[String],
+    evictions: impl Iterator<Item = &'r EvictionRow>,
+    losses: &[WorkloadLoss],
+    cluster: &Baseline<'_>,
+) -> Vec<String> {
+    let snapshot = cluster.snapshot();
+    let mut moved: BTreeMap<&str, WaitTargets> = BTreeMap::new();
+    // A model pod that the drain skips is stopped by the reboot, and returns under the same name.
+    let ends = |row: &&EvictionRow| {
+        row.action.removes_pod() || row.action == PodAction::Keep && is_model_pod(row, snapshot)
+    };
+    for row in evictions.filter(ends) {
+        if let Some(workload) = rollout_target(row, snapshot) {
+            moved.entry(&row.namespace).or_default().workloads.insert(workload);
+        } else if let Some(pod) = same_name_pod_ref(row, snapshot) {
+            moved.entry(&row.namespace).or_default().pods.insert(pod);
+        }
+    }
+    let mut commands = Vec::new();
+    for (namespace, moved) in moved {
+        let wait =
+            |words: [&str; 2], objects: &[String]| wait_command(kubectl, namespace, words, objects);
+        let (mut workloads, pods) = (Vec::new(), Vec::from_iter(moved.pods));
+        for workload in moved.workloads {
+            const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
+            let until = match (
+                ready_after_uncordon(losses, &workload),
+                partial_ready_target(cluster, drained, &workload),
+            ) {
+                (Some(0), _) | (None, Some(0)) => continue,
+                // The number that recover may depend on scheduling, so wait only for the field
+                // to exist, which means that at least one is Ready.
+                (Some(_), _) => READY_REPLICAS_JSONPATH.to_owned(),
+                (None, Some(ready)) => format!("{READY_REPLICAS_JSONPATH}={ready}"),
+                (None, None) => {
+                    workloads.push(workload.kubectl_ref());
+                    continue;
+                }
+            };
+            commands.push(wait(["wait", &until], &[workload.kubectl_ref()]));
+        }
+        if !workloads.is_empty() {
+            commands.push(wait(["rollout", "status"], &workloads));
+        }
+        if !pods.is_empty() {
+            // Use one command per pod: given several that do not exist yet, kubectl waits for none.
+            commands.extend(pods.chunks(1).map(|pod| wait(["wait", "--for=create"], pod)));
+            commands.push(wait(["wait", "--for=condition=Ready"], &pods));
+        }
+    }
+    commands
+}
+
+/// Builds a command that waits for objects in one namespace.
+fn wait_command(
+    kubectl: &CommandBuilder,
+    namespace: &str,
+    words: [&str; 2],
+    objects: &[String],
+) -> String {
+    let words = words.into_iter().chain(objects.iter().map(String::as_str));
+    kubectl.command_line(words.chain(["-n", namespace, WAIT_TIMEOUT]))
+}
+
+fn is_model_pod(row: &EvictionRow, snapshot: &Snapshot) -> bool {
+    row.find_pod(snapshot).is_some_and(|pod| models::parse_model_pod(pod).is_some())
+}
+
+/// Returns `pod/NAME` if the pod is recreated under the same name.
+fn same_name_pod_ref(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
+    let name = row.original_name();
+    let pod = snapshot.pods.find(&row.namespace, name)?;
+    let of_set = row.owner.as_ref().is_some_and(|owner| owner.kind == "StatefulSet");
+    let recreation = operators::identify_operator(snapshot, pod).map(|info| info.recreation());
+    let returns = matches!(
+        recreation,
+        Some(Recreation::SameName | Recreation::AfterSwitchover | Recreation::AfterUncordon)
+    );
+    let returns = returns || models::parse_model_pod(pod).is_some();
+    (of_set || returns).then(|| format!("pod/{name}"))
+}
+
+/// Returns the pod's workload if `kubectl rollout status` can wait for it.
+fn rollout_target(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
+    let owner = row.owner.as_ref()?;
+    let (kind, name) = match owner.kind.as_str() {
+        "ReplicaSet" => {
+            let deployment = match snapshot.replica_sets.find(&row.namespace, &owner.name) {
+                Some(controller) => controller.metadata.controller()?.name.clone(),
+                None => {
+                    // A replacement that is evicted again is looked up by the original pod's name.
+                    let pod = snapshot.pods.find(&row.namespace, row.original_name())?;
+                    let hash = pod.metadata.labels.get("pod-template-hash")?;
+                    owner.name.strip_suffix(hash.as_str())?.strip_suffix('-')?.to_owned()
+                }
+            };
+            ("Deployment", deployment)
+        }
+        "StatefulSet" => {
+            let set = snapshot.stateful_sets.find(&row.namespace, &owner.name);
+            let waits = set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
+            waits.then(|| ("StatefulSet", owner.name.clone()))?
+        }
+        _ => return None,
+    };
+    Some(WorkloadKey { kind: kind.to_owned(), namespace: row.namespace.clone(), name })
+}
+
+/// Returns how many replicas are Ready after the uncordon, if some never recover.
+fn ready_after_uncordon(losses: &[WorkloadLoss], workload: &WorkloadKey) -> Option<i64> {
+    let loss = losses.iter().find(|loss| loss.matches_workload(workload))?;
+    (loss.after_uncordon.most < loss.before).then_some(loss.after_uncordon.most)
+}
+
+/// Returns the Ready count to wait for if `kubectl rollout status` may never finish, because a pod
+/// is not Ready or the rollout is paused.
+fn partial_ready_target(
+    cluster: &Baseline<'_>,
+    drained: &[String],
+    workload: &WorkloadKey,
+) -> Option<i64> {
+    let (snapshot, WorkloadKey { kind, namespace, name }) = (cluster.snapshot(), workload);
+    // Count pods, since the status dates from the snapshot and earlier steps may have changed it.
+    let made = cluster.workload_pods(workload);
+    let pods =
+        Vec::from_iter(made.iter().flat_map(|made| &made.pods).map(|it| cluster.pod(it.index)));
+    let unready = Vec::from_iter(
+        pods.iter().filter(|pod| !pod.is_ready() && !has_ready_sibling(pod, drained, &pods)),
+    );
+    let ready = saturating_i64(pods.len() - unready.len());
+    if kind == "StatefulSet" {
+        let desired = stateful_set::desired_replicas(snapshot.stateful_sets.find(namespace, name)?);
+        let broken = unready.iter().any(|pod| !pod.is_starting());
+        return (broken && ready < desired).then_some(ready);
+    }
+    let Deployment { spec, status, .. } = snapshot.deployments.find(namespace, name)?;
+    let desired = spec.replicas.unwrap_or(1);
+    let ready = if pods.is_empty() { status.ready_replicas } else { ready };
+    let rolls = made.iter().filter(|made| !made.pods.is_empty()).count() > 1;
+    if rolls && spec.paused {
+        return Some(ready);
+    }
+    let stalls = rolls && !unready.is_empty();
+    (stalls || status.replicas > 0 && ready < desired).then_some(ready.min(desired))
+}
+
+/// Returns whether the pod is on a drained node and has a Ready sibling with the same template.
+///
+/// The prediction for the next drain then assumes a Ready replacement, so it must be waited for.
+fn has_ready_sibling(pod: &Pod, drained: &[String], siblings: &[&Pod]) -> bool {
+    pod.node().is_some_and(|node| drained.iter().any(|name| name == node))
+        && siblings.iter().any(|other| other.is_ready() && workloads::same_template(pod, other))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::preflight::{CountRange, OwnerInfo, PodAction};
+    use crate::kubernetes::testing::snapshot;
+    use crate::render::documents::evicted_row;
+
+    fn row(node: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow {
+        let mut row = evicted_row("app", owner, pod, "", &["x"]);
+        row.node = node.to_owned();
+        row.owner = Some(OwnerInfo { kind: kind.to_owned(), name: owner.to_owned() });
+        row
+    }
+
+    #[test]
+    fn waits_for_moved_workloads_between_nodes() {
+        let cluster = snapshot(
+            r"
+{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web-5d, namespace: app, ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: api-7c-1, namespace: app, labels: {pod-template-hash: 7c}}}
+---
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: old, namespace: app}, spec: {updateStrategy: {type: OnDelete}}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: old-0, namespace: app}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: kafka-1, namespace: app, ownerReferences: [{apiVersion: core.strimzi.io/v1, kind: StrimziPodSet, name: kafka, controller: true}]}}
+",
+        );
+        let mut rows = vec![
+            row("a", "ReplicaSet", "web-5d", "1"),
+            row("a", "ReplicaSet", "web-5d", "2"),
+            row("a", "ReplicaSet", "api-7c", "1"),
+            row("a", "StatefulSet", "db", "0"),
+            row("a", "StatefulSet", "old", "0"),
+            row("a", "StrimziPodSet", "kafka", "1"),
+            row("a", "Job", "once", "1"),
+            row("a", "StatefulSet", "stays", "0"),
+            row("b", "StatefulSet", "late", "0"),
+            row("b", "ReplicaSet", "api-7c", "new"),
+        ];
+        rows[7].action = PodAction::Keep;
+        rows[9].original_pod = Some("api-7c-1".to_owned());
+        let (nodes, flags) = (["a", "b", "c"].map(str::to_owned), ["--force".to_owned()]);
+        assert_eq!(
+            command_line_for_nodes(
+                &CommandBuilder::default(),
+                &nodes,
+                &flags,
+                &rows,
+                &[],
+                &Baseline::new(&cluster)
+            )
+            .0,
+            "kubectl drain a --force && kubectl uncordon a \
+                && kubectl rollout status deployment/api deployment/web statefulset/db -n app --timeout=30m \
+                && kubectl wait --for=create pod/kafka-1 -n app --timeout=30m \
+                && kubectl wait --for=create pod/old-0 -n app --timeout=30m \
+                && kubectl wait --for=condition=Ready pod/kafka-1 pod/old-0 -n app --timeout=30m \
+                && kubectl drain b --force && kubectl uncordon b \
+                && kubectl rollout status deployment/api statefulset/late -n app --timeout=30m \
+                && kubectl drain c --force && kubectl uncordon c"
+        );
+    }
+
+    #[test]
+    fn does_not_wait_for_replicas_that_never_recover() {
+        let loss = |name: &str, ready| WorkloadLoss {
+            role: None,
+            quorum_loss: None,
+            kind: "StatefulSet".to_owned(),
+            namespace: "app".to_owned(),
+            name: name.to_owned(),
+            before: 2,
+            desired: 2,
+            lowest: 0,
+            always_down: true,
+            downtime_seconds: None,
+            impact: Default::default(),
+            after: CountRange::default(),
+            after_uncordon: CountRange { least: ready, most: ready },
+            gated: false,
+            stops: None,
+        };
+        let names = ["whole", "half", "none"];
+        let rows: Vec<EvictionRow> =
+            names.iter().map(|name| row("a", "StatefulSet", name, "0")).collect();
+        let losses = [loss("whole", 2), loss("half", 1), loss("none", 0)];
+        let cluster = snapshot("{apiVersion: v1, kind: Node, metadata: {name: a}}");
+        assert_eq!(
+            wait_commands(
+                &CommandBuilder::default(),
+                &[],
+                rows.iter(),
+                &losses,
+                &Baseline::new(&cluster)
+            ),
+            [
+                "kubectl wait '--for=jsonpath={.status.readyReplicas}' statefulset/half -n app \
+                    --timeout=30m",
+                "kubectl rollout status statefulset/whole -n app --timeout=30m"
+            ]
+        );
+    }
+}

@@ -1,0 +1,174 @@
+//! Determines the overall outcome of a drain and the reason for it.
+
+use std::collections::BTreeSet;
+
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::format_duration;
+use crate::document::preflight::{DrainResult, NodeResult};
+use crate::simulation::model::Candidate;
+use crate::simulation::trace::{FinalState, Frequency, Trace};
+
+use super::pods::pod_name;
+
+/// Finding codes that explain why a drain does not finish.
+pub const BLOCKING_CODES: &[Code] = &[
+    Code::PodAwaited,
+    Code::DrainRefused,
+    Code::OrphanedDaemonSetPod,
+    Code::PdbBlocksDrain,
+    Code::PdbStatusUncomputable,
+    Code::NodeNotResponding,
+    Code::FinalizerHoldsPod,
+    Code::StuckTerminating,
+    Code::PdbOverlap,
+    Code::WebhookBlocksEviction,
+];
+
+/// Raises the at-risk causes to unsafe if the drain never finishes, but no single cause blocks it
+/// in every final state.
+pub(super) fn escalate_joint_causes(trace: &Trace<'_>, findings: &mut [Finding]) {
+    let causes = || findings.iter().filter(|finding| BLOCKING_CODES.contains(&finding.code));
+    if trace.final_states.iter().any(FinalState::finishes)
+        || causes().any(|finding| finding.severity == Severity::Unsafe)
+    {
+        return;
+    }
+    let possible = |finding: &&mut Finding| {
+        BLOCKING_CODES.contains(&finding.code) && finding.severity == Severity::AtRisk
+    };
+    for finding in findings.iter_mut().filter(possible) {
+        finding.severity = Severity::Unsafe;
+    }
+}
+
+pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainResult {
+    let turns = traces[0].model.nodes.len();
+    let per_node: Vec<NodeResult> = (0..turns)
+        .map(|turn| {
+            let all: Vec<(DrainOutcome, Frequency)> =
+                traces.iter().map(|trace| trace.node_outcome(turn)).collect();
+            let node = traces[0].model.node_name(turn);
+            let (outcome, certainty) = common_outcome(&all);
+            let certainty = if waits_for_operators(traces, Some(turn)) {
+                Certainty::Possible
+            } else {
+                certainty
+            };
+            let why = match outcome {
+                DrainOutcome::Finishes => None,
+                DrainOutcome::NotReached => {
+                    Some("the drain of an earlier node does not end".to_owned())
+                }
+                DrainOutcome::Unknown => Some("it depends on what was not read".to_owned()),
+                _ => blocking_message(findings, Some(node)),
+            };
+            NodeResult { node: node.to_owned(), outcome, certainty, why }
+        })
+        .collect();
+    let all: Vec<(DrainOutcome, Frequency)> = traces.iter().map(overall_outcome).collect();
+    let (outcome, certainty) = common_outcome(&all);
+    let waits = outcome == DrainOutcome::Finishes && waits_for_operators(traces, None);
+    let certainty = if waits { Certainty::Possible } else { certainty };
+    let why = match outcome {
+        DrainOutcome::Finishes if waits => blocking_message(findings, None)
+            .unwrap_or_else(|| "an eviction waits until an operator allows it".to_owned()),
+        DrainOutcome::Finishes => describe_finished_drain(&traces[0]),
+        DrainOutcome::Unknown => "it depends on what was not read".to_owned(),
+        _ => blocking_message(findings, None).unwrap_or_else(|| format!("it {}", outcome.as_str())),
+    };
+    DrainResult { outcome, certainty, why, per_node }
+}
+
+/// Returns the message of the first finding that blocks the drain of `node`, or of any node.
+fn blocking_message(findings: &[Finding], node: Option<&str>) -> Option<String> {
+    findings
+        .iter()
+        .filter(|finding| {
+            BLOCKING_CODES.contains(&finding.code)
+                && finding.severity >= Severity::AtRisk
+                && finding.severity != Severity::Unknown
+        })
+        .find(|finding| node.is_none_or(|node| finding.node.as_deref() == Some(node)))
+        .map(|finding| finding.message.clone())
+}
+
+/// Returns the worst outcome across all nodes, and how often it occurs.
+fn overall_outcome(trace: &Trace<'_>) -> (DrainOutcome, Frequency) {
+    let of = |end: &FinalState<'_>| {
+        end.node_outcomes.iter().copied().max().unwrap_or(DrainOutcome::Finishes)
+    };
+    let worst = trace.final_states.iter().map(of).max().unwrap_or(DrainOutcome::Unknown);
+    (worst, trace.frequency(|end| of(end) == worst))
+}
+
+/// Returns whether an eviction has to wait for an operator to unblock it.
+fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
+    traces.iter().any(|trace| {
+        let mut pods = trace.final_states.iter().flat_map(|end| &end.unblocked_by_operator);
+        pods.any(|pod| turn.is_none_or(|turn| trace.model.candidates[*pod].drain_position == turn))
+    })
+}
+
+/// Returns the outcome shared by all assumptions about unknown data, or `Unknown` if they disagree.
+fn common_outcome(all: &[(DrainOutcome, Frequency)]) -> (DrainOutcome, Certainty) {
+    let outcomes: BTreeSet<DrainOutcome> = all.iter().map(|(outcome, _)| *outcome).collect();
+    match outcomes.iter().next() {
+        Some(outcome) if outcomes.len() == 1 => (
+            *outcome,
+            if all.iter().all(|(_, outcomes)| *outcomes == Frequency::Always) {
+                Certainty::Certain
+            } else {
+                Certainty::Possible
+            },
+        ),
+        _ => (DrainOutcome::Unknown, Certainty::Possible),
+    }
+}
+
+/// Grace period, in seconds, above which the summary names the slowest pod.
+const LONG_GRACE_SECONDS: u64 = 600;
+
+fn describe_finished_drain(trace: &Trace<'_>) -> String {
+    let removed = || {
+        trace
+            .model
+            .candidates
+            .iter()
+            .filter(|candidate| trace.model.is_removal_requested(candidate))
+    };
+    let grace = |candidate: &&Candidate<'_>| {
+        trace.model.flags.effective_grace_period(candidate.pod).as_secs()
+    };
+    match removed().max_by_key(grace).filter(|slowest| grace(slowest) > LONG_GRACE_SECONDS) {
+        Some(slowest) => {
+            let time =
+                i64::try_from(grace(&slowest)).map_or_else(|_| "years".to_owned(), format_duration);
+            format!(
+                "{}. Pod {} may take {time} to stop",
+                describe_removals(trace, removed().count()),
+                pod_name(slowest)
+            )
+        }
+        None => describe_removals(trace, removed().count()),
+    }
+}
+
+/// Describes how many pods are removed, and in how many rounds.
+fn describe_removals(trace: &Trace<'_>, removed: usize) -> String {
+    let rounds = trace
+        .final_states
+        .iter()
+        .flat_map(|end| &end.fates)
+        .filter_map(|fate| fate.round())
+        .max()
+        .unwrap_or(0);
+    let verb = if trace.model.flags.disable_eviction { "deleted" } else { "evicted" };
+    match removed {
+        0 => format!("no pod is {verb}"),
+        1 => format!("1 pod is {verb}"),
+        many if rounds > 1 => format!("{many} pods are {verb}, in {rounds} rounds"),
+        many => format!("{many} pods are {verb}"),
+    }
+}

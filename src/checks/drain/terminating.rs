@@ -1,0 +1,268 @@
+//! Checks for pods that stay Terminating, and for what blocks their deletion.
+
+use std::collections::BTreeMap;
+
+use crate::catalog::operators;
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::phrasing::sentence_start;
+use crate::simulation::ids::CandidateId;
+use crate::simulation::model::{Candidate, DeletionBlocker};
+use crate::simulation::state::PodFate;
+use crate::simulation::trace::{FinalState, Trace};
+
+use super::pods::{get_pod_command, pod_name, pod_ref};
+use super::unavailable_webhooks::UnavailableWebhooks;
+use super::{CheckContext, DrainCheck};
+
+pub(super) const CHECKS: &[DrainCheck] = &[check_terminating_pods];
+
+/// Reports `finalizer-holds-pod`, `node-not-responding` and `stuck-terminating`.
+fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
+    let trace = context.trace;
+    let mut found: Vec<Finding> = Vec::new();
+    let mut silent: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    for (index, candidate) in trace.model.candidates.with_ids() {
+        if !trace.model.is_removal_requested(candidate) || candidate.deletion_blockers.is_empty() {
+            continue;
+        }
+        let stays = trace.frequency(|end| stays_terminating(trace, end, index));
+        let Some(graded) = grade_by_frequency(stays, Severity::Unsafe, Severity::AtRisk) else {
+            found.extend(delayed_finalizer_finding(context, index, candidate));
+            continue;
+        };
+        if candidate.deletion_blockers.contains(&DeletionBlocker::UnreachableNode) {
+            silent.entry(candidate.drain_position).or_default().push(pod_name(candidate));
+            continue;
+        }
+        found.extend(stuck_pod_finding(context, index, candidate, graded));
+    }
+    found.extend(silent.iter().map(|(turn, pods)| unresponsive_node_finding(context, *turn, pods)));
+    found
+}
+
+fn stays_terminating<'a>(trace: &Trace<'a>, end: &FinalState<'a>, index: CandidateId) -> bool {
+    matches!(end.fates[index], PodFate::Terminating(_)) && trace.is_stuck(end, index)
+}
+
+/// Builds the finding for a pod that stays Terminating in at least one final state.
+fn stuck_pod_finding(
+    context: &CheckContext<'_>,
+    index: CandidateId,
+    candidate: &Candidate<'_>,
+    (severity, certainty): (Severity, Certainty),
+) -> Option<Finding> {
+    let trace = context.trace;
+    let end = trace.final_states.iter().find(|end| stays_terminating(trace, end, index))?;
+    let mut deletion_blockers = candidate.deletion_blockers.iter();
+    let blocker =
+        deletion_blockers.find(|blocker| !end.blocker_clears(&trace.model, index, blocker))?;
+    let down = UnavailableWebhooks::new(trace, end, &candidate.removal.update);
+    let deleting = UnavailableWebhooks::new(trace, end, &candidate.removal.termination);
+    let (code, why, remedy) = explain_blocker(context, blocker, &down, &deleting)?;
+    let look = get_pod_command(context, candidate, "jsonpath={.metadata.finalizers}");
+    let command = remedy.command.clone().unwrap_or(look);
+    let code = if candidate.pod.metadata.is_terminating() { Code::StuckTerminating } else { code };
+    let mut item = new_finding(
+        code,
+        severity,
+        certainty,
+        pod_ref(candidate),
+        format!(
+            "pod {} {} Terminating. {}",
+            pod_name(candidate),
+            if certainty == Certainty::Certain { "stays" } else { "may stay" },
+            sentence_start(&why)
+        ),
+    )
+    .on_node(trace.model.node_of(candidate))
+    .with_consequence(match trace.model.flags.skip_wait_for_delete_timeout {
+        0 => format!("the pod is never deleted, so {}", context.describe_blocked_behavior()),
+        _ => format!("{} skips the pod and leaves it Terminating", context.drained_by.name()),
+    })
+    .with_remedy(remedy.with_command(command));
+    if !candidate.pod.metadata.finalizers.is_empty() {
+        item.evidence.push(format!("finalizers: {}", candidate.pod.metadata.finalizers.join(", ")));
+    }
+    let down = down.names().into_iter();
+    item.evidence
+        .extend(down.map(|webhook| format!("webhook {webhook} has no ready endpoint then")));
+    Some(item)
+}
+
+/// Returns the code, explanation and remedy for a deletion blocker.
+///
+/// `down` holds the unavailable webhooks that block updates of the pod. `deleting` holds those that
+/// keep the kubelet from reporting its termination.
+fn explain_blocker(
+    context: &CheckContext<'_>,
+    blocker: &DeletionBlocker,
+    down: &UnavailableWebhooks<'_, '_>,
+    deleting: &UnavailableWebhooks<'_, '_>,
+) -> Option<(Code, String, Remedy)> {
+    let kueue = &context.trace.model.kueue;
+    Some(match blocker {
+        DeletionBlocker::Deletion if !deleting.hooks.is_empty() => (
+            Code::WebhookBlocksEviction,
+            format!("the kubelet cannot delete it {}", deleting.describe_outage_period()),
+            deleting.repair_remedy(context).unwrap_or_else(|| deleting.fail_open_remedy(context)),
+        ),
+        DeletionBlocker::JobTracking => (
+            Code::FinalizerHoldsPod,
+            format!(
+                "the Job controller cannot remove its finalizer {}",
+                down.describe_outage_period()
+            ),
+            down.repair_remedy(context).unwrap_or_else(|| down.keep_available_remedy()),
+        ),
+        DeletionBlocker::Kueue { .. }
+            if kueue.others == 0
+                && kueue.candidates.is_empty()
+                && !kueue.may_be_incomplete
+                && down.hooks.is_empty() =>
+        {
+            (
+                Code::FinalizerHoldsPod,
+                "Kueue has to remove its finalizer, and has no Ready pod".to_owned(),
+                Remedy::repair("repair Kueue").with_command(context.kubectl.command_line([
+                    "get",
+                    "pods",
+                    "-A",
+                    "-l",
+                    "app.kubernetes.io/name=kueue",
+                ])),
+            )
+        }
+        DeletionBlocker::Kueue { worker } if down.hooks.is_empty() => (
+            Code::FinalizerHoldsPod,
+            format!(
+                "no other node runs {}, which has to remove its finalizer",
+                if *worker { "Kueue or the worker" } else { "Kueue" }
+            ),
+            Remedy::new("keep a replica of Kueue and of the worker on another node"),
+        ),
+        DeletionBlocker::Kueue { .. } => (
+            Code::FinalizerHoldsPod,
+            format!("Kueue cannot remove its finalizer {}", down.describe_outage_period()),
+            down.repair_remedy(context).unwrap_or_else(|| down.keep_available_remedy()),
+        ),
+        DeletionBlocker::OrphanedFinalizer(finalizer) => (
+            Code::FinalizerHoldsPod,
+            format!("no running controller removes the finalizer {finalizer}"),
+            Remedy::new(
+                "once the pod is Terminating, delete its Workload, or remove the finalizer by hand",
+            ),
+        ),
+        DeletionBlocker::Deletion => (
+            Code::WebhookBlocksEviction,
+            "a validating admission policy may deny what the kubelet writes once it has ended"
+                .to_owned(),
+            Remedy::new(
+                "read the policy, or remove pods/status and the deletion of pods from its rules",
+            ),
+        ),
+        DeletionBlocker::UnknownFinalizer(finalizer) => (
+            Code::FinalizerHoldsPod,
+            match operators::finalizer_owner(finalizer) {
+                Some(operator) => format!(
+                    "{} has to remove the finalizer {finalizer}, and may not be running",
+                    operator.name
+                ),
+                None => format!("it is unknown which controller removes the finalizer {finalizer}"),
+            },
+            Remedy::new(
+                "find out which controller removes it, and whether it runs on another node",
+            ),
+        ),
+        DeletionBlocker::Overdue => (
+            Code::StuckTerminating,
+            match context.snapshot.observed_at {
+                Some(_) => "it has been Terminating longer than its grace period".to_owned(),
+                None => {
+                    "it is Terminating already, and the files do not say for how long".to_owned()
+                }
+            },
+            Remedy::new(
+                "find out why it does not stop, or skip it with --skip-wait-for-delete-timeout",
+            ),
+        ),
+        DeletionBlocker::UnreachableNode => return None,
+    })
+}
+
+/// Builds the finding for a node whose unresponsive kubelet cannot stop `pods`.
+fn unresponsive_node_finding(context: &CheckContext<'_>, turn: usize, pods: &[String]) -> Finding {
+    let node = context.trace.model.node_name(turn);
+    new_finding(
+        Code::NodeNotResponding,
+        Severity::Unsafe,
+        Certainty::Certain,
+        object_ref("Node", "", node),
+        format!(
+            "{} Terminating, as {node} is NotReady",
+            match pods {
+                [pod] => format!("pod {pod} stays"),
+                _ => format!("{} pods stay", pods.len()),
+            }
+        ),
+    )
+    .on_node(node)
+    .with_evidence(vec![
+        "the node's Ready condition is Unknown".to_owned(),
+        format!("on the node: {}", join_names(pods)),
+    ])
+    .with_consequence(format!(
+        "evictions are accepted, and {} waits for pods that no kubelet stops",
+        context.drained_by.name()
+    ))
+    .with_remedy(context.unresponsive_node_remedy(node))
+}
+
+/// Reports a finalizer whose removal is delayed by a temporary webhook outage.
+fn delayed_finalizer_finding(
+    context: &CheckContext<'_>,
+    index: CandidateId,
+    candidate: &Candidate<'_>,
+) -> Option<Finding> {
+    let trace = context.trace;
+    if !candidate.deletion_blockers.iter().any(|blocker| {
+        matches!(blocker, DeletionBlocker::JobTracking | DeletionBlocker::Kueue { .. })
+    }) {
+        return None;
+    }
+    let hook = candidate
+        .removal
+        .update
+        .webhooks
+        .iter()
+        .map(|(hook, _)| &trace.model.webhooks[*hook])
+        .find(|hook| {
+            hook.backend.is_some_and(|backend| {
+                trace.final_states.iter().any(|end| {
+                    end.backend_lows[backend].certain == 0
+                        && matches!(end.fates[index], PodFate::Gone(_))
+                })
+            })
+        })?;
+    let name = pod_name(candidate);
+    Some(
+        new_finding(
+            Code::FinalizerHoldsPod,
+            Severity::Info,
+            Certainty::Certain,
+            pod_ref(candidate),
+            format!(
+                "{name} stays Terminating until webhook {} has a ready endpoint again",
+                hook.configured.webhook.name
+            ),
+        )
+        .on_node(trace.model.node_of(candidate))
+        .with_evidence(vec![format!(
+            "finalizers: {}; their removal is an update of the pod",
+            candidate.pod.metadata.finalizers.join(", ")
+        )])
+        .with_consequence("the drain takes that much longer")
+        .with_remedy(Remedy::no_fix("nothing: it ends on its own")),
+    )
+}

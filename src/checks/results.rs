@@ -1,0 +1,416 @@
+//! Parts shared by all result documents: the header, accepted findings, and the checks that were
+//! not assessed.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::{
+    Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
+};
+use crate::document::accepted::AcceptRule;
+use crate::document::codes::Code;
+use crate::document::conditional::ConditionalResult;
+use crate::document::finding::{
+    Certainty, Finding, MissingPermission, NotAssessed, ObjectRef, Remedy, Severity, Verdict,
+};
+use crate::document::gap::Gap;
+use crate::document::header::{API_VERSION, ClusterInfo, Header, InstallInfo};
+use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
+use crate::document::view::View;
+use crate::gpustack::install::Install;
+use crate::kubernetes::versions;
+
+use super::{new_finding, object_ref};
+
+/// Options shared by the read-only views, such as `placement` and `pdb`.
+#[derive(Clone, Debug)]
+pub struct ViewOptions {
+    /// Findings that the user accepted with `--accept`.
+    pub accept: Vec<AcceptRule>,
+    /// Builder for suggested kubectl commands, with the user's connection flags.
+    pub kubectl: CommandBuilder,
+    /// Whether to check the whole cluster rather than only GPUStack.
+    pub whole_cluster: bool,
+    /// The namespace that the user specified.
+    pub namespace: Option<String>,
+    /// The one namespace to which `all` is limited.
+    pub only: Option<String>,
+}
+
+impl ViewOptions {
+    /// Returns whether `only` leaves the namespace in the result.
+    pub fn shows(&self, namespace: &str) -> bool {
+        self.only.as_deref().is_none_or(|only| only == namespace)
+    }
+}
+
+/// Returns a gap if no install was found and Deployments could not be listed, because GPUStack may
+/// then be installed with none of its components checked.
+pub fn install_lookup_gap(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Option<Gap> {
+    let missing = snapshot.deployments.all().err().filter(|_| install.is_none())?;
+    Some(Gap::unread("which components of GPUStack there are", &missing).decisive())
+}
+
+/// Builds the informational finding for a cluster without GPUStack.
+pub fn install_not_found() -> Finding {
+    new_finding(
+        Code::InstallNotFound,
+        Severity::Info,
+        Certainty::Certain,
+        object_ref("Release", "", "gpustack-operator"),
+        "GPUStack is not installed: checked as an ordinary Kubernetes cluster",
+    )
+    .with_evidence(vec!["no Deployment carries the labels of the operator chart".to_owned()])
+    .with_consequence("nothing is said about GPUStack's components")
+    .with_remedy(Remedy::new("if it is installed, name it with --release and -n"))
+}
+
+/// A group of gaps with the same cause, reported once however many checks it affects.
+#[derive(Clone, Debug)]
+pub struct GapGroup {
+    /// A representative gap of the group.
+    gap: Gap,
+    /// The group's entry in the document.
+    entry: NotAssessed,
+}
+
+impl GapGroup {
+    /// Groups gaps by the list that was not read, or else by reason. Setting `all` marks every
+    /// group as affecting the verdict, for when optimistic and pessimistic assumptions give
+    /// different verdicts.
+    pub fn group_by_cause(gaps: &BTreeSet<Gap>, all: bool) -> Vec<Self> {
+        let mut groups: Vec<Vec<&Gap>> = Vec::new();
+        for gap in gaps {
+            match groups
+                .iter_mut()
+                .find(|group| group.first().is_some_and(|one| have_same_cause(one, gap)))
+            {
+                Some(group) => group.push(gap),
+                None => groups.push(vec![gap]),
+            }
+        }
+        let mut told: Vec<Self> =
+            groups.into_iter().filter_map(|group| Self::from_group(&group, all)).collect();
+        told.sort_by(|a, b| a.entry.cmp(&b.entry));
+        told
+    }
+
+    fn from_group(group: &[&Gap], all: bool) -> Option<Self> {
+        let mut gap = (*group.first()?).clone();
+        let same = |other: &&Gap| other.missing == gap.missing;
+        if !group.iter().all(same)
+            && let Some(missing) = &mut gap.missing
+        {
+            missing.scope = Scope::Cluster;
+        }
+        let mut what: Vec<String> = group.iter().map(|gap| gap.what.clone()).collect();
+        what.dedup();
+        let why = match (&gap.missing, group) {
+            (_, [one]) => one.why.clone(),
+            (Some(missing), _) => missing.to_string(),
+            (None, _) => gap.why.clone(),
+        };
+        let entry = NotAssessed {
+            what: abbreviated_list(&what, MAX_LISTED_NAMES),
+            why,
+            affects_verdict: all || group.iter().any(|gap| gap.decisive),
+            missing_right: gap.missing.as_ref().and_then(missing_permission),
+        };
+        Some(Self { gap, entry })
+    }
+
+    fn is_about_files(&self) -> bool {
+        self.gap.missing.as_ref().is_some_and(|missing| missing.reason.is_about_files())
+    }
+
+    /// Returns the document entries of these groups.
+    pub fn entries(told: &[Self]) -> Vec<NotAssessed> {
+        told.iter().map(|told| told.entry.clone()).collect()
+    }
+
+    /// Returns the conditions under which none of the gaps changes the verdict.
+    pub fn conditions(told: &[Self], evicted: &str) -> Vec<String> {
+        let mut what: Vec<String> = Vec::new();
+        for told in told.iter().filter(|told| told.entry.affects_verdict) {
+            let condition = told.gap.harmless_condition(evicted);
+            if !what.contains(&condition) {
+                what.push(condition);
+            }
+        }
+        what
+    }
+}
+
+/// Returns whether two gaps have the same cause: the same unread list, or the same reason.
+fn have_same_cause(one: &Gap, other: &Gap) -> bool {
+    let namespace = |missing: &NotRead| match &missing.scope {
+        Scope::Namespace(namespace) => Some(namespace.clone()),
+        Scope::Cluster | Scope::Node(_) => None,
+    };
+    match (&one.missing, &other.missing) {
+        (Some(one), Some(other)) => {
+            one.kind == other.kind
+                && one.reason == other.reason
+                && namespace(one) == namespace(other)
+        }
+        (None, None) => one.why == other.why && one.pod == other.pod,
+        _ => false,
+    }
+}
+
+/// Adds `not-assessed` findings, marks accepted findings and sorts worst first. Also returns the
+/// not-assessed entries and, if the verdict is unknown, the verdict that holds if they are
+/// harmless.
+pub fn finalize_findings(
+    mut findings: Vec<Finding>,
+    gaps: &BTreeSet<Gap>,
+    about: &ObjectRef,
+    request: &ViewOptions,
+) -> (Vec<Finding>, Vec<NotAssessed>, Option<ConditionalResult>) {
+    let told = GapGroup::group_by_cause(gaps, false);
+    findings.extend(not_assessed_findings(&told, about, &request.kubectl));
+    for finding in &mut findings {
+        finding.accepted = request.accept.iter().any(|accepted| accepted.matches(finding));
+    }
+    sort_findings(&mut findings);
+    let provided = ConditionalResult::new(GapGroup::conditions(&told, "a workload"), &findings)
+        .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown);
+    (findings, GapGroup::entries(&told), provided)
+}
+
+/// Assembles a view's document from its rows, findings and gaps.
+pub fn build_view<T>(
+    header: Header,
+    rows: T,
+    mut findings: Vec<Finding>,
+    gaps: &BTreeSet<Gap>,
+    about: &ObjectRef,
+    request: &ViewOptions,
+) -> View<T> {
+    findings.retain(|it| it.object.namespace.as_deref().is_none_or(|it| request.shows(it)));
+    let (findings, not_assessed, provided) = finalize_findings(findings, gaps, about, request);
+    let (header, verdict) = (Header { provided, ..header }, Verdict::from_findings(&findings));
+    View { header, verdict, findings, rows, not_assessed }
+}
+
+/// Builds the header that every document starts with.
+pub fn build_header(
+    kind: &'static str,
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+) -> Header {
+    Header {
+        api_version: API_VERSION,
+        kind,
+        tool_version: env!("CARGO_PKG_VERSION"),
+        cluster: ClusterInfo {
+            context: snapshot.context.clone(),
+            server: snapshot.server.clone(),
+            server_version: snapshot
+                .server_version
+                .as_ref()
+                .map(|version| version.git_version.clone()),
+        },
+        source: if snapshot.source == SnapshotSource::Live { "live" } else { "files" },
+        observed_at: snapshot.observed_at.map(|time| time.to_string()),
+        install: install.map(|install| InstallInfo {
+            release: install.release.to_owned(),
+            namespace: install.namespace.to_owned(),
+            chart_version: install.chart_version.clone(),
+        }),
+        assumed: snapshot
+            .assumptions
+            .iter()
+            .cloned()
+            .chain(newer_server_assumption(snapshot))
+            .collect(),
+        provided: None,
+    }
+}
+
+/// Returns the assumption that a server newer than any tested version behaves like the newest one.
+fn newer_server_assumption(snapshot: &Snapshot) -> Option<Assumption> {
+    let newer = versions::newer_than_tested(snapshot)?;
+    Some(Assumption {
+        what: format!(
+            "that {newer} keeps the rules of Kubernetes 1.{}",
+            versions::NEWEST_TESTED_MINOR
+        ),
+        why: "no newer version was tested".to_owned(),
+        given: false,
+    })
+}
+
+/// Sorts findings worst first, then by code, object and node.
+pub fn sort_findings(findings: &mut [Finding]) {
+    findings.sort_by(|a, b| {
+        (b.severity, b.harm, a.code.as_str(), &a.object, &a.node).cmp(&(
+            a.severity,
+            a.harm,
+            b.code.as_str(),
+            &b.object,
+            &b.node,
+        ))
+    });
+}
+
+/// Returns the RBAC permission that was missing, if listing was forbidden.
+pub fn missing_permission(missing: &NotRead) -> Option<MissingPermission> {
+    if missing.reason != NotReadReason::Forbidden {
+        return None;
+    }
+    let info = missing.kind.info();
+    Some(MissingPermission {
+        verb: "list".to_owned(),
+        group: info.group.to_owned(),
+        resource: info.plural.to_owned(),
+        namespace: match &missing.scope {
+            Scope::Namespace(namespace) => Some(namespace.clone()),
+            Scope::Cluster | Scope::Node(_) => None,
+        },
+    })
+}
+
+/// Builds the `not-assessed` findings for the gaps that affect the verdict.
+pub fn not_assessed_findings(
+    told: &[GapGroup],
+    about: &ObjectRef,
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let matters = told.iter().filter(|told| told.entry.affects_verdict);
+    let (absent, others): (Vec<&GapGroup>, Vec<&GapGroup>) =
+        matters.partition(|told| told.is_about_files());
+
+    let captured =
+        (!absent.is_empty()).then(|| incomplete_capture_finding(&absent, about, kubectl));
+    let others = others.into_iter().map(|told| gap_finding(told, about, kubectl));
+    captured.into_iter().chain(others).collect()
+}
+
+/// Builds a single finding for everything missing from the input files, because one new snapshot
+/// supplies all of it.
+fn incomplete_capture_finding(
+    groups: &[&GapGroup],
+    about: &ObjectRef,
+    kubectl: &CommandBuilder,
+) -> Finding {
+    let absent: Vec<&NotAssessed> = groups.iter().map(|told| &told.entry).collect();
+    // One check can lack several lists, so name each check only once.
+    let mut seen = BTreeSet::new();
+    let what =
+        Vec::from_iter(absent.iter().map(|it| &it.what).filter(|it| seen.insert(*it)).cloned());
+    let mut item = new_finding(
+        Code::NotAssessed,
+        Severity::Unknown,
+        Certainty::Possible,
+        about.clone(),
+        format!("the files do not show {}", abbreviated_list(&what, 3)),
+    )
+    .with_evidence(absent.iter().map(|entry| format!("{}: {}", entry.what, entry.why)).collect())
+    .with_consequence("what is missing could change the verdict");
+
+    let capture = "capture the missing objects, then check again:";
+    item.remedy.text = match kinds_that_may_not_exist(groups) {
+        Some(kinds) => {
+            format!("if the cluster has no {kinds}, add --complete. Otherwise {capture}")
+        }
+        None => capture.to_owned(),
+    };
+    item.remedy.command = Some(kubectl.repeat_on_snapshot());
+    item
+}
+
+/// Names the missing kinds if `--complete` would count all of them as empty.
+fn kinds_that_may_not_exist(groups: &[&GapGroup]) -> Option<String> {
+    let mut kinds = BTreeSet::new();
+    for missing in groups.iter().filter_map(|told| told.gap.missing.as_ref()) {
+        // Without nodes or pods there is nothing to ask about.
+        if missing.reason != NotReadReason::NotInFiles
+            || matches!(missing.kind, Kind::Node | Kind::Pod)
+        {
+            return None;
+        }
+        kinds.insert(missing.kind);
+    }
+    let names = kinds.into_iter().map(|kind| match kind {
+        Kind::PodDisruptionBudget => "PDBs",
+        kind => kind.info().plural,
+    });
+    Some(Vec::from_iter(names).join(" or "))
+}
+
+/// Builds the finding for a gap that is not caused by incomplete input files.
+fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> Finding {
+    let GapGroup { gap, entry } = told;
+    let mut item = new_finding(
+        Code::NotAssessed,
+        Severity::Unknown,
+        Certainty::Possible,
+        about.clone(),
+        format!("could not check {}", entry.what),
+    )
+    .with_evidence(vec![entry.why.clone()])
+    .with_consequence("what was not checked could change the verdict");
+    item.remedy.text = match &entry.missing_right {
+        Some(right) => format!(
+            "ask for permission to {} {}{}{}, or pass the objects with -f",
+            right.verb,
+            right.resource,
+            if right.group.is_empty() { String::new() } else { format!(".{}", right.group) },
+            right
+                .namespace
+                .as_ref()
+                .map(|namespace| format!(" in {namespace}"))
+                .unwrap_or_default()
+        ),
+        None if gap.missing.is_some() => "run the check again when the cluster answers".to_owned(),
+        None if gap.resolved_by_dry_run => "ask the API server with a dry run:".to_owned(),
+        None => format!("check by hand {}", gap.what),
+    };
+    if gap.resolved_by_dry_run {
+        item.remedy.command = Some(kubectl.repeat_with_dry_run(&about.name));
+        return item;
+    }
+    item.remedy.command = entry.missing_right.as_ref().map(|right| {
+        let resource = if right.group.is_empty() {
+            right.resource.clone()
+        } else {
+            format!("{}.{}", right.resource, right.group)
+        };
+        let mut words = vec!["auth".to_owned(), "can-i".to_owned(), right.verb.clone(), resource];
+        match &right.namespace {
+            Some(namespace) => words.extend(["-n".to_owned(), namespace.clone()]),
+            None => words.push("-A".to_owned()),
+        }
+        kubectl.command_line(words)
+    });
+    if let Some((namespace, name)) = &gap.pod {
+        item.remedy.text = format!("check again when pod {name} is scheduled or deleted");
+        item.remedy.command =
+            Some(kubectl.command_line(["get", "pod", name, "-n", namespace, "-o", "wide"]));
+    }
+    item
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn missing_objects_are_captured_with_a_snapshot_that_overwrites_no_file() {
+        let missing =
+            NotRead { kind: Kind::Pod, scope: Scope::Cluster, reason: NotReadReason::NotInFiles };
+        let told = GapGroup::group_by_cause(
+            &BTreeSet::from([Gap::unread("something", &missing).decisive()]),
+            false,
+        );
+        let kubectl = CommandBuilder::new(vec!["--context=prod".to_owned()])
+            .with_invocation(["pdb".to_owned()]);
+        let found = not_assessed_findings(&told, &object_ref("Namespace", "", "default"), &kubectl);
+        assert_eq!(
+            found[0].remedy.command.as_deref(),
+            Some("kubectl gpustack-ha snapshot --context=prod | kubectl gpustack-ha pdb -f -")
+        );
+    }
+}

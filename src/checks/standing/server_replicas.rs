@@ -1,0 +1,53 @@
+//! The `below-ha-replicas` check for the GPUStack server and its supporting workloads.
+
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, Remedy, Severity};
+use crate::gpustack::serving::{self, ServingComponent};
+
+use super::facts::{ClusterFacts, WorkloadFacts};
+use super::{redundancy_severity, scale_command, workload_finding};
+
+/// Reports the GPUStack server and its supporting workloads if they run a single replica.
+pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let single = facts.workloads.iter().filter(|workload| workload.desired == Some(1));
+    single
+        .filter_map(|workload| {
+            let part = serving::identify_component(facts.snapshot, &workload.key)?;
+            Some(single_replica_finding(facts, workload, part))
+        })
+        .collect()
+}
+
+fn single_replica_finding(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    part: ServingComponent,
+) -> Finding {
+    let name = &workload.key.name;
+    let severity = match part {
+        ServingComponent::PluginServer => Severity::Info,
+        _ => redundancy_severity(facts, workload),
+    };
+    workload_finding(
+        workload,
+        Code::BelowHaReplicas,
+        severity,
+        format!("{name} runs one replica. If it fails, {}", part.describe_outage()),
+    )
+    .with_evidence(vec!["replicas: 1".to_owned()])
+    .with_consequence(
+        "after the loss of its node it takes 5 minutes more until Kubernetes \
+        replaces the pod",
+    )
+    .with_remedy(match part.replicas_key() {
+        Some(key) => Remedy::new(format!("run 2 replicas of {name}:"))
+            .with_command(scale_command(facts, workload, 2))
+            .with_values_key(format!("{key}: 2")),
+        None => Remedy {
+            text:
+                "keep its volume where other nodes can mount it. GPUStack supports only one server"
+                    .to_owned(),
+            ..Remedy::default()
+        },
+    })
+}

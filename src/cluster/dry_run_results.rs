@@ -1,0 +1,84 @@
+//! Results of server-side dry runs of a drain's evictions and pod creations.
+//!
+//! They are stored in the snapshot, and are empty unless dry runs were requested. A temporary
+//! rejection, by an exhausted PDB or by a quota that the old pod still uses, does not count as a
+//! denial. The simulation predicts those.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::objects::{Pod, PodSpec};
+
+/// A rejection by an admission policy, webhook or plugin.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Denial {
+    /// The HTTP status code.
+    pub status: u16,
+    /// The server's message, which is untrusted.
+    pub message: String,
+}
+
+impl Denial {
+    /// Returns whether `kubectl drain` keeps retrying an eviction with this status
+    /// (`k8s.io/kubectl/pkg/drain/drain.go`).
+    pub const fn is_retried(&self) -> bool {
+        self.status == 429
+    }
+}
+
+/// The result of creating a replacement pod in a dry run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum CreationResult {
+    /// The pod is admitted with this spec, which includes all mutations.
+    Admitted(Arc<PodSpec>),
+    /// The pod passes admission, except for a quota that is currently full.
+    QuotaFull,
+    /// The pod is rejected for a reason that the drain does not change.
+    Denied(Denial),
+}
+
+/// A dry run that could not be performed.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SkippedDryRun {
+    /// What the dry run would have checked.
+    pub what: String,
+    /// Why it was not performed.
+    pub why: String,
+}
+
+/// Namespace and name of a pod.
+type PodKey = (String, String);
+
+/// Dry-run results, keyed by the pod on the drained node.
+#[derive(Clone, Debug, Default)]
+pub struct DryRunResults {
+    evictions: BTreeMap<PodKey, Result<(), Denial>>,
+    replacements: BTreeMap<PodKey, CreationResult>,
+    pub skipped: BTreeSet<SkippedDryRun>,
+}
+
+fn pod_key(pod: &Pod) -> PodKey {
+    (pod.metadata.namespace.to_string(), pod.metadata.name.clone())
+}
+
+impl DryRunResults {
+    /// Records whether admission allows the pod's eviction.
+    pub fn record_eviction(&mut self, pod: &Pod, answer: Result<(), Denial>) {
+        self.evictions.insert(pod_key(pod), answer);
+    }
+
+    /// Records the result of creating the pod's replacement.
+    pub fn record_replacement(&mut self, pod: &Pod, answer: CreationResult) {
+        self.replacements.insert(pod_key(pod), answer);
+    }
+
+    /// Returns whether admission allows the pod's eviction, or `None` if there is no result.
+    pub fn eviction(&self, pod: &Pod) -> Option<Result<(), &Denial>> {
+        self.evictions.get(&pod_key(pod)).map(|answer| answer.as_ref().copied())
+    }
+
+    /// Returns the result of creating the pod's replacement, if there is one.
+    pub fn replacement(&self, pod: &Pod) -> Option<&CreationResult> {
+        self.replacements.get(&pod_key(pod))
+    }
+}

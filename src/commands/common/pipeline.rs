@@ -1,0 +1,394 @@
+//! The pipeline shared by read-only commands: validate the arguments, read a snapshot, apply
+//! `--with`, find the GPUStack installation, assess, and print.
+
+use std::path::Path;
+use std::time::Instant;
+
+use crate::checks::acceptance;
+use crate::checks::drain::outcome::BLOCKING_CODES;
+use crate::checks::results::ViewOptions;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::files;
+use crate::cluster::input_error::InputError;
+use crate::cluster::progress::ProgressLine;
+use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
+use crate::document::accepted::AcceptRule;
+use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::kubectl::CommandBuilder;
+use crate::gpustack::install::{self, Installations};
+use crate::inference;
+use crate::render::changes::DocumentWithDiff;
+use crate::render::page::{Page, Report};
+
+use crate::commands::common::failure::Failure;
+use crate::commands::common::flags::{FailOn, OutputFlags, SourceFlags};
+use crate::commands::common::rbac::{self, Permissions};
+use crate::commands::common::{installs, metrics, output, since, watch, with};
+use crate::commands::reading;
+
+/// Flags shared by all read-only commands.
+#[derive(Clone, Copy, Debug)]
+pub struct CommonFlags<'a> {
+    /// Flags that select the input.
+    pub source: &'a SourceFlags,
+    /// Changes to assume before assessing (`--with`).
+    pub with: &'a [String],
+    /// Helm release that selects the installation.
+    pub release: Option<&'a str>,
+    /// Flags that control the output format.
+    pub output: &'a OutputFlags,
+    /// Findings that are shown, but ignored in the verdict.
+    pub accept: &'a [AcceptRule],
+    /// Threshold for exit code 1. With `None`, no verdict exits 1.
+    pub fail_on: Option<FailOn>,
+    /// Whether to print the result again whenever it changes.
+    pub watch: bool,
+    /// An earlier result or snapshot to report differences from.
+    pub since: Option<&'a Path>,
+    /// File or Pushgateway URL that also receives the metrics.
+    pub metrics_to: Option<&'a str>,
+}
+
+/// A read-only command that assesses a cluster.
+pub trait ReadOnlyCommand {
+    /// The command's result type.
+    type Document: Report;
+
+    /// The subcommand name.
+    const NAME: &'static str;
+
+    /// Whether the command predicts a drain. If so, files wrongly declared complete can still prove
+    /// an `unsafe` verdict, and objects that the server refuses to list are inferred from running
+    /// pods. Other commands report both conditions instead.
+    const PREDICTS_DRAIN: bool = false;
+
+    /// Whether the command uses the GPUStack installation, and so must pick one if there are
+    /// several.
+    const USES_INSTALL: bool = true;
+
+    /// Whether the command shows the cluster's other workloads if it finds no installation.
+    const FALLS_BACK: bool = false;
+
+    /// Whether the command applies `--with` itself, because the changes are what it assesses.
+    const APPLIES_CHANGES: bool = false;
+
+    /// Returns the shared flags.
+    fn common_flags(&self) -> CommonFlags<'_>;
+
+    /// Returns the RBAC permissions that the command needs.
+    fn permissions(&self) -> Permissions;
+
+    /// Returns the arguments after the subcommand name that repeat this invocation.
+    fn repeat_args(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// Returns whether the command fails without a GPUStack installation.
+    fn needs_install(&self) -> bool {
+        false
+    }
+
+    /// Returns whether the operation may hang, fail or be refused, for `--fail-on blocked`.
+    fn is_blocked(_document: &Self::Document) -> bool {
+        false
+    }
+
+    /// Validates the arguments before the snapshot is read.
+    fn validate(&self, _connection: &ConnectionFlags) -> impl Future<Output = Result<(), Failure>> {
+        async { Ok(()) }
+    }
+
+    /// Reads the objects that the command needs from the live cluster.
+    fn read_cluster(
+        &self,
+        connection: &ConnectionFlags,
+    ) -> impl Future<Output = Result<Snapshot, Failure>>;
+
+    /// Returns the namespace to search for the installation, or `None` for all namespaces.
+    fn namespace(&self, snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+        reading::views::search_namespace(snapshot, connection)
+    }
+
+    /// Computes the result and its verdict.
+    ///
+    /// # Errors
+    /// Fails if an object named in the arguments does not exist.
+    fn assess(
+        &self,
+        snapshot: &Snapshot,
+        found: &Installations<'_>,
+        request: &ViewOptions,
+    ) -> Result<(Self::Document, Verdict), Failure>;
+
+    /// Like [`Self::assess`], for a command that needs the namespace of the kubeconfig context.
+    ///
+    /// # Errors
+    /// Same as [`Self::assess`].
+    fn assess_in_context(
+        &self,
+        snapshot: &Snapshot,
+        found: &Installations<'_>,
+        request: &ViewOptions,
+        _connection: &ConnectionFlags,
+    ) -> Result<(Self::Document, Verdict), Failure> {
+        self.assess(snapshot, found, request)
+    }
+}
+
+/// Runs a read-only command and returns the exit code.
+///
+/// # Errors
+/// Fails on invalid arguments, a missing required installation, or an unreadable cluster or file.
+pub async fn run<Q: ReadOnlyCommand>(
+    question: &Q,
+    connection: &ConnectionFlags,
+) -> Result<u8, Failure> {
+    let given = question.common_flags();
+    if given.source.explain_rbac {
+        let kubectl = CommandBuilder::new(connection.to_shell_args());
+        let rights = match given.with.is_empty() {
+            true => question.permissions(),
+            false => reading::all_kinds::permissions(),
+        };
+        return rbac::print_roles(Q::NAME, &rights, connection.namespace.as_deref(), &kubectl);
+    }
+    if given.fail_on == Some(FailOn::New) && given.since.is_none() {
+        let hint = "give --since FILE: what the same command printed with -o json".to_owned();
+        return Err(Failure::usage("`--fail-on new` needs something to compare with", Some(hint)));
+    }
+    question.validate(connection).await?;
+    let request = view_options(question, connection);
+    if given.watch {
+        return watch::run(question, connection, &request).await;
+    }
+    let (document, verdict) = read_and_assess(question, connection, &request, &mut None).await?;
+    if let Some(target) = given.metrics_to {
+        metrics::deliver(&document, Q::NAME, target).await?;
+    }
+    let mut exit = exit_code(question, &document, verdict);
+    match given.since {
+        Some(file) => {
+            let (changes, open) =
+                since::changes_since(question, connection, &request, &document, file)?;
+            if given.fail_on == Some(FailOn::New) {
+                exit = match (changes.new.is_empty(), open) {
+                    (false, _) => 1,
+                    (true, true) => 3,
+                    (true, false) => 0,
+                };
+            }
+            output::print(&DocumentWithDiff::new(&document, &changes), given.output)?;
+        }
+        None => output::print(&document, given.output)?,
+    }
+    output::warn_unmatched_accepts(given.accept, &document);
+    Ok(exit)
+}
+
+/// Builds the request for the checks, including the connection flags for suggested commands.
+pub fn view_options<Q: ReadOnlyCommand>(question: &Q, connection: &ConnectionFlags) -> ViewOptions {
+    let kubectl = CommandBuilder::new(connection.to_shell_args());
+    ViewOptions {
+        accept: question.common_flags().accept.to_vec(),
+        kubectl: kubectl
+            .with_invocation(std::iter::once(Q::NAME.to_owned()).chain(question.repeat_args())),
+        whole_cluster: !question.needs_install(),
+        namespace: connection.namespace.clone(),
+        only: None,
+    }
+}
+
+/// Runs the command and returns its human-readable page without printing it.
+///
+/// # Errors
+/// Same as [`run`].
+pub async fn run_to_page<Q: ReadOnlyCommand>(
+    question: &Q,
+    connection: &ConnectionFlags,
+) -> Result<Page, Failure> {
+    question.validate(connection).await?;
+    let request = view_options(question, connection);
+    let (document, _) = read_and_assess(question, connection, &request, &mut None).await?;
+    Ok(document.page(false))
+}
+
+/// Returns the exit code of a command's result, without regard to `--since`.
+pub fn exit_code<Q: ReadOnlyCommand>(question: &Q, document: &Q::Document, verdict: Verdict) -> u8 {
+    match question.common_flags().fail_on {
+        Some(FailOn::Blocked) => {
+            blocked_exit_code(Q::is_blocked(document), verdict, document.findings())
+        }
+        fail_on => exit(verdict, fail_on),
+    }
+}
+
+/// Maps a verdict to an exit code: 3 if unknown, 1 if it meets `--fail-on`, and 0 otherwise.
+pub fn exit(verdict: Verdict, fail_on: Option<FailOn>) -> u8 {
+    match (verdict, fail_on) {
+        (Verdict::Unknown, _) => 3,
+        (_, Some(FailOn::Never)) => 0,
+        (Verdict::Unsafe, Some(_)) | (Verdict::AtRisk, Some(FailOn::AtRisk)) => 1,
+        _ => 0,
+    }
+}
+
+/// Returns the exit code for `--fail-on blocked`. An outage makes the verdict `unsafe` whatever
+/// else is unknown, so the findings decide whether a blocked drain can be ruled out.
+fn blocked_exit_code(blocked: bool, verdict: Verdict, findings: Option<&[Finding]>) -> u8 {
+    let mut findings = findings.into_iter().flatten();
+    let causes = findings
+        .clone()
+        .filter(|it| BLOCKING_CODES.contains(&it.code) && it.severity > Severity::Info);
+    let all_accepted = causes.map(|cause| cause.accepted).min() == Some(true);
+    match verdict {
+        Verdict::Unknown => 3,
+        Verdict::AtRisk | Verdict::Unsafe if blocked && !all_accepted => 1,
+        _ if findings.any(|finding| finding.severity == Severity::Unknown) => 3,
+        _ => 0,
+    }
+}
+
+/// Release and namespace of the installation that the user picked from several.
+pub type ChosenInstall = Option<(String, String)>;
+
+/// Reads one snapshot and assesses it.
+///
+/// # Errors
+/// Same as [`run`].
+pub async fn read_and_assess<Q: ReadOnlyCommand>(
+    question: &Q,
+    connection: &ConnectionFlags,
+    request: &ViewOptions,
+    chosen: &mut ChosenInstall,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let CommonFlags { source, with, .. } = question.common_flags();
+    with::check_stdin(source, with)?;
+    let snapshot = match (source.filename.is_empty(), with.is_empty()) {
+        (true, true) => question.read_cluster(connection).await?,
+        // Which objects matter after the changes is not known in advance, so read everything.
+        (true, false) => reading::all_kinds::read(connection).await?,
+        (false, _) => reading::from_incomplete_files(source)?,
+    };
+    assess_with_changes(question, snapshot, with, connection, request, chosen)
+}
+
+/// Assesses a snapshot after applying the changes in `with`.
+///
+/// # Errors
+/// Same as [`run`].
+pub fn assess_with_changes<Q: ReadOnlyCommand>(
+    question: &Q,
+    mut snapshot: Snapshot,
+    with: &[String],
+    connection: &ConnectionFlags,
+    request: &ViewOptions,
+    chosen: &mut ChosenInstall,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let contradiction = snapshot.contradiction.take();
+    if let Some(error) = contradiction.as_ref().filter(|_| !Q::PREDICTS_DRAIN) {
+        return Err(error.clone().into());
+    }
+    if Q::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
+        inference::infer_unread_kinds(&mut snapshot);
+    }
+    let mut judge =
+        |snapshot: &Snapshot| assess_install(question, snapshot, connection, request, chosen);
+    let (document, verdict) = match with.is_empty() || Q::APPLIES_CHANGES {
+        true => judge(&snapshot)?,
+        false => {
+            with::evaluate_with_changes(&snapshot, with, connection, Q::PREDICTS_DRAIN, judge)?
+        }
+    };
+    check_completeness(contradiction, verdict)?;
+    Ok((document, verdict))
+}
+
+/// Selects the GPUStack installation and runs the command's assessment.
+fn assess_install<Q: ReadOnlyCommand>(
+    question: &Q,
+    snapshot: &Snapshot,
+    connection: &ConnectionFlags,
+    request: &ViewOptions,
+    chosen: &mut ChosenInstall,
+) -> Result<(Q::Document, Verdict), Failure> {
+    let (release, namespace) = match chosen {
+        Some((release, namespace)) => (Some(release.as_str()), Some(namespace.clone())),
+        None => (question.common_flags().release, question.namespace(snapshot, connection)),
+    };
+    let mut found = match Q::USES_INSTALL {
+        true => install::find(snapshot, release, namespace.as_deref()),
+        false => Installations::None,
+    };
+    let accept = acceptance::with_annotations(&request.accept, snapshot);
+    let mut request = ViewOptions { accept, ..request.clone() };
+    if let Installations::Several(installs) = found {
+        let install = installs::prompt_for_install(installs)?;
+        *chosen = Some((install.release.to_owned(), install.namespace.to_owned()));
+        found = Installations::One(install);
+    } else if question.needs_install() {
+        let may_fall_back = Q::FALLS_BACK && release.is_none() && namespace == request.namespace;
+        match &found {
+            Installations::None
+                if may_fall_back && namespace.iter().all(|it| exists(snapshot, it)) =>
+            {
+                (request.whole_cluster, request.only) = (true, namespace);
+            }
+            Installations::None => return Err(no_install_error(release, namespace.as_deref())),
+            Installations::Unknown(missing) => return Err(install_lookup_error(missing)),
+            Installations::One(_) | Installations::Several(_) => {}
+        }
+    }
+    let _working = ProgressLine::new("checking the cluster", Instant::now());
+    question.assess_in_context(snapshot, &found, &request, connection)
+}
+
+/// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.
+fn exists(snapshot: &Snapshot, namespace: &str) -> bool {
+    snapshot.namespaces.find("", namespace).is_some()
+        || snapshot.pods.loaded_in_namespace(namespace).next().is_some()
+        || !snapshot.deployments.loaded_in_namespace(namespace).is_empty()
+        || !snapshot.budgets.loaded_in_namespace(namespace).is_empty()
+        || !snapshot.leases.loaded_in_namespace(namespace).is_empty()
+}
+
+/// Fails if files declared complete are not, unless the verdict is `unsafe`. The missing objects
+/// cannot change that verdict, so it only gets a warning.
+fn check_completeness(contradiction: Option<InputError>, verdict: Verdict) -> Result<(), Failure> {
+    match contradiction {
+        Some(error) if verdict != Verdict::Unsafe => Err(error.into()),
+        Some(error) => {
+            crate::tell!("{}", Failure::from(error).format_warning());
+            Ok(())
+        }
+        None => Ok(()),
+    }
+}
+
+/// Builds the error for a missing GPUStack installation.
+pub fn no_install_error(release: Option<&str>, namespace: Option<&str>) -> Failure {
+    let release = release.map(|release| format!(" of release {release}")).unwrap_or_default();
+    let place = namespace.map_or_else(
+        || "in the cluster".to_owned(),
+        |namespace| format!("in namespace {namespace}"),
+    );
+    Failure::unreadable(
+        format!("there is no GPUStack installation{release} {place}"),
+        Some(
+            "add -A to look at every workload; or say where GPUStack is, with -n NAMESPACE and \
+            --release NAME"
+                .to_owned(),
+        ),
+    )
+}
+
+fn install_lookup_error(missing: &NotRead) -> Failure {
+    let hint = match missing.reason {
+        _ if missing.reason.is_about_files() => files::CAPTURE_HINT.to_owned(),
+        NotReadReason::Forbidden => {
+            "say where it is with -n NAMESPACE; permission to list deployments there is needed"
+                .to_owned()
+        }
+        _ => "say where it is with -n NAMESPACE".to_owned(),
+    };
+    Failure::unreadable(format!("cannot look for the GPUStack installation: {missing}"), Some(hint))
+}

@@ -1,0 +1,248 @@
+//! `--explain-rbac`: prints the minimal RBAC roles that a command needs.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, Write};
+
+use serde::Serialize;
+
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::kubeadm;
+use crate::document::kubectl::CommandBuilder;
+use crate::gpustack::install::DEFAULT_NAMESPACE;
+use crate::kubernetes::drain::DrainFlags;
+use crate::render::yaml;
+use crate::text::escape;
+
+use crate::commands::common::failure::Failure;
+use crate::commands::reading;
+
+/// The permissions that a command needs. Commands only list objects and send dry-run requests.
+#[derive(Clone, Debug)]
+pub struct Permissions {
+    /// Kinds that the command may list.
+    pub kinds: BTreeSet<Kind>,
+    /// Namespaced kinds that must be listed in all namespaces.
+    pub cluster_wide: &'static [Kind],
+    /// Whether the command reads the installation's Helm release Secret.
+    pub secrets: bool,
+    /// Whether the command reads kubeadm's ConfigMap.
+    pub kubeadm: bool,
+    /// Verb and core-group resource of each dry-run request.
+    pub dry_runs: &'static [(&'static str, &'static str)],
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Role {
+    api_version: &'static str,
+    kind: &'static str,
+    metadata: BTreeMap<&'static str, String>,
+    rules: Vec<Rule>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Rule {
+    api_groups: [&'static str; 1],
+    resources: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    resource_names: Vec<&'static str>,
+    verbs: Vec<&'static str>,
+}
+
+/// Builds one `list` rule per API group.
+fn list_rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
+    let mut groups: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for kind in kinds {
+        groups.entry(kind.info().group).or_default().push(kind.info().plural);
+    }
+    let rule = |(group, resources)| Rule {
+        api_groups: [group],
+        resources,
+        resource_names: Vec::new(),
+        verbs: vec!["list"],
+    };
+    groups.into_iter().map(rule).collect()
+}
+
+/// Builds one rule per verb used in dry-run requests.
+fn dry_run_rules(rights: &Permissions) -> Vec<Rule> {
+    let mut verbs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (verb, resource) in rights.dry_runs {
+        verbs.entry(verb).or_default().push(resource);
+    }
+    let rule = |(verb, resources)| Rule {
+        api_groups: [""],
+        resources,
+        resource_names: Vec::new(),
+        verbs: vec![verb],
+    };
+    verbs.into_iter().map(rule).collect()
+}
+
+/// Prints the roles and the commands that bind them. With a namespace, permissions are limited to
+/// it wherever possible.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub fn print_roles(
+    command: &str,
+    rights: &Permissions,
+    namespace: Option<&str>,
+    kubectl: &CommandBuilder,
+) -> Result<u8, Failure> {
+    written(write_roles(command, rights, &[], namespace, kubectl, &mut io::stdout().lock()))
+}
+
+/// A permission that a command needs to change the cluster: the API group, resources and verbs.
+type Grant = (&'static str, &'static [&'static str], &'static [&'static str]);
+
+/// What `kubectl drain` and `kubectl uncordon` need besides lists and evictions
+/// (`k8s.io/kubectl/pkg/drain`). Pods are only created in dry runs.
+const DRAIN: [Grant; 3] = [
+    ("", &["nodes"], &["get", "patch"]),
+    ("", &["pods"], &["get", "create"]),
+    ("apps", &["daemonsets"], &["get"]),
+];
+
+const EVICT: Grant = ("", &["pods/eviction"], &["create"]);
+
+const DELETE: Grant = ("", &["pods"], &["delete"]);
+
+/// What the commands of a plan need, and those that undo them.
+const RESTORE: [Grant; 6] = [
+    ("apps", &["deployments", "replicasets", "statefulsets"], &["get", "watch", "patch"]),
+    (
+        "apps",
+        &["deployments/scale", "replicasets/scale", "statefulsets/scale"],
+        &["get", "patch", "update"],
+    ),
+    ("autoscaling", &["horizontalpodautoscalers"], &["get", "patch"]),
+    ("batch", &["jobs"], &["get", "patch"]),
+    ("policy", &["poddisruptionbudgets"], &["get", "watch", "patch", "create", "delete"]),
+    ("", &["pods"], &["watch", "patch"]),
+];
+
+/// Prints the role of a command that drains nodes. It is always a `ClusterRole`, because a node has
+/// pods of any namespace.
+///
+/// # Errors
+/// Fails if stdout cannot be written.
+pub fn print_for_drain(
+    command: &str,
+    flags: &DrainFlags,
+    restores: bool,
+    connection: &ConnectionFlags,
+) -> Result<u8, Failure> {
+    let removal = if flags.disable_eviction { DELETE } else { EVICT };
+    let grants = DRAIN.into_iter().chain([removal]).chain(RESTORE.into_iter().filter(|_| restores));
+    let (rights, kubectl) =
+        (reading::drain::permissions(), CommandBuilder::new(connection.to_shell_args()));
+    let out = &mut io::stdout().lock();
+    written(write_roles(command, &rights, &Vec::from_iter(grants), None, &kubectl, out))
+}
+
+fn written(result: io::Result<()>) -> Result<u8, Failure> {
+    match result {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
+            Err(Failure::unreadable(format!("cannot write the answer: {error}"), None))
+        }
+        _ => Ok(0),
+    }
+}
+
+fn write_roles(
+    command: &str,
+    rights: &Permissions,
+    grants: &[Grant],
+    namespace: Option<&str>,
+    kubectl: &CommandBuilder,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let name = format!("gpustack-ha-{command}");
+    let grant = |kind: &str, place: &[&str]| {
+        let (binding, role) = (format!("{kind}binding"), format!("--{kind}={name}"));
+        let words = ["create", &binding, &name, &role, "--user=USER"];
+        kubectl.command_line(words.iter().chain(place).map(|word| (*word).to_owned()))
+    };
+    let cluster = |kind: &Kind| {
+        namespace.is_none() || !kind.info().namespaced || rights.cluster_wide.contains(kind)
+    };
+    let mut roles = vec![Role {
+        api_version: "rbac.authorization.k8s.io/v1",
+        kind: "ClusterRole",
+        metadata: BTreeMap::from([("name", name.clone())]),
+        rules: list_rules(rights.kinds.iter().copied().filter(cluster)),
+    }];
+    if rights.kubeadm {
+        roles[0].rules.push(Rule {
+            api_groups: [""],
+            resources: vec!["configmaps"],
+            resource_names: vec![kubeadm::CONFIG_MAP_NAME],
+            verbs: vec!["list"],
+        });
+    }
+    let narrow = namespace.is_some();
+    // Evicting and creating pods are namespaced, so with `-n` those rules go in the Role instead.
+    if !narrow {
+        roles[0].rules.extend(dry_run_rules(rights));
+    }
+    roles[0].rules.extend(grants.iter().map(|(group, resources, verbs)| Rule {
+        api_groups: [group],
+        resources: resources.to_vec(),
+        resource_names: Vec::new(),
+        verbs: verbs.to_vec(),
+    }));
+    let does = if grants.is_empty() { "reads" } else { "reads and changes" };
+    writeln!(out, "# All that {command} {does}. Apply it, and grant it to USER:")?;
+    writeln!(out, "#   {}", escape(&grant("clusterrole", &[]), false))?;
+    // Never grant cluster-wide access to Secrets.
+    if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
+        writeln!(out, "#   {}", escape(&grant("role", &["-n", namespace]), false))?;
+        if rights.kinds.iter().any(|kind| !cluster(kind)) {
+            writeln!(
+                out,
+                "# What lies in other namespaces is then unknown where it could matter."
+            )?;
+        }
+        let mut rules = list_rules(rights.kinds.iter().copied().filter(|kind| !cluster(kind)));
+        if narrow {
+            rules.extend(dry_run_rules(rights));
+        }
+        if rights.secrets {
+            rules.push(Rule {
+                api_groups: [""],
+                resources: vec!["secrets"],
+                resource_names: Vec::new(),
+                verbs: vec!["list"],
+            });
+        }
+        roles.push(Role {
+            kind: "Role",
+            api_version: "rbac.authorization.k8s.io/v1",
+            metadata: BTreeMap::from([("name", name.clone()), ("namespace", namespace.to_owned())]),
+            rules,
+        });
+    }
+    if !grants.is_empty() {
+        writeln!(
+            out,
+            "# Pods are created with dryRun=All alone. The permission itself allows more."
+        )?;
+    }
+    if !rights.dry_runs.is_empty() {
+        writeln!(
+            out,
+            "# What is not a list is sent with dryRun=All alone, and not stored. The \
+                permission itself allows more."
+        )?;
+    }
+    for (index, role) in roles.iter().enumerate() {
+        if index > 0 {
+            writeln!(out, "---")?;
+        }
+        yaml::write(role, out)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,155 @@
+//! The preflight summary and confirmation prompt shown before any change.
+
+use std::io::{self, BufRead, IsTerminal};
+
+use crate::cluster::{progress, signals};
+use crate::commands::common::failure::Failure;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity, Verdict};
+use crate::document::phrasing::{abbreviated_list, contains_clause, pluralize, with_period};
+use crate::document::preflight::DrainPreflight;
+use crate::render::page::Report;
+use crate::text::{escape, stderr};
+
+/// Maximum number of pods that the prompt lists by name.
+const MAX_LISTED_PODS: usize = 6;
+
+/// Installs a signal handler that exits and reports that nothing was changed. It applies until
+/// [`crate::commands::execution::restore::RestoreGuard`] takes over.
+pub fn exit_unchanged_on_signal() {
+    signals::set_handler(|signal| {
+        progress::clear_line();
+        crate::tell!("\nstopped by {}: nothing was changed", signal.as_str());
+        progress::clear_and_exit(signal.exit_code())
+    });
+}
+
+/// Prints the preflight's headline and one line per remaining warning or error. Returns the reason
+/// to refuse the drain if the verdict is `unsafe` or `unknown`.
+pub fn print_summary(document: &DrainPreflight) -> Option<String> {
+    let page = document.page(false);
+    let headline = page.headline()?;
+    crate::tell!("{:<9}{}", headline.label(), escape(&headline.text, false));
+    // Use the document's findings, because the page omits those that do not fit on a screen.
+    for finding in document.findings.iter().filter(|finding| finding.severity > Severity::Info) {
+        if !contains_clause(&headline.text, &finding.message) {
+            crate::tell!("{:9}{}", "", escape(&with_period(&finding.message), false));
+        }
+    }
+    let refused = matches!(document.verdict, Verdict::Unsafe | Verdict::Unknown);
+    refused.then(|| {
+        format!(
+            "the preflight says {}: {}",
+            document.verdict.as_str(),
+            headline.text.trim_end_matches('.')
+        )
+    })
+}
+
+/// Returns a sentence that lists the pods and data the drain would delete permanently.
+pub fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
+    let gone = |finding: &&Finding| {
+        matches!(finding.code, Code::UnmanagedPod | Code::OrphanedPod | Code::OrphanedDaemonSetPod)
+    };
+    let names = |certainty: Certainty| -> Vec<String> {
+        let findings = document.findings.iter().filter(gone);
+        let findings = findings.filter(|finding| finding.certainty == certainty);
+        let name = |finding: &Finding| match &finding.object.namespace {
+            Some(namespace) => format!("{namespace}/{}", finding.object.name),
+            None => finding.object.name.clone(),
+        };
+        findings.map(name).collect()
+    };
+    let pods = |names: &[String]| match names {
+        [one] => format!("pod {one}"),
+        some => {
+            format!("{}: {}", pluralize(some.len(), "pod"), abbreviated_list(some, MAX_LISTED_PODS))
+        }
+    };
+    let (surely, maybe) = (names(Certainty::Certain), names(Certainty::Possible));
+    let data = document.findings.iter().filter(|finding| finding.code == Code::LocalData).count();
+    let lost = [
+        (!surely.is_empty()).then(|| pods(&surely)),
+        (!maybe.is_empty()).then(|| format!("{}, unless it is recreated", pods(&maybe))),
+        (data > 0).then(|| format!("the emptyDir data of {}", pluralize(data, "workload"))),
+    ];
+    let lost: Vec<String> = lost.into_iter().flatten().collect();
+    (!lost.is_empty()).then(|| format!("Deleted permanently: {}.", lost.join("; ")))
+}
+
+/// Returns whether a terminal is available for prompting.
+pub fn can_prompt() -> bool {
+    io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+/// Asks for confirmation, and returns `Ok(false)` if the user declines.
+///
+/// # Errors
+/// Fails if there is no terminal and `--yes` was not given.
+pub fn confirm(lost: Option<&str>, question: &str, yes: bool) -> Result<bool, Failure> {
+    let lost = lost.map(|lost| format!("{}\n", escape(lost, false))).unwrap_or_default();
+    if yes {
+        stderr::write_prompt(&lost);
+        return Ok(true);
+    }
+    if !can_prompt() {
+        return Err(Failure::usage(
+            "this changes the cluster, and there is no terminal to ask on",
+            Some("give --yes to go on without the question".to_owned()),
+        ));
+    }
+    stderr::write_prompt(&format!("{lost}{} (y/N): ", escape(question, false)));
+    let mut answer = String::new();
+    let read = io::stdin().lock().read_line(&mut answer);
+    Ok(read.is_ok() && matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::drain::preflight::DrainRequest;
+    use crate::commands::drain::assess_drain;
+    use crate::document::drained_by::DrainedBy;
+    use crate::document::kubectl::CommandBuilder;
+    use crate::kubernetes::drain::DrainFlags;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn prompt_names_permanent_losses() {
+        let pod = |name: &str, more: &str| {
+            format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: app}}, spec: \
+                    {{nodeName: n1{more}}}, status: {{phase: Running}}}}\n---\n"
+            )
+        };
+        let cluster = [
+            "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {conditions: [{type: \
+                Ready, status: 'True'}]}}\n---\n"
+                .to_owned(),
+            pod("alone", ""),
+            pod("with-data", ", volumes: [{name: d, emptyDir: {}}]"),
+        ];
+        let flags = DrainFlags { force: true, delete_emptydir_data: true, ..DrainFlags::default() };
+        let request = DrainRequest {
+            nodes: vec!["n1".to_owned()],
+            flags,
+            flag_args: Vec::new(),
+            one_by_one: false,
+            later_nodes: Vec::new(),
+            drained_by: DrainedBy::KUBECTL,
+            accept: Vec::new(),
+            max_downtime: None,
+            kubectl: CommandBuilder::default(),
+            release: None,
+            namespace: None,
+        };
+        let document = assess_drain(&snapshot(&cluster.concat()), &request);
+        assert_eq!(
+            describe_permanent_losses(&document).as_deref(),
+            Some(
+                "Deleted permanently: 2 pods: app/alone, app/with-data; the emptyDir data of 1 \
+                    workload."
+            )
+        );
+    }
+}

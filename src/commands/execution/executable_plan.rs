@@ -1,0 +1,121 @@
+//! Applies a remediation for the user: makes its changes before the drain and registers their undo.
+
+use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::snapshot::Snapshot;
+use crate::commands::execution::log_progress;
+use crate::commands::execution::restore::RestoreGuard;
+use crate::document::action::PlanAction;
+use crate::document::downtime::Downtime;
+use crate::document::finding::{Certainty, Verdict};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::DrainPreflight;
+use crate::gpustack::install;
+use crate::{inference, remediation};
+
+/// kubectl arguments, without connection flags.
+pub type KubectlArgs = Vec<String>;
+
+/// A remediation that consists only of kubectl commands.
+#[derive(Clone, Debug)]
+pub struct ExecutablePlan {
+    /// The drain request, with the flags that the remediation needs.
+    pub drain: DrainRequest,
+    /// Predicted verdict of that drain.
+    pub verdict: Verdict,
+    /// Downtime that the remediation does not prevent.
+    pub downtime: Vec<Downtime>,
+    /// Actions to run before the drain.
+    pub before: Vec<PlanAction>,
+    /// Actions that undo everything, including the cordons of the drained nodes.
+    pub after: Vec<PlanAction>,
+}
+
+impl ExecutablePlan {
+    /// Returns the first remediation, if it is certain to let the drain finish and needs no manual
+    /// step.
+    pub fn find(
+        snapshot: &Snapshot,
+        request: &DrainRequest,
+        document: &DrainPreflight,
+    ) -> Option<Self> {
+        let mut assumed = snapshot.clone();
+        inference::infer_unread_kinds(&mut assumed);
+        let (release, namespace) = (request.release.as_deref(), request.namespace.as_deref());
+        let found = install::find(&assumed, release, namespace);
+
+        let mut document = document.clone();
+        let drain = remediation::attach_plans(&mut document, &assumed, &found, request)?;
+        let way =
+            document.ways.into_iter().next().filter(|way| {
+                !way.before.is_empty() || way.drain_command != document.drain_command
+            })?;
+        let finishes = way.outcome == DrainOutcome::Finishes && way.certainty == Certainty::Certain;
+        // Manual steps, a second drain and other programs need a person.
+        let by_hand = way.before.iter().any(|command| command.action.argv().is_none());
+        // Pods left in Terminating would need manual cleanup.
+        let leaves =
+            drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;
+        (finishes && !by_hand && !leaves && !drain.one_by_one).then(|| Self {
+            drain,
+            verdict: way.verdict,
+            downtime: way.downtime,
+            before: way.before.into_iter().map(|command| command.action).collect(),
+            after: way.after.into_iter().map(|command| command.action).collect(),
+        })
+    }
+
+    /// Returns a cordoned node that the remediation opens for new pods.
+    pub fn uncordoned_node(&self) -> Option<&String> {
+        self.before.iter().find_map(|action| match action {
+            PlanAction::Uncordon(nodes) => nodes.first(),
+            _ => None,
+        })
+    }
+
+    /// Returns the commands to run before the drain, quoted for a shell.
+    pub fn preparation_commands(&self) -> impl Iterator<Item = String> {
+        self.before
+            .iter()
+            .filter_map(PlanAction::argv)
+            .map(|words| self.drain.kubectl.command_line(words))
+    }
+
+    /// Returns the undo commands for after the drain has started. They leave the drained nodes
+    /// cordoned, and skip waits because pods may stay Pending until the uncordon.
+    pub fn undo_commands(&self) -> Vec<KubectlArgs> {
+        let needed = self.after.iter().filter(|action| match action {
+            PlanAction::Wait { .. } => false,
+            PlanAction::Uncordon(nodes) => *nodes != self.drain.nodes,
+            _ => true,
+        });
+        needed.filter_map(PlanAction::argv).collect()
+    }
+
+    /// Runs the preparatory commands in order, registering the undo commands before each.
+    ///
+    /// # Errors
+    /// Returns the message of the first command that fails.
+    pub async fn run_preparation(
+        &self,
+        changes: &RestoreGuard,
+        cordoned: &[String],
+    ) -> Result<(), String> {
+        let mut undo = self.undo_commands();
+        let ours = self.drain.nodes.iter().filter(|node| !cordoned.contains(node));
+        let uncordon: KubectlArgs =
+            ["uncordon".to_owned()].into_iter().chain(ours.cloned()).collect();
+        if uncordon.len() > 1 {
+            undo.insert(0, uncordon);
+        }
+        for action in &self.before {
+            let Some(argv) = action.argv() else { continue };
+            // A rollout is undone only while it is being waited for.
+            let cleanup = action.on_failure().and_then(|cleanup| cleanup.argv());
+            changes.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
+            log_progress(&self.drain.kubectl.command_line(&argv));
+            changes.run(&argv).await.map_err(|failure| failure.message)?;
+        }
+        changes.set_undo(self.undo_commands());
+        Ok(())
+    }
+}

@@ -1,0 +1,72 @@
+//! Reads every kind that any command uses.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers;
+use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
+use crate::commands::common::failure::Failure;
+use crate::commands::common::rbac::Permissions;
+
+use crate::commands::reading::{
+    connect_and_read, control_plane, extension_namespaces, fallback_namespace, print_request_stats,
+};
+
+/// Returns the RBAC permissions needed to read every kind.
+pub fn permissions() -> Permissions {
+    Permissions {
+        kinds: Kind::ALL.iter().copied().collect(),
+        cluster_wide: &[Kind::Pod],
+        secrets: false,
+        kubeadm: true,
+        dry_runs: &[],
+    }
+}
+
+/// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
+///
+/// # Errors
+/// Fails if the connection fails.
+pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+    // These kinds are rare, so they are listed only if the cluster shows signs of having them.
+    let few = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
+    let every = Kind::ALL.iter().filter(|kind| !few.contains(kind));
+    let all: Vec<_> = every.map(|kind| (*kind, Scope::Cluster)).collect();
+    let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
+    let forbidden: Vec<Kind> = Kind::ALL
+        .iter()
+        .copied()
+        .filter(|kind| kind.info().namespaced)
+        .filter(|kind| {
+            let mut coverage = snapshot.objects.coverage(*kind);
+            coverage.any(|(_, outcome)| {
+                matches!(outcome, Err(NotRead { reason: NotReadReason::Forbidden, .. }))
+            })
+        })
+        .collect();
+    let mut namespaces: BTreeSet<String> = extension_namespaces(&snapshot);
+    namespaces.insert(fallback_namespace(connection));
+    namespaces.extend(snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.to_string()));
+    let each: Vec<_> = forbidden
+        .iter()
+        .flat_map(|kind| {
+            namespaces.iter().map(|namespace| (*kind, Scope::Namespace(namespace.clone())))
+        })
+        .collect();
+    reader.read(&each, &mut snapshot).await?;
+    control_plane::read_installer_data(&reader, &mut snapshot).await?;
+    let nodes: Vec<String> =
+        snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();
+    reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
+    for kind in [Kind::NodeClaim, Kind::Machine] {
+        if snapshot.objects.covered(Kind::Node, &Scope::Cluster)
+            && !snapshot.objects.was_attempted(kind)
+        {
+            // No node indicates that this kind is in use, so record it as empty.
+            snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
+        }
+    }
+    print_request_stats(&reader);
+    Ok(snapshot)
+}

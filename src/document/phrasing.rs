@@ -1,0 +1,153 @@
+//! Numbers, lists and objects in words, as every page has them.
+
+use crate::document::finding::{Certainty, Finding, ObjectRef};
+
+/// Objects, nodes or facts that a line names before it counts.
+pub const MAX_LISTED_NAMES: usize = 3;
+
+/// A number of things: `1 pod`, `2 pods`.
+pub fn pluralize(count: usize, word: &str) -> String {
+    if count == 1 { format!("1 {word}") } else { format!("{count} {word}s") }
+}
+
+/// Several counts in words, or nothing where all are zero.
+pub fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
+    let mut parts: Vec<String> = counts
+        .iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, word)| pluralize(*count, word))
+        .collect();
+    let last = parts.pop()?;
+    Some(if parts.is_empty() { last } else { format!("{} and {last}", parts.join(", ")) })
+}
+
+/// The first of the items, and how many more there are.
+pub fn abbreviated_list(items: &[String], named: usize) -> String {
+    // Naming one more takes no more room than counting it.
+    if items.len() <= named + 1 {
+        return items.join(", ");
+    }
+    format!("{} and {} more", items[..named].join(", "), items.len() - named)
+}
+
+/// The same as a part of a sentence: `a, b and c`.
+pub fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
+    let (last, first) = match items.split_last() {
+        Some((last, first)) if items.len() <= named + 1 => (last.clone(), first),
+        Some(_) => (format!("{} more", items.len() - named), &items[..named]),
+        None => return String::new(),
+    };
+    if first.is_empty() { last } else { format!("{} and {last}", first.join(", ")) }
+}
+
+/// The nodes by name, or their number where there are many.
+pub fn describe_nodes(nodes: &[String]) -> String {
+    if nodes.len() <= MAX_LISTED_NAMES {
+        abbreviated_sentence_list(nodes, MAX_LISTED_NAMES)
+    } else {
+        pluralize(nodes.len(), "node")
+    }
+}
+
+/// A time as kubectl writes it, such as `5s`, `3m12s`, `4h`.
+pub fn format_duration(seconds: i64) -> String {
+    match seconds {
+        ..0 => format!("{seconds}s"),
+        0..120 => format!("{seconds}s"),
+        120..600 => format!("{}m{}s", seconds / 60, seconds % 60),
+        600..10_800 => format!("{}m", seconds / 60),
+        10_800..172_800 => format!("{}h", seconds / 3600),
+        _ => format!("{}d", seconds / 86_400),
+    }
+}
+
+/// The text with a capital letter, unless it begins with a name.
+pub fn capitalize(text: &str) -> String {
+    let first = text.split(' ').next().unwrap_or_default();
+    if first.chars().all(|character| character.is_ascii_lowercase()) {
+        let mut characters = text.chars();
+        return characters
+            .next()
+            .map(|character| character.to_uppercase().chain(characters).collect())
+            .unwrap_or_default();
+    }
+    text.to_owned()
+}
+
+/// The text with a full stop, where it has none.
+pub fn with_period(text: &str) -> String {
+    let text = text.trim_end();
+    if text.is_empty() || text.ends_with(['.', '!', '?', ':']) {
+        text.to_owned()
+    } else {
+        format!("{text}.")
+    }
+}
+
+/// An object: `kind/name (namespace)`.
+pub fn format_object(object: &ObjectRef) -> String {
+    let name = format!("{}/{}", object.kind.to_lowercase(), object.name);
+    match &object.namespace {
+        Some(namespace) => format!("{name} ({namespace})"),
+        None => name,
+    }
+}
+
+/// What a finding is about, and how sure it is.
+pub fn finding_subject(finding: &Finding) -> String {
+    let mut text = match (&finding.location, &finding.values_key) {
+        (Some(place), Some(key)) => {
+            format!("{}:{}:{}: {key}", place.file, place.line, place.column)
+        }
+        _ => format_object(&finding.object),
+    };
+    if let Some(node) = finding.node.as_ref().filter(|_| finding.object.kind != "Node") {
+        text.push_str(&format!(" on {node}"));
+    }
+    if finding.certainty == Certainty::Possible {
+        text.push_str(" (possible)");
+    }
+    if finding.accepted {
+        text.push_str(" (accepted)");
+    }
+    text
+}
+
+/// A clause as the start of a sentence. Many begin with a name, which keeps its case.
+pub fn sentence_start(clause: &str) -> String {
+    const COMMON_WORDS: &str = "a all an aggregated each every it its lease model models no \
+        nothing one only pod pods replacements the there up webhook webhooks what where \
+        whether which without your";
+    let first = clause.split(' ').next().unwrap_or_default();
+    if COMMON_WORDS.split(' ').any(|word| word == first) {
+        capitalize(clause)
+    } else {
+        clause.to_owned()
+    }
+}
+
+/// Clauses as sentences, the first as it is: it stands behind a label.
+pub fn join_sentences(clauses: &[String]) -> String {
+    let Some((first, rest)) = clauses.split_first() else { return String::new() };
+    rest.iter().fold(with_period(first), |text, next| {
+        format!("{text} {}", with_period(&sentence_start(next)))
+    })
+}
+
+/// The form of a word for one thing, or for any other number.
+pub const fn singular_or_plural<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
+    if count == 1 { one } else { several }
+}
+
+/// Whether a text says a clause already, whatever its case and its full stop.
+pub fn contains_clause(text: &str, clause: &str) -> bool {
+    text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
+}
+
+/// A time in words.
+pub fn format_minutes(minutes: u64) -> String {
+    match minutes {
+        whole if whole >= 60 && whole.is_multiple_of(60) => format!("{} h", whole / 60),
+        minutes => format!("{minutes} min"),
+    }
+}

@@ -1,0 +1,51 @@
+//! Uses a ReplicaSet's last creation error as evidence about its next pod.
+//!
+//! The ReplicaSet keeps the error until a creation succeeds
+//! (`pkg/controller/replicaset/replica_set_utils.go`, calculateStatus). While it is set, the
+//! running pods do not prove that another one would be admitted.
+
+use super::AdmissionObstacle;
+use crate::cluster::objects::ReplicaSet;
+use crate::cluster::snapshot::Snapshot;
+
+/// Fragments of the error messages of the admission plugins that are simulated here.
+const SIMULATED_ERRORS: [&str; 6] = [
+    "forbidden: failed quota",
+    "usage per ",
+    "must be less than or equal to",
+    "error looking up service account",
+    "no PriorityClass with name",
+    "pod rejected: RuntimeClass",
+];
+
+/// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
+/// its cause.
+pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
+    let failed = set.status.conditions.iter().find(|condition| {
+        condition.kind == "ReplicaFailure"
+            && condition.status == "True"
+            && condition.reason == "FailedCreate"
+    })?;
+    // The condition carries only the API server's message, without a status code.
+    let (message, meta) = (failed.message.as_str(), &set.metadata);
+    // The controller backs off for minutes, so the cause may already be fixed.
+    if !snapshot.admission_assumed && SIMULATED_ERRORS.iter().any(|words| message.contains(words)) {
+        return None;
+    }
+    if message.contains("exceeded quota") {
+        // Evicting the old pod frees its quota, which may be enough.
+        return snapshot.quotas.loaded_in_namespace(&meta.namespace).is_empty().then(|| {
+            AdmissionObstacle::Undecided {
+                what: format!("whether a quota admits the next pod of {}", meta.name),
+                why: format!("its last one was rejected: {message}"),
+                dry_run_tells: true,
+            }
+        });
+    }
+    let no_webhooks = snapshot.mutating_webhooks.loaded().is_empty()
+        && snapshot.validating_webhooks.loaded().is_empty();
+    let transient = message.contains("failed calling webhook") && !no_webhooks;
+    (!transient).then(|| {
+        AdmissionObstacle::Refused(format!("the last pod of {} was rejected: {message}", meta.name))
+    })
+}

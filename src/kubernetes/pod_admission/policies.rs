@@ -1,0 +1,160 @@
+//! Validating and mutating admission policies
+//! (`k8s.io/apiserver/pkg/admission/plugin/policy/{validating,mutating}`).
+//!
+//! CEL is not evaluated, so a bound policy that matches new pods and can deny them makes the result
+//! undecided. A mutating policy denies a request by failing.
+
+use super::AdmissionObstacle;
+use crate::cluster::kinds::Kind;
+use crate::cluster::objects::{MatchResources, StringMap, Webhook, WebhookRule};
+use crate::cluster::snapshot::{NotReadReason, Snapshot};
+use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
+use crate::kubernetes::versions::{MUTATING_POLICIES, VALIDATING_POLICIES};
+
+/// Returns the policy and binding kinds that the cluster's version serves by default.
+pub fn served_policy_kinds(snapshot: &Snapshot) -> Vec<Kind> {
+    let validating = [Kind::ValidatingAdmissionPolicy, Kind::ValidatingAdmissionPolicyBinding];
+    let mutating = [Kind::MutatingAdmissionPolicy, Kind::MutatingAdmissionPolicyBinding];
+    let kinds = [(VALIDATING_POLICIES, validating), (MUTATING_POLICIES, mutating)].into_iter();
+    kinds.filter(|(since, _)| since.is_enabled(snapshot)).flat_map(|(_, kinds)| kinds).collect()
+}
+
+/// Returns the policies that may deny a new pod with these labels.
+pub(super) fn obstacles(
+    snapshot: &Snapshot,
+    namespace: &str,
+    labels: &StringMap,
+) -> Vec<AdmissionObstacle> {
+    let request = AdmissionRequest {
+        operation: Operation::Create,
+        group: "",
+        version: "v1",
+        resource: "pods",
+        subresource: "",
+        namespace: Some(namespace),
+        labels,
+    };
+    denying_policies(snapshot, &request, &format!("new pods of namespace {namespace}"))
+}
+
+/// Returns the policies that may deny a request. `requested` describes the request in messages.
+pub fn denying_policies(
+    snapshot: &Snapshot,
+    request: &AdmissionRequest<'_>,
+    requested: &str,
+) -> Vec<AdmissionObstacle> {
+    let what = |name: &str| format!("whether {name} admits {requested}");
+    let mut found = mutating_obstacles(snapshot, request, &what);
+    // Check for policies first: without a server version, the version check scans all nodes.
+    if matches!(snapshot.admission_policies.all(), Ok([]))
+        || !VALIDATING_POLICIES.is_enabled(snapshot)
+    {
+        return found;
+    }
+    let (policies, bindings) =
+        match (snapshot.admission_policies.all(), snapshot.admission_policy_bindings.all()) {
+            // A policy has no effect without a binding, and vice versa.
+            (Ok([]), _) | (_, Ok([])) => return found,
+            (Ok(policies), Ok(bindings)) => (policies, bindings),
+            (Err(missing), _) | (_, Err(missing)) => {
+                found.push(AdmissionObstacle::Unread {
+                    what: what("every validating admission policy"),
+                    missing,
+                });
+                return found;
+            }
+        };
+    for policy in policies {
+        let name = &policy.metadata.name;
+        let denies = bindings
+            .iter()
+            .filter(|binding| binding.spec.policy_name == *name)
+            .filter(|binding| binding.spec.validation_actions.iter().any(|action| action == "Deny"))
+            .filter(|binding| {
+                let narrowed = binding.spec.match_resources.as_ref();
+                narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
+            })
+            .count();
+        if denies > 0 && may_match(snapshot, &policy.spec.match_constraints, request, false) {
+            found.push(AdmissionObstacle::Undecided {
+                what: what(&format!("the validating admission policy {name}")),
+                why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
+                dry_run_tells: false,
+            });
+        }
+    }
+    found
+}
+
+/// Returns the mutating policies whose failure denies the request. The API is new and rarely used,
+/// so an unread list is assumed to be empty unless reading it was forbidden.
+fn mutating_obstacles(
+    snapshot: &Snapshot,
+    request: &AdmissionRequest<'_>,
+    what: &dyn Fn(&str) -> String,
+) -> Vec<AdmissionObstacle> {
+    let lists = (snapshot.mutating_policies.all(), snapshot.mutating_policy_bindings.all());
+    if let (Err(missing), _) | (_, Err(missing)) = lists
+        && missing.reason == NotReadReason::Forbidden
+    {
+        let what = what("every mutating admission policy");
+        return vec![AdmissionObstacle::Unread { what, missing }];
+    }
+    let policies = snapshot.mutating_policies.loaded().iter();
+    let denying = policies.filter(|policy| {
+        policy.spec.failure_policy.as_deref() != Some("Ignore")
+            && has_mutating_binding(snapshot, request, &policy.metadata.name)
+            && may_match(snapshot, &policy.spec.match_constraints, request, false)
+    });
+    denying
+        .map(|policy| AdmissionObstacle::Undecided {
+            what: what(&format!("the mutating admission policy {}", policy.metadata.name)),
+            why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
+            dry_run_tells: false,
+        })
+        .collect()
+}
+
+/// Returns whether a binding may apply the named mutating policy to the request.
+fn has_mutating_binding(snapshot: &Snapshot, request: &AdmissionRequest<'_>, name: &str) -> bool {
+    let mut bindings = snapshot.mutating_policy_bindings.loaded().iter();
+    bindings.any(|binding| {
+        let narrowed = binding.spec.match_resources.as_ref();
+        binding.spec.policy_name == name
+            && narrowed.is_none_or(|resources| may_match(snapshot, resources, request, true))
+    })
+}
+
+/// Returns whether the request matches, or may match. A binding without rules inherits its
+/// policy's.
+fn may_match(
+    snapshot: &Snapshot,
+    resources: &MatchResources,
+    request: &AdmissionRequest<'_>,
+    of_binding: bool,
+) -> bool {
+    let match_rules = |rules: &[WebhookRule], selectors: bool| {
+        let webhook = Webhook {
+            rules: rules.to_vec(),
+            namespace_selector: resources.namespace_selector.clone().filter(|_| selectors),
+            object_selector: resources.object_selector.clone().filter(|_| selectors),
+            match_policy: resources.match_policy.clone(),
+            ..Webhook::default()
+        };
+        admission::matches_request(snapshot, &webhook, request)
+    };
+    let every = [WebhookRule {
+        operations: vec!["*".to_owned()],
+        api_groups: vec!["*".to_owned()],
+        api_versions: vec!["*".to_owned()],
+        // Include all subresources (`pkg/admission/plugin/policy/matching/matching.go`, Matches).
+        resources: vec!["*/*".to_owned()],
+        scope: None,
+    }];
+    let rules = match resources.resource_rules.as_slice() {
+        [] if of_binding => &every,
+        rules => rules,
+    };
+    match_rules(rules, true) != WebhookMatch::No
+        && match_rules(&resources.exclude_resource_rules, false) != WebhookMatch::Yes
+}

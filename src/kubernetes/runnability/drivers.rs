@@ -1,0 +1,43 @@
+//! Detects nodes that lack a CSI driver that the pod needs.
+//!
+//! A volume cannot be mounted where its driver is not registered (`pkg/volume/csi/csi_client.go`,
+//! newCsiDriverClient), so the pod waits in `ContainerCreating`. The scheduler checks this only
+//! with an alpha feature (`pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`,
+//! checkCSIDriverOnNode).
+
+use super::StartupObstacle;
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::Node;
+use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement, pod_csi_drivers};
+
+/// Returns the nodes that lack a required driver. A driver is only known to need registration if it
+/// is registered on the old pod's node.
+pub(super) fn obstacles(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    ran_on: &Node,
+) -> Vec<StartupObstacle> {
+    let Some(here) = placement.node_id(&ran_on.metadata.name) else {
+        return Vec::new();
+    };
+    let mut needed = pod_csi_drivers(placement.snapshot(), incoming);
+    let own = incoming.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
+    needed.extend(own.map(|volume| volume.driver.as_str()));
+    needed.into_iter().filter_map(|driver| nodes_without_driver(placement, here, driver)).collect()
+}
+
+/// Returns the nodes without a driver, provided that it is registered on the node `here`.
+fn nodes_without_driver(
+    placement: &Placement<'_>,
+    here: NodeId,
+    driver: &str,
+) -> Option<StartupObstacle> {
+    let with = placement.nodes_with_driver(driver);
+    let obstacle = || StartupObstacle {
+        nodes: NodeSet::first_n(placement.node_count()).split(&with).0,
+        certain: true,
+        only_as_last_resort: false,
+        why: format!("CSI driver {driver} is not registered there"),
+    };
+    with.contains(here).then(obstacle).filter(|obstacle| !obstacle.nodes.is_empty())
+}

@@ -1,0 +1,49 @@
+//! Reasons why a pod fails to start, or to keep running, on a node that the scheduler accepts.
+//!
+//! Each file models one check outside the scheduler: kubelet admission, image pulls, runtime
+//! handlers, CSI drivers and attachers, node readiness and deletion, and taint-based eviction.
+//! [`obstacles`] runs them all. Several use the old pod's node as evidence of what the pod needs.
+
+mod attachers;
+mod drivers;
+mod images;
+mod kubelet_admission;
+mod node_deletion;
+mod not_ready;
+mod runtime_handlers;
+mod taint_eviction;
+
+use crate::cluster::objects::Node;
+
+use super::scheduling::{IncomingPod, NodeSet, Placement};
+
+/// A set of nodes that pass scheduling, but on which the pod does not run or does not last.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StartupObstacle {
+    pub nodes: NodeSet,
+    /// Whether the pod certainly never becomes Ready there. Otherwise it may, perhaps only briefly.
+    pub certain: bool,
+    /// Whether the obstacle matters only if the pod fits no other node.
+    pub only_as_last_resort: bool,
+    /// Description of what happens to the pod on these nodes.
+    pub why: String,
+}
+
+/// Returns the obstacles to running the pod, certain ones first. `ran_on` is the node of the pod
+/// that it replaces.
+pub fn obstacles(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    ran_on: &Node,
+) -> Vec<StartupObstacle> {
+    let mut obstacles = taint_eviction::obstacles(placement, incoming);
+    obstacles.extend(not_ready::obstacles(placement));
+    obstacles.extend(node_deletion::obstacles(placement));
+    obstacles.extend(kubelet_admission::obstacles(placement, incoming));
+    obstacles.extend(images::obstacles(placement, incoming, ran_on));
+    obstacles.extend(runtime_handlers::obstacles(placement, incoming, ran_on));
+    obstacles.extend(drivers::obstacles(placement, incoming, ran_on));
+    obstacles.extend(attachers::obstacles(placement, incoming, ran_on));
+    obstacles.sort_by_key(|obstacle| !obstacle.certain);
+    obstacles
+}

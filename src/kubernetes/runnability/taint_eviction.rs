@@ -1,0 +1,89 @@
+//! Detects `NoExecute` taints that a pod tolerates only for `tolerationSeconds`.
+//!
+//! The pod is deleted when that time expires (`pkg/controller/tainteviction/taint_eviction.go`,
+//! processPodOnNode). Its controller creates another, which may land on the same node.
+
+use std::collections::BTreeMap;
+
+use super::StartupObstacle;
+use crate::cluster::objects::Taint;
+use crate::kubernetes::scheduling::{DisplayTaint, IncomingPod, NodeSet, Placement};
+
+/// Taints of an unready or unreachable node. They are ignored because they disappear when the node
+/// recovers, and nothing starts there until then.
+const NODE_HEALTH_TAINTS: [&str; 2] =
+    ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+
+/// Returns the nodes from which a taint would evict the pod.
+pub(super) fn obstacles(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+) -> Vec<StartupObstacle> {
+    let mut leaves: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
+    for node in placement.no_execute_nodes().iter() {
+        let taints = placement.node(node).node().spec.taints.iter();
+        let evicting = taints.filter(|taint| {
+            taint.effect == "NoExecute" && !NODE_HEALTH_TAINTS.contains(&taint.key.as_str())
+        });
+        let after = |taint: &Taint| {
+            placement
+                .first_matching_toleration(&incoming.spec.tolerations, taint)?
+                .toleration_seconds
+        };
+        if let Some((seconds, taint)) = evicting
+            .filter_map(|taint| Some((after(taint)?.max(0), taint)))
+            .min_by_key(|(seconds, _)| *seconds)
+        {
+            leaves.entry((seconds, DisplayTaint(taint).to_string())).or_default().insert(node);
+        }
+    }
+    let obstacle = |((seconds, taint), nodes)| StartupObstacle {
+        nodes,
+        certain: seconds == 0,
+        only_as_last_resort: false,
+        why: format!("it tolerates the taint {taint} for {seconds} s, and is then deleted"),
+    };
+    leaves.into_iter().map(obstacle).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::scheduling::testing::{cluster, incoming, pod};
+
+    #[test]
+    fn uses_the_shortest_of_the_first_matching_tolerations() {
+        let snapshot = cluster(
+            "node a {spec: {taints: [{key: k, value: v, effect: NoExecute}, {key: l, effect: NoExecute}]}}
+            node b {spec: {taints: [{key: k, effect: NoSchedule}]}}
+            node c {spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute}]}}",
+        );
+        let placement = Placement::new(&snapshot);
+        let obstacles_with = |tolerations: &str| {
+            let pod = pod(&format!("{{spec: {{tolerations: [{tolerations}]}}}}"));
+            obstacles(&placement, &incoming(&pod))
+        };
+        let (forever, minute) = ("{operator: Exists}", "{operator: Exists, tolerationSeconds: 60}");
+        assert_eq!(obstacles_with(forever), []);
+        assert_eq!(obstacles_with(&format!("{forever}, {minute}")), []);
+        assert_eq!(obstacles_with("{key: other, operator: Exists, tolerationSeconds: 60}"), []);
+        let found = obstacles_with(
+            "{key: l, operator: Exists, tolerationSeconds: 9}, {operator: Exists, \
+                tolerationSeconds: 60}",
+        );
+        let expected = |why: &str, certain| StartupObstacle {
+            nodes: NodeSet::from_iter([0.into()]),
+            certain,
+            only_as_last_resort: false,
+            why: why.to_owned(),
+        };
+        assert_eq!(
+            found,
+            [expected("it tolerates the taint l:NoExecute for 9 s, and is then deleted", false)]
+        );
+        assert_eq!(
+            obstacles_with("{key: k, value: v, tolerationSeconds: 0}"),
+            [expected("it tolerates the taint k=v:NoExecute for 0 s, and is then deleted", true)]
+        );
+    }
+}

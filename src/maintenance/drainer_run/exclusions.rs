@@ -1,0 +1,142 @@
+//! Reports what a drainer skips: excluded nodes, and pods that stay on a node while it reboots.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers::{Drainer, Exclusion};
+use crate::catalog::operators::{self, Recreation};
+use crate::checks::{new_finding, object_ref};
+use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::preflight::NodeResult;
+use crate::kubernetes::drain::{self, DrainFlags, FilterResult, KeepReason};
+use crate::kubernetes::workloads;
+
+use super::{BatchDrain, RunOptions};
+
+/// A requested node that carries the drainer's exclusion.
+pub(super) struct ExcludedNode<'a> {
+    name: &'a str,
+    exclusion: Exclusion,
+}
+
+pub(super) fn excluded_nodes<'a>(
+    asked: &RunOptions<'a>,
+    snapshot: &Snapshot,
+) -> Vec<ExcludedNode<'a>> {
+    let nodes = asked.request.nodes.iter().filter_map(|name| {
+        Some(ExcludedNode { name, exclusion: asked.drainer.exclusion_of(snapshot, name)? })
+    });
+    nodes.collect()
+}
+
+impl ExcludedNode<'_> {
+    pub(super) fn reason(&self) -> String {
+        let kind = if self.exclusion.is_label { "label" } else { "annotation" };
+        format!("{} has the {kind} {}=true", self.name, self.exclusion.key)
+    }
+
+    /// Returns whether skipping the node leaves a part of the drainer's work undone.
+    pub(super) fn is_left_behind(&self) -> bool {
+        self.exclusion.misses.is_some()
+    }
+
+    pub(super) fn result(&self) -> NodeResult {
+        NodeResult {
+            node: self.name.to_owned(),
+            outcome: if self.is_left_behind() {
+                DrainOutcome::Fails
+            } else {
+                DrainOutcome::Finishes
+            },
+            certainty: Certainty::Certain,
+            why: Some(self.reason()),
+        }
+    }
+
+    pub(super) fn finding(&self, asked: &RunOptions<'_>) -> Finding {
+        let severity = if self.is_left_behind() { Severity::AtRisk } else { Severity::Info };
+        let verb = if self.exclusion.is_label { "label" } else { "annotate" };
+        let removal = format!("{}-", self.exclusion.key);
+        let about = object_ref("Node", "", self.name);
+        new_finding(Code::DrainRefused, severity, Certainty::Certain, about, self.reason())
+            .on_node(self.name)
+            .with_fact(format!("{} evicts nothing from such a node", asked.drainer.title))
+            .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
+            .with_remedy(
+                Remedy::new("if the node may be drained, remove the mark and check again:")
+                    .with_command(
+                        asked.request.kubectl.command_line([verb, "node", self.name, &removal]),
+                    ),
+            )
+    }
+}
+
+/// Reports the workloads whose only Ready pods are not selected by the drain, and so stop with the
+/// reboot. `snapshot` is the cluster before the run, since such pods never move.
+pub(super) fn stopped_by_reboot(
+    asked: &RunOptions<'_>,
+    snapshot: &Snapshot,
+    turn: &BatchDrain,
+) -> Vec<Finding> {
+    if !asked.drainer.reboots || turn.blocked == Some(Certainty::Certain) {
+        return Vec::new();
+    }
+    let flags = &asked.request.flags;
+    let pods = turn.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+    let mut seen = BTreeSet::new();
+    pods.filter(|pod| pod.is_ready() && is_skipped(snapshot, pod, flags))
+        .filter(|pod| !belongs_to_its_node(snapshot, pod))
+        .filter(|pod| workloads::workload_key(snapshot, pod).is_none_or(|key| seen.insert(key)))
+        .filter(|pod| !has_ready_replica_outside(snapshot, pod, &turn.nodes))
+        .map(|pod| reboot_finding(asked.drainer, snapshot, pod))
+        .collect()
+}
+
+fn is_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
+    drain::filter_pod(snapshot, pod, flags, snapshot.observed_at)
+        == FilterResult::Keep(KeepReason::NotSelected)
+}
+
+/// Returns whether the pod serves only its own node, so that stopping with it is no outage.
+fn belongs_to_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.is_mirror()
+        || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+        || operators::identify_operator(snapshot, pod).is_some_and(|info| {
+            matches!(info.recreation(), Recreation::SameNode | Recreation::AfterUncordon)
+        })
+}
+
+fn has_ready_replica_outside(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -> bool {
+    let Some(key) = workloads::workload_key(snapshot, pod) else { return false };
+    snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).any(|other| {
+        other.is_ready()
+            && !other.metadata.is_terminating()
+            && other.node().is_some_and(|name| nodes.iter().all(|node| node != name))
+            && workloads::workload_key(snapshot, other).as_ref() == Some(&key)
+    })
+}
+
+fn reboot_finding(drainer: &Drainer, snapshot: &Snapshot, pod: &Pod) -> Finding {
+    let ((namespace, name), node) = (pod.key(), pod.node().unwrap_or_default());
+    let (about, message) = match workloads::workload_key(snapshot, pod) {
+        Some(key) => (
+            object_ref(&key.kind, namespace, &key.name),
+            format!("{} has no Ready pod while {node} reboots", key.name),
+        ),
+        None => {
+            (object_ref("Pod", namespace, name), format!("pod {name} is down while {node} reboots"))
+        }
+    };
+    new_finding(Code::SingleReplica, Severity::AtRisk, Certainty::Certain, about, message)
+        .on_node(node)
+        .with_fact(format!("{} does not evict pod {name}, so no PDB protects it", drainer.title))
+        .with_consequence(format!(
+            "the pod stops with the reboot, and starts again when {node} is Ready"
+        ))
+        .with_remedy(Remedy::new(
+            "run a replica on another node, or reboot when an outage is acceptable",
+        ))
+}

@@ -1,0 +1,292 @@
+//! Searches for commands to run beforehand so that a drainer's run finishes. Fixes are found node
+//! by node, then verified by simulating the whole run again.
+
+use std::collections::BTreeSet;
+
+use crate::catalog::drainers::PodSelection;
+use crate::checks::drain::preflight::{self, DrainRequest};
+use crate::cluster::snapshot::Snapshot;
+use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::codes::Code;
+use crate::document::downtime::{Downtime, OutageKind};
+use crate::document::drainer_run::DrainerRun;
+use crate::document::finding::Certainty;
+use crate::document::no_fix_reason::NoFixReason;
+use crate::document::outcome::DrainOutcome;
+use crate::document::plan::Plan;
+use crate::gpustack::install::Installations;
+use crate::kubernetes::eviction;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::maintenance::stuck::delete_awaited_plan;
+use crate::remediation::{self, what_if};
+
+use crate::maintenance::drainer_run::RunOptions;
+
+/// Maximum number of search rounds. Fixing one blocker can reveal another later in the run.
+const MAX_SEARCH_ROUNDS: usize = 3;
+
+/// Maximum number of nodes to search a fix for. With more, the search takes too long.
+const MAX_SEARCHED_NODES: usize = 50;
+
+/// Adds a remediation plan to `run`, or the reasons why there is none.
+pub(super) fn add_plan(
+    run: &mut DrainerRun,
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    asked: &RunOptions<'_>,
+) {
+    let (steps, before, after, costs, interrupted) = Default::default();
+    let start = CandidatePlan {
+        steps,
+        before,
+        after,
+        costs,
+        interrupted,
+        cluster: snapshot.clone(),
+        run: run.clone(),
+    };
+    let finishes = match start.extend_until_finished(found, asked) {
+        Ok(finishes) => finishes,
+        Err(reasons) => {
+            run.no_way_out = reasons;
+            return;
+        }
+    };
+    let (best, reasons) = finishes.reduce_downtime(found, asked);
+    let mut downtime = best.run.downtime();
+    if !downtime.is_empty() {
+        run.no_way_out = reasons;
+    }
+    append_missing(&mut downtime, best.costs);
+    if best.before.is_empty() {
+        remediation::retract_extra_pod_advice(&mut run.findings);
+        return;
+    }
+    let (drain, command) = (&best.run.drain, format!("# {}", asked.drainer.title));
+    run.ways.push(Plan {
+        downtime,
+        steps: best.steps,
+        before: best.before,
+        after: best.after,
+        ..Plan::unchanged(command, drain.outcome, drain.certainty, best.run.verdict)
+    });
+}
+
+/// A candidate plan, with the cluster and the simulated run that result from it.
+#[derive(Clone)]
+struct CandidatePlan {
+    steps: Vec<String>,
+    before: Vec<PlanCommand>,
+    after: Vec<PlanCommand>,
+    /// Downtime and risks caused by the commands themselves, which the resulting run does not show.
+    costs: Vec<Downtime>,
+    /// Workloads whose pods the plan interrupts because the drainer would wait for them.
+    interrupted: BTreeSet<WorkloadKey>,
+    cluster: Snapshot,
+    run: DrainerRun,
+}
+
+impl CandidatePlan {
+    /// Extends the plan until the run finishes.
+    ///
+    /// # Errors
+    ///
+    /// Returns the obstacles if no such plan is found.
+    fn extend_until_finished(
+        mut self,
+        found: &Installations<'_>,
+        asked: &RunOptions<'_>,
+    ) -> Result<Self, Vec<NoFixReason>> {
+        for _ in 0..MAX_SEARCH_ROUNDS {
+            let stops = blocked_nodes(&self.run, &self.cluster);
+            if stops.is_empty() {
+                return Ok(self);
+            }
+            if stops.len() > MAX_SEARCHED_NODES {
+                let why = format!("{} nodes stop it: ask about fewer nodes at a time", stops.len());
+                return Err(vec![why.into()]);
+            }
+            let lines = self.before.len();
+            for node in stops {
+                match find_node_fix(&node, &self.cluster, found, asked) {
+                    NodeFix::NotNeeded => {}
+                    NodeFix::Plan(way) => self.apply_plan(*way)?,
+                    NodeFix::Interrupt(way, workloads) => {
+                        self.interrupt_workloads(*way, workloads)?
+                    }
+                    NodeFix::Blocked(reasons) => return Err(reasons),
+                }
+            }
+            if self.before.len() == lines {
+                // Each node can be drained on its own, so the run is blocked by the effects of its
+                // earlier turns.
+                return Err(vec![self.run.drain.why.into()]);
+            }
+            self.run = crate::maintenance::drainer_run::assess(
+                &self.cluster,
+                found,
+                &RunOptions { skip_plan_search: true, ..*asked },
+            );
+        }
+        if blocked_nodes(&self.run, &self.cluster).is_empty() { Ok(self) } else { Err(Vec::new()) }
+    }
+
+    /// Extends the plan with changes that reduce downtime, if there are any. Also returns the
+    /// reasons for the remaining downtime.
+    fn reduce_downtime(
+        self,
+        found: &Installations<'_>,
+        asked: &RunOptions<'_>,
+    ) -> (Self, Vec<NoFixReason>) {
+        let steps = self.run.steps.iter().filter(|step| !step.downtime.is_empty());
+        let nodes: Vec<&String> = steps.flat_map(|step| &step.nodes).collect();
+        let mut reasons = Vec::new();
+        let mut better = self.clone();
+        for node in nodes.into_iter().take(MAX_SEARCHED_NODES) {
+            let mut request = single_node_request(node, asked);
+            request.flags.disable_eviction = asked.drainer.pod_selection == PodSelection::Killed;
+            let mut drain = preflight::assess(&better.cluster, found, &request);
+            remediation::attach_plans_for_run(&mut drain, &better.cluster, found, &request);
+            append_missing(&mut reasons, drain.no_way_out);
+            let way = drain.ways.into_iter().next().map(|way| strip_drain_commands(way, &request));
+            if way.is_some_and(|way| better.apply_plan(way).is_err()) {
+                break;
+            }
+        }
+        if better.before.len() > self.before.len() {
+            better.run = crate::maintenance::drainer_run::assess(
+                &better.cluster,
+                found,
+                &RunOptions { skip_plan_search: true, ..*asked },
+            );
+            let finishes = blocked_nodes(&better.run, &better.cluster).is_empty();
+            if finishes && better.run.downtime().len() < self.run.downtime().len() {
+                return (better, reasons);
+            }
+        }
+        (self, reasons)
+    }
+
+    /// Adds a plan that interrupts the pods of `workloads` that the drainer is waiting for.
+    ///
+    /// # Errors
+    ///
+    /// Fails if one of the workloads already blocked another node. Its replacement pod would block
+    /// the run too, and no command can name that pod yet.
+    fn interrupt_workloads(
+        &mut self,
+        way: Plan,
+        workloads: BTreeSet<WorkloadKey>,
+    ) -> Result<(), Vec<NoFixReason>> {
+        if let Some(again) = self.interrupted.intersection(&workloads).next() {
+            let why = "its replacements hold up the next node, too. Change its pod template first";
+            return Err(vec![NoFixReason {
+                workloads: vec![again.name.clone()],
+                why: why.to_owned(),
+            }]);
+        }
+        self.interrupted.extend(workloads);
+        append_missing(&mut self.costs, way.downtime.clone());
+        self.apply_plan(way)
+    }
+
+    /// Appends the commands of `way` and applies them to the simulated cluster.
+    fn apply_plan(&mut self, way: Plan) -> Result<(), Vec<NoFixReason>> {
+        append_missing(&mut self.steps, way.steps);
+        let quorums =
+            way.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
+        append_missing(&mut self.costs, quorums.collect());
+        let before = append_missing(&mut self.before, way.before);
+        let before = Vec::from_iter(before.iter().map(PlanCommand::to_string));
+        // Undo the changes in reverse order.
+        let mut after = way.after;
+        append_missing(&mut after, std::mem::take(&mut self.after));
+        self.after = after;
+        self.cluster = what_if::apply_commands(self.cluster.clone(), &before, 0)
+            .map_err(|why| vec![why.into()])?;
+        Ok(())
+    }
+}
+
+/// Appends the items of `more` that are not in `lines` yet, and returns them.
+fn append_missing<T: Clone + PartialEq>(lines: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
+    let new: Vec<T> = more.into_iter().filter(|line| !lines.contains(line)).collect();
+    lines.extend(new.iter().cloned());
+    new
+}
+
+/// Returns the nodes on which an eviction is blocked.
+fn blocked_nodes(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
+    if run.drain.outcome == DrainOutcome::Refused {
+        let budgets = run.findings.iter().filter_map(|finding| {
+            snapshot.budgets.find(finding.object.namespace.as_deref()?, &finding.object.name)
+        });
+        let pods = budgets.filter_map(|budget| {
+            let mut pods = snapshot.pods.loaded_in_namespace(&budget.metadata.namespace);
+            pods.find(|pod| pod.node().is_some() && eviction::selects(budget, pod))
+        });
+        let nodes: BTreeSet<&str> = pods.filter_map(|pod| pod.node()).collect();
+        return nodes.into_iter().map(str::to_owned).collect();
+    }
+    let steps = run.steps.iter();
+    let stops = steps.filter(|step| step.outcome != DrainOutcome::Finishes || step.forced > 0);
+    stops.flat_map(|step| step.nodes.clone()).collect()
+}
+
+/// What it takes to drain one node.
+enum NodeFix {
+    /// The drain finishes without changes.
+    NotNeeded,
+    /// The drain finishes after these changes.
+    Plan(Box<Plan>),
+    /// The drain finishes after interrupting pods of these workloads, which the drainer waits for.
+    Interrupt(Box<Plan>, BTreeSet<WorkloadKey>),
+    /// No fix was found, for these reasons.
+    Blocked(Vec<NoFixReason>),
+}
+
+/// Searches for changes that let the drainer evict the pods of `node`.
+fn find_node_fix(
+    node: &str,
+    snapshot: &Snapshot,
+    found: &Installations<'_>,
+    asked: &RunOptions<'_>,
+) -> NodeFix {
+    let request = single_node_request(node, asked);
+    let mut alone = preflight::assess(snapshot, found, &request);
+    let drain = &alone.drain;
+    if drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain {
+        return NodeFix::NotNeeded;
+    }
+    remediation::attach_plans_for_run(&mut alone, snapshot, found, &request);
+    let awaited = delete_awaited_plan(snapshot, found, &request, &alone);
+    let way = alone.ways.into_iter().next().map(|way| strip_drain_commands(way, &request));
+    let pods = alone.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
+    let pods = pods.filter_map(|it| snapshot.pods.find(&it.object.namespace?, &it.object.name));
+    let workloads = pods.filter_map(|pod| workloads::workload_key(snapshot, pod));
+    match (way.filter(|way| !way.before.is_empty()), awaited) {
+        (Some(way), _) => NodeFix::Plan(Box::new(way)),
+        (None, Some(way)) => NodeFix::Interrupt(Box::new(way), workloads.collect()),
+        (None, None) => NodeFix::Blocked(alone.no_way_out),
+    }
+}
+
+/// Builds a request to drain one node with the drainer's flags and no timeout.
+fn single_node_request(node: &str, asked: &RunOptions<'_>) -> DrainRequest {
+    DrainRequest {
+        nodes: vec![node.to_owned()],
+        one_by_one: false,
+        drained_by: asked.drainer.to_drained_by(),
+        ..asked.request.clone()
+    }
+}
+
+/// Removes the cordon, drain and uncordon from a plan, because the drainer performs them itself.
+fn strip_drain_commands(mut way: Plan, request: &DrainRequest) -> Plan {
+    let own =
+        [PlanAction::Cordon(request.nodes.clone()), PlanAction::Uncordon(request.nodes.clone())];
+    way.before.retain(|it| !own.contains(&it.action) && !matches!(it.action, PlanAction::Drain(_)));
+    way.after.retain(|it| !own.contains(&it.action));
+    way.steps.pop();
+    way
+}

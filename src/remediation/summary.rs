@@ -1,0 +1,171 @@
+//! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
+
+use crate::cluster::snapshot::Snapshot;
+use crate::document::finding::ObjectRef;
+use crate::document::phrasing::{self, pluralize};
+use crate::document::plan::FewerReplicas;
+use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+
+use super::change::Change;
+use super::problem::returning_workloads;
+use super::replicas;
+
+/// Returns a short description of each step in execution order, ending with the drain.
+pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
+    let uncordoned = changes.iter().filter_map(|change| match change {
+        Change::Uncordon(node) => Some(format!("uncordon {node} if it is ready for pods")),
+        _ => None,
+    });
+    let mut steps: Vec<String> = uncordoned.collect();
+    let kept_off = changes.iter().filter_map(|change| match change {
+        Change::DropCordonToleration(workload) => Some(workload.name.clone()),
+        _ => None,
+    });
+    let kept_off: Vec<String> = kept_off.collect();
+    if !kept_off.is_empty() {
+        let names = phrasing::abbreviated_sentence_list(&kept_off, phrasing::MAX_LISTED_NAMES);
+        steps.push(format!("roll out {names} without the toleration of a cordon"));
+    }
+    let restarted = Vec::from_iter(changes.iter().filter_map(Change::restarted_workload));
+    match restarted.as_slice() {
+        [] => {}
+        [one] => steps.push(format!("restart {} on another node", one.name)),
+        several => steps.push(format!("restart {} workloads on other nodes", several.len())),
+    }
+    steps.extend(describe_scale_ups(changes, snapshot));
+    let allowing =
+        changes.iter().filter(|change| matches!(change, Change::RelaxBudget(..))).count();
+    let off: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
+    let together = |change: &&Change| match change {
+        Change::RelaxBudget(..) => allowing > 1,
+        Change::DisableBudget(_) => off.len() > 1,
+        _ => false,
+    };
+    let others = changes.iter().filter(|change| !together(change));
+    steps.extend(others.filter_map(|change| describe_preparation(change, nodes)));
+    if allowing > 1 {
+        steps.push(format!("let {allowing} PDBs allow more evictions"));
+    }
+    if off.len() > 1 {
+        steps.push(format!(
+            "switch off PDBs {}",
+            phrasing::abbreviated_sentence_list(&off, phrasing::MAX_LISTED_NAMES)
+        ));
+    }
+    let flags = changes.iter().filter_map(|change| match change {
+        Change::AddFlag(flag) => Some(*flag),
+        _ => None,
+    });
+    let flags = Vec::from_iter(flags).join(" ");
+    let flags = (!flags.is_empty()).then(|| format!("with {flags}"));
+    let how: Vec<String> = changes.iter().filter_map(describe_drain_change).chain(flags).collect();
+    steps.push(match how.is_empty() {
+        true => "drain".to_owned(),
+        false => format!("drain {}", how.join(", ")),
+    });
+    steps
+}
+
+fn describe_disabled_budget(change: &Change) -> Option<String> {
+    match change {
+        Change::DisableBudget((_, budget)) => Some(budget.clone()),
+        _ => None,
+    }
+}
+
+fn describe_scale_ups(changes: &[Change], snapshot: &Snapshot) -> Option<String> {
+    let scaled = changes.iter().filter_map(|change| match change {
+        Change::Scale(workload, more) => Some((workload, *more)),
+        _ => None,
+    });
+    let scaled: Vec<_> = scaled.collect();
+    match scaled.as_slice() {
+        [] => None,
+        [(one, more)] => {
+            let all = replicas::desired(snapshot, one).unwrap_or(1) + more;
+            Some(format!("scale {} to {all} replicas", one.name))
+        }
+        [(one, _), (other, _)] if one.name != other.name => {
+            Some(format!("scale up {} and {}", one.name, other.name))
+        }
+        several => Some(format!("scale up {} workloads", several.len())),
+    }
+}
+
+fn describe_preparation(change: &Change, nodes: &[String]) -> Option<String> {
+    Some(match change {
+        Change::SkipModels => {
+            format!("put {} into GPUStack's maintenance mode", phrasing::describe_nodes(nodes))
+        }
+        Change::EvictUnready((_, budget)) => {
+            format!("let PDB {budget} release unready pods")
+        }
+        Change::RelaxBudget((_, budget), pods) => {
+            let pods = usize::try_from(*pods).unwrap_or(1);
+            format!("let PDB {budget} allow {}", pluralize(pods, "eviction"))
+        }
+        Change::CreatePacingBudget(workload) => {
+            format!("add a PDB that evicts one pod of {} at a time", workload.name)
+        }
+        Change::DisableBudget((_, budget)) => format!("switch off PDB {budget}"),
+        Change::Suspend((_, job)) => format!("suspend Job {job} (its pods start over)"),
+        _ => return None,
+    })
+}
+
+fn describe_drain_change(change: &Change) -> Option<String> {
+    Some(match change {
+        Change::SkipModels => "all but its models".to_owned(),
+        Change::NoTimeout => "without --timeout".to_owned(),
+        Change::SkipTerminating => "without waiting for Terminating pods".to_owned(),
+        Change::OneByOne => "one node at a time".to_owned(),
+        Change::EvictLast(workload) => format!("with {} last", workload.name),
+        _ => return None,
+    })
+}
+
+/// Returns the workloads that stay up but lose at least half of their Ready replicas, or lose some
+/// permanently. Smaller temporary losses are normal in a drain. Also includes workloads whose pods
+/// may be rescheduled onto the drained node.
+pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<FewerReplicas> {
+    let added = |loss: &WorkloadLoss| {
+        let more = changes.iter().find_map(|change| match change {
+            Change::Scale(workload, more) if loss.matches_workload(workload) => Some(*more),
+            _ => None,
+        });
+        more.unwrap_or(0)
+    };
+    let said = document.losses.iter().filter_map(|loss| {
+        let (name, least, before) = (&loss.name, loss.after.least, loss.before - added(loss));
+        let for_good = loss.after_uncordon.most < before;
+        if least == 0 || least >= before || 2 * least > before && !for_good {
+            return None;
+        }
+        let (until, then) = match loss.after_uncordon.most {
+            after if after >= before => ("until", String::new()),
+            after if after > least => ("until", format!(", and {after} after that")),
+            _ => ("even after", String::new()),
+        };
+        // If some data could not be read, the numbers are the worst case.
+        let known = document.header.provided.is_none();
+        let has = if known && loss.after.most <= least { "has" } else { "may have" };
+        let pods = format!("{least} instead of {before} Ready pods");
+        let said = format!("{name} {has} {pods} {until} you uncordon the node{then}");
+        Some(FewerReplicas {
+            name: name.clone(),
+            description: said,
+            certain: known && loss.after.most < before,
+        })
+    });
+    let mut fewer: Vec<FewerReplicas> = said.collect();
+    let down =
+        |name: &str| document.losses.iter().any(|loss| loss.name == name && loss.after.least == 0);
+    for ObjectRef { name, .. } in returning_workloads(document) {
+        if !fewer.iter().any(|known| known.name == *name) && !down(name) {
+            let said =
+                format!("a pod of {name} may start on the node again, and stop with the machine");
+            fewer.push(FewerReplicas { name: name.clone(), description: said, certain: false });
+        }
+    }
+    fewer
+}

@@ -1,0 +1,265 @@
+//! Renders the result of `drain-preflight --by`.
+
+use crate::document::accepted::accepted_findings;
+use crate::document::codes::Code;
+use crate::document::drainer_run::{DrainerRun, OtherDrainer, RunStep};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::outcome::DrainOutcome;
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, format_minutes, pluralize,
+    with_period,
+};
+use crate::document::preflight::CountRange;
+use crate::render::accepted::accepted_reminder;
+use crate::render::page::{self, Block, Headline, Page, Prose, RESULT_LABEL, Report, TO_DO_LABEL};
+use crate::render::plans::{self, command_block};
+use crate::render::style::Tint;
+use crate::render::table::{Cell, Table};
+
+impl Report for DrainerRun {
+    fn page(&self, wide: bool) -> Page {
+        let headline = headline(self, wide);
+        let said = headline.text.clone();
+        let mut page = Page::new(format!(
+            "{}: {}",
+            self.by.subject.clone(),
+            crate::document::phrasing::describe_nodes(&self.nodes)
+        ));
+        page.add_section("", [headline.into()]);
+        page.add_section("What to do", plan_blocks(self, wide));
+        page.add_section("Settings", setting_blocks(self));
+        page.add_section("Nodes", [step_table(self, wide).into()]);
+        page.add_section("Afterwards", note_blocks(self));
+        let mut items = page::finding_items(self.findings.iter().collect(), &said, wide);
+        if (!self.ways.is_empty() || data_loss_finding(self).is_some()) && !wide {
+            // The plan replaces the findings' own remedies. If data would be lost, they are dropped
+            // too, because a PDB that protects those replicas must not be loosened.
+            let others = items.iter_mut().filter(|item| item.code != Code::LocalData);
+            others.for_each(|item| item.remedy = Remedy::default());
+        }
+        page.add_items(items);
+        if let Some(finding) = finding_to_fix(self)
+            && self.ways.is_empty()
+            && !wide
+        {
+            page.move_fix_to_headline(&finding.remedy);
+        }
+        page.add_not_assessed(&self.not_assessed);
+        page.add_assumptions(&self.header.assumed);
+        page.add_section("", [Prose::text(describe_drainer(self)).into()]);
+        page
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.nodes.iter().map(|node| format!("node/{node}")).collect()
+    }
+
+    fn findings(&self) -> Option<&[Finding]> {
+        Some(&self.findings)
+    }
+}
+
+fn headline(doc: &DrainerRun, wide: bool) -> Headline {
+    let mut text = with_period(&doc.summary());
+    let all = doc.nodes.len();
+    let stops = matches!(doc.drain.outcome, DrainOutcome::Fails | DrainOutcome::Hangs);
+    if stops && doc.header.provided.is_none() && all > 1 && doc.by.end != "skips" {
+        let done = doc.done.to_string();
+        let (old, done_with) = match doc.by.old_node {
+            "gone" => ("old nodes", "replaced"),
+            _ => ("nodes", "done"),
+        };
+        let is = if done == "1" { "is" } else { "are" };
+        text.push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then."));
+    }
+    if data_loss_finding(doc)
+        .is_some_and(|lost| doc.lost_data.len() > 1 || lost.message != doc.drain.why)
+    {
+        let claims = pluralize(doc.lost_data.len(), "claim");
+        text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
+    }
+    let mut notes = Vec::new();
+    let way = doc.ways.first();
+    if let Some(reminder) = accepted_reminder(&doc.findings) {
+        notes.push(Prose::labelled(TO_DO_LABEL, reminder));
+    } else if let Some(way) = way {
+        let commands = pluralize(way.before.len(), "command");
+        let steps = if way.steps.is_empty() {
+            "prepare the cluster".to_owned()
+        } else {
+            abbreviated_sentence_list(&way.steps, 2)
+        };
+        let first =
+            plans::repair_prefix(&doc.findings).unwrap_or_else(|| "before it begins, ".to_owned());
+        notes.push(Prose::labelled(TO_DO_LABEL, format!("{first}{steps} ({commands} below).")));
+        notes.push(Prose::labelled(RESULT_LABEL, plans::describe_result(way)));
+    } else if let Some(finding) = finding_to_fix(doc)
+        && !finding.remedy.text.is_empty()
+    {
+        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.instruction()));
+    }
+    if let Some((all, selector)) = &doc.whole_pool {
+        let text = format!(
+            "It replaces {all} nodes, and each can stop or delay it. To check them all, use -l \
+                {selector} instead of node names."
+        );
+        notes.push(Prose::text(text));
+    }
+    notes.extend(page::describe_source(&doc.header, wide).map(Prose::text));
+    Headline {
+        verdict: doc.verdict,
+        accepted: accepted_findings(&doc.findings).next().is_some(),
+        text,
+        notes,
+    }
+}
+
+fn describe_drainer(doc: &DrainerRun) -> String {
+    let batch = doc.steps.first().filter(|_| doc.nodes.len() > 1).map(|step| step.nodes.len());
+    let batch =
+        batch.map(|nodes| format!(", {} at a time", pluralize(nodes, "node"))).unwrap_or_default();
+    format!("Predicted for {}{batch}. For your own drain, use --by kubectl.", doc.by.title)
+}
+
+/// Returns the finding whose remedy becomes the "To do" text: data loss if any, otherwise the one
+/// that the first line names.
+fn finding_to_fix(doc: &DrainerRun) -> Option<&Finding> {
+    let named = doc
+        .findings
+        .iter()
+        .find(|finding| finding.affects_verdict() && finding.message == doc.drain.why);
+    let worst = Finding::most_severe(&doc.findings)?;
+    data_loss_finding(doc)
+        .or(named.filter(|named| named.severity == worst.severity))
+        .or(Some(worst))
+}
+
+/// Returns the finding about data loss, which takes priority over all other advice.
+fn data_loss_finding(doc: &DrainerRun) -> Option<&Finding> {
+    let mut findings = doc.findings.iter().filter(|finding| !finding.accepted);
+    findings.find(|finding| finding.code == Code::LocalData && finding.severity == Severity::Unsafe)
+}
+
+fn plan_blocks(doc: &DrainerRun, wide: bool) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    if let Some(way) = doc.ways.first() {
+        blocks.extend(plans::describe_remaining_downtime(way, wide));
+        blocks.extend(plans::chain_commands(&way.before, None));
+        blocks.extend(plans::cleanup_blocks(&way.after));
+    }
+    // Skip the reason that the headline already gives.
+    let reasons =
+        doc.no_way_out.iter().filter(|reason| !doc.drain.why.contains(&reason.to_string()));
+    blocks.extend(plans::explain_no_plan(reasons, doc.ways.is_empty(), wide));
+    blocks
+}
+
+fn setting_blocks(doc: &DrainerRun) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    for setting in &doc.settings {
+        let start = if doc.ways.is_empty() { "You can" } else { "Or" };
+        let end = if setting.command.is_some() { ":" } else { "." };
+        blocks.push(Prose::text(format!("{start} {}{end}", setting.text)).into());
+        blocks.extend(setting.command.iter().map(command_block));
+    }
+    blocks
+}
+
+/// Number of steps above which the table shows only the first ones that fail or force pods out.
+const MAX_SHOWN_STEPS: usize = 10;
+
+fn step_table(doc: &DrainerRun, wide: bool) -> Table {
+    let mut table = Table::new(&["NODE", "DRAIN", "EVICTED", "FORCED", "PENDING"], 3);
+    let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
+    let all = wide || doc.steps.len() <= MAX_SHOWN_STEPS;
+    let shown = doc.steps.iter().filter(|step| all || bad(step));
+    let shown =
+        shown.take(if all { usize::MAX } else { MAX_SHOWN_STEPS }).filter(|_| doc.nodes.len() > 1);
+    for step in shown {
+        let tint = (step.outcome != DrainOutcome::Finishes).then_some(Tint::Bad);
+        let outcome = match (step.outcome, step.certainty) {
+            (DrainOutcome::Finishes, _) => "finishes".to_owned(),
+            (_, Certainty::Certain) if doc.by.end == "skips" => "left out".to_owned(),
+            (_, Certainty::Possible) if doc.by.end == "skips" => "may be left out".to_owned(),
+            (_, Certainty::Certain) => "stops it".to_owned(),
+            (_, Certainty::Possible) => "may stop it".to_owned(),
+        };
+        let pending = step.pending_pods.to_string();
+        table.push(
+            vec![
+                Cell::new(step.nodes.join(", ")),
+                Cell::new(outcome).tinted(tint),
+                Cell::new(step.evictions.to_string()),
+                Cell::new(if step.forced == 0 { "-".to_owned() } else { step.forced.to_string() }),
+                Cell::new(pending),
+            ],
+            vec![],
+        );
+    }
+    table
+}
+
+fn note_blocks(doc: &DrainerRun) -> Vec<Block> {
+    let mut notes: Vec<(&str, String)> = Vec::new();
+    let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
+    let held = doc.steps.iter().filter(bad).count();
+    if held > MAX_SHOWN_STEPS {
+        notes.push(("In all", format!("{held} of {} nodes; -o wide lists each", doc.nodes.len())));
+    }
+    let bad = doc.drain.outcome != DrainOutcome::Finishes || !doc.forced.is_empty();
+    if bad && !doc.by.timeout_message.is_empty() {
+        notes.push(("You see", doc.by.timeout_message.to_owned()));
+    }
+    if !doc.forced.is_empty() && doc.waits_minutes.most > 0 {
+        let time = |time: i64| format_minutes(u64::try_from(time).unwrap_or(0));
+        notes.push((
+            "It waits",
+            match doc.waits_minutes {
+                CountRange { least, most } if least == most => format!("{} in all", time(most)),
+                CountRange { least, most } => format!(
+                    "{} to {}, as the pod may move to a node that is drained later",
+                    time(least),
+                    time(most)
+                ),
+            },
+        ));
+    }
+    let kind =
+        doc.node_type.as_ref().map_or_else(|| "node".to_owned(), |kind| format!("{kind} node"));
+    if doc.extra_nodes > 0 {
+        notes.push(("Added during the run", pluralize(doc.extra_nodes, &kind)));
+    }
+    if !doc.pending.is_empty() {
+        let help = match doc.more_nodes {
+            Some(more) => format!("{} more would take them", pluralize(more, &kind)),
+            None => "no new node takes them".to_owned(),
+        };
+        notes.push((
+            "Pending in the end",
+            format!("{}; {help}", abbreviated_list(&doc.pending, MAX_LISTED_NAMES)),
+        ));
+    }
+    if !doc.lost_data.is_empty() {
+        notes.push(("Lost with the old disks", abbreviated_list(&doc.lost_data, MAX_LISTED_NAMES)));
+    }
+    if !doc.daemon_sets.is_empty() {
+        notes.push((
+            "DaemonSets that are evicted, too",
+            abbreviated_list(&doc.daemon_sets, MAX_LISTED_NAMES),
+        ));
+    }
+    if doc.moved_again > 0 {
+        notes.push(("Evicted more than once", pluralize(doc.moved_again, "pod")));
+    }
+    notes
+        .into_iter()
+        .map(|(label, text)| Prose::labelled(label, with_period(&text)).into())
+        .collect()
+}
+
+impl OtherDrainer {
+    /// Returns one note per other drainer, to show below another command's headline.
+    pub fn notes(all: &[Self]) -> impl Iterator<Item = Prose> {
+        all.iter().map(|other| Prose::text(format!("{}. More: --by {}", other.text, other.name)))
+    }
+}

@@ -1,0 +1,289 @@
+//! Renders remediation plans as text and as a shell script.
+
+use crate::document::action::PlanCommand;
+use crate::document::codes::Code;
+use crate::document::downtime::Downtime;
+use crate::document::finding::{Certainty, Finding, RemedyTiming};
+use crate::document::no_fix_reason::NoFixReason;
+use crate::document::outcome::DrainOutcome;
+use crate::document::plan::MAX_LISTED_COMMANDS;
+use crate::document::plan::{FewerReplicas, Plan, describe_steps, unchanged_drain_plan};
+use crate::document::preflight::DrainPreflight;
+use crate::document::{downtime, phrasing};
+use crate::render::page::{Block, Prose};
+use crate::text::escape;
+use crate::text::shell::{escape_command, shell_quote};
+
+/// Returns the "To do" text for a plan.
+pub fn to_do_text(doc: &DrainPreflight, way: &Plan) -> String {
+    let open = doc.findings.iter().filter(|finding| finding.affects_verdict());
+    let findings = doc.deciding_finding().into_iter().chain(open);
+    let repair = repair_prefix(findings.clone());
+    let mut remedies = findings.map(|finding| &finding.remedy);
+    let instead = doc.deciding_finding().and_then(|worst| worst.remedy.alternative.as_ref());
+    let first = match (repair, &way.delete_node, instead) {
+        (Some(repair), ..) => repair,
+        // A powered-off node never terminates its pods, which blocks StatefulSet replacements.
+        (_, Some(delete), _) => {
+            format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
+        }
+        (.., Some(instead)) if way.is_unchanged_drain => format!("{instead}. Or "),
+        _ => unavoided_outage_prefix(doc, way).unwrap_or_default(),
+    };
+    // Skip the uncordon, which is already among the plan's commands.
+    let later = remedies.find(|remedy| {
+        remedy.timing == RemedyTiming::After
+            && (remedy.command.is_none() || remedy.command != doc.uncordon)
+    });
+    let last = match later {
+        Some(later) if way.is_unchanged_drain => {
+            format!(" {}.", phrasing::capitalize(later.standalone_text()))
+        }
+        _ if way.dry_run && way.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
+        _ => String::new(),
+    };
+    let lost = way.downtime.iter().any(|down| down.kind == downtime::OutageKind::Lost);
+    let save = if lost && !way.is_unchanged_drain {
+        " First save the manifests of pods without a controller."
+    } else {
+        ""
+    };
+    format!("{first}{}.{last}{save}", describe_steps(way))
+}
+
+/// Returns the start of the "To do" text if the plan does nothing about the worst outage.
+fn unavoided_outage_prefix(doc: &DrainPreflight, way: &Plan) -> Option<String> {
+    let finishes = doc.drain.outcome == DrainOutcome::Finishes && !way.is_unchanged_drain;
+    let worst =
+        doc.deciding_finding().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
+    if worst.code == Code::LocalData {
+        return Some(format!("{}. To avoid outages, ", worst.remedy.standalone_text()));
+    }
+    let now = Downtime::from_loss(
+        doc.losses.iter().find(|loss| loss.matches_finding(worst) && loss.is_down())?,
+    );
+    let stays =
+        way.downtime.iter().any(|down| down.subject == now.subject && down.length >= now.length);
+    stays.then(|| format!("no command keeps {} up. For the others, ", now.name))
+}
+
+/// Returns the start of the "To do" text if something is already broken and needs repair first.
+pub fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+    let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
+    let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
+    Some(format!("{}, then check again. If that cannot wait, ", repair.standalone_text()))
+}
+
+/// Describes a plan's outcome: the remaining downtime and any other side effects.
+pub fn describe_result(way: &Plan) -> String {
+    let mut clauses = downtime::describe_groups(&way.downtime);
+    if clauses.is_empty() {
+        // The remarks may report deleted data or interrupted Jobs, so claim less if there are any.
+        let clause = if way.side_effects.is_empty() {
+            "nothing goes down"
+        } else {
+            "no workload loses its last Ready pod"
+        };
+        clauses.push(clause.to_owned());
+    } else if way.certainty == Certainty::Certain {
+        clauses[0].insert_str(0, "it finishes, but ");
+    }
+    clauses.extend(describe_fewer_replicas(way.fewer_replicas.iter()));
+    clauses.extend(way.side_effects.iter().cloned());
+    if way.certainty == Certainty::Possible && !way.dry_run {
+        clauses.push("This is not certain: check again right before you drain".to_owned());
+    }
+    phrasing::join_sentences(&clauses)
+}
+
+/// Summarizes the workloads that run fewer replicas in one clause.
+pub fn describe_fewer_replicas<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String> {
+    match Vec::from_iter(all).as_slice() {
+        [] => None,
+        [one] => Some(one.description.clone()),
+        several => {
+            let names = Vec::from_iter(several.iter().map(|fewer| fewer.name.clone()));
+            let run = if several.iter().all(|fewer| fewer.certain) { "run" } else { "may run" };
+            Some(format!(
+                "{} {run} fewer replicas",
+                phrasing::abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES)
+            ))
+        }
+    }
+}
+
+/// Renders the best plan, or all plans with `wide`.
+pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
+    let shown = if wide { doc.ways.len() } else { 1 };
+    let mut blocks = Vec::new();
+    for (index, way) in doc.ways.iter().take(shown).enumerate() {
+        if index > 0 {
+            blocks.push(Prose::text("Or, with fewer commands:").into());
+        }
+        blocks.extend(describe_remaining_downtime(way, wide));
+        if wide || way.command_count() <= MAX_LISTED_COMMANDS {
+            blocks.extend(command_blocks(way));
+        } else {
+            let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
+            blocks.push(Prose::text(text).into());
+        }
+        blocks.extend(restart_note(way));
+        blocks.extend(permanent_values_note(way));
+    }
+    blocks
+}
+
+/// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
+pub fn command_blocks(way: &Plan) -> Vec<Block> {
+    let mut blocks = chain_commands(&way.before, Some(way.interactive_drain_command()));
+    blocks.extend(cleanup_blocks(&way.after));
+    blocks
+}
+
+/// Joins commands with `&&`, because a shell otherwise continues a pasted block after a failure.
+pub fn chain_commands(commands: &[PlanCommand], drain: Option<&String>) -> Vec<Block> {
+    let lines = commands.iter().map(|command| (command.to_string(), command.is_manual()));
+    let lines = Vec::from_iter(lines.chain(drain.map(|line| (line.clone(), false))));
+    let last = lines.iter().rposition(|(_, manual)| !manual);
+    let joined = lines.into_iter().enumerate().map(|(index, (line, manual))| {
+        if manual || Some(index) == last { line } else { format!("{line} &&") }
+    });
+    joined.map(command_block).collect()
+}
+
+/// Lists the commands for after the maintenance.
+///
+/// The label shares a line with the first command. If it is pasted by accident together with the
+/// drain, the shell fails on the label, and `&&` skips the rest.
+pub fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
+    let (manual, commands): (Vec<PlanCommand>, Vec<PlanCommand>) =
+        commands.iter().cloned().partition(PlanCommand::is_manual);
+    let mut blocks = chain_commands(&[commands, manual].concat(), None);
+    if let Some(Block::Command { label, .. }) = blocks.first_mut() {
+        "After the work".clone_into(label);
+    }
+    blocks
+}
+
+/// Explains the cost of a restart, and how to abandon one that does not finish.
+pub fn restart_note(way: &Plan) -> Option<Block> {
+    let names = phrasing::abbreviated_sentence_list(&way.restarted, phrasing::MAX_LISTED_NAMES);
+    let text = format!(
+        "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it."
+    );
+    (!way.restarted.is_empty()).then(|| Prose::text(text).into())
+}
+
+/// Explains why there is no plan, or none without downtime.
+pub fn explain_no_plan<'a>(
+    reasons: impl Iterator<Item = &'a NoFixReason>,
+    no_way: bool,
+    wide: bool,
+) -> Vec<Block> {
+    let reasons =
+        if wide { reasons.cloned().collect() } else { NoFixReason::merge_by_reason(reasons) };
+    if reasons.is_empty() {
+        return Vec::new();
+    }
+    let why = if no_way {
+        "No other way out was found:"
+    } else {
+        "What prevents a drain without downtime:"
+    };
+    let shown = if wide { reasons.len() } else { 2 };
+    let lines = reasons
+        .iter()
+        .take(shown)
+        .map(|reason| phrasing::with_period(&phrasing::sentence_start(&reason.to_string())));
+    let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);
+    let more = more.map(|more| format!("{more} more: -o wide shows each."));
+    let lines = lines.chain(more).map(|line| Prose::text(line).indented(1).into());
+    std::iter::once(Prose::text(why).into()).chain(lines).collect()
+}
+
+/// Suggests the Helm values that make a plan's changes permanent.
+pub fn permanent_values_note(way: &Plan) -> Option<Block> {
+    let settings = phrasing::abbreviated_list(&way.lasting, phrasing::MAX_LISTED_NAMES);
+    (!settings.is_empty()).then(|| {
+        Prose::text(format!("To make it permanent, set {settings} in your Helm values.")).into()
+    })
+}
+
+/// Lists the downtime that remains with a plan. Empty unless `wide` is set.
+pub fn describe_remaining_downtime(way: &Plan, wide: bool) -> impl Iterator<Item = Block> {
+    downtime::sorted_by_harm(&way.downtime)
+        .into_iter()
+        .filter(move |_| wide)
+        .map(|down| Prose::text(format!("{down}.")).indented(1).into())
+}
+
+/// Builds a command block without a label.
+pub fn command_block(line: impl Into<String>) -> Block {
+    Block::Command { label: String::new(), command: line.into() }
+}
+
+/// Builds a script that runs the best plan, and reverts its changes if a command fails.
+pub fn script(doc: &DrainPreflight) -> Option<String> {
+    let plain = unchanged_drain_plan(doc);
+    let safe = doc.verdict == crate::document::finding::Verdict::Safe;
+    let way = doc.ways.first().or(safe.then_some(&plain))?;
+    let nodes = escape(&phrasing::describe_nodes(&doc.nodes), false).into_owned();
+    let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
+    let down = way.downtime.iter().map(|down| format!("# {}.\n", escape(&down.to_string(), false)));
+    let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
+    let given =
+        given.map(|it| format!("# Assumed, and not done here: {}\n", escape(&it.what, false)));
+    let down = given.chain(down);
+    let mut text = format!(
+        "#!/bin/sh\n# Drains {nodes}, as predicted for the cluster at {}.\n{}set -eu\n\n",
+        escape(read_at, false),
+        down.collect::<String>()
+    );
+    // Keep cordons that existed before. Skip manual steps, which are comments and cannot form a
+    // function body on their own.
+    let changes = way.after.iter().filter(|it| !way.before.is_empty() && !it.is_manual());
+    let changes =
+        changes.map(PlanCommand::to_string).filter(|line| Some(line) != doc.uncordon.as_ref());
+    let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
+    if !undo.is_empty() {
+        text.push_str("# Puts everything back.\nput_back() {\n");
+        undo.iter().for_each(|line| {
+            text.push_str(&format!("  {} || true\n", escape_command(line, false)))
+        });
+        text.push_str("}\n\n");
+        text.push_str(
+            "trap 'echo \"not drained: putting back what was changed\" >&2; put_back' EXIT\n\
+             trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
+        );
+    }
+    if way.drain_with_pauses.is_some() {
+        text.push_str("# Without a terminal, nothing waits for the work.\n");
+        text.push_str("[ -t 0 ] || read() { :; }\n\n");
+    }
+    for command in &way.before {
+        let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
+        let line = format!("{command}{}", cleanup.unwrap_or_default());
+        text.push_str(&format!("{}\n", escape_command(&line, false)));
+    }
+    // `set -e` ignores the failure of a command before `&&`.
+    let stop = if way.drain_with_pauses.is_some() { " || exit" } else { "" };
+    text.push_str(&format!("{}{stop}\n", escape_command(way.interactive_drain_command(), false)));
+    if !undo.is_empty() {
+        text.push_str("\ntrap - EXIT INT TERM HUP\n");
+    }
+    if !way.after.is_empty() {
+        let when = match way.drain_with_pauses.is_some() {
+            true => "Drained and uncordoned. To finish".to_owned(),
+            false => format!("Drained. After the work on {nodes}"),
+        };
+        let after = format!(
+            "{when}, run:\n{}",
+            Vec::from_iter(
+                way.after.iter().map(|it| escape_command(&it.to_string(), false).into_owned())
+            )
+            .join("\n")
+        );
+        text.push_str(&format!("printf '%s\\n' {}\n", shell_quote(&after)));
+    }
+    Some(text)
+}

@@ -1,0 +1,281 @@
+//! The cluster before a drain, with lookup caches shared by all drains that start from it.
+
+use std::cell::{OnceCell, RefCell, RefMut};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use foldhash::HashMap;
+
+use crate::cluster::ids::PodId;
+use crate::cluster::objects::{
+    ContainerPort, Lease, Pod, PodDisruptionBudget, Service, ServicePort,
+};
+use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::kubernetes::autoscaling;
+use crate::kubernetes::control_plane::ControlPlane;
+use crate::kubernetes::endpoints::PodRoute;
+use crate::kubernetes::eviction;
+use crate::kubernetes::leases::HolderIndex;
+use crate::kubernetes::preemption;
+use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
+use crate::kubernetes::workloads::{self, WorkloadKey};
+
+use super::pending;
+
+/// The initial state of a drain: a snapshot and its lazily built indexes.
+#[derive(Clone, Debug)]
+pub struct Baseline<'a> {
+    /// The pods on each node.
+    pub placement: Placement<'a>,
+    /// Membership caches, keyed by namespace.
+    members: Rc<RefCell<HashMap<String, MembershipCache>>>,
+    /// Where the control plane runs. No drain moves it.
+    pub control_plane: Rc<Result<ControlPlane<'a>, NotRead>>,
+    leases: Rc<OnceCell<HolderIndex>>,
+    unscheduled_pods: Rc<OnceCell<Vec<Vec<PodId>>>>,
+    lowest_priority: Rc<OnceCell<i64>>,
+    autoscaler: Rc<OnceCell<Option<String>>>,
+    /// Pods that the scheduler marked Unschedulable although the snapshot shows a node that fits.
+    /// Maps namespace and name to the scheduler's message.
+    pub unexplained: Rc<BTreeMap<(String, String), String>>,
+}
+
+type PodIds = Rc<Vec<PodId>>;
+
+/// The active pods of one controller, excluding finished and terminating ones.
+#[derive(Clone, Debug)]
+pub struct ControllerPods {
+    /// The controller's name.
+    pub controller: String,
+    pub pods: Vec<WorkloadPod>,
+}
+
+/// A workload's pod, with the properties that every simulation looks up.
+#[derive(Clone, Copy, Debug)]
+pub struct WorkloadPod {
+    pub index: PodId,
+    pub ready: bool,
+    /// Whether the pod is bound to a node.
+    pub bound: bool,
+}
+
+/// The pods of one namespace by workload, PDB and Service port. Entries are computed on first use,
+/// because each one scans the whole namespace.
+#[derive(Clone, Debug, Default)]
+struct MembershipCache {
+    workloads: OnceCell<HashMap<WorkloadKey, Rc<Vec<ControllerPods>>>>,
+    budgets: HashMap<*const PodDisruptionBudget, (PodIds, bool)>,
+    routes: HashMap<(*const Service, *const ServicePort), PodIds>,
+}
+
+impl WorkloadPod {
+    fn new(index: PodId, pod: &Pod) -> Self {
+        Self { index, ready: pod.is_ready(), bound: pod.node().is_some() }
+    }
+}
+
+impl<'a> Baseline<'a> {
+    /// Builds the initial state from a snapshot.
+    pub fn new(snapshot: &'a Snapshot) -> Self {
+        let placement = Placement::new(snapshot);
+        Self {
+            unexplained: Rc::new(find_unexplained_pending(&placement)),
+            placement,
+            members: Rc::default(),
+            control_plane: Rc::new(ControlPlane::find(snapshot)),
+            leases: Rc::default(),
+            unscheduled_pods: Rc::default(),
+            lowest_priority: Rc::default(),
+            autoscaler: Rc::default(),
+        }
+    }
+
+    /// Advances to `snapshot`, which must differ from the current one only in `pods`. Keeps the
+    /// caches that are still valid.
+    pub fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
+        let members = Rc::make_mut(&mut self.members).get_mut();
+        for pod in pods {
+            let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
+            if !same_memberships(old, new) {
+                members.remove(&*new.metadata.namespace);
+            }
+            if old.node().is_none() || new.node().is_none() {
+                self.unscheduled_pods = Rc::default();
+                self.lowest_priority = Rc::default();
+            }
+            if preemption::pod_priority(&old.spec) != preemption::pod_priority(&new.spec) {
+                self.lowest_priority = Rc::default();
+            }
+        }
+        self.placement.advance_to(snapshot, pods);
+    }
+
+    pub fn snapshot(&self) -> &'a Snapshot {
+        self.placement.snapshot()
+    }
+
+    /// Returns whether the kubelet on the pod's node is reachable. See [`Snapshot::is_kubelet_responsive`].
+    pub fn is_kubelet_reachable(&self, pod: &Pod) -> bool {
+        self.placement.all_reachable()
+            || pod.node().is_none_or(|node| !self.placement.is_unreachable(node))
+    }
+
+    pub fn pod(&self, pod: PodId) -> &'a Pod {
+        self.snapshot().pods.at(pod)
+    }
+
+    fn members(&self, namespace: &str) -> RefMut<'_, MembershipCache> {
+        RefMut::map(self.members.borrow_mut(), |all| all.entry(namespace.to_owned()).or_default())
+    }
+
+    /// Returns a workload's pods in the snapshot, grouped by controller.
+    pub fn workload_pods(&self, key: &WorkloadKey) -> Rc<Vec<ControllerPods>> {
+        let members = self.members(&key.namespace);
+        let workloads = members.workloads.get_or_init(|| self.index_workloads(&key.namespace));
+        workloads.get(key).cloned().unwrap_or_default()
+    }
+
+    fn index_workloads(&self, namespace: &str) -> HashMap<WorkloadKey, Rc<Vec<ControllerPods>>> {
+        let mut workloads: HashMap<WorkloadKey, Vec<ControllerPods>> = HashMap::default();
+        let pods = self.pods_in_namespace(namespace).map(|index| (index, self.pod(index)));
+        let mut owned = pods
+            .filter_map(|(index, pod)| Some((index, pod, pod.metadata.controller()?)))
+            .peekable();
+        // Pods of one controller are usually adjacent, so the owner is resolved once per group.
+        while let Some((first, pod, reference)) = owned.next() {
+            let rest = std::iter::from_fn(|| owned.next_if(|(.., other)| *other == reference));
+            let all = std::iter::once((first, pod)).chain(rest.map(|(index, pod, _)| (index, pod)));
+            let active = all.filter(|(_, pod)| workloads::replica_set::is_active(pod));
+            let members: Vec<WorkloadPod> =
+                active.map(|(index, pod)| WorkloadPod::new(index, pod)).collect();
+            let Some(key) = workloads::resolve_owner(self.snapshot(), pod).workload_key(namespace)
+            else {
+                continue;
+            };
+            let made = workloads.entry(key).or_default();
+            match made.iter_mut().find(|made| made.controller == reference.name) {
+                Some(made) => made.pods.extend(members),
+                None => {
+                    made.push(ControllerPods { controller: reference.name.clone(), pods: members })
+                }
+            }
+        }
+        workloads.into_iter().map(|(key, made)| (key, Rc::new(made))).collect()
+    }
+
+    /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
+    /// any of them.
+    pub fn pods_selected_by(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
+        let mut members = self.members(&budget.metadata.namespace);
+        let known = members.budgets.entry(&raw const *budget);
+        known.or_insert_with(|| self.compute_selected_pods(budget)).clone()
+    }
+
+    fn compute_selected_pods(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
+        let namespace = &budget.metadata.namespace;
+        let selects = |budget, pod: &PodId| eviction::selects(budget, self.pod(*pod));
+        let pods = self.pods_in_namespace(namespace).filter(|pod| selects(budget, pod));
+        let pods: Vec<PodId> = pods.collect();
+        let budgets = self.snapshot().budgets.in_namespace(namespace).unwrap_or_default();
+        let mut others = budgets.iter().filter(|other| other.metadata.name != budget.metadata.name);
+        let shared = others.any(|other| pods.iter().any(|pod| selects(other, pod)));
+        (Rc::new(pods), shared)
+    }
+
+    /// Returns the pods in the snapshot that serve a Service port.
+    pub fn endpoint_pods(&self, route: &PodRoute<'a>) -> PodIds {
+        let namespace = &route.service().metadata.namespace;
+        let answers =
+            || self.pods_in_namespace(namespace).filter(|pod| route.is_serving(self.pod(*pod)));
+        let place = (&raw const *route.service(), &raw const *route.port());
+        let mut members = self.members(namespace);
+        members.routes.entry(place).or_insert_with(|| Rc::new(answers().collect())).clone()
+    }
+
+    /// Returns the pods that are waiting to be scheduled, grouped by controller.
+    pub fn unscheduled_pods(&self) -> &[Vec<PodId>] {
+        self.unscheduled_pods.get_or_init(|| pending::unscheduled_pods(&self.snapshot().pods))
+    }
+
+    /// Returns the lowest priority of any bound pod. A pod needs a higher priority to preempt.
+    pub fn lowest_priority(&self) -> i64 {
+        *self.lowest_priority.get_or_init(|| {
+            let pods = self.snapshot().pods.loaded();
+            let bound = pods.filter(|pod| pod.node().is_some());
+            bound.map(|pod| preemption::pod_priority(&pod.spec)).min().unwrap_or(i64::MAX)
+        })
+    }
+
+    /// Returns the display name of the autoscaler that adds nodes for Pending pods, if any.
+    pub fn autoscaler(&self) -> Option<&str> {
+        self.autoscaler.get_or_init(|| autoscaling::detect_autoscaler(self.snapshot())).as_deref()
+    }
+
+    /// Returns the leases that any of `pods` may hold.
+    pub fn leases_possibly_held_by(
+        &self,
+        pods: impl Iterator<Item = &'a Pod>,
+    ) -> impl Iterator<Item = &'a Lease> {
+        let leases = self.snapshot().leases.loaded();
+        let by_holder = self.leases.get_or_init(|| HolderIndex::new(leases));
+        by_holder.possibly_held_by(self.snapshot(), pods).into_iter().map(|index| &leases[index])
+    }
+
+    fn pods_in_namespace(&self, namespace: &str) -> impl Iterator<Item = PodId> + use<> {
+        self.snapshot().pods.loaded_in_namespace(namespace).ids()
+    }
+}
+
+/// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
+fn find_unexplained_pending(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
+    let pods = &placement.snapshot().pods;
+    let mut found = BTreeMap::new();
+    for alike in pending::unscheduled_pods(pods) {
+        let refused = alike.iter().filter_map(|index| {
+            let pod = pods.at(*index);
+            let mut conditions = pod.status.conditions.iter();
+            let refusal = conditions.find(|condition| {
+                condition.kind == "PodScheduled" && condition.reason == "Unschedulable"
+            });
+            Some((pod, refusal?.message.to_string()))
+        });
+        let refused: Vec<_> = refused.collect();
+        let has_room = |(pod, _): &(&Pod, String)| {
+            scheduling::fits_anywhere(placement, &IncomingPod::from_pod(pod), false)
+        };
+        if refused.first().is_some_and(has_room) {
+            found.extend(refused.into_iter().map(|(pod, message)| {
+                let (namespace, name) = pod.key();
+                ((namespace.to_owned(), name.to_owned()), message)
+            }));
+        }
+    }
+    found
+}
+
+/// Returns whether `new` belongs to the same workload, PDBs and Service ports as the pod that it
+/// replaces.
+fn same_memberships(old: &Pod, new: &Pod) -> bool {
+    old.metadata.labels == new.metadata.labels
+        && old.metadata.controller() == new.metadata.controller()
+        && membership_properties(old) == membership_properties(new)
+        && container_ports(old).eq(container_ports(new))
+}
+
+/// Returns the properties that decide whether a pod counts towards its workload and serves a
+/// Service that selects it.
+fn membership_properties(pod: &Pod) -> (bool, bool, bool, bool) {
+    (
+        pod.node().is_some(),
+        workloads::replica_set::is_active(pod),
+        pod.is_ready(),
+        pod.is_ready() || pod.status.pod_ip.is_empty(),
+    )
+}
+
+/// Returns the container ports, which a Service may refer to by name.
+fn container_ports(pod: &Pod) -> impl Iterator<Item = (&Option<String>, &ContainerPort)> {
+    let containers = pod.spec.init_containers.iter().chain(&pod.spec.containers);
+    containers
+        .flat_map(|container| container.ports.iter().map(|port| (&container.restart_policy, port)))
+}

@@ -1,0 +1,447 @@
+//! Finds the webhooks, policies and quotas that may reject an eviction, a cordon or a new pod.
+
+use crate::catalog::operators::{self, EvictionWebhook, Operator};
+use crate::cluster::dry_run_results::{CreationResult, Denial};
+use crate::cluster::objects::{Pod, StringMap};
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
+use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
+use crate::kubernetes::pod_admission::{self, AdmissionObstacle};
+use crate::kubernetes::scheduling::IncomingPod;
+use crate::kubernetes::workloads::Owner;
+
+use super::super::ids::{CandidateId, ControllerId, WebhookId};
+use super::{
+    ApiCall, AppliedQuota, BackendPass, Budget, BudgetId, BudgetPass, DrainScope, Gaps, IdVec,
+    OwnerPass,
+};
+
+/// The API requests that remove a pod.
+#[derive(Clone, Debug, Default)]
+pub struct RemovalRequests<'a> {
+    /// The eviction, or the requests for a plain delete or a preemption.
+    pub eviction: ApiCall,
+    /// A webhook that specifically validates evictions, and may reject this one.
+    pub eviction_webhook: Option<WebhookId>,
+    /// The operator whose webhook rejects the eviction in order to move the pod itself.
+    pub operator_webhook: Option<(&'static Operator, &'static EvictionWebhook)>,
+    /// The admission denial that a dry run of the eviction returned.
+    pub denied: Option<&'a Denial>,
+    /// A pod update, such as the removal of a finalizer.
+    pub update: ApiCall,
+    /// The kubelet's status update and final delete after the containers have stopped.
+    pub termination: ApiCall,
+}
+
+impl RemovalRequests<'_> {
+    /// Returns whether a webhook may reject the eviction permanently.
+    pub fn may_be_denied(&self) -> bool {
+        self.denied.is_some()
+            || self.operator_webhook.is_some_and(|(_, webhook)| !webhook.is_retried())
+    }
+}
+
+/// The API requests needed before a replacement serves traffic.
+#[derive(Clone, Debug, Default)]
+pub struct StartRequests {
+    /// The pod creation.
+    pub creation: ApiCall,
+    /// The binding to a node.
+    pub binding: ApiCall,
+    /// The kubelet's status update.
+    pub status: ApiCall,
+    /// The EndpointSlice update that adds the pod.
+    pub endpoints: ApiCall,
+    /// The pod's quota usage.
+    pub quota_usage: QuotaUsage,
+}
+
+impl StartRequests {
+    /// Returns whether both the creation and the binding call webhooks.
+    pub fn calls_webhooks_twice(&self) -> bool {
+        !self.creation.webhooks.is_empty() && !self.binding.webhooks.is_empty()
+    }
+}
+
+/// The model pass that collects a drain's API requests and what may reject each.
+pub(super) struct AdmissionPass<'p, 'a> {
+    scope: &'p DrainScope<'a>,
+    owners: &'p OwnerPass<'p, 'a>,
+    serving: &'p BackendPass<'p, 'a>,
+    budgets: &'p IdVec<BudgetId, Budget<'a>>,
+    /// One entry per drained node.
+    pub cordons: Vec<ApiCall>,
+    /// One entry per controller.
+    pub starts: Vec<StartRequests>,
+    /// One entry per candidate.
+    pub removals: Vec<RemovalRequests<'a>>,
+    pub quotas: Vec<AppliedQuota<'a>>,
+    pub gaps: Gaps,
+}
+
+impl<'p, 'a> AdmissionPass<'p, 'a> {
+    pub fn collect(
+        evicted: &'p DrainScope<'a>,
+        owners: &'p OwnerPass<'p, 'a>,
+        serving: &'p BackendPass<'p, 'a>,
+        BudgetPass { budgets, .. }: &'p BudgetPass<'p, 'a>,
+    ) -> Self {
+        let unasked = evicted.snapshot.dry_runs.skipped.iter();
+        let gaps = unasked.map(|unasked| Gap::undecided(&unasked.what, &unasked.why)).collect();
+        let (cordons, starts, removals, quotas) = Default::default();
+        let mut found = Self {
+            scope: evicted,
+            owners,
+            serving,
+            budgets,
+            cordons,
+            starts,
+            removals,
+            quotas,
+            gaps,
+        };
+        found.cordons = (0..evicted.nodes.len()).map(|turn| found.cordon_request(turn)).collect();
+        found.starts = owners.controllers.ids().map(|id| found.start_requests(id)).collect();
+        found.removals = evicted.candidates.ids().map(|id| found.removal_requests(id)).collect();
+        found
+    }
+
+    /// Combines requests that are made together into one call, with all the webhooks they need.
+    fn api_call<'r>(
+        &mut self,
+        requests: impl IntoIterator<Item = AdmissionRequest<'r>>,
+    ) -> ApiCall {
+        let webhooks =
+            requests.into_iter().flat_map(|request| self.matching_webhooks(&request)).collect();
+        ApiCall { webhooks, ..ApiCall::default() }
+    }
+
+    /// Returns the fail-closed webhooks that match a request, each with whether the match is
+    /// certain.
+    fn matching_webhooks(&mut self, request: &AdmissionRequest<'_>) -> Vec<(WebhookId, bool)> {
+        let mut result = Vec::new();
+        for (index, hook) in self.serving.webhooks.with_ids() {
+            if !admission::fails_closed(hook.configured.webhook) {
+                continue;
+            }
+            match admission::matches_request(self.scope.snapshot, hook.configured.webhook, request)
+            {
+                WebhookMatch::Yes => result.push((index, true)),
+                WebhookMatch::No => {}
+                WebhookMatch::Possibly(_) | WebhookMatch::Unknown(_) => result.push((index, false)),
+            }
+        }
+        for (index, _) in result.iter().filter(|(_, certain)| !certain) {
+            let hook = &self.serving.webhooks[*index];
+            let may_fail = match hook.backend.map(|backend| &self.serving.backends[backend]) {
+                Some(backend) => backend.others.is_empty(),
+                None => hook.url.is_none(),
+            };
+            if may_fail {
+                let what = format!(
+                    "whether webhook {} is called for the pods of the drain",
+                    hook.configured.webhook.name
+                );
+                let why = "its matchConditions or namespaces cannot be evaluated here, and it may \
+                    have no endpoint then";
+                self.gaps.insert(Gap::undecided(what, why).with_class(GapClass::Webhooks));
+            }
+        }
+        result
+    }
+
+    /// Builds the requests that start a replacement of this controller.
+    fn start_requests(&mut self, index: ControllerId) -> StartRequests {
+        let controller = &self.owners.controllers[index];
+        let Some(template) =
+            controller.template.filter(|_| controller.replacement_timing.is_some())
+        else {
+            return StartRequests::default();
+        };
+        let none = StringMap::new();
+        let (namespace, labels) = (template.namespace, template.labels);
+        let mut creation =
+            self.api_call([AdmissionRequest::for_pod(Operation::Create, "", namespace, labels)]);
+        let binding = self.api_call([AdmissionRequest::for_pod(
+            Operation::Create,
+            "binding",
+            namespace,
+            &none,
+        )]);
+        let status = self.api_call([AdmissionRequest::for_pod(
+            Operation::Update,
+            "status",
+            namespace,
+            labels,
+        )]);
+        let endpoints = self.api_call([AdmissionRequest {
+            group: "discovery.k8s.io",
+            resource: "endpointslices",
+            ..AdmissionRequest::for_pod(Operation::Update, "", namespace, &none)
+        }]);
+        let mut obstacles =
+            pod_admission::obstacles(self.scope.snapshot, namespace, labels, template.spec);
+        let (charge, quotas) = self.apply_quotas(index, template);
+        // Use the ReplicaSet's last creation failure only if the snapshot shows no rejection, which
+        // would be the better explanation.
+        if let Owner::ReplicaSet { set, .. } = controller.owner
+            && !obstacles
+                .iter()
+                .chain(&quotas)
+                .any(|it| matches!(it, AdmissionObstacle::Refused(_)))
+        {
+            obstacles.extend(pod_admission::last_attempt::obstacle(self.scope.snapshot, set));
+        }
+        let replaced = controller.members.first().map(|pod| &self.scope.candidates[*pod]);
+        match replaced.and_then(|replaced| self.scope.snapshot.dry_runs.replacement(replaced.pod)) {
+            Some(CreationResult::Denied(denied)) => {
+                obstacles = vec![AdmissionObstacle::Refused(denied.message.clone())];
+            }
+            // The dry run has already passed all admission checks.
+            Some(CreationResult::Admitted(_) | CreationResult::QuotaFull) => obstacles.clear(),
+            None => obstacles.extend(quotas),
+        }
+        self.gaps.extend(creation.add_obstacles(obstacles, GapClass::Replacements));
+        StartRequests { creation, binding, status, endpoints, quota_usage: charge }
+    }
+
+    /// Builds the requests that remove a candidate.
+    fn removal_requests(&mut self, index: CandidateId) -> RemovalRequests<'a> {
+        if !self.scope.may_be_removed(&self.scope.candidates[index]) {
+            return RemovalRequests::default();
+        }
+        let pod = self.scope.candidates[index].pod;
+        let (namespace, labels) = (&pod.metadata.namespace, &pod.metadata.labels);
+        let update = AdmissionRequest::for_pod(Operation::Update, "", namespace, labels);
+        let status = AdmissionRequest::for_pod(Operation::Update, "status", namespace, labels);
+        let delete = AdmissionRequest::for_pod(Operation::Delete, "", namespace, labels);
+        let none = StringMap::new();
+        let evict = AdmissionRequest::for_pod(Operation::Create, "eviction", namespace, &none);
+        let by_eviction =
+            !self.scope.candidates[index].is_victim && !self.scope.flags.disable_eviction;
+        let mut eviction = match by_eviction {
+            true => self.api_call([evict].into_iter().chain(self.budget_status_update(index))),
+            // The scheduler writes the reason to the victim's status and then deletes it
+            // (`pkg/scheduler/framework/preemption/executor.go`).
+            false if self.scope.candidates[index].is_victim => self.api_call([status, delete]),
+            false => self.api_call([delete]),
+        };
+        let (moved_by, judged_by) = if by_eviction {
+            (self.operator_webhook(pod), self.eviction_webhook(pod))
+        } else {
+            (None, None)
+        };
+        let mut end = self.api_call([status, delete]);
+        let requested = |what: &str| format!("{what} pods of namespace {namespace}");
+        let may_deny = |request, what| {
+            pod_admission::denying_policies(self.scope.snapshot, request, &requested(what))
+        };
+        let mut denials = may_deny(&status, "the end of");
+        denials.extend(may_deny(&delete, "the deletion of"));
+        if !pod.metadata.finalizers.is_empty() {
+            denials.extend(may_deny(&update, "an update of"));
+        }
+        let mut gaps = end.add_obstacles(denials, GapClass::Webhooks);
+        if by_eviction && self.scope.snapshot.dry_runs.eviction(pod).is_none() {
+            gaps.extend(
+                eviction.add_obstacles(may_deny(&evict, "the eviction of"), GapClass::Webhooks),
+            );
+        }
+        self.gaps.extend(gaps);
+        let update = self.api_call([update]);
+        let removal = RemovalRequests {
+            eviction,
+            eviction_webhook: judged_by,
+            operator_webhook: moved_by,
+            denied: None,
+            update,
+            termination: end,
+        };
+        // The API server's dry-run result overrides the prediction.
+        match self
+            .scope
+            .snapshot
+            .dry_runs
+            .eviction(pod)
+            .filter(|_| !self.scope.candidates[index].is_victim)
+        {
+            None => removal,
+            Some(Ok(())) => {
+                RemovalRequests { operator_webhook: None, eviction_webhook: None, ..removal }
+            }
+            Some(Err(denied)) => {
+                // A known operator rejects evictions only until it has moved the pod, which says
+                // more than the denial does.
+                let known = moved_by.is_some_and(|(_, webhook)| webhook.is_retried());
+                let denied = Some(denied).filter(|denied| !(known && denied.is_retried()));
+                RemovalRequests { denied, eviction_webhook: None, ..removal }
+            }
+        }
+    }
+
+    /// Returns the PDB status update that an eviction makes if it consumes an allowed disruption.
+    fn budget_status_update(&self, index: CandidateId) -> Option<AdmissionRequest<'a>> {
+        let candidate = &self.scope.candidates[index];
+        let [budget] = self.budgets.ids_where(|budget| budget.candidates.contains(&index))[..]
+        else {
+            return None;
+        };
+        let costs = candidate.pod.is_ready() && !self.scope.ignores_budgets(candidate);
+        let meta = &self.budgets[budget].budget.metadata;
+        costs.then(|| AdmissionRequest {
+            group: "policy",
+            resource: "poddisruptionbudgets",
+            ..AdmissionRequest::for_pod(Operation::Update, "status", &meta.namespace, &meta.labels)
+        })
+    }
+
+    /// Returns the operator whose webhook rejects the pod's eviction, if that webhook is available.
+    fn operator_webhook(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
+        let none = StringMap::new();
+        let request = AdmissionRequest::for_pod(
+            Operation::Create,
+            "eviction",
+            &pod.metadata.namespace,
+            &none,
+        );
+        self.serving.webhooks.iter().find_map(|hook| {
+            let webhook = hook.configured.webhook;
+            let found = operators::rejecting_webhook(&webhook.name, pod)?;
+            let answers = hook
+                .backend
+                .is_none_or(|backend| self.serving.backends[backend].initial_endpoints() > 0);
+            let called = !matches!(
+                admission::matches_request(self.scope.snapshot, webhook, &request),
+                WebhookMatch::No
+            );
+            (answers && called).then_some(found)
+        })
+    }
+
+    /// Finds a webhook that names the eviction subresource, and so presumably rejects some
+    /// evictions. It must be available when the drain begins, even if its pods are evicted later.
+    ///
+    /// Webhooks of known operators are excluded, because their responses are known. A webhook that
+    /// matches all resources is assumed to admit the request, as it is for new pods.
+    fn eviction_webhook(&self, pod: &Pod) -> Option<WebhookId> {
+        let none = StringMap::new();
+        let request = AdmissionRequest::for_pod(
+            Operation::Create,
+            "eviction",
+            &pod.metadata.namespace,
+            &none,
+        );
+        self.serving.webhooks.find(|hook| {
+            let webhook = hook.configured.webhook;
+            let mut resources = webhook.rules.iter().flat_map(|rule| &rule.resources);
+            let known = operators::OPERATORS.iter().filter_map(|known| known.webhook.as_ref());
+            resources.any(|resource| matches!(resource.as_str(), "pods/eviction" | "*/eviction"))
+                && !known.into_iter().any(|known| known.name == webhook.name)
+                && hook.backend.map_or(hook.url.is_some(), |backend| {
+                    let backend = &self.serving.backends[backend];
+                    backend.broken.is_none() && backend.initial_endpoints() > 0
+                })
+                && !matches!(
+                    admission::matches_request(self.scope.snapshot, webhook, &request),
+                    WebhookMatch::No
+                )
+        })
+    }
+
+    /// Builds the request that cordons a node. A node that is already cordoned needs none.
+    fn cordon_request(&mut self, turn: usize) -> ApiCall {
+        let node = self.scope.placement.node(self.scope.nodes[turn]).node();
+        if node.spec.unschedulable {
+            return ApiCall::default();
+        }
+        let labels = &node.metadata.labels;
+        self.api_call([AdmissionRequest {
+            resource: "nodes",
+            ..AdmissionRequest::for_pod(Operation::Update, "", "", labels)
+        }])
+    }
+
+    /// Registers a controller's replacements with the quotas of their namespace. Returns the usage
+    /// of one replacement, and the reasons why a quota rejects it permanently or might.
+    fn apply_quotas(
+        &mut self,
+        index: ControllerId,
+        template: IncomingPod<'a>,
+    ) -> (QuotaUsage, Vec<AdmissionObstacle>) {
+        let namespace = template.namespace;
+        let quotas = match quota::pod_quotas(self.scope.snapshot, namespace) {
+            Ok(quotas) => quotas,
+            Err(missing) => {
+                let what = format!("whether a quota of namespace {namespace} rejects replacements");
+                return (QuotaUsage::zero(), vec![AdmissionObstacle::Unread { what, missing }]);
+            }
+        };
+        if quotas.is_empty() {
+            return (QuotaUsage::zero(), Vec::new());
+        }
+        let charge = match QuotaUsage::for_pod(template.spec, false) {
+            Ok(charge) => charge,
+            Err(error) => {
+                let name = &quotas[0].metadata.name;
+                return (
+                    QuotaUsage::zero(),
+                    vec![quota::undecided_obstacle(namespace, name, error.to_string())],
+                );
+            }
+        };
+
+        let mut obstacles = Vec::new();
+        for found in quotas {
+            let name = &found.metadata.name;
+            let read = match Quota::new(found) {
+                Ok(read) => read,
+                Err(why) => {
+                    obstacles.push(quota::undecided_obstacle(namespace, name, why));
+                    continue;
+                }
+            };
+            match read.matches_scopes(template.spec) {
+                Some(false) => continue,
+                Some(true) => {}
+                None => obstacles.push(quota::undecided_obstacle(
+                    namespace,
+                    name,
+                    "whether its scopes hold is unknown",
+                )),
+            }
+            obstacles.extend(read.missing_resources(template.spec).map(AdmissionObstacle::Refused));
+            let known = self.quotas.iter().position(|known| {
+                known.quota.namespace() == namespace && known.quota.name() == name
+            });
+            let position = known.unwrap_or_else(|| {
+                let candidates = self.charged_candidates(&read, namespace);
+                self.quotas.push(AppliedQuota { quota: read, controllers: Vec::new(), candidates });
+                self.quotas.len() - 1
+            });
+            self.quotas[position].controllers.push(index);
+        }
+        (charge, obstacles)
+    }
+
+    /// Returns the candidates that count against a quota. An overdue pod may no longer be counted,
+    /// so its deletion frees nothing.
+    fn charged_candidates(
+        &self,
+        quota: &Quota<'_>,
+        namespace: &str,
+    ) -> Vec<(CandidateId, QuotaUsage)> {
+        self.scope
+            .candidates
+            .with_ids()
+            .filter(|(_, candidate)| self.scope.may_be_removed(candidate))
+            .filter_map(|(id, candidate)| {
+                let pod = candidate.pod;
+                let charged = pod.metadata.namespace == namespace
+                    && !self.scope.is_overdue(pod)
+                    && quota.matches_scopes(&pod.spec) == Some(true);
+                let charge = QuotaUsage::for_pod(&pod.spec, pod.is_finished()).ok();
+                charge.filter(|_| charged).map(|charge| (id, charge))
+            })
+            .collect()
+    }
+}

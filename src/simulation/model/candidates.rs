@@ -1,0 +1,230 @@
+//! Collects the candidates: pods on the drained nodes, and pods that replacements may preempt.
+
+use jiff::Timestamp;
+
+use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::drain::{self, DrainFlags, DrainRefusal, FilterResult, KeepReason};
+use crate::kubernetes::eviction;
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::workloads::{self, Owner};
+
+use super::super::assumptions::Assumptions;
+use super::super::baseline::Baseline;
+use super::super::ids::{BudgetId, CandidateId, ControllerId, IdVec, WorkloadId};
+use super::{DeletionBlocker, Gaps, PodTemplates, RemovalRequests};
+
+/// A pod on a drained node, or a pod on another node that a replacement may preempt.
+#[derive(Clone, Debug)]
+pub struct Candidate<'a> {
+    pub pod: &'a Pod,
+    pub index: PodId,
+    /// The position of the pod's node in the drain order, or `usize::MAX` for a preemption victim.
+    pub drain_position: usize,
+    /// The pod's node, as an index into the placement.
+    pub node: NodeId,
+    /// Whether the pod is on a node that is not drained, so that only preemption removes it.
+    pub is_victim: bool,
+    /// The result of kubectl's drain filters.
+    pub filter_result: FilterResult,
+    /// The owner that the pod's controller reference resolves to.
+    pub owner: Owner<'a>,
+    /// The controller that recreates the pod.
+    pub controller: Option<ControllerId>,
+    pub workload: Option<WorkloadId>,
+    /// The PDBs that select the pod.
+    pub budgets: Vec<BudgetId>,
+    /// Conditions that keep the pod Terminating after its eviction is accepted.
+    pub deletion_blockers: Vec<DeletionBlocker>,
+    /// The API requests that remove the pod.
+    pub removal: RemovalRequests<'a>,
+}
+
+/// The drain's parameters and candidates. This is the first model pass, and all others read it.
+#[derive(Debug)]
+pub struct DrainScope<'a> {
+    /// The cluster before the drain.
+    pub baseline: Baseline<'a>,
+    pub snapshot: &'a Snapshot,
+    pub flags: DrainFlags,
+    /// The drained nodes, in drain order.
+    pub nodes: Vec<NodeId>,
+    /// The placement before the drain, with the drained nodes cordoned.
+    pub placement: Placement<'a>,
+    /// The assumptions made about unknown facts.
+    pub assumptions: Assumptions,
+    pub candidates: IdVec<CandidateId, Candidate<'a>>,
+}
+
+impl<'a> DrainScope<'a> {
+    pub(super) fn collect(
+        before: &Baseline<'a>,
+        pod_templates: &PodTemplates,
+        nodes: &[String],
+        flags: &DrainFlags,
+        assume: Assumptions,
+    ) -> (Self, Gaps) {
+        let (snapshot, mut placement) = (before.snapshot(), before.placement.clone());
+        let nodes: Vec<NodeId> = nodes.iter().filter_map(|node| placement.node_id(node)).collect();
+        let (mut candidates, mut gaps) = (IdVec::default(), Gaps::new());
+        for (turn, node) in nodes.iter().enumerate() {
+            placement.cordon(*node);
+            let name = placement.node(*node).name();
+            if let Err(missing) = snapshot.pods.covered(&Scope::Node(name.to_owned())) {
+                gaps.insert(Gap::unread(format!("the pods on {name}"), &missing).decisive());
+            }
+            for pod in snapshot.pods.ids_on_node(name) {
+                let (filtered, gap) =
+                    apply_drain_filters(snapshot, before.pod(pod), flags, &assume);
+                gaps.extend(gap);
+                let found = victim_candidate(snapshot, pod, *node);
+                candidates.add(Candidate {
+                    drain_position: turn,
+                    filter_result: filtered,
+                    is_victim: false,
+                    ..found
+                });
+            }
+        }
+        for (namespace, name) in &pod_templates.victims {
+            if let Some(pod) = snapshot.pods.id_of(namespace, name)
+                && let Some(node) = before.pod(pod).node().and_then(|node| placement.node_id(node))
+                && !nodes.contains(&node)
+            {
+                candidates.add(victim_candidate(snapshot, pod, node));
+            }
+        }
+        let (before, flags) = (before.clone(), flags.clone());
+        (
+            Self {
+                baseline: before,
+                snapshot,
+                flags,
+                nodes,
+                placement,
+                assumptions: assume,
+                candidates,
+            },
+            gaps,
+        )
+    }
+
+    /// Returns the pod's candidate id if the pod may be evicted or preempted.
+    pub(super) fn removable_candidate(&self, pod: &Pod) -> Option<CandidateId> {
+        self.candidate_of(pod).filter(|candidate| self.may_be_removed(&self.candidates[*candidate]))
+    }
+
+    /// Returns whether the drain removes at least one pod.
+    pub fn removes_anything(&self) -> bool {
+        self.candidates.iter().any(|candidate| self.is_removal_requested(candidate))
+    }
+
+    /// Returns whether the pod is removed regardless of its PDBs, because the API server does not
+    /// check them or because the pod ends when its machine is shut down.
+    pub fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
+        self.flags.ends_with_machine(candidate.pod) || eviction::ignores_budgets(candidate.pod)
+    }
+
+    /// Returns whether the drain requests the pod's removal, provided that kubectl does not refuse
+    /// its node.
+    pub fn is_removal_requested(&self, candidate: &Candidate<'_>) -> bool {
+        candidate.filter_result == FilterResult::Remove && !candidate.is_victim
+    }
+
+    /// Returns whether the pod may be removed, by the drain or by preemption.
+    pub fn may_be_removed(&self, candidate: &Candidate<'_>) -> bool {
+        candidate.filter_result == FilterResult::Remove
+    }
+
+    /// Returns whether a drainer other than kubectl waits for the pod to end without evicting it.
+    pub fn is_awaited(&self, candidate: &Candidate<'_>) -> bool {
+        matches!(candidate.filter_result, FilterResult::Keep(KeepReason::Awaited(_)))
+    }
+
+    /// Returns whether the pod's deletion timestamp has passed.
+    pub(super) fn is_overdue(&self, pod: &Pod) -> bool {
+        // If the files have no capture time, the current time is an upper bound for it.
+        let now = || self.snapshot.observed_at.unwrap_or_else(Timestamp::now);
+        pod.metadata.deletion_timestamp.get().is_some_and(|end| now() > end)
+    }
+
+    /// Returns the pod names of `candidates`.
+    pub fn names_of(&self, candidates: &[CandidateId]) -> Vec<String> {
+        let pods = candidates.iter().map(|candidate| self.candidates[*candidate].pod);
+        pods.map(|pod| pod.metadata.name.clone()).collect()
+    }
+
+    /// Returns the name of the candidate's node.
+    pub fn node_of(&self, candidate: &Candidate<'_>) -> &'a str {
+        self.placement.node(candidate.node).name()
+    }
+
+    /// Returns whether kubectl's filters refuse to drain the node at position `turn`.
+    pub fn is_node_refused(&self, turn: usize) -> bool {
+        self.candidates.iter().any(|candidate| {
+            candidate.drain_position == turn
+                && matches!(candidate.filter_result, FilterResult::Refuse(_))
+        })
+    }
+
+    /// Returns the pod's candidate id, if it is a candidate.
+    pub fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
+        self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
+    }
+
+    /// Returns the name of the node at position `turn` in the drain order.
+    pub fn node_name(&self, turn: usize) -> &'a str {
+        self.placement.node(self.nodes[turn]).name()
+    }
+}
+
+/// Applies kubectl's drain filters to a pod. If the result is unknown, returns the assumed result
+/// and a gap.
+fn apply_drain_filters(
+    snapshot: &Snapshot,
+    pod: &Pod,
+    flags: &DrainFlags,
+    assume: &Assumptions,
+) -> (FilterResult, Option<Gap>) {
+    let (name, now) = (&pod.metadata.name, snapshot.observed_at);
+    let (gap, worst, best) = match drain::filter_pod(snapshot, pod, flags, now) {
+        FilterResult::Unknown(missing) => (
+            Gap::unread(format!("whether the DaemonSet of pod {name} still exists"), &missing),
+            FilterResult::Refuse(DrainRefusal::OrphanedDaemonSet),
+            KeepReason::DaemonSet,
+        ),
+        touched @ (FilterResult::Remove | FilterResult::Refuse(_))
+            if drain::skip_needs_snapshot_time(pod, flags, now) =>
+        {
+            let what = format!("how long pod {name} has been Terminating");
+            let why = "the files do not tell when they were captured, and \
+                --skip-wait-for-delete-timeout depends on it";
+            (Gap::undecided(what, why), touched, KeepReason::Skipped)
+        }
+        decided => return (decided, None),
+    };
+    let assumed =
+        if assume.is_worst(GapClass::Replacements) { worst } else { FilterResult::Keep(best) };
+    (assumed, Some(gap.with_class(GapClass::Replacements)))
+}
+
+/// Builds the candidate for a pod that only preemption can remove.
+fn victim_candidate(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidate<'_> {
+    let pod = snapshot.pods.at(index);
+    Candidate {
+        pod,
+        index,
+        drain_position: usize::MAX,
+        node,
+        is_victim: true,
+        filter_result: FilterResult::Remove,
+        owner: workloads::resolve_owner(snapshot, pod),
+        controller: None,
+        workload: None,
+        budgets: Vec::new(),
+        deletion_blockers: Vec::new(),
+        removal: RemovalRequests::default(),
+    }
+}

@@ -1,0 +1,415 @@
+//! The scheduler's part in a simulation run: which pod it tries next, and which node it picks.
+
+use crate::cluster::ids::NodeId;
+use crate::document::gap::{Gap, GapClass};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
+use crate::simulation::chooser::Chooser;
+use crate::simulation::ids::{ControllerId, ReplacementId};
+use crate::simulation::pending;
+use crate::simulation::sampling::{PlacementStrategy, Sampler, run_seed};
+use crate::simulation::state::{ReplacementStage, RetryState, RunState};
+
+use super::Run;
+
+/// The number of feasible nodes above which the scheduler scores only a sample
+/// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
+const MIN_NODES_TO_SCORE: usize = 100;
+
+impl<'a> Run<'_, 'a, '_> {
+    /// Tries to schedule each Pending pod. Returns whether any was placed or started a preemption.
+    pub(super) fn schedule(&mut self, state: &mut RunState<'a>) -> bool {
+        let mut waiting: Vec<ReplacementId> =
+            state.replacements.ids().filter(|index| self.is_schedulable(state, *index)).collect();
+        let mut any = false;
+        while !waiting.is_empty() {
+            let next = self.choose_next_pod(state, &waiting);
+            let index = waiting.remove(next);
+            // Check again, because an earlier attempt may have preempted other pods or decided that
+            // this one is not retried.
+            if self.is_schedulable(state, index) {
+                any |= self.place_pod(state, index);
+            }
+        }
+        any
+    }
+
+    fn is_schedulable(&self, state: &RunState<'a>, index: ReplacementId) -> bool {
+        let replacement = &state.replacements[index];
+        replacement.progress == ReplacementStage::Pending
+            && replacement.retry != RetryState::Periodic
+            && state.admits_binding(self.model, replacement.controller)
+    }
+
+    /// Chooses the pod to schedule next, as an index into `waiting`.
+    fn choose_next_pod(&mut self, state: &RunState<'a>, waiting: &[ReplacementId]) -> usize {
+        if self.sampler.order_independent {
+            return 0;
+        }
+        // Pods of one controller are interchangeable, except for those that were already Pending,
+        // which have their own spec.
+        let mut seen = self.model.controllers.map(|_| false);
+        let mut kinds: Vec<usize> = (0..waiting.len())
+            .filter(|at| {
+                let replacement = &state.replacements[waiting[*at]];
+                replacement.waiting.is_some()
+                    || !std::mem::replace(&mut seen[replacement.controller], true)
+            })
+            .collect();
+        if let PlacementStrategy::WorstFor(controller)
+        | PlacementStrategy::WorstTieBreak(controller) = self.strategy
+            && kinds.iter().any(|at| state.replacements[waiting[*at]].controller != controller)
+        {
+            kinds.retain(|at| state.replacements[waiting[*at]].controller != controller);
+        }
+        kinds[self.chooser.pick(kinds.len())]
+    }
+
+    /// Binds a pod to a feasible node, or preempts others for it. Returns whether either succeeded.
+    fn place_pod(&mut self, state: &mut RunState<'a>, index: ReplacementId) -> bool {
+        let Some(incoming) = state.as_incoming(self.model, index) else {
+            return false;
+        };
+        let mut nodes = self.feasible_nodes(state, index, &incoming);
+        if nodes.is_empty() {
+            nodes = self.sampler.feasible_ignoring_capacity(state, index, &incoming);
+        }
+        if nodes.is_empty() {
+            return self.preempt(state, index, &incoming);
+        }
+        let undecided =
+            self.is_contested(state, index, &incoming, &nodes) || self.is_unexplained(state, index);
+        if undecided && self.model.assumptions.is_worst(GapClass::Nodes) {
+            return false;
+        }
+        if state.replacements[index].retry == RetryState::Tried && self.chooser.pick_bool() {
+            // No event requeues the pods that the scheduler has already tried.
+            for replacement in state
+                .replacements
+                .iter_mut()
+                .filter(|replacement| replacement.retry == RetryState::Tried)
+            {
+                replacement.retry = RetryState::Periodic;
+            }
+            return false;
+        }
+        let node = self.pick_node(state, index, &incoming, &nodes);
+        let mut alike = self.equivalent_nodes(state, index, &nodes, node);
+        if self.sampler.order_independent {
+            // This run represents all orders. In another order the pod could get a node that others
+            // filled here, or swap nodes with an earlier pod of its controller.
+            let at_first =
+                self.sampler.initially_feasible(state.replacements[index].controller, &incoming);
+            alike.union_with(&self.equivalent_nodes(state, index, at_first, node));
+            for replacement in state.replacements.iter().filter(|replacement| {
+                replacement.controller == state.replacements[index].controller
+            }) {
+                alike.union_with(&replacement.nodes);
+            }
+        }
+        state.bind(self.model, index, node, alike);
+        if self.may_not_run(state, index, &nodes, node) && self.chooser.pick_bool() {
+            state.replacements[index].progress = ReplacementStage::Placed { node, crashes: true };
+        }
+        true
+    }
+
+    /// Returns the subset of `nodes` that is equivalent to `node`: the pod runs there equally well,
+    /// and they are drained at the same time or not at all.
+    fn equivalent_nodes(
+        &self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        nodes: &NodeSet,
+        node: NodeId,
+    ) -> NodeSet {
+        let Sampler { drained, later_nodes: later, .. } = self.sampler;
+        // Nodes of later drains are drained at different times, so no two are equivalent.
+        let turn = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
+        let marks = [
+            &state.crashing_nodes(self.model, index, nodes),
+            drained,
+            state.placement.ready_nodes(),
+            turn,
+        ];
+        marks
+            .into_iter()
+            .fold(nodes.clone(), |alike, mark| alike.retain_same_membership(node, mark))
+    }
+
+    /// Returns whether the pod might fail to run on `node`, given that `nodes` were feasible.
+    fn may_not_run(
+        &self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        nodes: &NodeSet,
+        node: NodeId,
+    ) -> bool {
+        let runs = matches!(
+            state.replacements[index].progress,
+            ReplacementStage::Placed { crashes: false, .. }
+        );
+        let obstacles = &self.model.controllers[state.replacements[index].controller].obstacles;
+        let mut here = obstacles.iter().filter(|obstacle| obstacle.nodes.contains(node));
+        runs && here.any(|obstacle| {
+            !obstacle.only_as_last_resort || nodes.split(&obstacle.nodes).0.is_empty()
+        })
+    }
+
+    /// Picks the node for a pod from the feasible `nodes`.
+    fn pick_node(
+        &mut self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        incoming: &IncomingPod<'a>,
+        nodes: &NodeSet,
+    ) -> NodeId {
+        let all_the_same = self.sampler.order_independent && !self.model.effort.has_next_drain;
+        if let Some(first) = nodes.iter().next().filter(|_| all_the_same || nodes.len() == 1) {
+            return first;
+        }
+        if !self.sampler.order_independent {
+            return self.pick_by_strategy(state, index, incoming, nodes);
+        }
+        // The choice only affects later drains. Use a separate random chooser, so that it adds no
+        // paths to the enumeration.
+        let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
+        let chance = Chooser::random(run_seed(drain + (usize::from(index) << 32)));
+        let open = std::mem::replace(self.chooser, chance);
+        let node = self.pick_by_strategy(state, index, incoming, nodes);
+        *self.chooser = open;
+        node
+    }
+
+    /// Picks a node according to the run's strategy.
+    fn pick_by_strategy(
+        &mut self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        incoming: &IncomingPod<'a>,
+        nodes: &NodeSet,
+    ) -> NodeId {
+        let controller = state.replacements[index].controller;
+        match self.strategy {
+            PlacementStrategy::Anywhere => {
+                nodes.iter().nth(self.chooser.pick(nodes.len())).unwrap_or_default()
+            }
+            PlacementStrategy::Scored(leeway) => {
+                let best = self.best_scoring_nodes(state, controller, incoming, nodes, leeway);
+                best[self.chooser.pick(best.len())]
+            }
+            PlacementStrategy::WorstTieBreak(target) => {
+                let best = self.best_scoring_nodes(state, controller, incoming, nodes, 0);
+                let (pod, kept_out) = (
+                    &self.model.controllers[controller].load,
+                    &self.model.controllers[target].load,
+                );
+                let closes = |node: &&NodeId| {
+                    target != controller && state.placement.crowds_out(**node, pod, kept_out)
+                };
+                let closing: Vec<NodeId> = best.iter().filter(closes).copied().collect();
+                let some = if closing.is_empty() { best } else { closing };
+                some[self.chooser.pick(some.len())]
+            }
+            PlacementStrategy::WorstFor(target) if target == controller => {
+                self.pick_worst_node(state, index, nodes)
+            }
+            PlacementStrategy::WorstFor(target) => {
+                let wanted = self.model.controllers[target].template.map_or_else(
+                    NodeSet::default,
+                    |template| {
+                        RunState::feasible_nodes(
+                            self.model,
+                            &self.sampler.filter_decisions(&state.placement, target, &template),
+                        )
+                    },
+                );
+                let common: Vec<NodeId> =
+                    nodes.iter().filter(|node| wanted.contains(*node)).collect();
+                let some = if common.is_empty() { nodes.iter().collect() } else { common };
+                let scores = self.score_nodes(state, controller, incoming, &some);
+                let least = scores.iter().copied().min().unwrap_or(0);
+                let worst = nodes_with_score(&some, &scores, |score| score == least);
+                worst[self.chooser.pick(worst.len())]
+            }
+        }
+    }
+
+    /// Returns the nodes that score within `leeway` points of the best.
+    fn best_scoring_nodes(
+        &mut self,
+        state: &RunState<'a>,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+        nodes: &NodeSet,
+        leeway: i64,
+    ) -> Vec<NodeId> {
+        let all = self.choose_drained_or_other(nodes);
+        let some = self.sample_nodes(&all, state.placement.node_count());
+        let scores = self.score_nodes(state, controller, incoming, &some);
+        let best = scores.iter().copied().max().unwrap_or(0);
+        nodes_with_score(&some, &scores, |score| score + leeway >= best)
+    }
+
+    /// Chooses between the drained and the other feasible nodes. Scores cannot decide this, because
+    /// a drained node's score depends on how many of its pods are gone by then.
+    fn choose_drained_or_other(&mut self, nodes: &NodeSet) -> NodeSet {
+        let (elsewhere, drained) = nodes.split(&self.sampler.drained);
+        let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.pick_bool();
+        if back { drained } else { elsewhere }
+    }
+
+    /// Returns the feasible nodes that the scheduler scores. In a large cluster it takes a window
+    /// that starts where its last search ended, which is unknown here.
+    fn sample_nodes(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
+        let share = (50usize.saturating_sub(size / 125)).max(5);
+        let most = (size * share / 100).max(MIN_NODES_TO_SCORE);
+        if nodes.len() <= most {
+            return nodes.iter().collect();
+        }
+        let first = self.chooser.pick(nodes.len());
+        nodes.iter().skip(first).chain(nodes.iter()).take(most).collect()
+    }
+
+    fn score_nodes(
+        &self,
+        state: &RunState<'a>,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+        nodes: &[NodeId],
+    ) -> Vec<i64> {
+        let workload = self.model.controllers[controller].workload;
+        let mut since = Vec::new();
+        for replacement in &state.replacements {
+            if let ReplacementStage::Placed { node, .. } = replacement.progress
+                && self.model.controllers[replacement.controller].workload == workload
+            {
+                since.push(node);
+            }
+        }
+        self.sampler.scoring_inputs(controller, incoming).score_nodes(
+            &state.placement,
+            nodes,
+            &since,
+        )
+    }
+
+    /// Picks the worst node for the pod. In order of preference, that is a node where it does not
+    /// run, a drained node, or a node that is drained next.
+    fn pick_worst_node(
+        &mut self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        nodes: &NodeSet,
+    ) -> NodeId {
+        let doubted = self.model.controllers[state.replacements[index].controller]
+            .obstacles
+            .iter()
+            .map(|obstacle| obstacle.nodes.clone());
+
+        let next = self.model.later_nodes.iter().map(|node| NodeSet::from_iter([*node]));
+        let bad = std::iter::once(state.crashing_nodes(self.model, index, nodes))
+            .chain(doubted)
+            .chain([self.sampler.drained.clone()])
+            .chain(next);
+        let worst = bad.map(|bad| nodes.split(&bad).1).find(|bad| !bad.is_empty());
+        let some: Vec<NodeId> = worst.as_ref().unwrap_or(nodes).iter().collect();
+        some[self.chooser.pick(some.len())]
+    }
+
+    /// Returns the feasible nodes for a pod, and records gaps for undecidable filters.
+    fn feasible_nodes(
+        &self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        incoming: &IncomingPod<'a>,
+    ) -> NodeSet {
+        let replacement = &state.replacements[index];
+        let decisions = match replacement.waiting {
+            // A pod that was already Pending has its own spec, so the cache does not apply.
+            Some(_) => scheduling::feasible_nodes(&state.placement, &PreparedPod::new(incoming)),
+            None => {
+                self.sampler.filter_decisions(&state.placement, replacement.controller, incoming)
+            }
+        };
+        let key = &self.model.workload_of(state.replacements[index].controller).key;
+        let mut unknown = false;
+        for decision in decisions.keys() {
+            if let Decision::Unknown(undecided) = decision {
+                let gap = Gap {
+                    missing: undecided.missing.clone(),
+                    ..Gap::undecided(format!("where the replacement of {key} fits"), &undecided.why)
+                };
+                self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
+                unknown = true;
+            }
+        }
+        if unknown {
+            for missing in scheduling::unread_storage_lists(&state.placement, incoming) {
+                let gap = Gap::unread(format!("where the volumes of {key} can be used"), &missing)
+                    .with_class(GapClass::Nodes);
+                self.sampler.gaps.borrow_mut().insert(gap);
+            }
+        }
+        RunState::feasible_nodes(self.model, &decisions)
+    }
+
+    /// Returns whether the pod was already unschedulable although the snapshot shows a node that
+    /// fits. Records a gap if so.
+    fn is_unexplained(&self, state: &RunState<'a>, index: ReplacementId) -> bool {
+        let Some(waiting) = state.replacements[index].waiting else { return false };
+        let (namespace, name) = self.model.waiting[waiting].pod.key();
+        let key = (namespace.to_owned(), name.to_owned());
+        let Some(message) = self.model.baseline.unexplained.get(&key) else {
+            return false;
+        };
+        let why = match message.is_empty() {
+            true => "the scheduler found none before, though one has room".to_owned(),
+            false => format!("one has room, but the scheduler said: {message}"),
+        };
+        let gap = Gap {
+            pod: Some(key),
+            ..Gap::undecided(
+                format!("whether pod {namespace}/{name}, which is Pending, gets a node"),
+                why,
+            )
+        };
+        self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
+        true
+    }
+
+    /// Returns whether pods that were already Pending could keep this pod off `nodes`. Records a
+    /// gap if so.
+    fn is_contested(
+        &self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        incoming: &IncomingPod<'a>,
+        nodes: &NodeSet,
+    ) -> bool {
+        let controller = &self.model.controllers[state.replacements[index].controller];
+        let rival = pending::blocking_rival(
+            &self.sampler.pending_rivals,
+            &state.placement,
+            incoming,
+            &controller.load,
+            nodes,
+        );
+        let Some(other) = rival else { return false };
+        let key = &self.model.workloads[controller.workload].key;
+        let (namespace, name) = other.pod.key();
+        let why =
+            format!("pod {namespace}/{name}, which waits for a node already, may take its place");
+        let gap = Gap {
+            pod: Some((namespace.to_owned(), name.to_owned())),
+            ..Gap::undecided(format!("where the replacement of {key} fits"), why)
+        };
+        self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
+        true
+    }
+}
+
+/// Returns the nodes whose score satisfies the predicate.
+fn nodes_with_score(nodes: &[NodeId], scores: &[i64], keep: impl Fn(i64) -> bool) -> Vec<NodeId> {
+    let scored = nodes.iter().zip(scores);
+    scored.filter(|(_, score)| keep(**score)).map(|(node, _)| *node).collect()
+}

@@ -1,0 +1,661 @@
+//! Decides how many simulation runs a drain gets, and which strategy each one uses.
+//!
+//! # Exhaustive simulation
+//!
+//! A run is deterministic apart from the choices that it takes from its [`Chooser`], so the
+//! possible runs form a tree. The first run estimates the size of that tree. If it has at most 24
+//! paths, a depth-first enumeration runs each path once, and the result is exact for a scheduler
+//! that picks among its best-scoring nodes. If the estimate or the enumeration exceeds the limit,
+//! the runs are discarded and sampling takes over.
+//!
+//! # Sampled simulation
+//!
+//! Sampled runs make their choices at random from fixed seeds, and place replacements on nodes at
+//! or near the best score. Each final state is reduced to a set of facts, such as "this workload
+//! has no Ready pod". Sampling takes 12 to 40 runs, and stops once 8 in a row add no new fact. It
+//! then adds one run per order-dependent controller, up to 8, in which every tie goes against that
+//! controller. Large drains get proportionally fewer runs. Sampling can miss a rare outcome. Unless
+//! the drain is order-independent or the effort is quick, both modes are therefore followed by runs
+//! that ignore the scores: some place replacements on any feasible node, and some place them where
+//! they hurt one controller most.
+//!
+//! # Order independence
+//!
+//! Most drains do not need to explore scheduling at all, because each controller's replacements
+//! have the same result wherever the other pods go. This is proved per controller from sufficient
+//! conditions. The pods must need nothing but capacity from a node (no host ports, for example),
+//! and no hard spread constraint or required affinity may link them to another controller's pods or
+//! to a Pending pod. Their possible nodes must be all drained or all not drained. Finally, those
+//! nodes must keep enough capacity even if all other replacements and Pending pods are placed
+//! first. Pods that repel each other must do so by a single topology key, so that each one closes
+//! at most its own domain to the next. If this holds for every controller, none of them has a
+//! Pending pod, and no later drain is known, then one scheduling order represents all. Other
+//! choices, such as timing, are still explored. A property test compares this shortcut with full
+//! enumeration.
+
+mod facts;
+
+use std::cell::{OnceCell, RefCell};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use foldhash::HashSet;
+
+use crate::document::gap::Gap;
+use crate::kubernetes::scheduling::load::Load;
+use crate::kubernetes::scheduling::{
+    self, Decision, Decisions, IncomingPod, NodeSet, Placement, PreparedPod, ScoringInputs,
+};
+use crate::kubernetes::workloads::Owner;
+use crate::kubernetes::{host_ports, selectors};
+
+use self::facts::run_facts;
+use super::chooser::Chooser;
+use super::ids::{ControllerId, IdVec, ReplacementId};
+use super::model::{Controller, DeletionBlocker, Model};
+use super::pending::{self, PendingRival};
+use super::run::Run;
+use super::state::{RunState, TerminationGrace};
+
+/// Maximum number of paths that are enumerated exhaustively.
+const MAX_EXHAUSTIVE_RUNS: usize = 24;
+
+/// Maximum number of runs in a quick simulation.
+const MAX_QUICK_RUNS: usize = 3;
+
+/// Minimum and maximum number of sampled runs. A large drain needs fewer, because each run covers
+/// more pods.
+const SAMPLED_RUNS: std::ops::RangeInclusive<usize> = 12..=40;
+
+/// Maximum number of candidates for which a drain gets the full number of runs.
+const MAX_PODS_FOR_ALL_RUNS: usize = 100;
+
+/// Number of consecutive runs without a new fact after which sampling stops.
+const STABLE_RUNS_TO_STOP: usize = 8;
+
+/// Number of runs that place replacements on any feasible node.
+const ANY_NODE_RUNS: usize = 12;
+
+/// Maximum number of controllers that get a worst-case run of their own.
+const MAX_WORST_CASE_RUNS: usize = 8;
+
+/// The policy by which a run picks nodes for replacements.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlacementStrategy {
+    /// Picks a node that scores within this many points of the best.
+    Scored(i64),
+    /// Picks a best-scoring node, but breaks every tie against this controller's replacements.
+    WorstTieBreak(ControllerId),
+    /// Picks any feasible node.
+    Anywhere,
+    /// Picks the feasible node that is worst for this controller's replacements.
+    WorstFor(ControllerId),
+}
+
+/// The combined result of all runs.
+#[derive(Debug)]
+pub struct RunResults<'a> {
+    /// The final state of each run.
+    pub final_states: Vec<RunState<'a>>,
+    /// Facts that the scheduler's filters could not decide.
+    pub gaps: BTreeSet<Gap>,
+    /// The namespace and name of each pod that may be preempted but is not yet in the model.
+    pub victims: BTreeSet<(String, String)>,
+}
+
+/// The context and caches that all runs of a drain share.
+pub struct Sampler<'a, 'b> {
+    pub(super) model: &'b Model<'a>,
+    pub(super) drained: NodeSet,
+    /// The nodes that later drains take.
+    pub(super) later_nodes: NodeSet,
+    /// Pending pods outside the model that may take capacity from replacements.
+    pub(super) pending_rivals: Vec<PendingRival<'a>>,
+    /// The controllers whose replacements may or may not find a node, depending on where other pods
+    /// go.
+    order_dependent: Vec<ControllerId>,
+    /// Whether the result is proved to be the same wherever replacements are placed.
+    pub(super) order_independent: bool,
+    /// Each controller's template, preprocessed for the scheduler's filters.
+    prepared: IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    /// Like `prepared`, but without resource requests.
+    prepared_without_requests: IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    /// Each controller's feasible nodes before any replacement is placed.
+    initial_feasibility: IdVec<ControllerId, OnceCell<NodeSet>>,
+    /// Each controller's inputs to node scoring.
+    scoring_inputs: IdVec<ControllerId, OnceCell<ScoringInputs>>,
+    /// Whether each controller's replacements found capacity in all score-based runs. If so, later
+    /// runs ignore a lack of capacity, because it would only result from a packing that the
+    /// scheduler would not choose.
+    has_capacity: IdVec<ControllerId, bool>,
+    pub(super) gaps: RefCell<BTreeSet<Gap>>,
+    pub(super) victims: RefCell<BTreeSet<(String, String)>>,
+}
+
+/// Simulates the drain, exhaustively if possible and by sampling otherwise.
+pub fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
+    let mut plays = Sampler::new(model);
+    let mut final_states = plays.scored_runs();
+    if !plays.order_independent && !model.effort.quick {
+        let controllers = model.controllers.ids();
+        plays.has_capacity =
+            controllers.map(|controller| !lacks_room(&final_states, controller)).collect();
+        final_states.extend(plays.adversarial_runs());
+    }
+    RunResults { final_states, gaps: plays.gaps.into_inner(), victims: plays.victims.into_inner() }
+}
+
+/// Returns whether, in any run, a replacement of the controller stayed Pending or had to preempt.
+fn lacks_room(final_states: &[RunState<'_>], controller: ControllerId) -> bool {
+    final_states.iter().any(|end| {
+        let mut replacements = end.replacements.iter();
+        replacements.any(|new| new.controller == controller && new.progress.is_waiting())
+            || end.preempted.iter().any(|(preempting, _)| *preempting == controller)
+    })
+}
+
+impl<'a, 'b> Sampler<'a, 'b> {
+    /// Builds the shared context, and checks whether the drain is order-independent.
+    pub fn new(model: &'b Model<'a>) -> Self {
+        let mut plays = Self::without_order_check(model);
+        let pending_rivals = pending::pending_rivals(model);
+        plays.order_dependent =
+            order_dependent_controllers(model, &plays.prepared, &pending_rivals);
+        if !plays.order_dependent.is_empty() {
+            plays.pending_rivals = pending_rivals;
+        }
+        plays.order_independent = model.waiting.is_empty()
+            && model.later_nodes.is_empty()
+            && plays.order_dependent.is_empty();
+        plays
+    }
+
+    /// Builds the context without the order-independence check, which only pays off for many runs.
+    /// Ignores Pending pods outside the model.
+    pub fn without_order_check(model: &'b Model<'a>) -> Self {
+        Self {
+            drained: model.nodes.iter().copied().collect(),
+            later_nodes: model.later_nodes.iter().copied().collect(),
+            order_independent: false,
+            order_dependent: Vec::new(),
+            pending_rivals: Vec::new(),
+            prepared: model.controllers.map(|_| OnceCell::new()),
+            initial_feasibility: model.controllers.map(|_| OnceCell::new()),
+            scoring_inputs: model.controllers.map(|_| OnceCell::new()),
+            has_capacity: model.controllers.map(|_| false),
+            prepared_without_requests: model.controllers.map(|_| OnceCell::new()),
+            gaps: RefCell::default(),
+            victims: RefCell::default(),
+            model,
+        }
+    }
+
+    /// Runs controllers and the scheduler on `state` to a fixpoint, without evicting anything.
+    pub fn run_to_fixpoint(&self, mut state: RunState<'a>, play: usize) -> RunState<'a> {
+        Run::new(self, PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(play)))
+            .settle(&mut state);
+        state
+    }
+
+    /// Returns the cached scoring inputs for a controller's replacements.
+    pub(super) fn scoring_inputs(
+        &self,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+    ) -> &ScoringInputs {
+        self.scoring_inputs[controller].get_or_init(|| {
+            let owner = &self.model.controllers[controller].owner;
+            let replicated = matches!(owner, Owner::ReplicaSet { .. } | Owner::StatefulSet(_));
+
+            let load = &self.model.controllers[controller].load;
+            ScoringInputs::new(&self.model.placement, incoming, load, &self.drained, replicated)
+        })
+    }
+
+    /// Returns the filter decisions for the nodes that fit a controller's replacement, or might.
+    pub(super) fn filter_decisions(
+        &self,
+        placement: &Placement<'a>,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+    ) -> Rc<Decisions> {
+        scheduling::feasible_nodes(placement, self.prepared(controller, incoming))
+    }
+
+    fn prepared(&self, controller: ControllerId, incoming: &IncomingPod<'a>) -> &PreparedPod<'a> {
+        get_or_prepare(self.model, &self.prepared, controller, incoming)
+    }
+
+    /// Returns a controller's feasible nodes before any replacement is placed.
+    pub(super) fn initially_feasible(
+        &self,
+        controller: ControllerId,
+        incoming: &IncomingPod<'a>,
+    ) -> &NodeSet {
+        self.initial_feasibility[controller].get_or_init(|| {
+            RunState::feasible_nodes(
+                self.model,
+                &self.filter_decisions(&self.model.placement, controller, incoming),
+            )
+        })
+    }
+
+    /// Returns the nodes that would fit a replacement if they were not full. Returns none if the
+    /// replacement also lacks capacity in score-based runs.
+    pub(super) fn feasible_ignoring_capacity(
+        &self,
+        state: &RunState<'a>,
+        index: ReplacementId,
+        incoming: &IncomingPod<'a>,
+    ) -> NodeSet {
+        let replacement = &state.replacements[index];
+        if !self.has_capacity[replacement.controller] || replacement.waiting.is_some() {
+            return NodeSet::default();
+        }
+        let weightless = self.prepared_without_requests[replacement.controller]
+            .get_or_init(|| PreparedPod::without_requests(incoming));
+        let open = RunState::feasible_nodes(
+            self.model,
+            &scheduling::feasible_nodes(&state.placement, weightless),
+        );
+        scheduling::full_nodes(
+            &state.placement,
+            self.prepared(replacement.controller, incoming),
+            &open,
+        )
+    }
+
+    /// Simulates the drain or the failure once, from start to end.
+    fn run_once(&self, strategy: PlacementStrategy, chooser: &mut Chooser) -> RunState<'a> {
+        let start = initial_state(self.model, chooser);
+        let mut run = Run::new(self, strategy, chooser);
+        match &self.model.failure {
+            Some(failure) => run.simulate_failure(failure, start),
+            None => run.drain(start),
+        }
+    }
+
+    /// Returns the score-based runs: all of them if there are few, and a sample otherwise.
+    fn scored_runs(&self) -> Vec<RunState<'a>> {
+        if self.model.effort.quick {
+            return self
+                .exhaustive_runs(PlacementStrategy::Scored(0), MAX_QUICK_RUNS)
+                .unwrap_or_else(|| {
+                    let drawn = |play| {
+                        self.run_once(
+                            PlacementStrategy::Scored(0),
+                            &mut Chooser::random(run_seed(play)),
+                        )
+                    };
+                    (0..MAX_QUICK_RUNS).map(drawn).collect()
+                });
+        }
+        self.exhaustive_runs(PlacementStrategy::Scored(0), MAX_EXHAUSTIVE_RUNS)
+            .unwrap_or_else(|| self.random_runs())
+    }
+
+    /// Runs every path through the tree of choices. Returns `None` if there are more than `most`.
+    fn exhaustive_runs(
+        &self,
+        strategy: PlacementStrategy,
+        most: usize,
+    ) -> Option<Vec<RunState<'a>>> {
+        let mut chooser = Chooser::exhaustive();
+        let mut final_states = vec![self.run_once(strategy, &mut chooser)];
+        if chooser.path_estimate() > most {
+            return None;
+        }
+        while chooser.advance() {
+            if final_states.len() == most {
+                return None;
+            }
+            final_states.push(self.run_once(strategy, &mut chooser));
+        }
+        Some(final_states)
+    }
+
+    /// Samples runs until they add no new facts, then adds unlucky runs for the order-dependent
+    /// controllers.
+    fn random_runs(&self) -> Vec<RunState<'a>> {
+        let mut told = HashSet::default();
+        let mut news = 0;
+        let mut final_states = Vec::new();
+        let (least, most) = (
+            self.scale_run_count(*SAMPLED_RUNS.start()),
+            self.scale_run_count(*SAMPLED_RUNS.end()),
+        );
+        while final_states.len() < most
+            && (final_states.len() < least || final_states.len() - news < STABLE_RUNS_TO_STOP)
+        {
+            // Scores that are not modelled, such as image locality, can make up a few points.
+            let leeway = [0, 0, 4, 20][final_states.len() % 4];
+            let end = self.run_once(
+                PlacementStrategy::Scored(leeway),
+                &mut Chooser::random(run_seed(final_states.len())),
+            );
+            let before = told.len();
+            told.extend(run_facts(self.model, &end));
+            final_states.push(end);
+            if told.len() > before {
+                news = final_states.len();
+            }
+        }
+        let unlucky = self.order_dependent.iter().take(self.scale_run_count(MAX_WORST_CASE_RUNS));
+        final_states.extend(unlucky.map(|controller| {
+            self.run_once(
+                PlacementStrategy::WorstTieBreak(*controller),
+                &mut Chooser::random(run_seed(500 + usize::from(*controller))),
+            )
+        }));
+        final_states
+    }
+
+    /// Returns runs that ignore the scheduler's scores to find rare outcomes.
+    fn adversarial_runs(&self) -> Vec<RunState<'a>> {
+        let anywhere =
+            std::iter::repeat_n(PlacementStrategy::Anywhere, self.scale_run_count(ANY_NODE_RUNS));
+        let against = self
+            .worst_case_targets()
+            .into_iter()
+            .take(self.scale_run_count(MAX_WORST_CASE_RUNS))
+            .map(PlacementStrategy::WorstFor);
+        anywhere
+            .chain(against)
+            .enumerate()
+            .map(|(index, strategy)| RunState {
+                adversarial: true,
+                ..self.run_once(strategy, &mut Chooser::random(run_seed(1000 + index)))
+            })
+            .collect()
+    }
+
+    /// Scales a number of runs down for a large drain, to no fewer than two.
+    fn scale_run_count(&self, plays: usize) -> usize {
+        (plays * MAX_PODS_FOR_ALL_RUNS / self.model.candidates.len().max(MAX_PODS_FOR_ALL_RUNS))
+            .max(2)
+    }
+
+    /// Returns the controllers that may get a worst-case run. Webhook backends come first, then
+    /// those with host ports or node obstacles, then those with a PDB.
+    fn worst_case_targets(&self) -> Vec<ControllerId> {
+        let model = self.model;
+        let mut controllers: Vec<ControllerId> =
+            model.controllers.ids_where(|controller| controller.template.is_some());
+        controllers.sort_by_key(|controller| {
+            let entry = &model.controllers[*controller];
+            let guarded =
+                model.budgets.iter().any(|budget| budget.controllers.contains(controller));
+            let called = model
+                .webhooks
+                .iter()
+                .filter_map(|hook| hook.backend)
+                .any(|backend| model.backends[backend].controllers.contains(controller));
+            std::cmp::Reverse((
+                called,
+                !entry.ports.is_empty() || !entry.obstacles.is_empty(),
+                guarded,
+            ))
+        });
+        controllers
+    }
+}
+
+pub(super) fn run_seed(play: usize) -> u64 {
+    u64::try_from(play).unwrap_or(0) + 1
+}
+
+/// Builds the initial state of a run, and chooses the unknowns that stay fixed during it.
+fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
+    let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
+    let unfamiliar = blockers.any(DeletionBlocker::is_uncertain);
+    let disrupted = model.budgets.iter().any(|budget| {
+        !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
+    });
+    let others_act = !(unfamiliar || disrupted) || !chooser.pick_bool();
+    let termination_grace = choose_termination_grace(model, chooser);
+    let mut state = RunState::new(model, others_act, termination_grace);
+    state.operators_deny =
+        model.candidates.iter().any(|pod| pod.removal.may_be_denied()) && chooser.pick_bool();
+    state.eviction_webhooks_deny =
+        model.candidates.iter().any(|candidate| candidate.removal.eviction_webhook.is_some())
+            && chooser.pick_bool();
+    state.new_templates_fail =
+        model.controllers.iter().any(|controller| controller.template_untried)
+            && chooser.pick_bool();
+    // Creation order matters if a quota cannot fit all replacements.
+    let mut left: Vec<ControllerId> = model
+        .controllers
+        .ids()
+        .filter(|controller| {
+            model.quotas.iter().any(|rationed| rationed.controllers.contains(controller))
+        })
+        .collect();
+    while !left.is_empty() {
+        state.quota_order.push(left.remove(chooser.pick(left.len())));
+    }
+    state
+}
+
+/// Chooses how long the last backends of webhooks keep serving while they terminate.
+fn choose_termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> TerminationGrace {
+    if !model.depends_on_termination_grace() {
+        return TerminationGrace::No;
+    }
+    let asked_twice = model.controllers.iter().any(|it| it.start_requests.calls_webhooks_twice());
+    let ways = [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
+    ways[chooser.pick(if asked_twice { 3 } else { 2 })]
+}
+
+/// Returns a controller's preprocessed template, computing it on first use.
+fn get_or_prepare<'p, 'a>(
+    model: &Model<'a>,
+    all: &'p IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    controller: ControllerId,
+    incoming: &IncomingPod<'a>,
+) -> &'p PreparedPod<'a> {
+    let read = || PreparedPod::with_requests(incoming, &model.controllers[controller].load);
+    all[controller].get_or_init(|| read().sharing_cache_with(all.iter().filter_map(OnceCell::get)))
+}
+
+/// Returns the controllers whose result may depend on where the other replacements and the Pending
+/// rivals are placed.
+fn order_dependent_controllers<'a>(
+    model: &Model<'a>,
+    read: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    pending_rivals: &[PendingRival<'a>],
+) -> Vec<ControllerId> {
+    let demand = CompetingPods::new(model, pending_rivals);
+    let open = demand.templates.iter().filter(|(controller, template)| {
+        !demand.is_order_independent(model, read, *controller, template)
+    });
+    open.map(|(controller, _)| *controller).collect()
+}
+
+/// All pods that may compete for nodes during the drain.
+struct CompetingPods<'r, 'a> {
+    /// The template of each controller that may create replacements.
+    templates: Vec<(ControllerId, IncomingPod<'a>)>,
+    pending_rivals: &'r [PendingRival<'a>],
+    /// The total resource requests of all replacements and rivals.
+    load: Load<'a>,
+}
+
+impl<'r, 'a> CompetingPods<'r, 'a> {
+    fn new(model: &Model<'a>, pending_rivals: &'r [PendingRival<'a>]) -> Self {
+        let made: Vec<(ControllerId, IncomingPod<'a>)> = model
+            .controllers
+            .with_ids()
+            .filter(|(_, controller)| {
+                controller.replacement_timing.is_some() || controller.replacement_unknown
+            })
+            .filter_map(|(id, controller)| Some((id, controller.template?)))
+            .collect();
+        let mut load = Load::default();
+        for (controller, _) in &made {
+            let pods = model
+                .candidates
+                .iter()
+                .filter(|candidate| candidate.controller == Some(*controller))
+                .count();
+            load.add(&model.controllers[*controller].load, pods);
+        }
+        pending_rivals.iter().for_each(|pending_rival| load.add(&pending_rival.load, 1));
+        Self { templates: made, pending_rivals, load }
+    }
+
+    /// Returns whether a controller's replacements have the same result wherever other pods go. The
+    /// check is conservative: `false` only means that this could not be proved.
+    fn is_order_independent(
+        &self,
+        model: &Model<'a>,
+        read: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+        controller: ControllerId,
+        template: &IncomingPod<'a>,
+    ) -> bool {
+        let entry = &model.controllers[controller];
+        if !entry.ports.is_empty()
+            || !entry.obstacles.is_empty()
+            || scheduling::has_non_resource_needs(template.spec)
+        {
+            return false;
+        }
+        if self.templates.iter().any(|(other, there)| {
+            *other != controller && linked_by_spread_or_affinity(template, there)
+        }) {
+            return false;
+        }
+        if self.pending_rivals.iter().any(|pending_rival| pending_rival.constrains(template)) {
+            return false;
+        }
+        let decisions = scheduling::decide_all_prepared(
+            &placement_after_eviction(model, entry),
+            get_or_prepare(model, read, controller, template),
+        );
+        let nodes = RunState::feasible_nodes(model, &decisions);
+        // A drained node may become feasible once the controller's own pods have left it.
+        let mut sooner_or_later = nodes.clone();
+        for (decision, more) in &decisions {
+            if matches!(decision, Decision::Refused(refusal) if refusal.resolvable) {
+                sooner_or_later.union_with(more);
+            }
+        }
+        let (elsewhere, drained) = sooner_or_later.split(&model.nodes.iter().copied().collect());
+        if !elsewhere.is_empty() && !drained.is_empty() {
+            return false;
+        }
+        capacity_is_order_independent(model, entry, template, &nodes, &self.load)
+    }
+}
+
+/// Returns the placement after the controller's candidates have terminated.
+fn placement_after_eviction<'a>(model: &Model<'a>, controller: &Controller<'a>) -> Placement<'a> {
+    let mut placement = model.placement.clone();
+    for candidate in controller.members.iter().map(|member| &model.candidates[*member]) {
+        let meta = &candidate.pod.metadata;
+        match candidate.deletion_blockers.is_empty() {
+            true => drop(placement.remove(candidate.node, &meta.namespace, &meta.name)),
+            false => drop(placement.terminate(candidate.node, &meta.namespace, &meta.name)),
+        }
+    }
+    placement
+}
+
+/// Returns whether capacity and self-repulsion give a controller's replacements the same result
+/// under every placement of the total load `all`. `nodes` are feasible for the first replacement.
+fn capacity_is_order_independent(
+    model: &Model<'_>,
+    controller: &Controller<'_>,
+    template: &IncomingPod<'_>,
+    nodes: &NodeSet,
+    all: &Load<'_>,
+) -> bool {
+    let placement = &model.placement;
+    let one = std::slice::from_ref(nodes);
+    if !scheduling::depends_on_other_pods(template.spec) {
+        return placement.keeps_room_for(&controller.load, one, 0, all);
+    }
+    // A single replacement is constrained only by pods that do not move.
+    let more = controller.members.len().saturating_sub(1);
+    if more == 0 {
+        let for_good = nodes.is_empty()
+            && !(controller.preempts && controller.priority > model.baseline.lowest_priority());
+        return for_good || placement.keeps_room_for(&controller.load, one, 0, all);
+    }
+    let Some(key) = single_topology_key(template) else { return false };
+    if placement.each_has_room_for(nodes, all) {
+        return true;
+    }
+    // Each replacement closes at most its own topology domain to the next.
+    let drained: NodeSet = model.nodes.iter().copied().collect();
+    let domains = placement.domains(key);
+    let open: Vec<&NodeSet> =
+        domains.values().filter(|domain| !domain.split(nodes).1.is_empty()).collect();
+    open.iter().all(|domain| domain.split(&drained).1.is_empty()) && {
+        let open: Vec<NodeSet> = open.into_iter().map(|domain| domain.split(nodes).1).collect();
+        placement.keeps_room_for(&controller.load, &open, more, all)
+    }
+}
+
+/// Returns whether either pod constrains the other through topology spread, affinity or host ports.
+pub(super) fn constrain_each_other(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    linked_by_spread_or_affinity(one, other) || ports_collide(one, other)
+}
+
+/// Returns whether either pod constrains the other through topology spread or affinity.
+fn linked_by_spread_or_affinity(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    counted_by_spread(one, other)
+        || counted_by_spread(other, one)
+        || selected_by_affinity(one, other)
+        || selected_by_affinity(other, one)
+}
+
+/// Returns the topology key by which identical pods repel each other, if there is exactly one. The
+/// number of pods that can be placed then depends on neither order nor node choice.
+fn single_topology_key<'a>(pod: &IncomingPod<'a>) -> Option<&'a str> {
+    let affinity = &pod.spec.affinity;
+    if !affinity.pod_affinity.required_during_scheduling_ignored_during_execution.is_empty() {
+        return None;
+    }
+    let constraints = pod.spec.topology_spread_constraints.iter();
+    let hard = constraints.filter(|constraint| constraint.when_unsatisfiable == "DoNotSchedule");
+    let terms = &affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution;
+    let mut keys: BTreeSet<&str> = hard
+        .map(|constraint| constraint.topology_key.as_str())
+        .chain(terms.iter().map(|term| term.topology_key.as_str()))
+        .collect();
+    keys.pop_first().filter(|_| keys.is_empty())
+}
+
+/// Returns whether a hard spread constraint of `other` counts `one`.
+pub(super) fn counted_by_spread(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    let counts = |selector: &crate::cluster::objects::LabelSelector| {
+        selectors::matches(selector, one.labels)
+    };
+    one.namespace == other.namespace
+        && other.spec.topology_spread_constraints.iter().any(|constraint| {
+            constraint.when_unsatisfiable == "DoNotSchedule"
+                && constraint.label_selector.as_ref().is_some_and(counts)
+        })
+}
+
+/// Returns whether a required affinity or anti-affinity term of `other` may select `one`.
+fn selected_by_affinity(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    let affinity = &other.spec.affinity;
+    let near = &affinity.pod_affinity.required_during_scheduling_ignored_during_execution;
+    let apart = &affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution;
+    near.iter().chain(apart).any(|term| {
+        let selector = term.label_selector.as_ref();
+        selector.is_some_and(|selector| selectors::matches(selector, one.labels))
+    })
+}
+
+fn ports_collide(one: &IncomingPod<'_>, other: &IncomingPod<'_>) -> bool {
+    let ports = host_ports::bound_ports(other.spec);
+    !ports.is_empty()
+        && host_ports::bound_ports(one.spec)
+            .iter()
+            .any(|port| ports.iter().any(|taken| host_ports::ports_conflict(port, taken)))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,76 @@
+//! A minimal parser for the Markdown that ships with this tool. It supports only headings,
+//! paragraphs, lists and code blocks.
+
+/// A Markdown block.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MarkdownBlock<'a> {
+    Heading(&'a str),
+    /// A paragraph, joined into one line.
+    Text(String),
+    /// A list item, joined into one line.
+    Item(String),
+    /// A code block, with its line breaks.
+    Code(String),
+}
+
+/// Parses Markdown into blocks.
+pub fn parse_blocks(text: &str) -> Vec<MarkdownBlock<'_>> {
+    let mut parts: Vec<MarkdownBlock<'_>> = Vec::new();
+    let mut code = false;
+    let mut goes_on = false;
+    for line in text.lines() {
+        if line.starts_with("```") {
+            code = !code;
+            goes_on = false;
+            if code {
+                parts.push(MarkdownBlock::Code(String::new()));
+            }
+            continue;
+        }
+        match parts.last_mut() {
+            Some(MarkdownBlock::Code(text)) if code => {
+                text.push_str(line);
+                text.push('\n');
+            }
+            _ if line.is_empty() => goes_on = false,
+            Some(MarkdownBlock::Text(text) | MarkdownBlock::Item(text))
+                if goes_on && !line.starts_with("- ") =>
+            {
+                text.push(' ');
+                text.push_str(line.trim());
+            }
+            _ => {
+                goes_on = true;
+                parts.push(if let Some(heading) = line.strip_prefix("## ") {
+                    MarkdownBlock::Heading(heading)
+                } else if let Some(item) = line.strip_prefix("- ") {
+                    MarkdownBlock::Item(item.to_owned())
+                } else {
+                    MarkdownBlock::Text(line.to_owned())
+                });
+            }
+        }
+    }
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_each_block_type() {
+        let text = "One\ntwo.\n\n## Head\n\n- a\n  b\n- c\n\n```\nx\n\n  y\n```\n\nEnd.\n";
+        assert_eq!(
+            parse_blocks(text),
+            [
+                MarkdownBlock::Text("One two.".to_owned()),
+                MarkdownBlock::Heading("Head"),
+                MarkdownBlock::Item("a b".to_owned()),
+                MarkdownBlock::Item("c".to_owned()),
+                MarkdownBlock::Code("x\n\n  y\n".to_owned()),
+                MarkdownBlock::Text("End.".to_owned()),
+            ]
+        );
+    }
+}

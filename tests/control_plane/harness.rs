@@ -1,0 +1,68 @@
+//! How each trial begins and ends: a process of its own, and in it a control plane with a state.
+
+use std::path::Path;
+
+use libtest_mimic::{Failed, Trial};
+
+use crate::api::Api;
+use crate::cluster::Cluster;
+use crate::kubelet::Kubelets;
+use crate::state::{Drain, State};
+use crate::{COMPONENTS_ENV_VAR, components, load, run_state_isolated};
+
+/// A control plane in which a state runs.
+pub struct Harness {
+    pub cluster: Cluster,
+    pub api: Api,
+    state: State,
+    kubelets: Kubelets,
+}
+
+impl Harness {
+    /// Loads a state, and lets `play` say what is wrong. Prints the components' logs if anything is.
+    pub fn run(
+        file: &Path,
+        components: &Path,
+        play: impl FnOnce(&Self) -> Vec<String>,
+    ) -> Vec<String> {
+        let state = State::read(file);
+        let mut cluster = Cluster::start(components);
+        let api = Api::new(&cluster.kubeconfig);
+        let kubelets = Kubelets::start(&cluster, &state);
+        load::load(&state, &api, &mut cluster);
+        let scene = Self { cluster, api, state, kubelets };
+        let problems = play(&scene);
+        if !problems.is_empty() {
+            println!("{}", scene.cluster.log_tails());
+        }
+        scene.kubelets.stop();
+        problems
+    }
+
+    /// Runs the steps of the state up to its drain.
+    pub fn run_steps(&self) -> &Drain {
+        load::run_steps(&self.state, &self.api, &self.cluster, &self.kubelets)
+    }
+}
+
+/// A trial whose process finds the path of a file of this repository in `variable`.
+pub fn trial(name: &str, variable: &'static str, file: &str) -> Trial {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+    Trial::test(name, move || run_isolated_trial(&[(variable, &file)]))
+}
+
+/// Runs the process of a trial with these variables, and with the components.
+pub fn run_isolated_trial(environment: &[(&str, &Path)]) -> Result<(), Failed> {
+    let components = components::ensure_built()?;
+    report_result(run_state_isolated(
+        &[environment, &[(COMPONENTS_ENV_VAR, &components)]].concat(),
+    )?)
+}
+
+/// Passes on what a process printed if it failed, or if that was asked for.
+fn report_result((passed, output): (bool, String)) -> Result<(), Failed> {
+    if std::env::var_os("VERBOSE").is_some() {
+        println!("{output}");
+    }
+    if passed { Ok(()) } else { Err(Failed::from(output)) }
+}

@@ -1,0 +1,106 @@
+//! Waits for a cluster to settle.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+use crate::api::{Api, namespace, str_at};
+use crate::observed;
+
+/// The lists that a drain affects. Leases and events are left out.
+const WATCHED_PATHS: [&str; 7] = [
+    "/api/v1/pods",
+    "/api/v1/nodes",
+    "/apis/policy/v1/poddisruptionbudgets",
+    "/apis/discovery.k8s.io/v1/endpointslices",
+    "/apis/apps/v1/replicasets",
+    "/apis/apps/v1/statefulsets",
+    "/apis/batch/v1/jobs",
+];
+
+/// Returns when any watched object last changed.
+pub fn last_changed(api: &Api) -> Instant {
+    api.last_changed(&WATCHED_PATHS)
+}
+
+/// Waits until nothing has changed for two seconds and `done` is true, or nothing has changed for
+/// `patience`, or `deadline` has passed.
+pub fn settle(api: &Api, patience: Duration, deadline: Duration, done: impl Fn() -> bool) {
+    let start = Instant::now();
+    while start.elapsed() < deadline {
+        std::thread::sleep(Duration::from_millis(500));
+        // An action just before this call may not have had an effect yet.
+        let still = last_changed(api).max(start).elapsed();
+        if still > patience || (still > Duration::from_secs(2) && done()) {
+            return;
+        }
+    }
+}
+
+/// Returns the workloads that have fewer pods than desired, with the shortfall. A pod does not
+/// count as missing while its controller waits for the old one to terminate.
+pub fn missing_pods(api: &Api) -> Vec<(String, usize)> {
+    let (pods, sets) =
+        (api.list_cached("/api/v1/pods"), api.list_cached("/apis/apps/v1/replicasets"));
+    let mut owned: BTreeMap<String, Vec<&Value>> = BTreeMap::new();
+    for pod in &pods {
+        owned.entry(observed::workload_key(pod, &sets)).or_default().push(pod);
+    }
+    let mut missing = Vec::new();
+    for (kind, path) in [
+        ("Deployment", "/apis/apps/v1/deployments"),
+        ("ReplicaSet", "/apis/apps/v1/replicasets"),
+        ("StatefulSet", "/apis/apps/v1/statefulsets"),
+        ("Job", "/apis/batch/v1/jobs"),
+    ] {
+        for owner in api.list_cached(path) {
+            let controlled = owner["metadata"]["ownerReferences"].is_array();
+            if controlled {
+                continue;
+            }
+            let key = format!("{kind}/{}/{}", namespace(&owner), str_at(&owner, "/metadata/name"));
+            // A StatefulSet waits until the old pod is deleted. A Job with this policy waits until
+            // it has finished.
+            let stands_in_the_way = |pod: &Value| match kind {
+                "StatefulSet" => true,
+                "Job" => owner["spec"]["podReplacementPolicy"] == "Failed" && !is_finished(pod),
+                _ => false,
+            };
+            let own = owned.get(&key).into_iter().flatten();
+            let there = own.filter(|pod| is_active(pod) || stands_in_the_way(pod)).count();
+            let wanted = usize::try_from(desired_pods(kind, &owner)).unwrap_or_default();
+            if wanted > there {
+                missing.push((key, wanted - there));
+            }
+        }
+    }
+    missing
+}
+
+fn desired_pods(kind: &str, owner: &Value) -> u64 {
+    let number = |pointer: &str| owner.pointer(pointer).and_then(Value::as_u64);
+    if kind != "Job" {
+        return number("/spec/replicas").unwrap_or(1);
+    }
+    let finished =
+        owner["status"]["conditions"].as_array().into_iter().flatten().any(|condition| {
+            ["Complete", "Failed", "FailureTarget", "SuccessCriteriaMet"]
+                .iter()
+                .any(|kind| condition["type"] == *kind)
+                && condition["status"] == "True"
+        });
+    let left = number("/spec/completions")
+        .unwrap_or(1)
+        .saturating_sub(number("/status/succeeded").unwrap_or(0));
+    if finished { 0 } else { number("/spec/parallelism").unwrap_or(1).min(left) }
+}
+
+/// Returns whether the pod is neither finished nor terminating.
+pub fn is_active(pod: &Value) -> bool {
+    !pod["metadata"]["deletionTimestamp"].is_string() && !is_finished(pod)
+}
+
+fn is_finished(pod: &Value) -> bool {
+    matches!(str_at(pod, "/status/phase"), "Succeeded" | "Failed")
+}

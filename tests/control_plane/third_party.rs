@@ -1,0 +1,70 @@
+//! Builds third-party programs from their Go modules once, and caches them with the control plane.
+
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::api::str_at;
+use crate::components::cache_root;
+
+/// A third-party program that the tests run unmodified.
+pub struct ThirdPartyProgram {
+    pub name: &'static str,
+    pub module: &'static str,
+    pub version: &'static str,
+    /// The program's package path within the module.
+    pub package: &'static str,
+    /// Directories of manifests to copy, as the path in the module and the name next to the binary.
+    pub folders: &'static [(&'static str, &'static str)],
+}
+
+impl ThirdPartyProgram {
+    /// Returns the directory with the program and its manifests, building it if needed.
+    pub fn ensure_built(&self) -> Result<PathBuf, String> {
+        let Self { name, module, version, package, .. } = self;
+        let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");
+        let finished = cache.join(format!("{name}-{version}"));
+        let failed =
+            |error: std::io::Error| format!("cannot build {name} in {}: {error}", cache.display());
+        fs::create_dir_all(&cache).map_err(failed)?;
+        let lock = File::create(cache.join(format!("lock-{name}"))).map_err(failed)?;
+        lock.lock().map_err(failed)?;
+        if finished.is_dir() {
+            return Ok(finished);
+        }
+        eprintln!("building {name} {version} once into {} (about 10 minutes)", finished.display());
+        let partial = tempfile::tempdir_in(&cache).map_err(failed)?;
+        let go = |arguments: &[&str]| {
+            let output = Command::new("go")
+                .args(arguments)
+                .env("GOBIN", partial.path())
+                .current_dir(&cache)
+                .output();
+            let output = output.map_err(|error| {
+                format!("cannot run go ({error}): install Go 1.26 or newer from https://go.dev/dl")
+            })?;
+            let said = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+            if output.status.success() {
+                Ok(said(&output.stdout))
+            } else {
+                Err(format!("go {} failed:\n{}", arguments.join(" "), said(&output.stderr)))
+            }
+        };
+        go(&["install", &format!("{module}/{package}@{version}")])?;
+        let source = go(&["mod", "download", "-json", &format!("{module}@{version}")])?;
+        let source: Value = serde_json::from_str(&source).map_err(|error| error.to_string())?;
+        for (from, to) in self.folders {
+            let to = partial.path().join(to);
+            fs::create_dir_all(&to).map_err(failed)?;
+            let entries = fs::read_dir(Path::new(str_at(&source, "/Dir")).join(from));
+            for entry in entries.map_err(failed)? {
+                let from = entry.map_err(failed)?;
+                fs::copy(from.path(), to.join(from.file_name())).map_err(failed)?;
+            }
+        }
+        fs::rename(partial.keep(), &finished).map_err(failed)?;
+        Ok(finished)
+    }
+}

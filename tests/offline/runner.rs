@@ -1,0 +1,288 @@
+//! Runs a command on a list of objects, in this process or through the binary.
+//!
+//! Starting the binary and parsing its input take longer than most answers, so most tests call the
+//! library. The `recorded/` tests check that both give the same output.
+
+use std::cell::RefCell;
+use std::io::Write;
+use std::process::{Command, Output, Stdio};
+use std::sync::OnceLock;
+
+use clap::{CommandFactory, FromArgMatches};
+use futures::FutureExt;
+use gpustack_ha::cli::{self, Cli};
+use gpustack_ha::cluster::connect::flags::ConnectionFlags;
+use gpustack_ha::cluster::files;
+use gpustack_ha::cluster::snapshot::Snapshot;
+use gpustack_ha::commands::ReadOnlySubcommand;
+use gpustack_ha::commands::common::output;
+use gpustack_ha::commands::common::pipeline::{self, ReadOnlyCommand};
+use gpustack_ha::render::page::Report;
+use gpustack_ha::render::style::Style;
+use gpustack_ha::render::terminal;
+use libtest_mimic::Failed;
+use serde_json::Value;
+use tempfile::NamedTempFile;
+
+use crate::schema;
+
+/// The terminal width for text output.
+const COLUMNS: usize = 100;
+
+/// The commands that a test can run. Each has a schema of the same name.
+const COMMANDS: &[&str] = &[
+    "drain-preflight",
+    "placement",
+    "leases",
+    "pdb",
+    "control-plane",
+    "gpu",
+    "verify",
+    "drain-plan",
+    "stuck",
+    "node-failure",
+    "rollout-preflight",
+];
+
+thread_local! {
+    /// Building the parser takes longer than most answers.
+    static PARSER: RefCell<clap::Command> = RefCell::new(Cli::command());
+}
+
+/// The result of a command.
+#[derive(Debug)]
+pub struct CommandResult {
+    pub exit: i32,
+    /// The JSON output, or `None` if there was none.
+    pub document: Option<Value>,
+    /// The text output, if it was requested.
+    pub page: String,
+    /// Standard error. In-process it holds only the error that ended the command.
+    pub errors: String,
+}
+
+impl CommandResult {
+    /// Returns the verdict, or `none` if there is no document.
+    pub fn verdict(&self) -> &str {
+        self.document.as_ref().and_then(|document| document["verdict"].as_str()).unwrap_or("none")
+    }
+
+    /// Returns the document, or an error if there is none.
+    pub fn require_document(&self) -> Result<&Value, Failed> {
+        let missing = || format!("no document, exit {}: {}", self.exit, self.errors).into();
+        self.document.as_ref().ok_or_else(missing)
+    }
+}
+
+/// Which outputs a test needs.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Formats {
+    Json,
+    JsonAndText,
+}
+
+/// The objects of a cluster, parsed once however many commands run on them.
+///
+/// Arguments are those of `drain-preflight`, unless the first one names another command. Every
+/// document is validated against its schema.
+pub struct Input {
+    pub objects: Vec<Value>,
+    /// Without and with `--complete`. `None` if reading gives an error or a warning.
+    snapshots: [OnceLock<Option<Snapshot>>; 2],
+}
+
+impl Input {
+    pub fn new(objects: Vec<Value>) -> Self {
+        Self { objects, snapshots: Default::default() }
+    }
+
+    /// Runs the command in this process.
+    pub fn run_in_process(
+        &self,
+        arguments: &[String],
+        formats: Formats,
+    ) -> Result<CommandResult, Failed> {
+        let complete = arguments.iter().any(|argument| argument == "--complete");
+        // Only the binary lets a test capture a message about the input.
+        let Some(snapshot) = self.snapshot(complete) else {
+            return self.run_through_binary(arguments, formats);
+        };
+        let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, "json"));
+        let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(words))?;
+        let Cli { command: cli::Command::Question(asked), connection } =
+            Cli::from_arg_matches(&matches)?
+        else {
+            return Err(format!("not a read-only command: {arguments:?}").into());
+        };
+        let answer = match &asked {
+            ReadOnlySubcommand::DrainPreflight(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::DrainPlan(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::RolloutPreflight(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::Stuck(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::NodeFailure(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::Verify(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::Placement(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::Pdb(question) => evaluate(question, &connection, snapshot, formats),
+            ReadOnlySubcommand::Leases(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::ControlPlane(question) => {
+                evaluate(question, &connection, snapshot, formats)
+            }
+            ReadOnlySubcommand::Gpu(question) => evaluate(question, &connection, snapshot, formats),
+        };
+        check_invariants(arguments, answer?)
+    }
+
+    /// Runs the command through the binary, with the objects on standard input.
+    pub fn run_through_binary(
+        &self,
+        arguments: &[String],
+        formats: Formats,
+    ) -> Result<CommandResult, Failed> {
+        let output = self.run_binary(arguments, "json", None)?;
+        let errors = String::from_utf8_lossy(&output.stderr).into_owned();
+        let exit = output.status.code().ok_or_else(|| format!("no exit code: {errors}"))?;
+        let document = match output.stdout.is_empty() {
+            true => None,
+            false => Some(serde_json::from_slice(&output.stdout)?),
+        };
+        let page = match formats == Formats::JsonAndText && document.is_some() {
+            true => String::from_utf8(self.run_binary(arguments, "table", Some(COLUMNS))?.stdout)?,
+            false => String::new(),
+        };
+        check_invariants(arguments, CommandResult { exit, document, page, errors })
+    }
+
+    /// Runs the binary with `-o format`, as on a terminal of this width.
+    pub fn run_binary(
+        &self,
+        arguments: &[String],
+        format: &str,
+        columns: Option<usize>,
+    ) -> Result<Output, Failed> {
+        let mut child = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+            .args(command_line(arguments, format))
+            .env_remove("COLUMNS")
+            .envs(columns.map(|columns| ("COLUMNS", columns.to_string())))
+            .env("KUBERC", "off")
+            .env("NO_COLOR", "1")
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()?;
+        // A usage error ends the binary before it reads its input.
+        let _ = child.stdin.take().expect("a pipe").write_all(self.to_json_list().as_bytes());
+        Ok(child.wait_with_output()?)
+    }
+
+    fn to_json_list(&self) -> String {
+        let items = serde_json::to_string(&self.objects).expect("JSON");
+        format!(r#"{{"apiVersion":"v1","items":{items},"kind":"List"}}"#)
+    }
+
+    /// Returns the parsed objects, unless reading them gives an error or a warning.
+    pub fn snapshot(&self, complete: bool) -> Option<&Snapshot> {
+        let read = || {
+            let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
+            file.write_all(self.to_json_list().as_bytes()).expect("a writable file");
+            let snapshot = files::read(&[file.path().to_owned()], complete).ok();
+            snapshot.filter(|snapshot| snapshot.contradiction.is_none())
+        };
+        self.snapshots[usize::from(complete)].get_or_init(read).as_ref()
+    }
+}
+
+/// Splits the arguments into the command and the rest.
+fn split_command(arguments: &[String]) -> (&str, &[String]) {
+    match arguments {
+        [first, rest @ ..] if COMMANDS.contains(&first.as_str()) => (first.as_str(), rest),
+        _ => ("drain-preflight", arguments),
+    }
+}
+
+fn command_line<'a>(arguments: &'a [String], format: &'a str) -> impl Iterator<Item = &'a str> {
+    let (command, arguments) = split_command(arguments);
+    [command, "-o", format, "-f", "-"].into_iter().chain(arguments.iter().map(String::as_str))
+}
+
+/// Does what `pipeline::run` does, on a snapshot that is already read.
+fn evaluate<Q: ReadOnlyCommand>(
+    question: &Q,
+    connection: &ConnectionFlags,
+    snapshot: &Snapshot,
+    formats: Formats,
+) -> Result<CommandResult, Failed> {
+    let given = question.common_flags();
+    let request = pipeline::view_options(question, connection);
+    let checked =
+        question.validate(connection).now_or_never().ok_or("the command tried to connect")?;
+    let assessed = checked.and_then(|()| {
+        pipeline::assess_with_changes(
+            question,
+            snapshot.clone(),
+            given.with,
+            connection,
+            &request,
+            &mut None,
+        )
+    });
+    let (document, verdict) = match assessed {
+        Ok(assessed) => assessed,
+        Err(failure) => {
+            let (exit, errors) = (failure.exit_code.into(), failure.format_error());
+            return Ok(CommandResult { exit, document: None, page: String::new(), errors });
+        }
+    };
+    let (mut json, mut page) = (Vec::new(), Vec::new());
+    output::write(&document, given.output, &mut json)?;
+    if formats == Formats::JsonAndText {
+        let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
+        terminal::write(&document.page(false), &style, &mut page)?;
+    }
+    Ok(CommandResult {
+        exit: pipeline::exit_code(question, &document, verdict).into(),
+        document: Some(serde_json::from_slice(&json)?),
+        page: String::from_utf8(page)?,
+        errors: String::new(),
+    })
+}
+
+/// Checks what must hold for every document.
+fn check_invariants(arguments: &[String], answer: CommandResult) -> Result<CommandResult, Failed> {
+    let Some(document) = &answer.document else { return Ok(answer) };
+    let (command, arguments) = split_command(arguments);
+    let schema = match arguments.iter().any(|argument| argument.starts_with("--each")) {
+        true if command == "node-failure" => "node-failures",
+        true => "drain-preflights",
+        false if arguments.iter().any(|argument| argument == "--by") => "drainer-run",
+        false => command,
+    };
+    let problems = schema::validation_errors(schema, document);
+    if !problems.is_empty() {
+        return Err(format!("not a valid document: {}", problems.join("\n")).into());
+    }
+    let mut findings = document["findings"].as_array().into_iter().flatten();
+    if schema == "drain-preflight"
+        && document["verdict"] == "safe"
+        && document["drain"]["outcome"] != "finishes"
+        && !findings.any(|finding| finding["accepted"] == true)
+    {
+        return Err(format!("safe, but the drain does not finish: {}", document["drain"]).into());
+    }
+    Ok(answer)
+}
