@@ -51,7 +51,7 @@ use crate::commands::execution::{check_report_format, log_progress, parse_timeou
 )]
 pub struct DrainArgs {
     /// Nodes to drain
-    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "parse_selector")]
+    #[arg(value_name = "NODE", required_unless_present_any = ["selector", "explain_rbac"], conflicts_with = "selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels

@@ -44,7 +44,7 @@ use crate::commands::reading::all_kinds;
 )]
 pub struct DrainPlanArgs {
     /// Nodes to drain; without names or -l all of them
-    #[arg(value_name = "NODE", conflicts_with = "parse_selector")]
+    #[arg(value_name = "NODE", conflicts_with = "selector")]
     pub nodes: Vec<String>,
 
     /// Drain the nodes with these labels

@@ -412,7 +412,7 @@ mod tests {
             ask(3, 3, "maxUnavailable: some"),
             "1 Uncomputable(\"some is neither a number nor a percentage\")"
         );
-        assert_eq!(ask(0, 0, "minAvailable: 1"), "1 Nothing");
+        assert_eq!(ask(0, 0, "minAvailable: 1"), "1 SelectsNothing");
     }
 
     #[test]
@@ -421,7 +421,7 @@ mod tests {
             describe_best_case(&cluster(3, 3, &format!("{{{WEB_SELECTOR}}}"), "")),
             "1 Never"
         );
-        assert_eq!(describe_best_case(&cluster(3, 3, "{minAvailable: 1}", "")), "1 Nothing");
+        assert_eq!(describe_best_case(&cluster(3, 3, "{minAvailable: 1}", "")), "1 SelectsNothing");
         assert_eq!(
             describe_best_case(&cluster(
                 3,
@@ -429,7 +429,7 @@ mod tests {
                 "{selector: {matchLabels: {app: other}}, minAvailable: 1}",
                 ""
             )),
-            "1 Nothing"
+            "1 SelectsNothing"
         );
     }
 
@@ -528,7 +528,7 @@ mod tests {
             )
         };
         let budget = format!("{{{WEB_SELECTOR}, minAvailable: 1}}");
-        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &scaler(5))), "1 AboveFewest(4)");
+        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &scaler(5))), "1 AboveMinReplicas(4)");
         assert_eq!(describe_best_case(&cluster(1, 1, &budget, &scaler(1))), "1 Never");
         assert_eq!(describe_best_case(&cluster(2, 2, &budget, "")), "1 Allows(1)");
     }
