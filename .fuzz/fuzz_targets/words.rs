@@ -2,8 +2,8 @@
 //! identities. Also checks that text is escaped for the terminal.
 #![no_main]
 
-use gpustack_ha::kubernetes::{leases, selectors};
 use gpustack_ha::kubernetes::quantity::Quantity;
+use gpustack_ha::kubernetes::{leases, selectors};
 use gpustack_ha::text::escape;
 use libfuzzer_sys::fuzz_target;
 

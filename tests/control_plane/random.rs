@@ -3,7 +3,7 @@
 //!
 //! The seed range selects the generator:
 //!
-//! - Below 10,000: mostly one hard scenario (`scenes.rs`) in random surroundings.
+//! - Below 10,000: mostly one hard scenario (`scenarios.rs`) in random surroundings.
 //! - From 10,000: little free capacity (`crowded.rs`).
 //! - From 20,000: larger clusters with many workloads (`busy.rs`).
 //! - From 30,000: replacements that differ from the evicted pod (`next_pod.rs`).

@@ -1,6 +1,5 @@
-//! Real drainers on a real control plane: kured, Karpenter and the cluster-autoscaler, the last two with
-//! the nodes that their KWOK providers make. `drain-plan --by` predicts what each does, and `stuck` is
-//! asked about what it leaves.
+//! Runs kured, and Karpenter with its KWOK provider, on a real control plane. `drain-plan --by`
+//! must predict what each does, and `stuck` must explain the drains that do not finish.
 
 mod karpenter;
 mod kured;

@@ -1,5 +1,5 @@
-//! Values files with mistakes, each with what `values lint` has to say of it: see
-//! `values/README.md`. And files that `values generate` writes, of which it has nothing to say.
+//! Tests `values lint` on files with mistakes (see `tests/values/README.md`), and on the output of
+//! `values generate`, which must have no findings.
 
 mod chart;
 mod consistency;

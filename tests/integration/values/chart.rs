@@ -1,4 +1,4 @@
-//! The linter against the real chart, rendered by the real helm: see `README.md`.
+//! Compares the linter with the real chart, rendered by helm. See `tests/values/README.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
