@@ -1,11 +1,11 @@
-//! Predict what kubectl drain will do, before you run it.
+//! Predicts what goes down if you drain a node, if you roll out a workload, or if a node fails.
 //!
 //! [`cluster`] reads objects into a snapshot, and [`inference`] fills in what running pods show
-//! about the kinds that were not read. [`simulation`] drains it by the upstream rules in
-//! [`kubernetes`]. [`checks`] turns the result into the findings of a [`document`], using what
-//! [`gpustack`] and [`catalog`] know about other software. [`remediation`] searches for changes
-//! that fix a drain, and [`maintenance`] steps through several nodes. [`commands`] ties these
-//! together for [`cli`], and [`render`] prints the document.
+//! about the kinds that were not read. [`simulation`] runs the drain, rollout or node failure by
+//! the upstream rules in [`kubernetes`]. [`checks`] turns the result into the findings of a
+//! [`document`], using what [`gpustack`] and [`catalog`] know about other software. [`remediation`]
+//! searches for changes that fix a drain, and [`maintenance`] steps through several nodes.
+//! [`commands`] ties these together for [`cli`], and [`render`] prints the document.
 //!
 //! `docs/architecture.md` follows a drain through all of it.
 

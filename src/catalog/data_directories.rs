@@ -1,4 +1,4 @@
-//! Tells an application's data in an emptyDir from scratch space, by the mount path.
+//! Distinguishes an application's data in an emptyDir from scratch space, by the mount path.
 
 use std::fmt;
 use std::path::Path;
@@ -64,7 +64,7 @@ const SCRATCH_DIRECTORIES: &[&str] =
 const DATA_FLAGS: [&str; 5] =
     ["storage.tsdb.path", "data-dir", "dbpath", "datadir", "storageDataPath"];
 
-/// What one emptyDir volume holds, in ascending order of value.
+/// The content of one emptyDir volume, in ascending order of value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EmptyDirContent {
     Scratch,

@@ -1,9 +1,10 @@
-//! Checks that turn a cluster snapshot, or the trace of a simulated drain, into findings.
+//! Checks that turn a cluster snapshot, or the result of a simulation, into findings.
 //!
-//! `drain` checks what a drain would do, and `standing` checks the cluster as it is. `placement`,
-//! `pdb` and `leases` each build a command's document from the standing checks of one topic.
-//! `control_plane` and `accelerators` have checks of their own, and `verify` merges the results
-//! into one checklist. `results`, `budgets` and this file hold the shared helpers.
+//! `drain`, `rollout` and `failure` check what a drain, a rollout and a node failure would do, and
+//! `standing` checks the cluster as it is. `placement`, `pdb` and `leases` each build a command's
+//! document from the standing checks of one topic. `control_plane` and `accelerators` have checks
+//! of their own, and `verify` merges the results into one checklist. `results`, `budgets` and this
+//! file hold the shared helpers.
 
 pub mod accelerators;
 pub mod acceptance;

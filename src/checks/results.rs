@@ -34,7 +34,7 @@ pub struct ViewOptions {
     pub whole_cluster: bool,
     /// The namespace that the user specified.
     pub namespace: Option<String>,
-    /// The one namespace to which `all` is limited.
+    /// The one namespace to which `whole_cluster` is limited.
     pub only: Option<String>,
 }
 

@@ -80,7 +80,7 @@ const AUTOSCALER_CHECK: (&str, &[Code]) = (
     &[Code::HpaMetricUnsupported, Code::HpaVersionRemoved, Code::HpaTargetMissing, Code::HpaMinOne],
 );
 
-/// Checks the install, or every workload where there is none.
+/// Checks the install, or every workload if there is none.
 pub fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,

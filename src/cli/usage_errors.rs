@@ -1,4 +1,4 @@
-//! Replaces those tips of clap that point the wrong way.
+//! Replaces clap's misleading tips in usage errors.
 
 use std::ffi::OsString;
 

@@ -22,7 +22,7 @@ pub struct InputError {
     pub document: Option<u32>,
     /// The error message.
     pub message: String,
-    /// The sanitized source line at `place`, and the 0-based display column of the error in it.
+    /// The sanitized source line at `position`, and the 0-based display column of the error in it.
     pub excerpt: Option<Box<(String, u32)>>,
     hint: Option<String>,
 }

@@ -27,7 +27,7 @@ pub trait Object: Clone {
 }
 
 /// An object that simulations rarely change, so a change may copy the whole listing. This is every
-/// kind except pods, which use an overlay: see [`Pods`](super::pods::PodRange).
+/// kind except pods, which use an overlay: see `PodRange` in `pods.rs`.
 pub trait CopyOnWrite: Object {}
 
 macro_rules! objects {

@@ -41,8 +41,8 @@ macro_rules! declare_listings {
                 })),)* }
             }
 
-            /// Merges the result of another read. For duplicates, [`Self::sort_and_dedup`] keeps the object
-            /// from `other`.
+            /// Merges the result of another read. For duplicates, [`Self::sort_and_dedup`] keeps
+            /// the object from `other`.
             pub fn merge(&mut self, other: Self) {
                 $(self.$field.merge(other.$field);)*
             }

@@ -19,7 +19,7 @@ pub(super) struct PodOverlay {
     /// Arena of blocks. A block maps `BLOCK_SIZE` consecutive pod indexes to 1-based positions in
     /// `pods`. Zero means that the pod was not replaced.
     block_arena: Arc<boxcar::Vec<OverlayBlock>>,
-    /// This clone's blocks, as 1-based positions in `places`. Zero means no block.
+    /// This clone's blocks, as 1-based positions in `block_arena`. Zero means no block.
     blocks: Vec<u32>,
     /// Pod indexes of each node whose pods differ from the original list.
     pub(super) by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,

@@ -5,10 +5,10 @@
 //! loads snapshots. `execution` supports the commands that modify the cluster.
 //!
 //! ```text
-//! arguments ──► answer ──► reading ──► snapshot ──► install ──► checks ──► document ──► output ──► exit code
+//! arguments ─► reading ─► snapshot ─► installation ─► checks ─► document ─► output ─► exit code
 //! ```
-//! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it in the
-//! `questions!` call below.
+//! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it
+//! in the `questions!` call below.
 
 pub mod common;
 pub mod control_plane;

@@ -156,7 +156,8 @@ impl NodeFailureArgs {
                 snapshot,
                 request.install,
                 |changed, install| {
-                    // A few runs per command keep the advice from taking longer than the prediction.
+                    // A few runs per command keep the advice from taking longer than the
+                    // prediction.
                     let effort = Effort { quick: true, ..Effort::default() };
                     let request = failure::FailureOptions { install, effort, ..*request };
                     failure::assess(&Baseline::new(changed), nodes, &request).findings

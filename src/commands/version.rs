@@ -39,7 +39,7 @@ pub enum VersionFormat {
 /// Kubernetes versions whose real control plane the tests' predictions were checked against.
 pub const TESTED_VERSIONS: &[&str] = &["v1.36.3", "v1.37.2", "v1.38.0-rc.0"];
 
-/// What `version` says.
+/// The result of `version`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct VersionReport {

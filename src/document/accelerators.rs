@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::document::view::View;
 
-/// What `gpu` prints.
+/// The result of `gpu`.
 pub type AcceleratorStatus = View<Accelerators>;
 
 /// The accelerators of a cluster and the workloads that use them.

@@ -1,11 +1,11 @@
-//! What the caller accepts.
+//! Rules for findings that the user accepts.
 
 use std::fmt;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
 
-/// A finding that the caller accepts: shown, and out of the verdict.
+/// A rule that accepts findings. They are still shown, but do not affect the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AcceptRule {
     pub code: Code,
@@ -55,7 +55,7 @@ impl fmt::Display for AcceptRule {
     }
 }
 
-/// The findings that would count, had the caller not accepted them.
+/// Returns the findings that would affect the verdict if the user had not accepted them.
 pub fn accepted_findings(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
 }

@@ -88,7 +88,7 @@ pub struct ActionObject {
     pub name: String,
 }
 
-/// The condition that ends an [`PlanAction::Wait`].
+/// The condition that ends a [`PlanAction::Wait`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WaitCondition {
     /// Exactly this many pods are Ready. `Available` would not do, because a Deployment can be

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::document::view::View;
 
-/// What `pdb` prints.
+/// The result of `pdb`.
 pub type BudgetView = View<BudgetRows>;
 
 /// PodDisruptionBudgets (PDBs), with the workloads and pods that they select.

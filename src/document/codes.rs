@@ -1,4 +1,4 @@
-//! Finding codes: one table of names and meanings.
+//! The table of finding codes, with their names and meanings.
 
 use serde::{Serialize, Serializer};
 
@@ -6,7 +6,7 @@ use crate::cluster::connect::closest_name;
 
 macro_rules! codes {
     ($($variant:ident $name:literal: $meaning:literal;)*) => {
-        /// What a finding is called.
+        /// The code that identifies a kind of finding.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Code { $(#[doc = $meaning] $variant,)* }
 
@@ -14,18 +14,18 @@ macro_rules! codes {
             /// Every code.
             pub const ALL: &[Code] = &[$(Code::$variant,)*];
 
-            /// Its name, as people write it.
+            /// Returns the code's name, as used in output and in flags.
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
 
-            /// What it means, in one sentence.
+            /// Returns a one-sentence description of the code.
             pub const fn meaning(self) -> &'static str {
                 match self { $(Self::$variant => $meaning,)* }
             }
 
-            /// Its page: a line of severities, then Markdown. A code without a page does not
-            /// compile.
+            /// Returns the code's page: a line of severities, then Markdown. A code without a page
+            /// does not compile.
             const fn file(self) -> &'static str {
                 match self { $(Self::$variant => include_str!(concat!("explain/", $name, ".md")),)* }
             }
@@ -202,23 +202,23 @@ codes! {
         decided.";
 }
 
-/// What a page begins with.
+/// The prefix of a page's first line.
 const SEVERITIES_PREFIX: &str = "Severity: ";
 
 impl Code {
-    /// The severities that findings with it can have, the usual one first.
+    /// Returns the severities that findings with this code can have, the usual one first.
     pub fn severities(self) -> impl Iterator<Item = &'static str> {
         let line = self.file().lines().next().unwrap_or_default();
         line.strip_prefix(SEVERITIES_PREFIX).unwrap_or_default().split(", ")
     }
 
-    /// When it is raised and when not, an example, how to fix it, and the rule behind it, as
-    /// Markdown.
+    /// Returns the explanation as Markdown: when the code is reported and when not, an example, the
+    /// fix, and the underlying rule.
     pub fn explanation(self) -> &'static str {
         self.file().split_once('\n').map_or("", |(_, page)| page.trim())
     }
 
-    /// The codes that were probably meant: those that have the text in them, else the nearest.
+    /// Returns the codes that contain `text`, or else the one with the closest name.
     pub fn suggestions(text: &str) -> Vec<Self> {
         let text = text.trim().to_ascii_lowercase();
         let within = |code: &&Self| text.len() > 2 && code.as_str().contains(&text);
@@ -295,7 +295,7 @@ mod tests {
             }
             for word in code.explanation().split(['`', ' ', '\n']).filter(|word| word.contains('-'))
             {
-                // What looks like a code is one.
+                // Every word that looks like a code must be an existing code.
                 let begins = ["pdb-", "replacement-", "webhook-", "values-", "hpa-"];
                 if begins.iter().any(|start| word.starts_with(start))
                     && word.chars().all(|c| c.is_ascii_lowercase() || c == '-')

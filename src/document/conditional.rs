@@ -1,4 +1,4 @@
-//! What an answer comes to if what is missing changes nothing.
+//! The verdict that applies if the missing information changes nothing.
 
 use serde::Serialize;
 
@@ -28,7 +28,8 @@ pub struct ConditionalResult {
 }
 
 impl ConditionalResult {
-    /// By the findings that hold then; nothing where all is known.
+    /// Computes the verdict from the findings that are not `unknown`. Returns `None` if there are
+    /// no conditions.
     pub fn new(what: Vec<String>, findings: &[Finding]) -> Option<Self> {
         let known: Vec<Finding> = findings
             .iter()
@@ -44,13 +45,13 @@ impl ConditionalResult {
         })
     }
 
-    /// The conditions, and what goes wrong even if they hold.
+    /// Describes the conditions, and what goes wrong even if they hold.
     pub fn describe(&self) -> String {
         let even = self.why.as_ref().map(|why| format!(". Even then, {why}"));
         format!("provided that {}{}", self.describe_conditions(), even.unwrap_or_default())
     }
 
-    /// Several answers as one: the worst of them, where everything holds.
+    /// Merges several results into the worst of them, under the conditions of all.
     pub fn combine<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
         each.cloned().reduce(|one, other| {
             let (worst, mild) =
@@ -65,13 +66,14 @@ impl ConditionalResult {
         })
     }
 
-    /// How badly the drain ends: doubt makes finishing worse, and any other outcome better.
+    /// Returns the sort key of the drain's outcome. Uncertainty makes finishing worse, and any
+    /// other outcome better.
     fn rank(&self) -> (Option<DrainOutcome>, bool) {
         let finishes = self.outcome == Some(DrainOutcome::Finishes);
         (self.outcome, finishes == (self.certainty == Certainty::Possible))
     }
 
-    /// What has to hold, in words.
+    /// Describes the conditions that must hold.
     pub fn describe_conditions(&self) -> String {
         match self.what.as_slice() {
             [one] => one.clone(),

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::view::View;
 
-/// What `control-plane` prints.
+/// The result of `control-plane`.
 pub type ControlPlaneStatus = View<ControlPlaneMembers>;
 
 /// The members of the control plane.

@@ -1,4 +1,4 @@
-//! What goes down in a drain, and until when.
+//! Outages caused by a drain, and how long they last.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -17,41 +17,41 @@ use crate::document::seconds::DurationRange;
 /// The end of an outage that needs no action.
 pub const UNTIL_REPLACED: &str = "until a replacement is Ready";
 
-/// For how long something is down, the shortest first.
+/// The length of an outage, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OutageLength {
     /// Until a replacement runs on another node.
     UntilReplaced,
-    /// Until the node takes pods again.
+    /// Until the node is schedulable again.
     UntilUncordoned,
-    /// Until somebody mends it, if that is possible at all.
+    /// Until a person fixes it, if that is possible at all.
     Permanent,
 }
 
-/// What becomes of something that goes down.
+/// The kind of an outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OutageKind {
-    /// The API server rejects what it should admit or answer.
+    /// The API server rejects requests that it should admit or answer.
     RequestsFail,
     /// A workload has no Ready pod.
     NoReadyPod,
-    /// The same in some outcomes.
+    /// A workload has no Ready pod in some runs.
     MayHaveNoReadyPod,
     /// A StatefulSet is left without a majority of its pods, against its PDB.
     MayLoseQuorum,
-    /// A model.
+    /// A model is unavailable.
     ModelUnavailable,
-    /// A webhook or an API that has no ready endpoint, as the workload behind it is down.
+    /// A webhook or an API has no ready endpoint, because the workload behind it is down.
     NoEndpoint,
-    /// A pod that nothing recreates.
+    /// A pod is not recreated.
     Lost,
-    /// A pod that perhaps nothing recreates.
+    /// A pod may not be recreated.
     MayBeLost,
-    /// A pod whose work is cut short.
+    /// A pod is deleted before it finishes its work.
     Interrupted,
-    /// A pod that kubectl does not wait for.
+    /// A pod stays Terminating, and kubectl does not wait for it.
     StaysTerminating,
-    /// Several of them.
+    /// Several pods stay Terminating.
     StayTerminating,
 }
 
@@ -79,18 +79,18 @@ impl OutageKind {
     }
 }
 
-/// Something that goes down. In documents it is a sentence.
+/// An outage. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Downtime {
-    /// For how long.
+    /// How long the outage lasts.
     pub length: OutageLength,
-    /// What it is, such as `deployment web (app)`.
+    /// The affected object, such as `deployment web (app)`.
     pub subject: String,
-    /// Its name alone.
+    /// The object's name, without kind or namespace.
     pub name: String,
-    /// What becomes of it.
+    /// The effect on the object.
     pub kind: OutageKind,
-    /// Until when, such as `until a replacement is Ready`; may be empty.
+    /// The end of the outage, such as `until a replacement is Ready`; may be empty.
     pub until: String,
     /// The harm, with the estimated duration if there is one.
     pub harm: Harm,
@@ -131,8 +131,8 @@ impl Downtime {
 
     /// Returns the sort key for its harm. The greater key is the worse.
     pub fn rank(&self) -> impl Ord + use<> {
-        // That no pod can be created concerns every team. Otherwise the workload comes before the
-        // webhook or API that it serves.
+        // Failing requests rank first, because they affect every team. Otherwise a workload ranks
+        // before the webhook or API that it serves.
         let (class, is_certain, harm) = self.harm.rank(self.kind != OutageKind::MayHaveNoReadyPod);
         (
             class,
@@ -151,12 +151,12 @@ impl Downtime {
         self.harm.downtime.map(DurationRange::format_short).or(end)
     }
 
-    /// A workload that kubectl leaves without a Ready pod.
+    /// Builds the outage of a workload that kubectl leaves without a Ready pod.
     pub fn from_loss(loss: &WorkloadLoss) -> Self {
         Self::from_drainer_loss(DrainedBy::KUBECTL, loss)
     }
 
-    /// A workload that a drainer leaves without a Ready pod.
+    /// Builds the outage of a workload that a drainer leaves without a Ready pod.
     pub fn from_drainer_loss(by: DrainedBy, loss: &WorkloadLoss) -> Self {
         let until_back = by.describe_wait_for_nodes(NODE_PLACEHOLDER);
         let (length, until) = match loss.after {
@@ -204,7 +204,7 @@ impl Downtime {
         }
     }
 
-    /// A pod that nothing recreates, or perhaps nothing.
+    /// Builds the outage of a pod that is not, or may not be, recreated.
     pub fn lost_pod((namespace, name): (&str, &str), fate: OutageKind) -> Self {
         let (what, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
         Self::new(what, name, fate, OutageLength::Permanent, String::new())
@@ -218,18 +218,18 @@ impl Downtime {
         Self::new(what, name, fate, OutageLength::UntilUncordoned, until)
     }
 
-    /// Whether it follows from the loss of a workload.
+    /// Returns whether this outage is a consequence of a workload's outage.
     pub fn is_secondary(&self) -> bool {
         self.kind == OutageKind::NoEndpoint
     }
 
-    /// Whether the API server rejects requests for good: no drain is worth that.
+    /// Returns whether a webhook or an API fails permanently, which no drain justifies.
     pub fn breaks_api_permanently(&self) -> bool {
         self.length == OutageLength::Permanent
             && matches!(self.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint)
     }
 
-    /// A pod that is deleted before it has done its work.
+    /// Builds the outage of a pod that is deleted before it finishes its work.
     pub fn interrupted_pod(name: String) -> Self {
         Self::new(
             name.clone(),
@@ -275,7 +275,7 @@ pub fn sorted_by_harm<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<&'
     all
 }
 
-/// What goes down, a clause for all that share their fate and its length; the worst first.
+/// Describes the outages, worst first, with one clause for all of the same kind and length.
 pub fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     let mut groups: Vec<Vec<&Downtime>> = Vec::new();
     for down in sorted_by_harm(all) {

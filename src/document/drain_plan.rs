@@ -102,7 +102,8 @@ pub struct PlanStep {
     /// absent if none helps or none was searched for. `verdict` and `commands` do not include it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plan: Option<Plan>,
-    /// The findings above `info` that are expected when this step runs, with its plan if it has one.
+    /// The findings above `info` that are expected when this step runs, with its plan if it has
+    /// one.
     #[serde(skip)]
     pub expected_findings: Vec<(Code, ObjectRef)>,
     /// Whether the other etcd members must be checked first.
@@ -110,7 +111,7 @@ pub struct PlanStep {
     pub checks_etcd_members: bool,
 }
 
-/// Whether there is nothing to tell.
+/// Returns whether the count is zero.
 fn has_nothing_to_report(count: &usize) -> bool {
     *count == 0
 }
@@ -161,7 +162,7 @@ pub struct BlockedNode {
 }
 
 impl BlockedNode {
-    /// Whether the same objects block both, so that the same changes let both drain.
+    /// Returns whether the same objects block both nodes, so that the same changes unblock both.
     pub fn has_same_blockers(&self, other: &Self) -> bool {
         self.object == other.object && self.other_blockers.keys().eq(other.other_blockers.keys())
     }

@@ -1,11 +1,11 @@
-//! Who drains, in the words of findings. Only after kubectl does the user uncordon a node.
+//! The drainer as findings describe it. The user uncordons a node only after a drain by kubectl.
 
-/// What becomes of a node after its drain.
+/// The state of a node after its drain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeFate {
-    /// The user uncordons it.
+    /// The user uncordons the node.
     Uncordoned,
-    /// The drainer brings it back.
+    /// The drainer returns the node to service.
     Returns,
     Deleted,
 }
@@ -16,7 +16,7 @@ pub struct DrainedBy {
     /// The subject of a sentence, such as `kubectl drain`.
     pub title: &'static str,
     pub node_fate: NodeFate,
-    /// Whether it gives up on a node that does not drain, and leaves that node in service.
+    /// Whether the drainer gives up on a node that does not drain, and leaves that node in service.
     pub skips_blocked_nodes: bool,
 }
 
@@ -27,22 +27,22 @@ impl DrainedBy {
         skips_blocked_nodes: false,
     };
 
-    /// Whether the user runs the drain, and can give it flags.
+    /// Returns whether the user runs the drain, and can therefore pass flags to it.
     pub fn is_kubectl(self) -> bool {
         self.node_fate == NodeFate::Uncordoned
     }
 
-    /// The subject of a sentence about a single step of the drain.
+    /// Returns the subject of a sentence about a single step of the drain.
     pub fn name(self) -> &'static str {
         if self.is_kubectl() { "kubectl" } else { self.title }
     }
 
-    /// The state of a node that did not drain.
+    /// Describes the state of a node that did not drain.
     pub fn describe_blocked_node(self, node: &str) -> String {
         format!("{node} stays {}", if self.skips_blocked_nodes { "in service" } else { "cordoned" })
     }
 
-    /// How long a pod waits that needs the room of these nodes.
+    /// Describes how long a pod waits if it needs the capacity of these nodes.
     pub fn describe_wait_for_nodes(self, nodes: &[&str]) -> String {
         let (nodes, are) = subject_and_verb(nodes);
         match self.node_fate {
@@ -52,7 +52,7 @@ impl DrainedBy {
         }
     }
 
-    /// How long a pod waits that these nodes do not take back.
+    /// Describes how long a pod waits if it cannot return to these nodes.
     pub fn describe_lasting_wait(self, nodes: &[&str]) -> String {
         let (nodes, are) = subject_and_verb(nodes);
         match self.node_fate {
@@ -63,7 +63,7 @@ impl DrainedBy {
     }
 }
 
-/// Stands for the drained nodes in a sentence that does not name them.
+/// The placeholder for the drained nodes in a sentence that does not name them.
 pub const NODE_PLACEHOLDER: &[&str] = &["the node"];
 
 fn subject_and_verb<'a>(nodes: &[&'a str]) -> (&'a str, &'static str) {

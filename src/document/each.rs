@@ -87,8 +87,8 @@ pub struct NodePreflight {
 }
 
 impl NodePreflight {
-    /// What a preflight of the node alone says, in short: its findings, how the drain ends, and how
-    /// many pods go.
+    /// Summarizes the preflight of a single node: its findings, the drain's outcome, and the number
+    /// of removed pods.
     pub fn new(
         node: &str,
         findings: &[Finding],
@@ -133,8 +133,8 @@ impl NodePreflight {
     }
 }
 
-/// The findings of a node's document that stand in that of all nodes, with the node whose drain
-/// they are about.
+/// Returns a node's findings above `info` for the document of all nodes, each marked with that
+/// node.
 pub fn findings_for_summary(node: &str, findings: Vec<Finding>) -> impl Iterator<Item = Finding> {
     let bad = findings.into_iter().filter(|finding| finding.severity > Severity::Info);
     bad.map(move |mut finding| {

@@ -70,7 +70,7 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// The worst of the findings that were not accepted.
+    /// Returns the verdict for the worst finding that was not accepted.
     pub fn from_findings(findings: &[Finding]) -> Self {
         match findings
             .iter()
@@ -108,16 +108,16 @@ pub struct ObjectRef {
     pub name: String,
 }
 
-/// When a remedy helps.
+/// The time at which to apply a remedy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RemedyTiming {
-    /// Before anything else: something is broken already.
+    /// Before anything else, because something is already broken.
     First,
     /// Before the drain.
     #[default]
     Before,
     After,
-    /// It does not: what happens is to be accepted.
+    /// Never: there is no fix, and the impact must be accepted.
     Never,
 }
 
@@ -132,10 +132,10 @@ pub struct Remedy {
     pub command: Option<String>,
     /// The chart's values key with its value, such as `kueue.controllerManager.replicas: 3`.
     pub values_key: Option<String>,
-    /// When it helps.
+    /// When to apply the remedy.
     #[serde(skip)]
     pub timing: RemedyTiming,
-    /// What avoids it altogether, though no command does that: such as another node.
+    /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
     /// The pod that `command` adds, so that the advice can be withdrawn if a simulation refutes it.
@@ -143,7 +143,7 @@ pub struct Remedy {
     pub extra_pod: Option<ExtraPod>,
 }
 
-/// The way in which a remedy gives a workload another pod.
+/// The change by which a remedy gives a workload another pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExtraPod {
     Restart(WorkloadKey),
@@ -152,56 +152,56 @@ pub enum ExtraPod {
 }
 
 impl Remedy {
-    /// What to do, in words.
+    /// Creates a remedy without a command.
     pub fn new(text: impl Into<String>) -> Self {
         Self { text: text.into(), ..Self::default() }
     }
 
-    /// With the command that does it, if there is one.
+    /// Sets the command that applies the remedy, if there is one.
     pub fn with_command(self, command: impl Into<Option<String>>) -> Self {
         Self { command: command.into(), ..self }
     }
 
-    /// The repair of what is broken already.
+    /// Creates a remedy for something that is already broken.
     pub fn repair(text: impl Into<String>) -> Self {
         Self { text: text.into(), timing: RemedyTiming::First, ..Self::default() }
     }
 
-    /// For after the drain.
+    /// Marks the remedy as one to apply after the drain.
     pub fn after_drain(self) -> Self {
         Self { timing: RemedyTiming::After, ..self }
     }
 
-    /// With what avoids it altogether.
+    /// Sets the alternative that avoids the problem altogether.
     pub fn with_alternative(self, instead: impl Into<Option<String>>) -> Self {
         Self { alternative: instead.into(), ..self }
     }
 
-    /// Whether its command only shows objects, and so is not the fix.
+    /// Returns whether the command only shows objects, and so is not the fix.
     pub fn is_read_only(&self) -> bool {
         let words = self.command.as_deref().map(split_arguments).unwrap_or_default();
         words.iter().any(|word| ["get", "describe", "logs", "can-i"].contains(word))
             && !words.contains(&">")
     }
 
-    /// What to do, as a sentence that stands above its command.
+    /// Returns the remedy as a sentence to print above its command.
     pub fn instruction(&self) -> String {
         let below =
             if self.command.is_some() && !self.is_read_only() { " (command below)" } else { "" };
         format!("{}{below}.", self.standalone_text())
     }
 
-    /// What is left where nothing helps.
+    /// Creates a remedy for a problem that has no fix.
     pub fn no_fix(text: impl Into<String>) -> Self {
         Self { text: text.into(), timing: RemedyTiming::Never, ..Self::default() }
     }
 
-    /// With the chart's key that does it, if there is one.
+    /// Sets the Helm values key that applies the remedy, if there is one.
     pub fn with_values_key(self, values_key: impl Into<Option<String>>) -> Self {
         Self { values_key: values_key.into(), ..self }
     }
 
-    /// What to do, for where neither a command nor another sentence follows.
+    /// Returns the text without its final colon or period.
     pub fn standalone_text(&self) -> &str {
         self.text.trim_end_matches([':', '.'])
     }
@@ -268,33 +268,33 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// With the node that it concerns.
+    /// Sets the affected node.
     pub fn on_node(self, node: impl Into<String>) -> Self {
         Self { node: Some(node.into()), ..self }
     }
 
-    /// With the facts that show it.
+    /// Sets the facts that support the finding.
     pub fn with_evidence(self, evidence: Vec<String>) -> Self {
         Self { evidence, ..self }
     }
 
-    /// With one more of them.
+    /// Appends a fact to the evidence.
     pub fn with_fact(mut self, fact: impl Into<String>) -> Self {
         self.evidence.push(fact.into());
         self
     }
 
-    /// With what follows.
+    /// Sets the consequence.
     pub fn with_consequence(self, consequence: impl Into<String>) -> Self {
         Self { consequence: consequence.into(), ..self }
     }
 
-    /// With what to do next.
+    /// Sets the suggested next step.
     pub fn with_remedy(self, remedy: Remedy) -> Self {
         Self { remedy, ..self }
     }
 
-    /// Whether it counts against the verdict.
+    /// Returns whether the finding counts against the verdict.
     pub fn affects_verdict(&self) -> bool {
         self.severity > Severity::Info && !self.accepted
     }
@@ -305,10 +305,10 @@ impl Finding {
         counting.map(|finding| (finding.code, finding.object.clone())).collect()
     }
 
-    /// The one that decides the verdict.
+    /// Returns the finding that decides the verdict.
     pub fn most_severe(findings: &[Self]) -> Option<&Self> {
         let open = findings.iter().filter(|finding| finding.affects_verdict());
-        // What follows from a workload that goes down matters less than the workload.
+        // The consequences of a workload's outage rank below the outage itself.
         let follows = |finding: &Self| {
             matches!(
                 finding.code,
@@ -320,11 +320,11 @@ impl Finding {
         let harm = |finding: &Self| {
             (!follows(finding), !finding.stays_up, finding.code == Code::UnmanagedPod)
         };
-        // Of equals the first, as it is shown first.
+        // Among equals, pick the first, because it is shown first.
         open.rev().max_by_key(|finding| (finding.severity, finding.rank(), harm(finding)))
     }
 
-    /// Returns the sort key for its harm. The greater key is the worse.
+    /// Returns the sort key for the finding's harm. A greater key is worse.
     pub fn rank(&self) -> (HarmClass, bool, Harm) {
         self.harm.rank(self.certainty == Certainty::Certain)
     }

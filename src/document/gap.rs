@@ -1,44 +1,45 @@
-//! What an answer lacks.
+//! Information that a prediction is missing.
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
 
-/// A class of what is not known.
+/// A class of unknowns that the simulation assumes together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum GapClass {
-    /// Budgets that were not read, or whose numbers were not.
+    /// PDBs that were not read, or whose counts were not.
     Budgets,
-    /// Nodes that may take a pod.
+    /// Nodes that may accept a pod.
     Nodes,
-    /// Whether an owner makes its pod again, and whether it may be created.
+    /// Whether an owner recreates its pod, and whether the new pod is admitted.
     Replacements,
-    /// Whether calls reach somebody: webhooks that may be called or may be down, components that
-    /// may run.
+    /// Whether calls are served: webhooks that may be called or may be down, and components that
+    /// may be running.
     Webhooks,
 }
 
-/// Something that was not read, or is not modelled, and what depends on it.
+/// Something that was not read, or is not modeled, and what depends on it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Gap {
-    /// What could not be told.
+    /// The fact that could not be determined.
     pub what: String,
-    /// Why, and what it would have decided.
+    /// The reason, and what the fact would have decided.
     pub why: String,
     /// The list that was not read, if one was.
     pub missing: Option<NotRead>,
-    /// Whether any answer hangs on it, so that playing with the best and the worst of it does not
-    /// settle the matter.
+    /// Whether every verdict depends on the gap, so that simulating its best and worst case does
+    /// not settle it.
     pub decisive: bool,
-    /// What is played both ways because of it.
+    /// The class of unknowns that is simulated under both assumptions because of this gap.
     pub class: Option<GapClass>,
     /// Whether `--dry-run=server` decides it.
     pub resolved_by_dry_run: bool,
-    /// Namespace and name of the pod on which it hangs, which may have decided it a moment later.
+    /// Namespace and name of the pod that the gap depends on. Its state may resolve the gap a
+    /// moment later.
     pub pod: Option<(String, String)>,
 }
 
 impl Gap {
-    /// A gap from a list that was not read.
+    /// Creates a gap for a list that was not read.
     pub fn unread(what: impl Into<String>, missing: &NotRead) -> Self {
         Self {
             what: what.into(),
@@ -51,7 +52,7 @@ impl Gap {
         }
     }
 
-    /// A gap from a rule that is not modelled, or something that no snapshot can tell.
+    /// Creates a gap for a rule that is not modeled, or for a fact that no snapshot holds.
     pub fn undecided(what: impl Into<String>, why: impl Into<String>) -> Self {
         Self {
             what: what.into(),
@@ -64,7 +65,7 @@ impl Gap {
         }
     }
 
-    /// The gap as one that is played both ways.
+    /// Sets the class of unknowns that is simulated under both assumptions.
     pub fn with_class(self, class: GapClass) -> Self {
         Self { class: Some(class), ..self }
     }
@@ -112,7 +113,7 @@ impl Gap {
         }
     }
 
-    /// The gap as one on which any answer hangs.
+    /// Marks the gap as one that every verdict depends on.
     pub fn decisive(self) -> Self {
         Self { decisive: true, ..self }
     }

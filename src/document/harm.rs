@@ -12,7 +12,7 @@ pub enum HarmClass {
     Degraded,
     /// A workload is down and recovers by itself.
     Outage,
-    /// The same for something that others depend on: a webhook, an API or DNS.
+    /// The same for a dependency of other workloads: a webhook, an API or DNS.
     Dependency,
     /// An outage that lasts until a person acts, for example by an uncordon or by unsealing.
     NeedsAction,
@@ -24,7 +24,7 @@ pub enum HarmClass {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Harm {
     pub class: HarmClass,
-    /// How long it lasts, if that is known.
+    /// The duration of the outage, if known.
     pub downtime: Option<DurationRange>,
 }
 

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::document::view::View;
 
-/// What `leases` prints.
+/// The result of `leases`.
 pub type LeaseStatus = View<LeaseRows>;
 
 /// Leader-election Leases and their holders.

@@ -1,4 +1,4 @@
-//! How a drain ends.
+//! The outcome of a drain.
 
 use serde::Serialize;
 

@@ -1,16 +1,16 @@
-//! Numbers, lists and objects in words, as every page has them.
+//! Formats numbers, lists and objects consistently for all output.
 
 use crate::document::finding::{Certainty, Finding, ObjectRef};
 
-/// Objects, nodes or facts that a line names before it counts.
+/// Maximum number of objects, nodes or facts that a line names. The rest are counted.
 pub const MAX_LISTED_NAMES: usize = 3;
 
-/// A number of things: `1 pod`, `2 pods`.
+/// Formats a count with its noun: `1 pod`, `2 pods`.
 pub fn pluralize(count: usize, word: &str) -> String {
     if count == 1 { format!("1 {word}") } else { format!("{count} {word}s") }
 }
 
-/// Several counts in words, or nothing where all are zero.
+/// Formats several counts, or returns `None` if all are zero.
 pub fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
     let mut parts: Vec<String> = counts
         .iter()
@@ -21,7 +21,7 @@ pub fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
     Some(if parts.is_empty() { last } else { format!("{} and {last}", parts.join(", ")) })
 }
 
-/// The first of the items, and how many more there are.
+/// Lists the first items, followed by the number of remaining ones.
 pub fn abbreviated_list(items: &[String], named: usize) -> String {
     // Naming one more takes no more room than counting it.
     if items.len() <= named + 1 {
@@ -30,7 +30,7 @@ pub fn abbreviated_list(items: &[String], named: usize) -> String {
     format!("{} and {} more", items[..named].join(", "), items.len() - named)
 }
 
-/// The same as a part of a sentence: `a, b and c`.
+/// Like `abbreviated_list`, for use in a sentence: `a, b and c`.
 pub fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
     let (last, first) = match items.split_last() {
         Some((last, first)) if items.len() <= named + 1 => (last.clone(), first),
@@ -40,7 +40,7 @@ pub fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
     if first.is_empty() { last } else { format!("{} and {last}", first.join(", ")) }
 }
 
-/// The nodes by name, or their number where there are many.
+/// Lists the nodes by name, or gives their number if there are many.
 pub fn describe_nodes(nodes: &[String]) -> String {
     if nodes.len() <= MAX_LISTED_NAMES {
         abbreviated_sentence_list(nodes, MAX_LISTED_NAMES)
@@ -49,7 +49,7 @@ pub fn describe_nodes(nodes: &[String]) -> String {
     }
 }
 
-/// A time as kubectl writes it, such as `5s`, `3m12s`, `4h`.
+/// Formats a duration as kubectl does, such as `5s`, `3m12s` or `4h`.
 pub fn format_duration(seconds: i64) -> String {
     match seconds {
         ..0 => format!("{seconds}s"),
@@ -61,7 +61,7 @@ pub fn format_duration(seconds: i64) -> String {
     }
 }
 
-/// The text with a capital letter, unless it begins with a name.
+/// Capitalizes the text, unless it begins with a name.
 pub fn capitalize(text: &str) -> String {
     let first = text.split(' ').next().unwrap_or_default();
     if first.chars().all(|character| character.is_ascii_lowercase()) {
@@ -74,7 +74,7 @@ pub fn capitalize(text: &str) -> String {
     text.to_owned()
 }
 
-/// The text with a full stop, where it has none.
+/// Appends a period if the text has none.
 pub fn with_period(text: &str) -> String {
     let text = text.trim_end();
     if text.is_empty() || text.ends_with(['.', '!', '?', ':']) {
@@ -84,7 +84,7 @@ pub fn with_period(text: &str) -> String {
     }
 }
 
-/// An object: `kind/name (namespace)`.
+/// Formats an object as `kind/name (namespace)`.
 pub fn format_object(object: &ObjectRef) -> String {
     let name = format!("{}/{}", object.kind.to_lowercase(), object.name);
     match &object.namespace {
@@ -93,7 +93,7 @@ pub fn format_object(object: &ObjectRef) -> String {
     }
 }
 
-/// What a finding is about, and how sure it is.
+/// Formats a finding's object or location, and its certainty.
 pub fn finding_subject(finding: &Finding) -> String {
     let mut text = match (&finding.location, &finding.values_key) {
         (Some(place), Some(key)) => {
@@ -113,7 +113,7 @@ pub fn finding_subject(finding: &Finding) -> String {
     text
 }
 
-/// A clause as the start of a sentence. Many begin with a name, which keeps its case.
+/// Capitalizes a clause that starts a sentence. A leading name keeps its case.
 pub fn sentence_start(clause: &str) -> String {
     const COMMON_WORDS: &str = "a all an aggregated each every it its lease model models no \
         nothing one only pod pods replacements the there up webhook webhooks what where \
@@ -134,17 +134,17 @@ pub fn join_sentences(clauses: &[String]) -> String {
     })
 }
 
-/// The form of a word for one thing, or for any other number.
+/// Returns `one` if the count is 1, and `several` otherwise.
 pub const fn singular_or_plural<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
     if count == 1 { one } else { several }
 }
 
-/// Whether a text says a clause already, whatever its case and its full stop.
+/// Returns whether the text contains the clause, ignoring case and a final period.
 pub fn contains_clause(text: &str, clause: &str) -> bool {
     text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
 }
 
-/// A time in words.
+/// Formats minutes as `90 min`, or whole hours as `2 h`.
 pub fn format_minutes(minutes: u64) -> String {
     match minutes {
         whole if whole >= 60 && whole.is_multiple_of(60) => format!("{} h", whole / 60),

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::document::view::View;
 
-/// What `placement` prints.
+/// The result of `placement`.
 pub type PlacementStatus = View<PlacementRows>;
 
 /// The placement of workloads on nodes.
@@ -127,7 +127,7 @@ impl ReplicaState {
         }
     }
 
-    /// What a replica in it does, for a sentence.
+    /// Returns the verb phrase that describes a replica in this state.
     pub const fn verb_phrase(self) -> &'static str {
         match self {
             Self::Ready => "is Ready",

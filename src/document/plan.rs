@@ -16,7 +16,8 @@ use crate::document::preflight::DrainPreflight;
 /// screen.
 pub const MAX_LISTED_COMMANDS: usize = 8;
 
-/// What a drain costs apart from downtime: lost work and data, and pods that need help.
+/// Describes what a drain costs apart from downtime: lost work and data, and pods that need manual
+/// action.
 pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
     let starts_over = |finding: &&Finding| {
         finding.code == Code::JobInterrupted && finding.severity == Severity::Info
@@ -45,7 +46,7 @@ pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
     stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
 }
 
-/// What the commands do.
+/// Describes what the plan's commands do.
 pub fn describe_steps(way: &Plan) -> String {
     let commands = match way.command_count() {
         1 => "command below".to_owned(),
@@ -65,7 +66,7 @@ pub fn describe_steps(way: &Plan) -> String {
     }
 }
 
-/// The drain as it was asked for.
+/// Builds the plan that runs the requested drain without changes.
 pub fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
     Plan {
         drain_with_pauses: doc.drain_with_pauses.clone(),
@@ -82,11 +83,11 @@ pub fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
     }
 }
 
-/// A workload that runs fewer replicas for a while. In documents it is a sentence.
+/// A workload that temporarily runs fewer replicas. It is serialized as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FewerReplicas {
     pub name: String,
-    /// How many, and until when; without its end.
+    /// The number of replicas and the duration, as a sentence without its ending.
     pub description: String,
     pub certain: bool,
 }
@@ -108,7 +109,7 @@ impl Plan {
         self.drain_with_pauses.as_ref().unwrap_or(&self.drain_command)
     }
 
-    /// A drain without any change.
+    /// Creates a plan that only drains, without any change.
     pub fn unchanged(
         drain_command: String,
         outcome: DrainOutcome,
@@ -151,16 +152,16 @@ pub struct Plan {
     /// What the commands do, a few words each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<String>,
-    /// What else it costs, a clause each.
+    /// The plan's other costs, one clause each.
     #[serde(skip)]
     pub side_effects: Vec<String>,
-    /// Whether it is the drain that was asked about, as no change helps.
+    /// Whether this is the requested drain, because no change helps.
     #[serde(skip)]
     pub is_unchanged_drain: bool,
-    /// Names of the Deployments that it restarts.
+    /// Names of the Deployments that the plan restarts.
     #[serde(skip)]
     pub restarted: Vec<String>,
-    /// Whether a drain of other pods comes before it.
+    /// Whether a drain of other pods comes before the main drain.
     #[serde(skip)]
     pub is_split_drain: bool,
     /// The drain command with a pause for the work on each node, if it uncordons them itself.
@@ -172,7 +173,8 @@ pub struct Plan {
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,
-    /// Of a node that does not answer: what has its pods replaced if the machine is gone for good.
+    /// For an unresponsive node, the command that gets its pods replaced if the machine is
+    /// permanently lost.
     #[serde(skip)]
     pub delete_node: Option<String>,
     /// Commands before the drain, in their order.

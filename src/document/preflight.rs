@@ -1,4 +1,4 @@
-//! The documents that commands print, field for field as `-o json` shows them.
+//! The result of `drain-preflight`, field for field as `-o json` shows it.
 
 use std::cmp::Reverse;
 
@@ -83,7 +83,7 @@ impl PodAction {
         }
     }
 
-    /// Whether the pod is gone then.
+    /// Returns whether this action removes the pod from its node.
     pub fn removes_pod(self) -> bool {
         matches!(self, Self::Evict | Self::Delete)
     }
@@ -202,12 +202,12 @@ pub struct EvictionRow {
 }
 
 impl EvictionRow {
-    /// The name by which the pod, or the one whose place it has taken, was read.
+    /// Returns the name of the pod that was read, even if a simulated drain has replaced it.
     pub fn original_name(&self) -> &str {
         self.original_pod.as_ref().unwrap_or(&self.pod)
     }
 
-    /// The pod in a cluster, or there the one whose place it has taken since.
+    /// Finds the pod in `snapshot`, or else the original pod that it replaced.
     pub fn find_pod<'s>(&self, snapshot: &'s Snapshot) -> Option<&'s Pod> {
         let pod = snapshot.pods.find(&self.namespace, &self.pod);
         pod.or_else(|| snapshot.pods.find(&self.namespace, self.original_name()))
@@ -310,12 +310,12 @@ pub struct CountRange {
 }
 
 impl CountRange {
-    /// What the numbers lie between; 0 where there are none.
+    /// Returns the range of the numbers, or 0 if there are none.
     pub fn from_values(numbers: impl Iterator<Item = i64> + Clone) -> Self {
         Self { least: numbers.clone().min().unwrap_or(0), most: numbers.max().unwrap_or(0) }
     }
 
-    /// What either of the two allows.
+    /// Returns the smallest range that includes both.
     pub fn union(self, other: Self) -> Self {
         Self { least: self.least.min(other.least), most: self.most.max(other.most) }
     }
@@ -333,14 +333,14 @@ impl std::fmt::Display for CountRange {
     }
 }
 
-/// What makes the outage of a workload worse than its duration says.
+/// The factors that make a workload's outage worse than its duration suggests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutageImpact {
-    /// Whether it serves a webhook, an aggregated API or the cluster's DNS.
+    /// Whether the workload serves a webhook, an aggregated API or the cluster's DNS.
     pub is_dependency: bool,
     /// The Services that its evicted pods are endpoints of.
     pub services: Vec<ObjectRef>,
-    /// What a person must bring about before a replacement is Ready, such as `it is unsealed`.
+    /// The manual step that a replacement needs to become Ready, such as `it is unsealed`.
     pub ready_precondition: Option<&'static str>,
     /// Whether an application's data is deleted or left behind with its pods.
     pub loses_data: bool,
@@ -510,7 +510,7 @@ impl WorkloadLoss {
         name_with_role(&self.name, self.role.as_deref())
     }
 
-    /// Whether it has no Ready pod at some moment, in some outcome.
+    /// Returns whether the workload has no Ready pod at some moment of some run.
     pub fn is_down(&self) -> bool {
         self.lowest == 0 || self.after.least == 0
     }
@@ -544,14 +544,14 @@ impl WorkloadLoss {
         all.sort_by_key(|loss| Reverse((loss.is_down(), loss.harm().rank(loss.always_down))));
     }
 
-    /// Whether the finding is about the workload.
+    /// Returns whether the finding is about this workload.
     pub fn matches_finding(&self, finding: &Finding) -> bool {
         let object = &finding.object;
         (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
             == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
     }
 
-    /// Whether it is that of the workload.
+    /// Returns whether this is the loss of `workload`.
     pub fn matches_workload(&self, workload: &WorkloadKey) -> bool {
         (&self.kind, &self.namespace, &self.name)
             == (&workload.kind, &workload.namespace, &workload.name)
@@ -589,12 +589,12 @@ impl WorkloadLoss {
 }
 
 impl DrainPreflight {
-    /// The pods that go.
+    /// Returns the pods that the drain removes.
     pub fn removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
         self.evictions.iter().filter(|row| row.action.removes_pod())
     }
 
-    /// The pods that are evicted unless what may stop that does.
+    /// Returns the pods that the drain removes, and those whose eviction is only possibly blocked.
     pub fn possibly_removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
         self.evictions.iter().filter(|row| {
             row.action.removes_pod()
@@ -603,12 +603,12 @@ impl DrainPreflight {
         })
     }
 
-    /// Namespace of the install.
+    /// Returns the namespace of the GPUStack installation.
     pub fn install_namespace(&self) -> Option<&str> {
         self.header.install.as_ref().map(|install| install.namespace.as_str())
     }
 
-    /// The finding that decides the verdict.
+    /// Returns the finding that decides the verdict.
     pub fn deciding_finding(&self) -> Option<&Finding> {
         Finding::most_severe(&self.findings)
     }

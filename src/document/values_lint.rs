@@ -32,16 +32,16 @@ pub struct ValuesLint {
     pub fixable: usize,
 }
 
-/// The answer in short.
+/// The summary of the lint result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LintSummary {
     /// The verdict's reason, in one sentence.
     pub text: String,
-    /// What to do; `null` where there is nothing.
+    /// The suggested next step; `null` if there is none.
     pub todo: Option<String>,
 }
 
-/// How much of the input the linter has checked.
+/// The part of the input that the linter checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LintCoverage {
     /// The files are empty.

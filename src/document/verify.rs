@@ -51,7 +51,8 @@ pub struct VerifyCheck {
 }
 
 impl VerifyCheck {
-    /// Whether nothing speaks against it, not even a finding that does not count.
+    /// Returns whether the check passed without any finding, even one that does not affect the
+    /// verdict.
     pub fn passed(&self) -> bool {
         self.state == "ok" && self.code.is_none()
     }

@@ -41,7 +41,7 @@ pub fn standbys_advice(
     let (Some(_), Some(spread)) = (info.health_port_key, info.spread_key) else {
         return replicas_advice(home, id, wanted);
     };
-    // Older charts have no way to keep the replicas on different nodes.
+    // Older charts cannot keep the replicas on different nodes.
     let (above, _) =
         home.required_version(spread).is_none().then(|| info.replicas_key.rsplit_once('.'))??;
     let constraint =

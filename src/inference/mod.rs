@@ -2,12 +2,12 @@
 //!
 //! A running pod has passed quotas, limit ranges and policies, and it names its service account,
 //! priority class, runtime class and controller. Its replacement is assumed to be treated the same
-//! way, and the output lists each such assumption ([`Assumption`]). Anything that no pod reveals stays
-//! unknown, such as a node's other pods, PDBs and the volumes behind claims.
+//! way, and the output lists each such assumption ([`Assumption`]). Anything that no pod reveals
+//! stays unknown, such as a node's other pods, PDBs and the volumes behind claims.
 //!
-//! [`infer_unread_kinds`] is the entry point. `owners` reconstructs controllers, and `admission` reconstructs
-//! the objects that admission looks up. Webhooks and aggregated APIs are derived from the GPUStack
-//! components that are running.
+//! [`infer_unread_kinds`] is the entry point. `owners` reconstructs controllers, and `admission`
+//! reconstructs the objects that admission looks up. Webhooks and aggregated APIs are derived from
+//! the GPUStack components that are running.
 
 mod admission;
 mod owners;

@@ -36,7 +36,7 @@ pub enum Datastore {
 #[derive(Clone, Debug)]
 pub struct EtcdVoter<'a> {
     pub node: &'a Node,
-    /// Whether the member is healthy, judging by the status of its node and pod.
+    /// Whether the member is healthy, according to the status of its node and pod.
     pub healthy: bool,
 }
 
@@ -47,7 +47,7 @@ pub struct ApiServer<'a> {
     pub address: String,
     /// The node that it runs on, if that node belongs to this cluster.
     pub node: Option<&'a Node>,
-    /// Whether the server is healthy, judging by the status of its node and pod.
+    /// Whether the server is healthy, according to the status of its node and pod.
     pub healthy: bool,
 }
 

@@ -253,7 +253,8 @@ pub fn sanitize_name(name: &str) -> String {
     text
 }
 
-/// Returns whether [`sanitize_name`] turns `name` into `text`, ignoring case and without allocating.
+/// Returns whether [`sanitize_name`] turns `name` into `text`, ignoring case and without
+/// allocating.
 fn sanitizes_to(name: &str, text: &str) -> bool {
     let mut left = text.chars();
     let mut last = None;
@@ -296,8 +297,8 @@ impl HolderIndex {
         Self(known)
     }
 
-    /// Returns the Leases that one of the pods may hold. For any other Lease, [`resolve_holder`] returns
-    /// neither one of these pods nor one of their nodes.
+    /// Returns the Leases that one of the pods may hold. For any other Lease, [`resolve_holder`]
+    /// returns neither one of these pods nor one of their nodes.
     pub fn possibly_held_by<'a>(
         &self,
         snapshot: &Snapshot,

@@ -10,8 +10,8 @@
 //! 6. [`runnability`] and [`readiness`] decide whether it starts there and becomes Ready.
 //!
 //! [`admission`], [`api_extensions`] and [`endpoints`] model the API server's calls to webhooks and
-//! aggregated APIs, which fail when a drain removes their backends. [`pdb_analysis`] and [`surge`]
-//! analyze whether a PDB can ever allow an eviction, and whether extra replicas would unblock it.
+//! aggregated APIs, which fail when a drain removes their backends. [`pdb_analysis`] decides
+//! whether a PDB can ever allow an eviction, and [`surge`] resolves the limits of a rolling update.
 //! The remaining modules are shared lookups and parsers.
 //!
 //! Nothing here does I/O. Rules cite the upstream source that they follow, and report data that is

@@ -1,4 +1,4 @@
-//! What the control plane does about a node that stops responding, and when.
+//! Models how and when the control plane reacts to a node that stops responding.
 //!
 //! Follows `k8s.io/kubernetes/pkg/controller/nodelifecycle/node_lifecycle_controller.go`
 //! (`monitorNodeHealth`, `ComputeZoneState`, `handleDisruption`, `ReducedQPSFunc`).

@@ -1,8 +1,8 @@
 //! Scheduler preemption: which lower-priority pods are deleted to make room for an unschedulable
 //! pod (`pkg/scheduler/framework/plugins/defaultpreemption`, `pkg/scheduler/framework/preemption`).
 //!
-//! [`preemption_candidates`] finds the nodes where preemption could help, [`select_victims`] selects the
-//! pods to delete on each, and [`best_options`] ranks the results.
+//! [`preemption_candidates`] finds the nodes where preemption could help, [`select_victims`]
+//! selects the pods to delete on each, and [`best_options`] ranks the results.
 
 use jiff::Timestamp;
 

@@ -1,13 +1,14 @@
 //! The `drain-plan` planner: chooses the order of the drains and which nodes to drain together.
 //!
 //! The planner is greedy. It sorts the nodes: already cordoned nodes first, then the control plane,
-//! then by fewest leaders, fewest pods and name. For up to `MAX_NODES_TO_OPTIMIZE` nodes, a local search refines that
-//! order to reduce leader failovers and pod moves. The first node that can be drained starts a
-//! step. Further nodes join the step, up to the concurrency limit, if draining them together is no
-//! worse than draining them separately. A step has at most one control plane node. The planner then
-//! simulates the drain and the uncordon, and plans the next step on the resulting cluster. Nodes
-//! that cannot be drained are retried in another pass, because the steps in between may have
-//! unblocked them. When a pass adds no step, the remaining nodes are reported as blocked.
+//! then by fewest leaders, fewest pods and name. For up to `MAX_NODES_TO_OPTIMIZE` nodes, a local
+//! search refines that order to reduce leader failovers and pod moves. The first node that can be
+//! drained starts a step. Further nodes join the step, up to the concurrency limit, if draining
+//! them together is no worse than draining them separately. A step has at most one control plane
+//! node. The planner then simulates the drain and the uncordon, and plans the next step on the
+//! resulting cluster. Nodes that cannot be drained are retried in another pass, because the steps
+//! in between may have unblocked them. When a pass adds no step, the remaining nodes are reported
+//! as blocked.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 

@@ -1,7 +1,8 @@
-//! Maintenance that spans several nodes. Each module evaluates a series of drains with
-//! [`crate::checks::drain`] and merges the results.
+//! Maintenance that spans several nodes. Most modules evaluate a series of drains with
+//! [`crate::checks::drain`] and merge the results.
 //!
 //! - `each` evaluates every node independently, from the same snapshot (`--each`).
+//! - `each_failure` does the same for node failures (`node-failure --each`, `--each-zone`).
 //! - `drain_plan` orders the nodes and groups them into steps (`drain-plan`).
 //! - `drainer_run` simulates a drainer other than kubectl, such as Karpenter or kured (`--by`).
 //! - `stuck` explains drains that are already in progress (`stuck`).

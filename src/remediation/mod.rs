@@ -4,9 +4,9 @@
 //! - `problem` extracts what needs fixing from a drain's result.
 //! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
 //!   running `checks::drain` on the modified cluster that `modified_cluster` builds.
-//! - `replicas`, `restart`, `tolerations` and `split_drain` each simulate one kind of change. `admission`
-//!   checks that the API server would accept it, and `quorum` keeps a StatefulSet's majority with
-//!   a PDB.
+//! - `replicas`, `restart`, `tolerations` and `split_drain` each simulate one kind of change.
+//!   `admission` checks that the API server would accept it, and `quorum` keeps a StatefulSet's
+//!   majority with a PDB.
 //! - `commands` builds the commands to run before the drain and after the maintenance, `summary`
 //!   summarizes them, and `helm_values` suggests Helm values that make the fix permanent.
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.

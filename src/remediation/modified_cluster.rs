@@ -243,7 +243,7 @@ pub fn schedule_pending<'a>(
     schedule_pending_with_preemption(before, arena, draw).0
 }
 
-/// Like `at_rest`, but also returns whether any pod was preempted.
+/// Like `schedule_pending`, but also returns whether any pod was preempted.
 pub fn schedule_pending_with_preemption<'a>(
     before: Baseline<'a>,
     arena: &'a Arena<Snapshot>,

@@ -62,8 +62,8 @@ pub struct Problems {
 }
 
 impl Problems {
-    /// Returns the number of outages, the sum of their `OutageLength` ranks, and the number of workloads
-    /// whose pods may return to the node and stop when it shuts down.
+    /// Returns the number of outages, the sum of their `OutageLength` ranks, and the number of
+    /// workloads whose pods may return to the node and stop when it shuts down.
     pub fn downtime_score(&self) -> (usize, usize, usize) {
         let length = self.downtime.iter().map(|down| down.length as usize).sum();
         (self.downtime.len(), length, self.returning.len())

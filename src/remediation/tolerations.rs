@@ -1,5 +1,5 @@
 //! Keeps a Deployment's pods off a drained node. Pods that tolerate the cordon taint may be
-//! rescheduled onto it, and a rollout without that toleration moves them away for good.
+//! rescheduled onto it, and a rollout without that toleration moves them away permanently.
 
 use std::slice;
 

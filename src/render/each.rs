@@ -238,8 +238,8 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
     }
 }
 
-/// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names only
-/// the worst and counts the rest.
+/// Lists the workloads that have no Ready pod at some point, worst first. Without `wide`, names
+/// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     let all = sorted_by_harm(all).into_iter();
     let of_workloads =

@@ -226,7 +226,8 @@ fn shell_quote(word: &str) -> String {
 }
 
 /// Defines the functions that add and remove the step's extra replicas, or returns `None` if it has
-/// none. Removing them may call a webhook that the drain took down, so `await_webhooks` comes first.
+/// none. Removing them may call a webhook that the drain took down, so `await_webhooks` comes
+/// first.
 fn scaling_functions(step: &PlanStep) -> Option<String> {
     let plan = step.plan.as_ref()?;
     let (waits, undo): (Vec<PlanCommand>, Vec<PlanCommand>) =

@@ -114,7 +114,8 @@ impl<'a> Baseline<'a> {
         self.placement.snapshot()
     }
 
-    /// Returns whether the kubelet on the pod's node is reachable. See [`Snapshot::is_kubelet_responsive`].
+    /// Returns whether the kubelet on the pod's node is reachable. See
+    /// [`Snapshot::is_kubelet_responsive`].
     pub fn is_kubelet_reachable(&self, pod: &Pod) -> bool {
         self.placement.all_reachable()
             || pod.node().is_none_or(|node| !self.placement.is_unreachable(node))

@@ -2,8 +2,8 @@
 //! picks, which request arrives first, and how long something takes.
 //!
 //! A run does not know which mode its chooser is in. [`Chooser::random`] picks at random from a
-//! fixed seed, so the same cluster always gets the same answer. [`Chooser::exhaustive`] enumerates the
-//! tree of choices depth-first, one path per run.
+//! fixed seed, so the same cluster always gets the same answer. [`Chooser::exhaustive`] enumerates
+//! the tree of choices depth-first, one path per run.
 
 use fastrand::Rng;
 

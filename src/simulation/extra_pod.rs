@@ -26,13 +26,13 @@ pub enum ExtraPodMethod {
 /// Why an extra pod is harmless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExtraPodEvidence {
-    /// Its pods overlap in each of its own upgrades.
+    /// The workload's pods overlap in each of its own upgrades.
     Surges,
-    /// It is configured for two or more replicas.
+    /// The workload is configured for two or more replicas.
     Replicated,
-    /// Its autoscaler may run two or more replicas.
+    /// The workload's autoscaler may run two or more replicas.
     Autoscaled,
-    /// It is a part of GPUStack that is known to scale as installed.
+    /// The workload is a part of GPUStack that is known to scale as installed.
     Catalog,
 }
 
@@ -95,7 +95,8 @@ pub fn can_add_pod(
     }
     let deployment =
         snapshot.deployments.find(namespace, name).filter(|_| key.kind == "Deployment");
-    // GPUStack's components keep their state in the API server. Their volumes are caches and sockets.
+    // GPUStack's components keep their state in the API server. Their volumes are caches and
+    // sockets.
     if deployment.and_then(ComponentId::from_deployment).is_none() {
         check_local_data(snapshot, namespace, &template.spec)?;
     }
@@ -178,7 +179,8 @@ fn check_surge(
     }
 }
 
-/// A Deployment that was inferred from its pods has the default strategy, whatever the real one has.
+/// A Deployment that was inferred from its pods has the default strategy, whatever the real one
+/// has.
 fn is_inferred(snapshot: &Snapshot, deployment: &Deployment) -> bool {
     let meta = &deployment.metadata;
     snapshot.is_inferred(Kind::Deployment, &meta.namespace, &meta.name)

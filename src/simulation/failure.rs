@@ -1,6 +1,6 @@
 //! Simulates the failure of nodes with the engine that simulates drains.
 //!
-//! The model differs as described in `model/failure.rs`. A run (`play/failure.rs`) deletes pods when
+//! The model differs as described in `model/failure.rs`. A run (`run/failure.rs`) deletes pods when
 //! their tolerations expire instead of evicting them, and records when each replacement is Ready.
 //! If a workload does not recover, the run goes on with an administrator's emergency steps.
 
@@ -25,7 +25,7 @@ pub fn replacement_key(replacement: &SimulatedPod) -> ReplacementKey {
     (replacement.replaces, replacement.waiting)
 }
 
-/// What delayed a replacement beyond the deletion of the old pod.
+/// The cause that delayed a replacement beyond the deletion of the old pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Delay {
     /// The scheduler found no node at first.

@@ -21,7 +21,7 @@ ids! {
     CandidateId
     /// An index into [`Model::waiting`](super::model::Model::waiting).
     WaitingId
-    /// An index into [`State::replacements`](super::state::State::replacements).
+    /// An index into `RunState::replacements`.
     ReplacementId
 }
 

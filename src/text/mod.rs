@@ -5,8 +5,8 @@
 //! the same characters in a way that preserves a JSON value or a shell word.
 //!
 //! The other modules are small helpers: [`stderr`] writes to standard error, [`excerpt`] underlines
-//! part of a source line, [`markdown`] parses the built-in Markdown, and [`scalar`] resolves YAML 1.1
-//! scalars.
+//! part of a source line, [`markdown`] parses the built-in Markdown, and [`scalar`] resolves YAML
+//! 1.1 scalars.
 
 pub mod excerpt;
 pub mod json;

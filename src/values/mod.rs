@@ -7,14 +7,14 @@
 //!                 │
 //!                 └──► lint (rules) ─► faults ─► fix (`--fix`)
 //!                       ▲
-//!                     keys (the chart's schema)
+//!                     schema (the chart's keys)
 //! ```
 //!
 //! [`chart`] extracts the operator's values if it is installed as a subchart, and [`unrendered`]
 //! detects templates and encrypted files. [`generate`] writes a new values file for a cluster.
 //!
-//! A [`Setting`](crate::gpustack::setting::HelmSetting) is a key with its value. Generated files, and
-//! all remedies that change Helm values, are built from settings.
+//! A [`HelmSetting`](crate::gpustack::setting::HelmSetting) is a key with its value. Generated
+//! files, and all remedies that change Helm values, are built from settings.
 
 pub mod chart;
 mod embedded;

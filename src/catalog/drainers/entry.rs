@@ -11,7 +11,7 @@ use crate::document::phrasing::format_minutes;
 /// A tool or controller that drains nodes, described with its default settings.
 #[derive(Clone, Copy, Debug)]
 pub struct Drainer {
-    /// Its name as a value of `--by`.
+    /// The drainer's name as a value of `--by`.
     pub name: &'static str,
     /// Aliases accepted by `--by`.
     pub aliases: &'static [&'static str],
@@ -25,11 +25,12 @@ pub struct Drainer {
     pub on_timeout: TimeoutAction,
     /// Whether a node that it skips stays cordoned.
     pub keeps_cordon: bool,
-    /// Which pods it evicts.
+    /// The pods that the drainer evicts.
     pub pod_selection: PodSelection,
-    /// Whether it evicts pods without a controller. Otherwise one such pod stops the drain.
+    /// Whether the drainer evicts pods without a controller. Otherwise one such pod stops the
+    /// drain.
     pub force: bool,
-    /// Whether it evicts pods with an emptyDir. Otherwise one such pod stops the drain.
+    /// Whether the drainer evicts pods with an emptyDir. Otherwise one such pod stops the drain.
     pub deletes_empty_dirs: bool,
     /// The remedy if a pod stops the drain for one of these two reasons.
     pub refusal_remedy: Option<&'static str>,
@@ -39,7 +40,7 @@ pub struct Drainer {
     pub grace_seconds: Option<i64>,
     /// The mark that makes it leave a node alone.
     pub exclusion: Option<Exclusion>,
-    /// Whether it reboots the node, which stops the pods that it did not select.
+    /// Whether the drainer reboots the node, which stops the pods that it did not select.
     pub reboots: bool,
     /// The order in which it evicts pods.
     pub order: EvictionOrder,
@@ -49,7 +50,7 @@ pub struct Drainer {
     pub new_node: NewNodeTiming,
     /// Fate of the drained node.
     pub old_node: OldNodeFate,
-    /// Whether it cordons all of its nodes before it drains the first one.
+    /// Whether the drainer cordons all of its nodes before it drains the first one.
     pub cordons_all: bool,
     /// Requirement on PDBs before the drainer starts.
     pub pdb_precondition: PdbPrecondition,
@@ -57,9 +58,9 @@ pub struct Drainer {
     pub timeout_message: &'static str,
     /// The drainer's settings to suggest as remedies.
     pub settings: &'static [DrainerSetting],
-    /// What the entry assumes: settings that are not read, and undocumented behavior.
+    /// The entry's assumptions: settings that are not read, and undocumented behavior.
     pub fixed_assumptions: &'static [&'static str],
-    /// The assumption that applies only if the object in `limit` was not read.
+    /// The assumption that applies only if the object in `timeout_source` was not read.
     pub unread_timeout_assumption: Option<&'static str>,
     /// The node label that names the node pool.
     pub pool_label: Option<&'static str>,
@@ -105,15 +106,15 @@ pub enum TimeoutSource {
 /// The behavior of a drainer when its timeout expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimeoutAction {
-    /// It has no timeout.
+    /// The drainer has no timeout.
     Never,
-    /// It aborts the run, leaving some nodes unfinished.
+    /// The drainer aborts the run, leaving some nodes unfinished.
     Fails,
-    /// It deletes the pod despite its PDB and continues.
+    /// The drainer deletes the pod despite its PDB and continues.
     ForcesDeletion,
-    /// It skips the node and continues.
+    /// The drainer skips the node and continues.
     Skips,
-    /// It does not start while any pod cannot be evicted.
+    /// The drainer does not start while any pod cannot be evicted.
     Refuses,
 }
 
@@ -128,7 +129,8 @@ pub enum PodSelection {
     ClusterApi,
     /// DaemonSet pods too. It waits for pods with `karpenter.sh/do-not-disrupt`.
     Karpenter,
-    /// It does not start if a pod has no controller, has local data, or is marked as not evictable.
+    /// The drainer does not start if a pod has no controller, has local data, or is marked as not
+    /// evictable.
     Movable,
     /// Only pods that use a GPU.
     Accelerated,

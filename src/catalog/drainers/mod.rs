@@ -1,15 +1,15 @@
 //! Catalog of the tools that drain nodes, and how each differs from `kubectl drain`.
 //!
 //! ```text
-//! node ─► owners  ─► its default drainers, such as the cloud provider that created it
-//!      ─► at_work ─► who is draining it now, and since when
-//! name ─► named   ─► the entry for `--by` ─► as_set ─► the entry with the configured timeout
-//!      ─► drain_flags ─► how it selects and removes pods
+//! node ─► default_drainers ─► the tools that usually drain it, such as its cloud provider
+//!      ─► current_hold     ─► the tool that is draining it now, and since when
+//! name ─► find_by_name     ─► the entry for `--by` ─► with_configured_timeout
+//!      ─► drain_flags      ─► how it selects and removes pods
 //! ```
 //!
 //! To add a drainer, add an entry to `table.rs`, from which `docs/drainers.md` is generated. Each
-//! entry cites its sources. The closed-source drainers were not tested; the `open` field lists what
-//! an entry assumes but does not read.
+//! entry cites its sources. The closed-source drainers were not tested; the `fixed_assumptions`
+//! field lists what an entry assumes but does not read.
 
 mod entry;
 mod flags;

@@ -30,7 +30,7 @@ pub struct Operator {
     pub pods: &'static [PodClass],
     /// The PDBs it creates. The first matching entry wins.
     pub budgets: &'static [BudgetEntry],
-    /// Its eviction webhook.
+    /// The operator's eviction webhook.
     pub webhook: Option<EvictionWebhook>,
     /// Finalizers that it removes from its pods, which stay Terminating while it is down.
     pub finalizers: &'static [&'static str],
@@ -155,8 +155,8 @@ pub struct PodClass {
     pub role: LabelRequirements,
     /// The label that holds the name of the resource or release.
     pub name_label: &'static str,
-    /// The user-facing resource that the `named` label refers to, if the operator generates the
-    /// pods' owner from it.
+    /// The user-facing resource that `name_label` refers to, if the operator generates the pods'
+    /// owner from it.
     pub user_facing_resource: Option<CustomResource>,
     /// The label whose value is shared by pods that fail together.
     pub group_label: &'static str,
@@ -172,8 +172,8 @@ pub struct PodClass {
     pub loss_with_peers: &'static str,
     /// The impact of losing the only pod.
     pub loss_without_peers: &'static str,
-    /// Whether in-progress work may be lost for good, even though the pod is replaced and its peers
-    /// keep running.
+    /// Whether in-progress work may be lost permanently, even though the pod is replaced and its
+    /// peers keep running.
     pub loses_work: bool,
     /// Whether losing one pod stops a job that also runs on its peers.
     pub stops_job: bool,
@@ -250,7 +250,8 @@ impl PodClass {
 pub enum DrainReaction {
     /// Nothing, so the PDB alone decides.
     Nothing,
-    /// It lifts the PDB or moves the pod if it can, so a rejected eviction may succeed later.
+    /// The operator lifts the PDB or moves the pod if it can, so a rejected eviction may succeed
+    /// later.
     Unblocks,
     /// Like `Unblocks`, but only if there is another pod to fail over to. If labels are listed,
     /// each must be set to `true` on more than one pod.
@@ -268,7 +269,7 @@ pub struct BudgetEntry {
     pub selector_labels: LabelRequirements,
     /// The reaction of the operator during a drain.
     pub reaction: DrainReaction,
-    /// Description of `during`, as a verb phrase to follow the operator's name.
+    /// Description of `reaction`, as a verb phrase to follow the operator's name.
     pub behavior: &'static str,
     /// The condition under which evictions are still rejected.
     pub blocking_condition: &'static str,

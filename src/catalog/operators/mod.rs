@@ -1,10 +1,10 @@
 //! Catalog of how third-party operators manage their pods and PDBs.
 //!
 //! ```text
-//! pod     ─► of_pod    ─► OperatorInfo:   how it is recreated, the impact of its loss, remedies
-//! PDB     ─► of_budget ─► Guard:          whether its operator unblocks the drain, remedies
-//! object  ─► of_object ─► OwningResource: the custom resource that reverts manual changes
-//! webhook ─► answer    ─► its response to an eviction
+//! pod     ─► identify_operator  ─► OperatorInfo:   how it is recreated, impact, remedies
+//! PDB     ─► identify_manager   ─► ManagedBudget:  whether its operator lifts it, remedies
+//! object  ─► owning_resource_of ─► OwningResource: the custom resource that reverts manual changes
+//! webhook ─► rejecting_webhook  ─► its response to an eviction
 //! ```
 //!
 //! `entry.rs` defines the entry types. The entries are grouped into one file per category and

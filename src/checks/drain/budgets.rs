@@ -470,8 +470,9 @@ fn check_stale_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
         .filter(|(_, entry)| {
             !entry.unread && entry.initial.stale && !trace.model.flags.disable_eviction
         })
-        // A failed sync leaves `observedGeneration` behind (`pkg/controller/disruption/disruption.go`,
-        // failSafe). Waiting does not help then, and `blocking` reports the cause.
+        // A failed sync leaves `observedGeneration` behind
+        // (`pkg/controller/disruption/disruption.go`, failSafe). Waiting does not help then, and
+        // `check_blocking_budgets` reports the cause.
         .filter(|(id, _)| !matches!(best_case_status(context, *id), Some(BudgetStatus::Failed(_))))
         .map(|(_, entry)| {
             budgets::stale_finding(context.kubectl, entry.budget, Certainty::Possible)

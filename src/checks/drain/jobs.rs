@@ -93,7 +93,7 @@ fn interrupted_job_finding(
 }
 
 /// Returns how often losing `pods` fails the Job or one of its indexes, when the losses are counted
-/// according to `judgement`.
+/// as `judgement` specifies.
 fn failure_frequency(
     trace: &Trace<'_>,
     job: &Job,

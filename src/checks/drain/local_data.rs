@@ -42,7 +42,7 @@ fn check_local_data(context: &CheckContext<'_>) -> Vec<Finding> {
         .collect()
 }
 
-/// What the deletion of an emptyDir costs, in ascending order.
+/// The cost of deleting an emptyDir, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum DeletionCost {
     Scratch,

@@ -2,10 +2,11 @@
 //!
 //! `preflight` is the entry point. It simulates the drain once for each set of assumptions about
 //! unknown data, runs the checks on each trace, and keeps the findings that all traces share.
-//! `one_by_one` repeats that for each node, and `one_by_one_command` builds the matching command line.
+//! `one_by_one` repeats that for each node, and `one_by_one_command` builds the matching command
+//! line.
 //!
-//! A check is a function from [`CheckContext`] to findings, listed in its file's `CHECKS`. A trace has
-//! several final states, because the order of events and the scheduler's choices can vary. A
+//! A check is a function from [`CheckContext`] to findings, listed in its file's `CHECKS`. A trace
+//! has several final states, because the order of events and the scheduler's choices can vary. A
 //! problem that occurs in all of them is certain, and one that occurs in some is possible.
 //!
 //! Most files check one subject, such as `budgets`, `serving` or `volumes`. `workloads` grades each

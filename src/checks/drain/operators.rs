@@ -259,7 +259,7 @@ pub fn pods_needing_manual_action<'a>(context: &CheckContext<'a>) -> Vec<(&'a Po
         .collect()
 }
 
-/// Whether a Ready pod of a drained node is evicted and gets a replacement.
+/// Returns whether a Ready pod of a drained node is evicted and gets a replacement.
 fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
     let trace = context.trace;
     let candidate = &trace.model.candidates[id];

@@ -136,8 +136,7 @@ fn has_attached_volume(context: &CheckContext<'_>, pod: &Pod) -> bool {
     })
 }
 
-/// Gives each finding its harm and its duration, and lowers the outages within `max_downtime` to
-/// `info`.
+/// Gives each finding its harm and its duration, and lowers the outages within `limit` to `info`.
 pub(super) fn rate_findings(
     findings: &mut [Finding],
     losses: &[WorkloadLoss],

@@ -366,7 +366,8 @@ fn raise_quota_command(
     })
 }
 
-/// Like `raise_quota_command`, but for any of the workload's controllers in the state before the drain.
+/// Like `raise_quota_command`, but for any of the workload's controllers in the state before the
+/// drain.
 pub(super) fn full_quota(
     context: &CheckContext<'_>,
     key: &WorkloadKey,

@@ -1,7 +1,7 @@
 //! Simulates consecutive drains, each on the cluster that the previous one leaves.
 //!
-//! `--one-by-one`, `drain-plan` and `--by` all step through nodes with a [`DrainSequence`], and collect
-//! the results in a [`FindingCollector`].
+//! `--one-by-one`, `drain-plan` and `--by` all step through nodes with a [`DrainSequence`], and
+//! collect the results in a [`FindingCollector`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,8 +27,8 @@ pub struct DrainSequence<'a> {
     others: Vec<Baseline<'a>>,
 }
 
-/// The ways in which a drain may leave the cluster, each with the index of its starting state.
-/// Empty if the drain does not finish.
+/// The cluster states that a drain may leave, each with the index of its starting state. Empty if
+/// the drain does not finish.
 #[derive(Debug, Default)]
 pub struct Successors(Vec<(usize, SnapshotChanges)>);
 
@@ -50,7 +50,7 @@ impl<'a> DrainSequence<'a> {
     }
 
     /// Simulates a drain in every current state. Returns the result for the most likely state, the
-    /// results for the others, and up to `wanted.futures` successors.
+    /// results for the others, and up to `wanted.max_successors` successors.
     pub fn simulate_drain(
         &self,
         found: &Installations<'_>,

@@ -40,8 +40,8 @@ fn may_return_to_drained_node<'a>(
     })
 }
 
-/// Whether every final state leaves some workload with no Ready replica (`gone`), or with at most
-/// one of several (`one`).
+/// Whether every final state leaves some workload with no Ready replica (`no_replica_left`), or
+/// with at most one of several (`one_replica_left`).
 ///
 /// If so, each workload that may be the affected one is graded as if its loss were certain.
 struct GuaranteedLoss {
@@ -64,7 +64,8 @@ impl GuaranteedLoss {
         }
     }
 
-    /// Like [`grade_by_frequency`], but gives a possible outcome the `certain` severity if `always` is set.
+    /// Like [`grade_by_frequency`], but gives a possible outcome the `certain` severity if `always`
+    /// is set.
     fn grade(
         outcomes: Frequency,
         always: bool,

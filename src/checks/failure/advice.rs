@@ -1,5 +1,5 @@
-//! Suggests what to change before a failure. The command simulates each suggested command, and falls
-//! back to the words alone if it does not help.
+//! Suggests what to change before a failure. The command simulates each suggested command, and
+//! falls back to the words alone if it does not help.
 
 use crate::catalog::operators::replicas_reverted_by;
 use crate::checks::{find_autoscaler, raise_min_replicas_remedy};

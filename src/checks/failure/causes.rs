@@ -176,8 +176,8 @@ fn explain_replacement<'a>(
     }
 }
 
-/// Follows the webhooks that reject a controller's pods, and then those that reject the pods of each
-/// such webhook. If that leads back to a controller, nothing on the way ever starts.
+/// Follows the webhooks that reject a controller's pods, and then those that reject the pods of
+/// each such webhook. If that leads back to a controller, no pod in the cycle ever starts.
 fn explain_deadlock<'a>(
     context: &FailureContext<'a>,
     state: &RunState<'a>,

@@ -1,8 +1,8 @@
 //! Turns a simulated node failure into the `node-failure` document.
 //!
 //! `workloads` counts each workload's Ready pods and `causes` says what decides its recovery.
-//! `unreplaced` does both for pods that no controller replaces elsewhere. `severity` turns these rows
-//! into findings, with the remedies from `advice`. `services` and `control_plane` report what
+//! `unreplaced` does both for pods that no controller replaces elsewhere. `severity` turns these
+//! rows into findings, with the remedies from `advice`. `services` and `control_plane` report what
 //! depends on the lost pods, and `emergency` lists the steps to take when the failure happens.
 //! `current` is about nodes that have failed already.
 

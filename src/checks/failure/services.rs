@@ -24,7 +24,7 @@ enum Criticality {
     Optional,
     /// Some requests fail without it.
     Required,
-    /// It guards all pods of a namespace, or belongs to GPUStack's worker or Kueue.
+    /// The extension guards all pods of a namespace, or belongs to GPUStack's worker or Kueue.
     Critical,
 }
 
@@ -32,7 +32,7 @@ enum Criticality {
 struct Caller {
     code: Code,
     object: ObjectRef,
-    /// What is called, for use in a sentence.
+    /// The name of the webhook or API, for use in a sentence.
     title: String,
     backend: BackendId,
     criticality: Criticality,

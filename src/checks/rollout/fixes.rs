@@ -22,7 +22,7 @@ pub enum Patch {
     SpreadByRevision,
     /// A new pod starts before an old one stops.
     SurgeFirst,
-    /// So many old pods stop before new ones start.
+    /// Stops this many old pods before new ones start.
     StopFirst(usize),
     Recreate,
 }

@@ -32,7 +32,7 @@ pub struct BudgetAnalyses<'a> {
     pub missing: Vec<NotRead>,
     /// The PDBs in scope that have no review, because their pods were not read.
     pub unevaluated: Vec<&'a PodDisruptionBudget>,
-    /// Indexes into `reviews` of the PDBs that protect each workload.
+    /// Indexes into `analyses` of the PDBs that protect each workload.
     by_workload: HashMap<WorkloadKey, Vec<usize>>,
 }
 
@@ -544,7 +544,7 @@ pub fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 /// Reports PDBs whose status is older than their spec.
 pub fn check_stale(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |review| {
-        // A failed sync leaves `observedGeneration` behind, and `uncomputable` reports that.
+        // A failed sync leaves `observedGeneration` behind, and `check_uncomputable` reports that.
         let stale = review.stale && !matches!(review.best_case, BestCase::Uncomputable(_));
         stale.then(|| budgets::stale_finding(facts.kubectl, review.budget, Certainty::Certain))
     })

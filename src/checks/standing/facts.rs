@@ -37,7 +37,7 @@ pub struct ClusterFacts<'a> {
     pub workloads: Vec<WorkloadFacts<'a>>,
     /// Whether to check the whole cluster rather than only GPUStack.
     pub whole_cluster: bool,
-    /// The one namespace to which `all` is limited.
+    /// The one namespace to which `whole_cluster` is limited.
     pub only: Option<String>,
     /// The webhooks and aggregated APIs that the API server calls, each with its endpoints.
     pub extensions: Vec<(Extension<'a>, ExtensionBackends<'a>)>,
@@ -47,7 +47,7 @@ pub struct ClusterFacts<'a> {
     rollouts: OnceCell<BTreeMap<WorkloadKey, NextRollout>>,
     /// Cached evaluation of the PDBs.
     budgets: OnceCell<BudgetAnalyses<'a>>,
-    /// Cache for `suitable`, keyed by the pod's node constraints.
+    /// Cache for `suitable_nodes`, keyed by the pod's node constraints.
     suitable_nodes: RefCell<HashMap<NodeConstraints, Rc<[&'a Node]>>>,
 }
 

@@ -1,8 +1,8 @@
 //! Standing checks: problems in the cluster as it is, independent of any drain.
 //!
 //! `facts` collects the input once. Each other file implements one finding code or a family of
-//! related codes. A check is a function from [`ClusterFacts`] to findings, registered in [`CHECKS`] with
-//! the commands that report it.
+//! related codes. A check is a function from [`ClusterFacts`] to findings, registered in [`CHECKS`]
+//! with the commands that report it.
 
 pub mod budgets;
 pub mod elections;

@@ -262,8 +262,8 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
     Remedy::new(text).with_command(PlanCommand::new(facts.kubectl, fix.action.clone()).to_string())
 }
 
-/// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old pod
-/// stops until the new one is Ready.
+/// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old
+/// pod stops until the new one is Ready.
 pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut found = Vec::new();
     for (key, next) in facts.rollouts() {

@@ -628,7 +628,7 @@ fn plain_server(answer: &'static str) -> u16 {
     port
 }
 
-/// A port where nothing listens.
+/// Returns a port on which nothing listens.
 fn closed_port() -> u16 {
     TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port()
 }

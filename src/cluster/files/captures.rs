@@ -1,13 +1,17 @@
 //! Heuristics that recognize how files were captured, and therefore what they may be missing.
 //!
-//! | capture | recognized by | never holds |
-//! |---|---|---|
-//! | `kubectl get … -n NAMESPACE` | all objects are in one namespace | pods of other namespaces |
-//! | `kubectl cluster-info dump` | one event list and one pod list per namespace | PDBs, PVCs, Leases; without `-A`, the pods of most namespaces |
-//! | must-gather, `oc adm inspect` | one pod list for each of some namespaces | pods of user namespaces |
-//! | Insights archive | individual pods, all in OpenShift's namespaces | any other pod |
-//! | `--field-selector spec.nodeName=NODE` | all pods are on one node, including a DaemonSet pod | pods of other nodes |
-//! | `kubectl get all`, `get pods`, Velero backups | no Node objects | node details; only the names are known, from the pods |
+//! - `kubectl get … -n NAMESPACE`: recognized by all objects being in one namespace. Never holds
+//!   pods of other namespaces.
+//! - `kubectl cluster-info dump`: recognized by one event list and one pod list per namespace.
+//!   Never holds PDBs, PVCs, Leases; without `-A`, the pods of most namespaces.
+//! - must-gather, `oc adm inspect`: recognized by one pod list for each of some namespaces. Never
+//!   holds pods of user namespaces.
+//! - Insights archive: recognized by individual pods, all in OpenShift's namespaces. Never holds
+//!   any other pod.
+//! - `--field-selector spec.nodeName=NODE`: recognized by all pods being on one node, including a
+//!   DaemonSet pod. Never holds pods of other nodes.
+//! - `kubectl get all`, `get pods`, Velero backups: recognized by the absence of Node objects.
+//!   Never holds node details; only the names are known, from the pods.
 //!
 //! For any other capture, one object of a kind implies that the whole kind was captured.
 
@@ -105,8 +109,8 @@ pub(super) fn pod_extent(
 }
 
 /// Returns whether other objects imply pods that are missing, as in a file truncated between two
-/// objects. The signs are a workload with Ready replicas but no pods, a PDB likewise, or an empty node while all
-/// other nodes run DaemonSet pods.
+/// objects. The signs are a workload with Ready replicas but no pods, a PDB likewise, or an empty
+/// node while all other nodes run DaemonSet pods.
 fn lacks_pods(objects: &Listings) -> bool {
     let mut owned: BTreeSet<(&str, &str, &str)> = BTreeSet::new();
     let mut daemons: BTreeSet<&str> = BTreeSet::new();

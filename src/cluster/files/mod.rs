@@ -56,7 +56,8 @@ const LOGS_END: &str = "==== END logs for container ";
 /// does.
 const EVENTS: &str = "EventList";
 
-/// Hint for files that lack objects. Unlike `kubectl get`, `snapshot` records what it could not read.
+/// Hint for files that lack objects. Unlike `kubectl get`, `snapshot` records what it could not
+/// read.
 pub const CAPTURE_HINT: &str =
     "capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`";
 

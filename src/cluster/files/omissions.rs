@@ -1,5 +1,6 @@
 //! Evidence that objects are missing from the files: an error in place of a list, a command that
-//! asked for only some of them, or a file that could not be parsed. `--complete` never overrides it.
+//! asked for only some of them, or a file that could not be parsed. `--complete` never overrides
+//! it.
 
 use std::collections::BTreeSet;
 

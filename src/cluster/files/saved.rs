@@ -1,14 +1,15 @@
-//! A snapshot as a file: what was read, when, and what was not. `snapshot` writes it, and `-f`
-//! reads it.
+//! The snapshot file format, which records what was read, when, and what was not. `snapshot` writes
+//! it, and `-f` reads it.
 //!
 //! ```text
 //! {"apiVersion": "gpustack-ha/v1", "kind": "Snapshot",
 //!  "cluster": {…}, "observedAt": "…",
 //!  "read": [{"group": "", "resource": "nodes", "namespace": null}, …],
-//!  "notRead": [{"group": "policy", "resource": "poddisruptionbudgets", "namespace": null, "reason": "forbidden", …}, …],
+//!  "notRead": [{"group": "policy", "resource": "poddisruptionbudgets", "namespace": null,
+//!               "reason": "forbidden", …}, …],
 //!  "items": [one object a line, with the fields that rules read]}
 //! ```
-//! An object in it does not say that its kind was read, as it does in other files: `read` does.
+//! Unlike in other files, an object does not imply that its kind was read. Only `read` does.
 
 use std::io::{self, Write};
 
@@ -26,7 +27,7 @@ const API_VERSION: &str = "gpustack-ha/v1";
 /// `kind` of the document.
 const KIND: &str = "Snapshot";
 
-/// Whether a document is a snapshot.
+/// Returns whether a document is a snapshot.
 pub(super) fn is_snapshot(api_version: &str, kind: &str) -> bool {
     kind == KIND && api_version.split_once('/').is_some_and(|(group, _)| group == "gpustack-ha")
 }
@@ -116,7 +117,7 @@ enum Why {
 }
 
 impl Part {
-    /// The part; `None` for the pods of one node, which no snapshot is made of.
+    /// Returns `None` for the pods of one node, a scope that snapshots never record.
     fn new(kind: Kind, scope: &Scope) -> Option<Self> {
         let info = kind.info();
         Some(Self {
@@ -136,7 +137,7 @@ impl Part {
             .map_or(Scope::Cluster, |namespace| Scope::Namespace(namespace.clone()))
     }
 
-    /// The kind; `None` for one of another version of this tool.
+    /// Returns the kind, or `None` if only another version of this tool knows it.
     fn known_kind(&self) -> Option<Kind> {
         Kind::ALL
             .iter()
@@ -170,7 +171,7 @@ impl Gap {
         })
     }
 
-    /// Why it was not read; `None` where files may still have it.
+    /// Returns why the list was not read, or `None` if other files may still provide it.
     fn not_read_reason(&self) -> Option<NotReadReason> {
         match self.reason {
             Why::Forbidden => Some(NotReadReason::Forbidden),
@@ -181,7 +182,7 @@ impl Gap {
 }
 
 impl Frame {
-    /// Checks that it is of a version that is known.
+    /// Fails if the snapshot has an unsupported version.
     pub(super) fn check_version(&self) -> Result<(), InputError> {
         if self.api_version == API_VERSION {
             return Ok(());
@@ -195,7 +196,7 @@ impl Frame {
         ))
     }
 
-    /// Puts what it says into a snapshot whose objects are there.
+    /// Applies the saved metadata and coverage to a snapshot whose objects are already loaded.
     pub(super) fn apply_to(self, snapshot: &mut Snapshot) {
         snapshot.context = self.cluster.context;
         snapshot.server = self.cluster.server;
@@ -219,12 +220,12 @@ impl Frame {
     }
 }
 
-/// Writes a snapshot: the same bytes for the same cluster, one object a line.
+/// Writes a snapshot with one object per line. The same cluster always gives the same bytes.
 ///
-/// What could act on a terminal is escaped.
+/// Terminal control characters are escaped.
 ///
 /// # Errors
-/// What writing fails with.
+/// Fails if `out` cannot be written.
 pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
     let cluster = Cluster {
         context: snapshot.context.clone(),
@@ -262,7 +263,7 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
     out.flush()
 }
 
-/// A list in the document, one item a line.
+/// A writer for a list in the document, with one item per line.
 struct ListWriter<'a> {
     out: &'a mut dyn Write,
     empty: bool,

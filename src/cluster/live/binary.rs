@@ -130,8 +130,8 @@ impl BinaryDecoder {
                             }
                             self.saw_kind = true;
                         }
-                        // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding is
-                        // supported here.
+                        // Field 3 is `contentEncoding`. API servers leave it empty, and no encoding
+                        // is supported here.
                         Some((3, Payload::Bytes(encoding))) if !encoding.is_empty() => {
                             return Err(format!(
                                 "the list is encoded as {}",

@@ -1,8 +1,8 @@
 //! Lists objects from a live API server, and decodes them as they stream in.
 //!
 //! [`ApiReader`] handles pagination, retries and error responses. `decode` selects the `json` or
-//! `binary` (protobuf) decoder for a page, `background` decodes pages in the background, and `fault`
-//! decides which failures are retried.
+//! `binary` (protobuf) decoder for a page, `background` decodes pages in the background, and
+//! `fault` decides which failures are retried.
 //!
 //! The reader sends only GET requests and the [`dry_run`] requests, which the server does not
 //! persist. A list enters the snapshot completely or not at all: a truncated, denied or malformed
@@ -185,7 +185,8 @@ impl ApiReader {
         self.date.get().copied()
     }
 
-    /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`] does.
+    /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`]
+    /// does.
     ///
     /// # Errors
     /// Fails if the server is unreachable or rejects the credentials.
@@ -481,8 +482,8 @@ impl ApiReader {
                 let begun =
                     match self.get_with_retries(&path, || BackgroundDecoder::new(kind)).await {
                         Ok(begun) => begun,
-                        // The 410 response offers a token to continue at a newer resource version. That
-                        // could miss objects that moved in between, so restart instead.
+                        // The 410 response offers a token to continue at a newer resource version.
+                        // That could miss objects that moved in between, so restart instead.
                         Err(fault) if fault.response_with_status(StatusCode::GONE).is_some() => {
                             if restarts == MAX_RESTARTS {
                                 let message = format!(

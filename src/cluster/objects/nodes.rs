@@ -63,7 +63,7 @@ slim! {
 
     /// An image on a node.
     struct ContainerImage {
-        /// Its names, with tags and digests.
+        /// The image's names, with tags and digests.
         names: Shared<Vec<String>>,
     }
 

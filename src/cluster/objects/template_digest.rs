@@ -37,7 +37,7 @@ const SKIPPED: [&str; 9] = [
 #[derive(Clone, Debug, Default, Eq)]
 pub struct TemplateDigest {
     value: String,
-    /// Whether it was computed from the input, rather than read from it.
+    /// Whether the digest was computed from the input, rather than read from it.
     computed: bool,
 }
 

@@ -98,7 +98,7 @@ pub fn print_roles(
 /// A permission that a command needs to change the cluster: the API group, resources and verbs.
 type Grant = (&'static str, &'static [&'static str], &'static [&'static str]);
 
-/// What `kubectl drain` and `kubectl uncordon` need besides lists and evictions
+/// The permissions that `kubectl drain` and `kubectl uncordon` need besides lists and evictions
 /// (`k8s.io/kubectl/pkg/drain`). Pods are only created in dry runs.
 const DRAIN: [Grant; 3] = [
     ("", &["nodes"], &["get", "patch"]),
@@ -110,7 +110,7 @@ const EVICT: Grant = ("", &["pods/eviction"], &["create"]);
 
 const DELETE: Grant = ("", &["pods"], &["delete"]);
 
-/// What the commands of a plan need, and those that undo them.
+/// The permissions needed to run a plan's commands and to undo them.
 const RESTORE: [Grant; 6] = [
     ("apps", &["deployments", "replicasets", "statefulsets"], &["get", "watch", "patch"]),
     (

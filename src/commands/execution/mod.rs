@@ -1,7 +1,8 @@
 //! Support for `drain` and `failover-drill`, the commands that modify the cluster.
 //!
-//! `confirmation` gets the user's confirmation, `executable_plan` applies a remediation, `child` runs the real
-//! kubectl, `watch` polls the cluster during the drain, and `restore` undoes the changes.
+//! `confirmation` gets the user's confirmation, `executable_plan` applies a remediation, `child`
+//! runs the real kubectl, `watch` polls the cluster during the drain, and `restore` undoes the
+//! changes.
 
 pub mod child;
 pub mod confirmation;

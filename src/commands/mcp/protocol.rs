@@ -23,7 +23,8 @@ const MAX_MESSAGE_BYTES: usize = 4 << 20;
 /// Maximum number of messages in a batch. Each call reads the cluster.
 const MAX_BATCH_MESSAGES: usize = 100;
 
-/// How long a client may cache the tools and the server's description. Only an upgrade changes them.
+/// How long a client may cache the tools and the server's description. Only an upgrade changes
+/// them.
 const CACHE_MILLISECONDS: u32 = 3_600_000;
 
 /// Instructions for the model.

@@ -1,8 +1,8 @@
 //! Loads snapshots from files or a live API server. Each command lists only what it needs.
 //!
 //! `drain` reads for drain predictions, and `admission` adds server-side dry runs. `views` reads
-//! for the status commands, `all_kinds` reads everything, and `control_plane` adds the control plane's
-//! objects to any of them. This module has the helpers that they share.
+//! for the status commands, `all_kinds` reads everything, and `control_plane` adds the control
+//! plane's objects to any of them. This module has the helpers that they share.
 
 pub mod admission;
 pub mod all_kinds;

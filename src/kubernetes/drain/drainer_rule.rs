@@ -22,7 +22,8 @@ pub enum DrainerRule {
     /// (kubernetes-sigs/karpenter: `pkg/utils/pod/scheduling.go`, IsDrainable, IsWaitingEviction).
     DoNotDisrupt,
     /// Cluster API skips or waits for pods labelled `cluster.x-k8s.io/drain`
-    /// (kubernetes-sigs/cluster-api: `core/reconcilers/machine/drain/filters.go`, drainLabelFilter).
+    /// (kubernetes-sigs/cluster-api: `core/reconcilers/machine/drain/filters.go`,
+    /// drainLabelFilter).
     DrainLabel,
     /// Cluster Autoscaler does not remove a node that runs pods it considers unmovable
     /// (kubernetes-sigs/cluster-autoscaler: `pkg/simulator/drainability/rules`).
@@ -124,8 +125,8 @@ fn drain_label(pod: &Pod) -> Option<&str> {
     pod.metadata.labels.get_str("cluster.x-k8s.io/drain")
 }
 
-/// Returns the pod's protection if it is active. The annotation is `true`, or a duration that counts
-/// from the pod's start (`pkg/utils/pod/scheduling.go`, IsDoNotDisruptActive).
+/// Returns the pod's protection if it is active. The annotation is `true`, or a duration that
+/// counts from the pod's start (`pkg/utils/pod/scheduling.go`, IsDoNotDisruptActive).
 fn do_not_disrupt(pod: &Pod, now: Option<Timestamp>) -> Option<WaitReason> {
     let value = pod.metadata.annotations.get_str("karpenter.sh/do-not-disrupt")?;
     if tolerates_karpenter_taint(pod) {

@@ -48,7 +48,7 @@ pub enum ResourceOrigin {
 }
 
 /// Copies to a new pod the requests and limits that admission gave the pod it replaces. `spec` must
-/// come from [`admitted`](super::admitted), and its current LimitRange defaults are kept.
+/// come from `apply_mutations`, and its current LimitRange defaults are kept.
 pub fn add_resources(
     spec: &mut PodSpec,
     template: &PodSpec,

@@ -1,9 +1,9 @@
 //! Admission of a new pod: how the API server mutates it, and what can reject it.
 //!
 //! There is one file per admission plugin that is enabled by default
-//! (`pkg/kubeapiserver/options/plugins.go`). They run in upstream order: mutation ([`apply_mutations`]),
-//! validation ([`obstacles`]), then [`quota`]. Quotas are separate because only their result
-//! changes during a drain.
+//! (`pkg/kubeapiserver/options/plugins.go`). They run in upstream order: mutation
+//! ([`apply_mutations`]), validation ([`obstacles`]), then [`quota`]. Quotas are separate because
+//! only their result changes during a drain.
 //!
 //! Two modules use evidence from existing objects for what cannot be evaluated: [`injected`] copies
 //! mutations from the old pod, and [`last_attempt`] reads a ReplicaSet's last creation error.
@@ -35,13 +35,13 @@ pub enum AdmissionObstacle {
     Refused(String),
     /// An object that was not read could reject the pod.
     Unread {
-        /// The question that could not be answered.
+        /// The fact that could not be determined.
         what: String,
         missing: NotRead,
     },
     /// An object that was read could reject the pod, but cannot be evaluated.
     Undecided {
-        /// The question that could not be answered.
+        /// The fact that could not be determined.
         what: String,
         why: String,
         /// Whether `--dry-run=server` would answer it.

@@ -28,7 +28,7 @@ pub struct Undecided {
 }
 
 impl Undecided {
-    /// Describes a question that depends on an unread list.
+    /// Describes a fact that depends on an unread list.
     pub(super) fn unread(what: impl Display, missing: &NotRead) -> Self {
         Self { why: format!("{what}: {missing}"), missing: Some(missing.clone()) }
     }

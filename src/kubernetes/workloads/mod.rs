@@ -1,7 +1,7 @@
 //! Workload controllers: whether, when and from which template a lost pod is recreated.
 //!
-//! [`resolve_owner`] resolves a pod's controller, and [`workload_key`] names its top-level workload. Each submodule
-//! models the replacement rules of one controller.
+//! [`resolve_owner`] resolves a pod's controller, and [`workload_key`] names its top-level
+//! workload. Each submodule models the replacement rules of one controller.
 
 pub mod job;
 pub mod replica_set;

@@ -3,11 +3,12 @@
 //!
 //! A run is a series of turns, one per batch of nodes. A turn adds replacement nodes if the drainer
 //! does, and evaluates the drain with `checks::drain`. If the drain finishes, the old nodes are
-//! deleted or return to service. Otherwise `Drainer::on_timeout` decides what happens. The drainer's real
-//! order is unknown, so a node that stops the run could be its first or its last.
+//! deleted or return to service. Otherwise `Drainer::on_timeout` decides what happens. The
+//! drainer's real order is unknown, so a node that stops the run could be its first or its last.
 //!
 //! `cluster` adds and removes the nodes, `kured` reads kured's flags, `exclusions` reports what the
-//! drainer skips, `summary` builds the result, and `preparation` searches for commands that let the run finish.
+//! drainer skips, `summary` builds the result, and `preparation` searches for commands that let the
+//! run finish.
 
 mod cluster;
 mod exclusions;

@@ -233,7 +233,7 @@ fn blocked_nodes(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
     stops.flat_map(|step| step.nodes.clone()).collect()
 }
 
-/// What it takes to drain one node.
+/// The changes needed to drain one node.
 enum NodeFix {
     /// The drain finishes without changes.
     NotNeeded,

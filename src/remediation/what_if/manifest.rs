@@ -31,8 +31,8 @@ const REMOVED_VERSIONS: [&str; 6] = [
 pub(super) enum OmittedFields {
     /// They stay. Fields that snapshots drop, such as `env`, are taken as unchanged.
     Kept,
-    /// They are removed from pod templates, strategies and PDBs, unless `managedFields` shows that
-    /// somebody else set them. The template's digest tells whether a rollout starts.
+    /// Omitted fields are removed from pod templates, strategies and PDBs, unless `managedFields`
+    /// shows that another manager set them. The template's digest tells whether a rollout starts.
     Removed,
 }
 

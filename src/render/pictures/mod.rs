@@ -12,7 +12,7 @@ pub mod timeline;
 
 use crate::render::markup::Markup;
 
-/// A picture that answers a command's question.
+/// The picture of a command's result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Picture {
     Grid(grid::Grid),

@@ -51,9 +51,9 @@ struct LaneWorkload {
     namespace: String,
     name: String,
     pods: usize,
-    /// Whether it has no Ready pod at some moment; `None` if it keeps one.
+    /// Whether the workload has no Ready pod at some moment; `None` if it keeps one.
     down: Option<Certainty>,
-    /// For how long it is down, if that is known.
+    /// The duration of the outage, if known.
     downtime: Option<DurationRange>,
 }
 

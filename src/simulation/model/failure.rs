@@ -54,7 +54,7 @@ pub struct FailureModel<'a> {
 #[derive(Debug)]
 pub struct LostEndpoints {
     pub count: usize,
-    /// Those of them that are simulated, which static pods and most DaemonSet pods are not.
+    /// The subset that is simulated, which excludes static pods and most DaemonSet pods.
     pub pods: Vec<CandidateId>,
 }
 

@@ -1,4 +1,4 @@
-//! Tells which pods of one owner are replicas of each other, and which fail together.
+//! Determines which pods of one owner are replicas of each other, and which fail together.
 //!
 //! Built-in controllers create all pods from one template. A custom resource may own pods with
 //! different roles, such as the prefill and decode pods of a model, and each role is simulated as a

@@ -21,7 +21,7 @@ pub(super) struct Slot {
     new: Option<usize>,
 }
 
-/// What a StatefulSet or DaemonSet controller keeps track of.
+/// The state of a StatefulSet or DaemonSet controller.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Controller {
     /// A StatefulSet's ordinals in ascending order, or the nodes that a DaemonSet is updating.

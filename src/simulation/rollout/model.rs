@@ -1,4 +1,4 @@
-//! Everything that stays the same in all runs: the cluster, and the pods that take part.
+//! The static input of all runs: the cluster, and the pods that take part.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
@@ -222,7 +222,7 @@ pub(super) struct PodModel<'a> {
     pub pod: &'a Pod,
     /// `None` for another workload's Pending pod.
     pub rollout: Option<usize>,
-    /// Whether it has the new template.
+    /// Whether the pod has the new template.
     pub updated: bool,
     /// The only node of a DaemonSet's pod.
     pub pinned: Option<NodeId>,

@@ -75,7 +75,7 @@ pub(super) struct Endpoints {
     pub ready: usize,
     /// Pods that were Ready and still run.
     terminating: usize,
-    /// Whether it lost its last endpoint at some moment.
+    /// Whether the Service lost its last endpoint at some moment.
     pub lost: bool,
 }
 

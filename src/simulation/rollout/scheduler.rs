@@ -147,7 +147,7 @@ impl<'a> Run<'a> {
         let rollout = pod.rollout.filter(|_| preemption::may_preempt(&pod.pod.spec))?;
         let (incoming, priority) =
             (IncomingPod::from_pod(pod.pod), preemption::pod_priority(&pod.pod.spec));
-        // The room of an old pod that is stopping is as good as free, so nobody has to give way.
+        // The capacity of a terminating old pod is about to be free, so no pod is preempted.
         let old = &self.pods[self.model.rollouts[rollout].old.clone()];
         let stops = |node| !self.placement.is_unreachable(self.placement.node(node).name());
         if priority <= self.model.simulator.lowest_priority()
@@ -193,7 +193,7 @@ impl<'a> Run<'a> {
             return;
         };
         self.remove(index);
-        // Its controller asks for it again.
+        // The controller recreates a preempted pod that has the new template.
         if self.model.pods[index].updated {
             self.set_phase(index, Phase::Requested);
         }

@@ -1,4 +1,4 @@
-//! What keeps a new pod from being created, scheduled or Ready.
+//! Finds what keeps a new pod from being created, scheduled or Ready.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,7 +19,7 @@ pub enum Stall {
     NoNode {
         /// The scheduler's messages, each with its nodes.
         refusals: BTreeMap<String, Vec<String>>,
-        /// Whether it would fit if the old pods were gone.
+        /// Whether the pod would fit if the old pods were gone.
         old_pods_block: bool,
     },
     /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
@@ -196,7 +196,7 @@ impl Run<'_> {
             let nodes: NodeSet =
                 nodes.iter().filter(|it| pod.pinned.is_none_or(|own| own == *it)).collect();
             for node in nodes.iter().filter(|_| refusal.plugin == node_ports::PLUGIN) {
-                // The port is the cause only where nothing else is in the way.
+                // The port is the cause only if nothing else blocks the pod.
                 if !matches!(
                     scheduling::decide_on_node(&self.placement, &portless, node),
                     Decision::Refused(_)

@@ -1,8 +1,8 @@
 //! The mutable state of a simulation run, as an overlay on the immutable snapshot.
 //!
-//! [`RunState`] tracks the fate of each candidate, the progress of each replacement and the allowance
-//! of each PDB. `owners` creates replacements, `serving` decides which webhooks and controllers are
-//! available, and `counts` derives Ready counts and PDB statuses.
+//! [`RunState`] tracks the fate of each candidate, the progress of each replacement and the
+//! allowance of each PDB. `owners` creates replacements, `serving` decides which webhooks and
+//! controllers are available, and `counts` derives Ready counts and PDB statuses.
 
 mod counts;
 mod owners;

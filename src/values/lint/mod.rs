@@ -2,8 +2,8 @@
 //! appear to.
 //!
 //! `shape` runs first and checks key names and types. Each other rule is a function from the
-//! configured [`ConfiguredChart`] to a list of [`Fault`]s. One cause produces one fault, located at the
-//! offending key. If it takes keys from two files, the fault points to the later file.
+//! configured [`ConfiguredChart`] to a list of [`Fault`]s. One cause produces one fault, located at
+//! the offending key. If it takes keys from two files, the fault points to the later file.
 
 mod affinity;
 mod budgets;

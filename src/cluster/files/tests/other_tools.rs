@@ -7,7 +7,7 @@ const NODES: &str = "
 - {apiVersion: v1, kind: Node, metadata: {name: b}, status: {nodeInfo: {containerRuntimeVersion: x}, conditions: [{type: Ready, status: 'True'}]}}
 - {apiVersion: v1, kind: Node, metadata: {name: c}, spec: {taints: [{key: own, effect: NoSchedule}]}, status: {nodeInfo: {containerRuntimeVersion: x}, conditions: [{type: Ready, status: 'True'}]}}";
 
-/// A list as `kubectl get` prints it.
+/// Builds a list as `kubectl get` prints it.
 fn list(items: &str) -> String {
     format!("apiVersion: v1\nitems:{items}\nkind: List\n")
 }

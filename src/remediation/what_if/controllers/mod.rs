@@ -1,7 +1,7 @@
 //! Simulates how the controllers and the scheduler react to edits.
 //!
-//! [`apply_and_reconcile`] stores the edits, lets the node and ownership controllers act, reconciles every
-//! affected workload, schedules the new pods, and recomputes PDBs and leases.
+//! [`apply_and_reconcile`] stores the edits, lets the node and ownership controllers act,
+//! reconciles every affected workload, schedules the new pods, and recomputes PDBs and leases.
 
 mod daemon_sets;
 mod nodes;

@@ -159,7 +159,7 @@ fn replace_pods(snapshot: &mut Snapshot, key: &WorkloadKey, gone: Vec<PodId>, ad
     if !gone.is_empty() {
         snapshot.objects.pods.replace_pods(gone, Vec::new());
     }
-    // `exchange` looks at the pod at the given index, so it cannot add to an empty list.
+    // `replace_pods` looks at the pod at the given index, so it cannot add to an empty list.
     let mut added = added.into_iter();
     if let Some(first) = added.next() {
         snapshot.objects.pods.upsert(first);

@@ -26,7 +26,7 @@ use targets::TargetResolver;
 
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
-/// What a command does to the cluster.
+/// The effect of a command on the cluster.
 pub(super) enum Effect {
     Edits(Vec<ObjectEdit>),
     Apply(Manifests),
