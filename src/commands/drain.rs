@@ -301,7 +301,7 @@ fn confirm_drain(
         let question = format!("Drain {nodes} of {cluster}?");
         return confirm(describe_permanent_losses(&now.document).as_deref(), &question, yes);
     };
-    crate::tell!("\nThe way out, before the drain:");
+    crate::tell!("\nThe plan, before the drain:");
     way.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
     let down = way.downtime.iter().map(|down| format!("{down}."));
     let lost: Vec<String> =

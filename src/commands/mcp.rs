@@ -66,7 +66,7 @@ const TOOLS: &[Tool] = &[
     Tool {
         name: "drain_preflight",
         description: "What kubectl drain of these nodes, all in one drain, would do: verdict, what goes \
-            down, the way out and its cost. Without nodes, each node of the cluster as if drained \
+            down, the plan and its cost. Without nodes, each node of the cluster as if drained \
             alone.",
         parameters: &[NODES_PARAMETER],
         default_args: &["drain-preflight", "--each"],

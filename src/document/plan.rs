@@ -139,14 +139,14 @@ impl Plan {
     }
 }
 
-/// A way out of a drain that does not finish, or takes something down. It was simulated.
+/// A simulated plan for a drain that does not finish or that causes downtime.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema), schemars(rename = "way"))]
 #[serde(rename_all = "camelCase")]
 pub struct Plan {
-    /// What goes down all the same, and until when.
+    /// The downtime that remains with this plan.
     pub downtime: Vec<Downtime>,
-    /// Workloads that run half of their replicas or less for a while, a sentence each.
+    /// Workloads that temporarily run half of their replicas or fewer, one sentence each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub fewer_replicas: Vec<FewerReplicas>,
     /// What the commands do, a few words each.
@@ -182,17 +182,17 @@ pub struct Plan {
     pub before: Vec<PlanCommand>,
     /// The drain command.
     pub drain_command: String,
-    /// Commands after the work on the nodes, which put everything back.
+    /// Commands after the work on the nodes, which undo the changes.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub after: Vec<PlanCommand>,
-    /// What to set where the changes would last, so that no drain needs them again.
+    /// Helm values that make the changes permanent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub lasting: Vec<String>,
-    /// How the drain then ends.
+    /// Outcome of the drain with this plan.
     pub outcome: DrainOutcome,
     /// Verdict for the drain with this plan.
     pub verdict: Verdict,
-    /// Whether it ends so wherever the scheduler puts new pods.
+    /// Whether that outcome holds wherever the scheduler puts new pods.
     pub certainty: Certainty,
 }
 

@@ -440,7 +440,7 @@ fn retract_impossible_advice(
         match chosen.iter().find(same_workload) {
             // A finding advises a scale-up only with evidence, so it stays valid beside a restart.
             Some(change) if *change == advised || change.restarted_workload().is_some() => {}
-            Some(_) => finding.remedy = Remedy::new("run the commands of the way out"),
+            Some(_) => finding.remedy = Remedy::new("run the commands of the plan"),
             None if search.impossible.keys().any(|change| same_workload(&change)) => {
                 finding.remedy =
                     Remedy::no_fix(fallback).with_alternative(finding.remedy.alternative.take());

@@ -57,7 +57,7 @@ fn plan_note(doc: &DrainPreflight) -> Option<Prose> {
     let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
     let down = crate::render::plans::describe_result(way);
     let command = format!("drain-preflight {}", doc.nodes.join(" "));
-    Some(Prose::text(format!("With the way out that {command} prints, {down} Without it:")))
+    Some(Prose::text(format!("With the plan that {command} prints, {down} Without it:")))
 }
 
 /// Describes the requests that the API server rejects during the drain, in every namespace.

@@ -185,11 +185,8 @@ pub fn explain_no_plan<'a>(
     if reasons.is_empty() {
         return Vec::new();
     }
-    let why = if no_way {
-        "No other way out was found:"
-    } else {
-        "What prevents a drain without downtime:"
-    };
+    let why =
+        if no_way { "No other plan was found:" } else { "What prevents a drain without downtime:" };
     let shown = if wide { reasons.len() } else { 2 };
     let lines = reasons
         .iter()

@@ -261,7 +261,7 @@ fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
     if node.ways.is_empty() && !node.no_way_out.is_empty() {
         let reasons = Vec::from_iter(node.no_way_out.iter().map(NoFixReason::to_string)).join("; ");
         blocks.push(
-            Prose::labelled(format!("No way out for {}", node.node), with_period(&reasons)).into(),
+            Prose::labelled(format!("No plan for {}", node.node), with_period(&reasons)).into(),
         );
     }
     blocks

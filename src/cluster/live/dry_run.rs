@@ -94,7 +94,7 @@ impl ReadOnlyRequest<'_> {
 
     /// Builds the HTTP request. `headers` adds the caller's headers.
     pub(super) fn to_http(
-        &self,
+        self,
         headers: impl FnOnce(request::Builder) -> request::Builder,
     ) -> Result<Request<Body>, http::Error> {
         match self {

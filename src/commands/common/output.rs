@@ -19,7 +19,7 @@ use crate::commands::common::metrics;
 /// Fails if the document does not support the format or cannot be written.
 pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure> {
     if flags.output == Format::Sh && document.script().is_none() {
-        let hint = "it is for drain-plan, and for a drain-preflight with a way out".to_owned();
+        let hint = "it is for drain-plan, and for a drain-preflight with a plan".to_owned();
         return Err(Failure::usage("there is nothing to carry out, so no script", Some(hint)));
     }
     if flags.output == Format::Prometheus && document.metrics().is_none() {

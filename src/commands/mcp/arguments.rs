@@ -72,7 +72,10 @@ pub(super) fn validate(
                 ));
             }
             (ParameterType::Name, _) => {
-                return Err(invalid_arguments_error(parameters, format!("`{name}` needs a string")));
+                return Err(invalid_arguments_error(
+                    parameters,
+                    format!("`{name}` needs a string"),
+                ));
             }
         }
     }

@@ -30,7 +30,7 @@ const CACHE_MILLISECONDS: u32 = 3_600_000;
 /// Instructions for the model.
 const INSTRUCTIONS: &str = "Predicts what kubectl drain does to this cluster. Changes nothing. \
     Ask drain_preflight before any drain, cordon, reboot or upgrade of a node, and tell the user \
-    the way out that it names.";
+    the plan that it names.";
 
 /// A JSON-RPC error.
 #[derive(Debug)]

@@ -349,7 +349,7 @@ fn a_step_removes_its_extra_replicas_however_it_ends() {
     let files = TempFiles::new();
     let cluster = super::pasted::SINGLE_REPLICA;
     let cluster = cluster.replacen("{replicas: 1}", "{replicas: 1, strategy: {type: Recreate}}", 1);
-    let cluster = files.write("cluster.yaml", &format!("{cluster}\n---\n{AUTOSCALER}"));
+    let cluster = files.write("cluster.yaml", format!("{cluster}\n---\n{AUTOSCALER}"));
     for (failing, succeeds) in [("nothing", true), ("*' drain '* | drain*", false)] {
         let kubectl = STUB_KUBECTL
             .replace("  *conditions*)", &format!("  {failing}) exit 1 ;;\n  *conditions*)"));
