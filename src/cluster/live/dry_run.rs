@@ -93,8 +93,8 @@ impl ReadOnlyRequest<'_> {
     }
 
     /// Builds the HTTP request. `headers` adds the caller's headers.
-    pub(super) fn to_http(
-        self,
+    pub(super) fn http_request(
+        &self,
         headers: impl FnOnce(request::Builder) -> request::Builder,
     ) -> Result<Request<Body>, http::Error> {
         match self {

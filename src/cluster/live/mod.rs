@@ -574,7 +574,7 @@ impl ApiReader {
     ) -> Result<R::Output, RequestError> {
         let agent = concat!("kubectl-gpustack_ha/", env!("CARGO_PKG_VERSION"));
         let request = sent
-            .to_http(|request| {
+            .http_request(|request| {
                 request
                     .header(header::ACCEPT, receiver.accept_header())
                     .header(header::USER_AGENT, agent)
