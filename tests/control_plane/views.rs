@@ -259,10 +259,23 @@ impl Watch {
         Self { child, output }
     }
 
+    fn documents(&self) -> Result<Vec<Value>, String> {
+        let text = fs::read_to_string(&self.output).map_err(|error| error.to_string())?;
+        Ok(serde_json::Deserializer::from_str(&text).into_iter().map_while(Result::ok).collect())
+    }
+
     /// Stops the watch with SIGINT, and checks that its last document matches the current cluster.
     pub fn end(mut self, cluster: &Cluster) -> Result<(), String> {
-        let now = document(&mut command(cluster, "placement"));
-        sleep(Duration::from_secs(2));
+        // The watch polls, and on a busy machine one poll can take many seconds.
+        let mut now = document(&mut command(cluster, "placement"));
+        for _ in 0..15 {
+            let last = self.documents()?.last().map(without_volatile_fields);
+            if now.as_ref().ok().map(without_volatile_fields) == last {
+                break;
+            }
+            sleep(Duration::from_secs(2));
+            now = document(&mut command(cluster, "placement"));
+        }
         let interrupted =
             Command::new("kill").args(["-INT", &self.child.id().to_string()]).status();
         if interrupted.is_err() {
@@ -271,9 +284,7 @@ impl Watch {
         let Some(status) = wait_for_exit(&mut self.child) else {
             return Err("the watch goes on after an interrupt".to_owned());
         };
-        let text = fs::read_to_string(&self.output).map_err(|error| error.to_string())?;
-        let shown: Vec<Value> =
-            serde_json::Deserializer::from_str(&text).into_iter().flatten().collect();
+        let shown = self.documents()?;
         let last = shown.last().map(without_volatile_fields).unwrap_or_default();
         if status.code() != Some(0) {
             return Err(format!("the watch ended with {status}"));

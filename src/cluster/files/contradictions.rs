@@ -167,6 +167,12 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     lacking.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
 }
 
+/// Returns whether the garbage collector is deleting every pod that has a controller.
+fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
+    let mut pods = objects.pods.loaded().iter();
+    pods.all(|pod| pod.metadata.controller().is_none() || pod.metadata.is_terminating())
+}
+
 /// Returns whether owners of an absent kind were probably deleted, rather than left out.
 ///
 /// That takes a capture with PriorityClasses, which few people ask for, and either some controller
@@ -178,7 +184,9 @@ fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>
         controllers.iter().filter_map(|kind| named.get(kind)).map(BTreeSet::len).sum();
     objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
-        && (referenced < 2 || controllers.iter().any(|kind| objects.was_attempted(*kind)))
+        && (referenced < 2
+            || only_terminating_pods_have_owners(objects)
+            || controllers.iter().any(|kind| objects.was_attempted(*kind)))
 }
 
 #[cfg(test)]

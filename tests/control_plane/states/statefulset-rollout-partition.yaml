@@ -8,7 +8,8 @@ steps:
   - apply: [{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: app}, spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 2}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: main, image: example, resources: {requests: {cpu: "9"}}}]}}}}]
   - drain: {nodes: [n1]}
 expect:
-  verdict: safe
+  verdict: at-risk
+  findings: [quorum-lost]
   outcome: finishes
   absent: [replacement-pending]
   happens: {gone: 1, landed: 1, pending: 0}
