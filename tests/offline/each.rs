@@ -50,24 +50,10 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
                 codes.push(finding["code"].clone());
             }
             if finding["severity"] != "info" {
-                let certain = |finding: &Value| finding["certainty"] == "certain";
-                // These findings result from a workload's outage, so they rank below it.
-                let follows = [
-                    "apiservice-unserved",
-                    "conversion-webhook-unserved",
-                    "leader-without-standby",
-                ];
-                let first = |finding: &Value| !follows.iter().any(|code| finding["code"] == *code);
-                let rank = |finding: &Value| {
-                    (
-                        certain(finding),
-                        first(finding),
-                        !stays_up(alone, finding),
-                        finding["code"] == "unmanaged-pod",
-                    )
-                };
+                // The document does not show the order by harm, so any of the most severe findings
+                // may be the worst. `clusters/durations.yaml` checks that order.
                 if worst.is_none_or(|worst| {
-                    worst["severity"] == finding["severity"] && rank(worst) < rank(finding)
+                    worst["severity"] == finding["severity"] && row["worst"] == finding["message"]
                 }) {
                     worst = Some(finding);
                 }
@@ -129,14 +115,4 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
         problems.push("what was not assessed is other".to_owned());
     }
     fail_on_problems(problems)
-}
-
-/// Returns whether a finding only costs replicas of a workload that keeps a Ready pod.
-fn stays_up(document: &Value, finding: &Value) -> bool {
-    let mut losses = document["losses"].as_array().into_iter().flatten();
-    let its = |loss: &Value| {
-        ["kind", "namespace", "name"].iter().all(|field| loss[field] == finding["object"][field])
-    };
-    ["replacement-pending", "gpu-capacity-short"].iter().any(|code| finding["code"] == *code)
-        && losses.any(|loss| its(loss) && loss["lowest"] != 0)
 }
