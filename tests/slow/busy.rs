@@ -9,6 +9,10 @@ use wait4::Wait4;
 
 use crate::cluster::{self, BusyCluster, SingleReplicaCluster};
 
+/// Times the planner alone. The search for each step's advice has a fixed budget, which would hide
+/// how the planner grows.
+const PLAN_WITHOUT_ADVICE: [&str; 2] = ["drain-plan", "-oname"];
+
 /// Writes a cluster that is `full` percent full.
 fn write_cluster(nodes: usize, full: u32) -> NamedTempFile {
     write_busy(BusyCluster { nodes, percent_full: full, seed: 1 })
@@ -89,14 +93,14 @@ fn plan_does_not_scan_the_namespace_for_each_moved_pod() {
         cordoned: 0,
     });
     let each = cpu_seconds(preflight_command(0, &["--each"], &cluster), 1);
-    let ratio = cpu_seconds(plugin_command(&["drain-plan"], &cluster), 1) / each;
+    let ratio = cpu_seconds(plugin_command(&PLAN_WITHOUT_ADVICE, &cluster), 1) / each;
     assert!(ratio < 18.0, "a plan takes {ratio:.1} times as long as each node alone");
 }
 
 #[test]
 fn many_pending_pods_do_not_slow_down_a_plan() {
     let plan =
-        |cluster, exit_code| cpu_seconds(plugin_command(&["drain-plan"], &cluster), exit_code);
+        |cluster, exit_code| cpu_seconds(plugin_command(&PLAN_WITHOUT_ADVICE, &cluster), exit_code);
     let ratio =
         plan(write_singles(SingleReplicaCluster::CROWDED), 3) / plan(write_cluster(100, 80), 1);
     assert!(ratio < 15.0, "7 crowded nodes take {ratio:.1} times as long as 100 ordinary ones");
