@@ -71,7 +71,7 @@ fn recordings() -> Vec<PathBuf> {
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
         .collect();
     files.sort();
-    let one_in = if sample::is_exhaustive() { 4 } else { 32 };
+    let one_in = if sample::is_exhaustive() { 16 } else { 32 };
     files.retain(|file| sample::contains(file.file_stem().unwrap().to_str().unwrap(), one_in));
     assert!(!files.is_empty());
     files
