@@ -231,7 +231,7 @@ impl Planner<'_> {
             verdict: document.verdict,
             accepted: accepted_findings(&document.findings).next().is_some(),
             may_block: document.drain.outcome.may_block(document.drain.certainty),
-            estimate: window::step(document, self.sequence.current_state().snapshot()),
+            estimate: window::step(document, self.sequence.current_state()),
             evictions: document.possibly_removed_pods().count(),
             moves: document.possibly_removed_pods().filter(|row| !ended(row)).count(),
             pending_pods: document.after.pending_pods,
@@ -560,6 +560,10 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, now: &Snapshot) {
     for finding in &mut document.findings {
         let (namespace, remedy) = (&finding.object.namespace, &mut finding.remedy);
         let Some(command) = &remedy.command else { continue };
+        // Few commands name a replacement, so avoid scanning the namespace for the others.
+        if !command.contains(successor::REPLACEMENT_SUFFIX) {
+            continue;
+        }
         let pods = match namespace {
             Some(namespace) => now.pods.loaded_in_namespace(namespace),
             None => now.pods.loaded(),

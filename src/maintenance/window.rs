@@ -7,19 +7,21 @@
 use std::collections::HashMap;
 
 use crate::cluster::objects::{OwnerReference, Pod};
-use crate::cluster::snapshot::Snapshot;
+
 use crate::document::drain_plan::TimeEstimate;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::document::seconds::DurationRange;
-use crate::kubernetes::startup;
+use crate::kubernetes::{startup, workloads};
+use crate::simulation::baseline::Baseline;
 
 /// The wait until kubectl retries an eviction that a PDB rejected
 /// (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods).
 const RETRY: DurationRange = DurationRange::new(0, 5);
 
 /// Estimates one step. Returns `None` if it replaces pods, and none of them shows its start time.
-pub fn step(document: &DrainPreflight, snapshot: &Snapshot) -> Option<TimeEstimate> {
-    let mut starts = Starts { snapshot, of_controllers: HashMap::new() };
+pub fn step(document: &DrainPreflight, cluster: &Baseline<'_>) -> Option<TimeEstimate> {
+    let snapshot = cluster.snapshot();
+    let mut starts = Starts { cluster, of_controllers: HashMap::new() };
     let mut drains: HashMap<&str, DurationRange> = HashMap::new();
     let (mut last_start, mut unknown_pods) = (None, 0);
     for row in document.possibly_removed_pods() {
@@ -43,19 +45,21 @@ pub fn step(document: &DrainPreflight, snapshot: &Snapshot) -> Option<TimeEstima
 }
 
 /// Estimates of start times, with a cache for the pods that are no evidence themselves.
-struct Starts<'a> {
-    snapshot: &'a Snapshot,
+struct Starts<'a, 'c> {
+    cluster: &'c Baseline<'a>,
     of_controllers: HashMap<(&'a str, &'a OwnerReference), Option<DurationRange>>,
 }
 
-impl<'a> Starts<'a> {
+impl<'a> Starts<'a, '_> {
     fn estimate(&mut self, pod: &'a Pod) -> Option<DurationRange> {
         if let Some(own) = startup::estimate([pod]) {
             return Some(own.into());
         }
         let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);
         *self.of_controllers.entry((namespace, controller)).or_insert_with(|| {
-            let pods = self.snapshot.pods.loaded_in_namespace(namespace);
+            let sets =
+                self.cluster.workload_pods(&workloads::workload_key(self.cluster.snapshot(), pod)?);
+            let pods = sets.iter().flat_map(|set| &set.pods).map(|it| self.cluster.pod(it.index));
             let peers = pods.filter(|peer| peer.metadata.controller() == Some(controller));
             startup::estimate(peers).map(DurationRange::from)
         })

@@ -218,10 +218,13 @@ fn jobs_with_failures<'c, 'a: 'c>(
 /// The annotation that holds the name of the original pod on a simulated replacement.
 const REPLACES_ANNOTATION: &str = "gpustack-ha/replaces";
 
+/// The end of every simulated replacement's name.
+pub const REPLACEMENT_SUFFIX: &str = " (its replacement)";
+
 /// Gives a simulated replacement a placeholder name that is based on the original pod's.
 fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
     let first = original_name(old);
-    pod.metadata.name = format!("{first} (its replacement)");
+    pod.metadata.name = format!("{first}{REPLACEMENT_SUFFIX}");
     let mut annotations = StringMap::new();
     annotations.insert(REPLACES_ANNOTATION.into(), first.into());
     if failed_in.is_some_and(|job| job.spec.backoff_limit_per_index.is_some()) {
