@@ -12,7 +12,7 @@ pub enum HarmClass {
     Degraded,
     /// A workload is down and recovers by itself.
     Outage,
-    /// The same for a dependency of other workloads: a webhook, an API or DNS.
+    /// An outage of a dependency of other workloads: a webhook, an API or DNS.
     Dependency,
     /// An outage that lasts until a person acts, for example by an uncordon or by unsealing.
     NeedsAction,

@@ -24,11 +24,11 @@ pub struct NodeFailure {
     pub workloads: Vec<WorkloadRecovery>,
     /// The timers that the times are based on.
     pub timers: FailureTimers,
-    /// What to do if the failure happens, in order. The first step is a comment that says to make
+    /// Emergency steps for the failure, in order. The first step is a comment that says to make
     /// sure that the machines are off. Empty if no step helps.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub emergency_steps: Vec<PlanCommand>,
-    /// What to do after the emergency steps, once the machines are repaired.
+    /// Commands to run after the emergency steps, once the machines are repaired.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub after_repair: Vec<PlanCommand>,
     /// Findings, worst first.
@@ -77,7 +77,7 @@ impl Recovery {
     }
 }
 
-/// What decides when a workload recovers.
+/// The factor that determines when a workload recovers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
@@ -164,7 +164,7 @@ pub struct WorkloadRecovery {
     pub downtime_seconds: Option<DurationRange>,
     /// Whether the times include the start-up of a new pod. They do not if no pod shows it.
     pub includes_startup: bool,
-    /// What decides the recovery.
+    /// The factor that determines the recovery.
     pub cause: RecoveryCause,
     /// The same, in words.
     pub why: String,

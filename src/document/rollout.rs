@@ -7,7 +7,7 @@ use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdi
 use crate::document::header::Header;
 use crate::document::seconds::DurationRange;
 
-/// What some rollouts do.
+/// The result of `rollout-preflight`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]

@@ -79,7 +79,7 @@ pub struct Drainer {
 pub struct Exclusion {
     pub key: &'static str,
     pub is_label: bool,
-    /// What the node misses. `None` if keeping the node leaves no work undone.
+    /// The update that an excluded node does not get, or `None` if it misses nothing.
     pub misses: Option<&'static str>,
 }
 

@@ -16,7 +16,7 @@ const CALLOUT_KINDS: [Kind; 4] = [
     Kind::CustomResourceDefinition,
 ];
 
-/// What all inputs together show about their coverage, apart from the objects themselves.
+/// Evidence from all inputs about which kinds and namespaces they cover.
 pub(super) struct CoverageEvidence {
     /// Kinds that appeared as an object or as a typed list.
     pub(super) present_kinds: BTreeSet<Kind>,

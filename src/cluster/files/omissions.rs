@@ -27,7 +27,7 @@ const SHORT_NAMES: [(&str, Kind); 16] = [
     ("svc", Kind::Service),
 ];
 
-/// What the evidence says about the objects of a kind that other files hold.
+/// The effect of an omission on the objects of the same kind in other files.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum OmissionEffect {
     /// Nothing. It only counts if no file holds the kind.
@@ -43,7 +43,7 @@ pub(super) enum OmissionEffect {
 pub(super) struct Omission {
     /// The name of the file that shows it.
     pub(super) file: String,
-    /// What is wrong with the file, as a clause that follows its name.
+    /// The problem with the file, as a clause that follows its name.
     pub(super) cause: String,
     /// The affected kinds. Empty if the file does not reveal them.
     pub(super) kinds: BTreeSet<Kind>,
