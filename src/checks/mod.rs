@@ -21,13 +21,13 @@ pub mod standing;
 pub mod verify;
 
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
-use crate::cluster::snapshot::Snapshot;
+
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::Harm;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_list;
-use crate::kubernetes::workloads::WorkloadKey;
+
 use crate::simulation::trace::Frequency;
 
 /// Creates a finding with no evidence, consequence or remedy yet.
@@ -101,16 +101,6 @@ pub fn create_pdb_command(
     (!pairs.is_empty()).then(|| kubectl.command_line(words))
 }
 
-/// Returns the HPA that targets the workload. It would revert a manual change of the replica count.
-pub fn find_autoscaler<'a>(
-    snapshot: &'a Snapshot,
-    key: &WorkloadKey,
-) -> Option<&'a HorizontalPodAutoscaler> {
-    snapshot.autoscalers.loaded_in_namespace(&key.namespace).iter().find(|scaler| {
-        let target = &scaler.spec.scale_target_ref;
-        target.kind == key.kind && target.name == key.name
-    })
-}
 
 /// Suggests raising the autoscaler's minimum to `replicas`.
 pub fn raise_min_replicas_remedy(

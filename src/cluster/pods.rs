@@ -177,6 +177,14 @@ impl Listing<Pod> {
         self.replace_all(all);
     }
 
+    /// Removes pods and adds others, in one pass over the list.
+    pub fn remove_and_add(&mut self, removed: &[PodId], added: Vec<Pod>) {
+        let removed = BTreeSet::from_iter(removed);
+        let kept = self.loaded().ids().filter(|id| !removed.contains(id));
+        let all = kept.map(|id| self.at(id).clone()).chain(added).collect();
+        self.replace_all(all);
+    }
+
     /// Removes a pod. Copies the whole list.
     pub fn remove(&mut self, namespace: &str, name: &str) {
         let others = self.loaded().filter(|other| sort_key(*other) != (namespace, name)).cloned();

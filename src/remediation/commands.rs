@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use crate::checks;
+use crate::kubernetes::workloads;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -185,8 +186,8 @@ impl ActionBuilder<'_> {
         let mut scaled = Vec::new();
         for change in changes {
             let Change::Scale(workload, added) = change else { continue };
-            let desired = replicas::desired(self.snapshot, workload).unwrap_or(1);
-            match checks::find_autoscaler(self.snapshot, workload) {
+            let desired = workloads::desired_replicas(self.snapshot, workload).unwrap_or(1);
+            match find_autoscaler(self.snapshot, workload) {
                 Some(scaler) => raise_autoscaler(scaler, desired + added, actions),
                 None => {
                     let target = replicas::scale_target(self.snapshot, workload);
@@ -206,7 +207,7 @@ impl ActionBuilder<'_> {
 
         // `kubectl scale` returns before the new pods are Ready.
         let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
-        let ready = ready.filter(|(key, _)| replicas::desired(self.snapshot, key).is_some());
+        let ready = ready.filter(|(key, _)| workloads::desired_replicas(self.snapshot, key).is_some());
         actions.before.extend(group_by_namespace(ready).into_iter().map(|(targets, ready)| {
             PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
         }));

@@ -1,5 +1,6 @@
 //! Suggests the Helm values that make a plan's temporary changes permanent.
 
+use crate::kubernetes::workloads;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::install::Installations;
 use crate::gpustack::values;
@@ -43,7 +44,7 @@ fn permanent_setting(
     more: i64,
 ) -> Option<String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
-    let replicas = u32::try_from(replicas::desired(snapshot, workload)? + more).ok()?;
+    let replicas = u32::try_from(workloads::desired_replicas(snapshot, workload)? + more).ok()?;
     let deployment = snapshot.deployments.find(namespace, name)?;
     let component = found.single().and_then(|install| {
         let id = install.component_of(namespace, name)?;

@@ -4,9 +4,8 @@
 //! - `problem` extracts what needs fixing from a drain's result.
 //! - `search` chooses among the changes that `change` defines. It evaluates each candidate by
 //!   running `checks::drain` on the modified cluster that `modified_cluster` builds.
-//! - `replicas`, `restart`, `tolerations` and `split_drain` each simulate one kind of change.
-//!   `admission` checks that the API server would accept it, and `quorum` keeps a StatefulSet's
-//!   majority with a PDB.
+//! - `replicas`, `restart`, `tolerations` and `split_drain` each decide whether one kind of change
+//!   is possible, and `quorum` keeps a StatefulSet's majority with a PDB.
 //! - `commands` builds the commands to run before the drain and after the maintenance, `summary`
 //!   summarizes them, and `helm_values` suggests Helm values that make the fix permanent.
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.
@@ -15,7 +14,7 @@
 //! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
 //!   findings recommend.
 
-mod admission;
+
 pub mod advice;
 mod change;
 mod commands;
@@ -39,6 +38,7 @@ use std::sync::Arc;
 
 use typed_arena::Arena;
 
+use crate::kubernetes::workloads;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::dry_run_results::DryRunResults;
 use crate::cluster::snapshot::Snapshot;
@@ -64,14 +64,6 @@ use search::{Evaluation, Goal, Search};
 /// Number of seeds with which a plan is simulated. Each seed may place new pods on other nodes.
 const VERIFICATION_SEEDS: usize = 4;
 
-/// Returns the cluster after the scheduler has placed its Pending pods.
-pub fn schedule_pending<'a>(before: Baseline<'a>, arena: &'a Arena<Snapshot>) -> Baseline<'a> {
-    modified_cluster::schedule_pending(
-        modified_cluster::bind_unplaced_workloads(before, arena, 0),
-        arena,
-        0,
-    )
-}
 
 /// Returns what a drain takes down, and for how long.
 pub fn drain_downtime(
@@ -454,7 +446,7 @@ fn advised_change(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
     Some(match remedy.extra_pod.clone()? {
         ExtraPod::Restart(workload) => Change::Restart(workload),
         ExtraPod::Scale(workload, replicas) => {
-            let more = replicas - replicas::desired(snapshot, &workload)?;
+            let more = replicas - workloads::desired_replicas(snapshot, &workload)?;
             Change::Scale(workload, more)
         }
     })

@@ -5,9 +5,9 @@
 //! (`pkg/controller/deployment/rolling.go`). The replica count does not change, so autoscalers have
 //! nothing to revert.
 
+use crate::kubernetes::workloads;
 use crate::catalog::operators;
-use crate::cluster::ids::PodId;
-use crate::cluster::objects::Pod;
+
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, WaitCondition, WorkloadTargets};
 use crate::kubernetes::scheduling::CORDON_TAINT;
@@ -15,24 +15,22 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
-use super::{admission, replicas};
+use crate::simulation::apply::admission;
+
+use super::replicas;
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
 pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
-    extra_pod::desired_replicas(snapshot, key) == Some(1)
+    workloads::desired_replicas(snapshot, key) == Some(1)
         && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
 
-/// Returns the pod that the restart replaces, and its successor, which has no node yet.
+/// Checks that a restart moves the pod off the cordoned nodes, if another node has room for it.
 ///
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
-pub fn surge_pod<'a>(
-    snapshot: &Snapshot,
-    before: &Baseline<'a>,
-    key: &WorkloadKey,
-    cordoned: &[String],
-) -> Result<(&'a Pod, Pod), String> {
+pub fn check(before: &Baseline<'_>, key: &WorkloadKey, cordoned: &[String]) -> Result<(), String> {
+let snapshot = before.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
     let sets = before.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
@@ -49,26 +47,13 @@ pub fn surge_pod<'a>(
     if before.placement.first_matching_toleration(&old.spec.tolerations, &CORDON_TAINT).is_some() {
         return Err("it tolerates a cordon, so a new pod may start on the same node".to_owned());
     }
-    replicas::check_pods_admitted(snapshot, before, key, old, 1)?;
+    replicas::check_pods_admitted(before, key, old, 1)?;
     if let Some(deployment) = snapshot.deployments.find(&key.namespace, &key.name) {
         admission::check_update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
     }
-    admission::check_deletion(snapshot, old)?;
-    let name = format!("{}-restarted", key.name);
-    Ok((old, replicas::new_sibling_pod(snapshot, old, name)))
+    admission::check_deletion(snapshot, old)
 }
 
-/// Returns the cluster after the old pods of restarted Deployments have been deleted.
-pub fn without_old_pods(snapshot: &Snapshot, old: &[&Pod]) -> Snapshot {
-    let ids = old.iter().filter_map(|old| {
-        let mut ids = snapshot.pods.loaded_in_namespace(&old.metadata.namespace).ids();
-        ids.find(|id| snapshot.pods.at(*id).metadata.name == old.metadata.name)
-    });
-    let ids: Vec<PodId> = ids.collect();
-    let mut snapshot = snapshot.clone();
-    snapshot.objects.pods.replace_pods(ids, Vec::new());
-    snapshot
-}
 
 /// Returns the restart and its wait for each group of Deployments that one command can address.
 pub fn restart_actions<'k>(

@@ -14,8 +14,8 @@ use crate::gpustack::components::{ComponentId, NAME_LABEL};
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
-use super::modified_cluster::with_cordon;
-use super::what_if;
+use crate::simulation::apply::edit::ObjectEdit;
+use crate::simulation::apply::{apply, nodes};
 
 /// Labels that may distinguish a workload's pods from others, in order of preference.
 const DISTINGUISHING_LABELS: [&str; 4] = [NAME_LABEL, "app", "control-plane", "pod-template-hash"];
@@ -84,13 +84,12 @@ pub fn cluster_after_drain(
     document: &DrainPreflight,
 ) -> Result<Snapshot, String> {
     let mut cluster = snapshot.clone();
-    let nodes = document.nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
-    cluster.objects.nodes.upsert_all(nodes.map(|node| with_cordon(node, true)).collect());
-    let gone = document.removed_pods().map(|row| what_if::ObjectEdit {
+    nodes::set_cordoned(&mut cluster, &document.nodes, true);
+    let gone = document.removed_pods().map(|row| ObjectEdit {
         kind: Kind::Pod,
         namespace: row.namespace.clone(),
         name: row.pod.clone(),
         object: None,
     });
-    what_if::apply_and_reconcile(cluster, gone.collect(), 0)
+    apply(cluster, gone.collect(), 0)
 }

@@ -1,5 +1,6 @@
 //! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
 
+use crate::kubernetes::workloads;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::ObjectRef;
 use crate::document::phrasing::{self, pluralize};
@@ -82,7 +83,7 @@ fn describe_scale_ups(changes: &[Change], snapshot: &Snapshot) -> Option<String>
     match scaled.as_slice() {
         [] => None,
         [(one, more)] => {
-            let all = replicas::desired(snapshot, one).unwrap_or(1) + more;
+            let all = workloads::desired_replicas(snapshot, one).unwrap_or(1) + more;
             Some(format!("scale {} to {all} replicas", one.name))
         }
         [(one, _), (other, _)] if one.name != other.name => {

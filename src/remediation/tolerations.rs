@@ -13,7 +13,10 @@ use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
-use super::{replicas, what_if};
+use crate::simulation::apply::apply;
+use crate::simulation::apply::edit::ObjectEdit;
+
+use super::replicas;
 
 /// Prefix of the taints that Kubernetes puts on nodes that cannot accept pods.
 const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
@@ -80,14 +83,14 @@ pub fn cluster_after_rollout(
         let before = Baseline::new(&snapshot);
         let (_, kept) =
             narrowed_tolerations(&before, workload).ok_or("its template was not read")?;
-        what_if::ObjectEdit::from_merge_patch(
+        ObjectEdit::from_merge_patch(
             &snapshot,
             Kind::Deployment,
             (namespace, name),
             &tolerations_patch(&kept),
         )?
     };
-    what_if::apply_and_reconcile(snapshot, vec![edit], 0)
+    apply(snapshot, vec![edit], 0)
 }
 
 fn find_deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {

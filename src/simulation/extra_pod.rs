@@ -7,11 +7,11 @@
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
 use crate::catalog::{operators, singletons};
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec, PodTemplate};
+use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::serving::{self, ServingComponent};
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, desired_replicas, find_autoscaler, pod_template};
 use crate::kubernetes::{host_paths, surge};
 
 /// How the pod is added.
@@ -191,10 +191,7 @@ fn has_max_surge(deployment: &Deployment) -> bool {
 }
 
 fn autoscaler_allows_two(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
-    snapshot.autoscalers.loaded_in_namespace(&key.namespace).iter().any(|scaler| {
-        let target = &scaler.spec.scale_target_ref;
-        target.kind == key.kind && target.name == key.name && scaler.spec.max_replicas > 1
-    })
+    find_autoscaler(snapshot, key).is_some_and(|scaler| scaler.spec.max_replicas > 1)
 }
 
 /// Returns whether the Deployment is a part of GPUStack that `kubectl scale` alone can scale.
@@ -210,32 +207,4 @@ fn scales_as_installed(snapshot: &Snapshot, key: &WorkloadKey, deployment: &Depl
     }
 }
 
-/// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
-pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
-    let (namespace, name) = (&key.namespace, &key.name);
-    let replicas = match key.kind.as_str() {
-        "Deployment" => snapshot.deployments.find(namespace, name)?.spec.replicas,
-        "StatefulSet" => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
-        "ReplicaSet" => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
-        "ReplicationController" => {
-            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
-        }
-        _ => return None,
-    };
-    Some(replicas.unwrap_or(1))
-}
 
-/// Returns the pod template of a workload.
-pub fn pod_template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
-    let (namespace, name) = (&key.namespace, &key.name);
-    match key.kind.as_str() {
-        "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
-        "ReplicaSet" => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
-        "ReplicationController" => {
-            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
-        }
-        "StatefulSet" => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
-        "Job" => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
-        _ => None,
-    }
-}

@@ -17,9 +17,11 @@
 //! Missing data is handled one level up, by repeating the whole simulation for each combination of
 //! assumptions in [`assumptions`]. [`uncordoned`] and [`successor`] continue from a final state to
 //! the recovered cluster and to the input of the next drain. [`failure`] uses the same engine for
-//! nodes that fail, and [`rollout`] simulates rollouts.
+//! nodes that fail, and [`rollout`] simulates rollouts. [`apply`] changes a snapshot and lets
+//! these simulations settle it.
 
 pub mod api_call;
+pub mod apply;
 pub mod assumptions;
 pub mod baseline;
 pub mod chooser;

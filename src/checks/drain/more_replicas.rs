@@ -1,8 +1,9 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
+use crate::kubernetes::workloads::find_autoscaler;
 use super::{CheckContext, gitops_reminder, is_scalable, operators, replacements};
 use crate::catalog::operators::{override_field_manager, replicas_reverted_by};
-use crate::checks::{create_pdb_command, find_autoscaler, raise_min_replicas_remedy};
+use crate::checks::{create_pdb_command,  raise_min_replicas_remedy};
 use crate::cluster::objects::OPENSHIFT_RELEASE_ANNOTATION;
 use crate::document::action::{PlanAction, PlanCommand, WaitCondition};
 use crate::document::finding::{ExtraPod, Remedy};

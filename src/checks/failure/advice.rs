@@ -1,8 +1,10 @@
 //! Suggests what to change before a failure. The command simulates each suggested command, and
 //! falls back to the words alone if it does not help.
 
+use crate::kubernetes::workloads;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::catalog::operators::replicas_reverted_by;
-use crate::checks::{find_autoscaler, raise_min_replicas_remedy};
+use crate::checks::{ raise_min_replicas_remedy};
 use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
@@ -84,7 +86,7 @@ fn extra_replica_remedy(
 ) -> Option<Remedy> {
     let snapshot = context.snapshot;
     can_add_pod(snapshot, key, ExtraPodMethod::Scale).ok()?;
-    let replicas = extra_pod::desired_replicas(snapshot, key)?.checked_add(1)?;
+    let replicas = workloads::desired_replicas(snapshot, key)?.checked_add(1)?;
     if let Some(scaler) = find_autoscaler(snapshot, key) {
         return Some(raise_min_replicas_remedy(context.kubectl, scaler, replicas));
     }

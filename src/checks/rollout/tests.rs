@@ -6,7 +6,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::testing::{snapshot, snapshot_without};
-use crate::remediation::what_if::{self, Invocation};
+use crate::remediation::what_if::Invocation;
 
 use super::*;
 
@@ -401,12 +401,8 @@ fn unread_nodes_or_pods_give_unknown() {
 fn a_restart_moves_the_pod_off_a_cordoned_node() {
     let cluster = Cluster::new(2).web(&[0], GPU, "{}").patch("n0", "{spec: {unschedulable: true}}");
     let before = snapshot(&cluster.text());
-    let after = what_if::restart(
-        &before,
-        &[WorkloadKey::from_deployment(&before.deployments.loaded()[0])],
-        0,
-    )
-    .unwrap();
+    let restart = "kubectl rollout restart deploy/web -n app".to_owned();
+    let after = Invocation::default().apply(before, &[restart], 0).unwrap();
     assert_eq!(
         Vec::from_iter(after.pods.loaded().map(|pod| (pod.node(), pod.is_ready()))),
         [(Some("n1"), true)]

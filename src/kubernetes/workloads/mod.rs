@@ -3,8 +3,10 @@
 //! [`resolve_owner`] resolves a pod's controller, and [`workload_key`] names its top-level
 //! workload. Each submodule models the replacement rules of one controller.
 
+mod autoscaler;
 pub mod job;
 pub mod replica_set;
+mod spec;
 pub mod stateful_set;
 
 use crate::cluster::listing::Object;
@@ -14,6 +16,9 @@ use crate::cluster::objects::{
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 use super::selectors;
+
+pub use autoscaler::find_autoscaler;
+pub use spec::{desired_replicas, pod_template};
 
 /// A pod's resolved controller.
 #[derive(Clone, Debug)]

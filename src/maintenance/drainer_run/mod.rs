@@ -6,13 +6,14 @@
 //! deleted or return to service. Otherwise `Drainer::on_timeout` decides what happens. The
 //! drainer's real order is unknown, so a node that stops the run could be its first or its last.
 //!
-//! `cluster` adds and removes the nodes, `kured` reads kured's flags, `exclusions` reports what the
-//! drainer skips, `summary` builds the result, and `preparation` searches for commands that let the
-//! run finish.
+//! `kured` reads kured's flags, `exclusions` reports what the drainer skips, `local_claims` finds
+//! the data that goes with a deleted node, `summary` builds the result, and `preparation` searches
+//! for commands that let the run finish.
 
-mod cluster;
+
 mod exclusions;
 mod kured;
+mod local_claims;
 mod preparation;
 mod summary;
 
@@ -22,6 +23,7 @@ use std::time::Duration;
 
 use typed_arena::Arena;
 
+use crate::simulation::apply::{self, node_pool, scheduler};
 use crate::catalog::drainers::{
     self, Drainer, NewNodeTiming, OldNodeFate, PodSelection, TimeoutAction,
 };
@@ -148,7 +150,7 @@ pub fn assess_each_node(
 fn nodes_replaced_up_front(snapshot: &Snapshot, asked: &RunOptions<'_>) -> Vec<String> {
     match asked.drainer.new_node {
         NewNodeTiming::AllFirst => asked.request.nodes.clone(),
-        _ => cluster::first_node_per_zone(snapshot, &asked.request.nodes),
+        _ => first_node_per_zone(snapshot, &asked.request.nodes),
     }
 }
 
@@ -209,16 +211,21 @@ impl<'a> DrainerSimulation<'a> {
         if drainer.cordons_all {
             let nodes = &asked.request.nodes;
             run.add_nodes_like(&nodes_replaced_up_front(snapshot, asked));
-            cluster::mark_leaving(&mut run.current, nodes);
+            node_pool::mark_leaving(&mut run.current, nodes);
         }
         run
     }
 
     fn add_nodes_like(&mut self, names: &[String]) {
         for node in names.iter().filter_map(|name| self.start.nodes.find("", name)) {
-            cluster::add_node_like(&mut self.current, node, &self.options.request.nodes);
+            node_pool::add_node_like(&mut self.current, node, &self.options.request.nodes);
             self.replaced_nodes.push(node.metadata.name.clone());
         }
+    }
+
+    fn with_pending_scheduled(&self) -> Baseline<'a> {
+        let baseline = Baseline::new(self.arena.alloc(self.current.clone()));
+        scheduler::schedule_pending(baseline, self.arena, 0).baseline
     }
 
     fn drain_batch(&mut self, nodes: &[String]) -> BatchDrain {
@@ -233,13 +240,10 @@ impl<'a> DrainerSimulation<'a> {
                 self.add_nodes_like(nodes);
             }
             if goes {
-                cluster::mark_leaving(&mut self.current, nodes);
+                node_pool::mark_leaving(&mut self.current, nodes);
             }
         }
-        let before = remediation::schedule_pending(
-            Baseline::new(self.arena.alloc(self.current.clone())),
-            self.arena,
-        );
+        let before = self.with_pending_scheduled();
         let snapshot = before.snapshot();
         let sequence = DrainSequence::new(before, self.arena);
         let (mut document, after) = self.evaluate(&sequence, nodes, false);
@@ -301,11 +305,10 @@ impl<'a> DrainerSimulation<'a> {
     fn advance(&mut self, next: &DrainSequence<'a>, nodes: &[String]) {
         self.current = next.current_state().snapshot().clone();
         if self.options.drainer.old_node == OldNodeFate::Gone {
-            cluster::remove_nodes(&mut self.current, nodes);
+            apply::nodes::delete(&mut self.current, nodes);
             if self.options.drainer.new_node == NewNodeTiming::Last {
                 self.add_nodes_like(nodes);
-                let before = Baseline::new(self.arena.alloc(self.current.clone()));
-                self.current = remediation::schedule_pending(before, self.arena).snapshot().clone();
+                self.current = self.with_pending_scheduled().snapshot().clone();
             } else if self.options.drainer.cordons_all {
                 // Every old node has a replacement by the end of the run.
                 let missing = self.options.request.nodes.iter();
@@ -315,4 +318,14 @@ impl<'a> DrainerSimulation<'a> {
             }
         }
     }
+}
+
+/// Returns the first of `names` in each zone.
+fn first_node_per_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
+    let mut zones = BTreeSet::new();
+    let zone = |name: &String| {
+        let node = snapshot.nodes.find("", name)?;
+        node.metadata.labels.get_str("topology.kubernetes.io/zone").map(str::to_owned)
+    };
+    names.iter().filter(|name| zones.insert(zone(name))).cloned().collect()
 }

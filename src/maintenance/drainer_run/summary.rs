@@ -21,7 +21,8 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, NodeResult, PodAction};
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{self, FilterResult, KeepReason, WaitReason};
-use crate::maintenance::drainer_run::cluster::{self, LocalClaim};
+use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
+use crate::simulation::apply::{node_pool, scheduler};
 use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
 use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured};
 use crate::remediation;
@@ -94,7 +95,7 @@ pub(super) fn build_document(
         tally.add_unknowns(&turn.document);
     }
     let lost = match drainer.loses_local_data() && refusing.is_empty() {
-        true => cluster::local_claims(
+        true => local_claims(
             end.snapshot,
             &drainer.eligible_nodes(end.snapshot, &request.nodes),
         ),
@@ -422,8 +423,8 @@ fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String
     let mut more = end.final_snapshot.clone();
     let mut best = (pending.len(), 0);
     for number in 1..=MAX_EXTRA_NODES {
-        cluster::add_node_like(&mut more, old, &asked.request.nodes);
-        let rest = remediation::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena);
+        node_pool::add_node_like(&mut more, old, &asked.request.nodes);
+        let rest = scheduler::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena, 0).baseline;
         let still = left(rest.snapshot()).len();
         if still < best.0 {
             best = (still, number);

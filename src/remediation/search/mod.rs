@@ -427,14 +427,10 @@ impl<'a> Search<'a> {
 
     /// Returns whether the change could add its pods, assuming that a node has room for them.
     pub fn is_possible_given_capacity(&self, change: &Change) -> bool {
-        let ClusterBuilder { base, baseline: before, request } = &self.clusters;
+        let baseline = &self.clusters.baseline;
         match change {
-            Change::Scale(workload, more) => {
-                replicas::scale_up(&mut Snapshot::clone(base), before, workload, *more).is_ok()
-            }
-            Change::Restart(workload) => {
-                restart::surge_pod(base, before, workload, &request.nodes).is_ok()
-            }
+            Change::Scale(workload, more) => replicas::added_pods(baseline, workload, *more).is_ok(),
+            Change::Restart(workload) => restart::check(baseline, workload, &self.request.nodes).is_ok(),
             _ => false,
         }
     }

@@ -15,7 +15,7 @@ use serde_saphyr::options::DuplicateKeyPolicy;
 
 use crate::values::source::SourceFile;
 
-use super::edit::str_or_empty;
+use crate::simulation::apply::edit::str_or_empty;
 
 /// The path that means standard input.
 pub(super) const STDIN: &str = "-";

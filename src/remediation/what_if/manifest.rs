@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::checks;
+use crate::simulation::apply::normalize::normalize_spec;
+use crate::simulation::apply::edit::has_fields_of;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
     DigestedTemplate, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
@@ -12,7 +14,7 @@ use crate::cluster::objects::{
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 
-use super::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
 use super::{patch, validation};
 
 /// API versions that no supported server has.
@@ -191,7 +193,7 @@ fn merge_with_current(
     patch::merge_manifest(edit.kind, &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     // The autoscaler restores the replicas that the manifest overwrites.
-    if checks::find_autoscaler(snapshot, &edit.workload_key()).is_some()
+    if find_autoscaler(snapshot, &edit.workload_key()).is_some()
         && object["spec"]["replicas"] != 0
     {
         json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
@@ -230,9 +232,9 @@ pub(super) fn has_whole_template(manifest: &ObjectEdit) -> bool {
 /// Returns whether the new template lacks a field that the old one has.
 pub(super) fn omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
     let json = |template: &PodTemplate| {
-        validation::normalize_spec(&from_json(&template.spec).unwrap_or_default())
+        normalize_spec(&from_json(&template.spec).unwrap_or_default())
     };
-    !patch::has_fields_of(&json(new), &json(old))
+    !has_fields_of(&json(new), &json(old))
 }
 
 /// Removes the fields that the previous manifest must have set, or may have set.

@@ -2,14 +2,13 @@
 //!
 //! Each change passes through three stages, and the next change starts from the result:
 //!
-//! 1. `kubectl` and `manifest` turn a command or a file into [`ObjectEdit`]s, as kubectl would.
+//! 1. `kubectl` and `manifest` turn a command or a file into object edits, as kubectl would.
 //! 2. `validation` rejects the edits that the API server would reject.
-//! 3. `controllers` stores them, and runs the controllers and the scheduler until nothing moves.
+//! 3. [`apply`] stores them, and runs the controllers and the scheduler until nothing moves.
 //!
 //! A snapshot holds only the fields that affect a drain, so all stages work on those fields.
 
-mod controllers;
-mod edit;
+
 mod input;
 mod kubectl;
 mod manifest;
@@ -17,10 +16,10 @@ mod patch;
 mod staging;
 mod validation;
 
-pub use controllers::{apply_and_reconcile, restart};
-pub use edit::ObjectEdit;
+
 pub use kubectl::{command_edits, is_simulatable_change};
 
+use crate::simulation::apply::apply;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 
 use input::ManifestCache;
@@ -112,7 +111,7 @@ impl Invocation {
         skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
         match kubectl::evaluate(&snapshot, line, self)? {
-            kubectl::Effect::Edits(edits) => apply_and_reconcile(snapshot, edits, seed),
+            kubectl::Effect::Edits(edits) => apply(snapshot, edits, seed),
             kubectl::Effect::Apply(manifests) => {
                 apply_manifests(snapshot, &manifests, seed, skipped)
             }
@@ -161,7 +160,7 @@ fn apply_in_order(
     let edits = manifests.to_edits(&snapshot, omitted)?;
     let (last, first) =
         edits.into_iter().partition(|edit| manifest::intercepts_requests(edit.kind));
-    apply_and_reconcile(apply_and_reconcile(snapshot, first, seed)?, last, seed)
+    apply(apply(snapshot, first, seed)?, last, seed)
 }
 
 #[cfg(test)]

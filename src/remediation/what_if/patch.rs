@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use crate::cluster::kinds::Kind;
 
-use super::edit::array_items;
+use crate::simulation::apply::edit::array_items;
 
 /// The values of `kubectl patch --type`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -224,13 +224,3 @@ fn in_server_order(merged: Vec<Value>, old: &[Value], patch: &[&Value], key: &st
     ordered
 }
 
-/// Returns whether `value` has every field that is set in `other`, whatever their values.
-pub(super) fn has_fields_of(value: &Value, other: &Value) -> bool {
-    match other {
-        Value::Object(fields) => fields.iter().all(|(key, it)| has_fields_of(&value[key], it)),
-        Value::Array(list) => list.iter().enumerate().all(|(at, it)| has_fields_of(&value[at], it)),
-        scalar => {
-            !value.is_null() || scalar.is_null() || scalar == "" || scalar == false || scalar == 0
-        }
-    }
-}

@@ -9,8 +9,8 @@ use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{Rollout, Workload};
 
-use super::controllers::{self, rollout};
-use super::edit::ObjectEdit;
+use crate::simulation::apply::{self, rollout};
+use crate::simulation::apply::edit::ObjectEdit;
 use super::kubectl::{self, Effect};
 use super::manifest::{self, Manifests, OmittedFields, SkippedObjects};
 use super::{Invocation, input, validation};
@@ -83,7 +83,7 @@ impl<'a> Staging<'a> {
                 Err(why) => self.rejected.push((key, why)),
             }
         }
-        let (snapshot, affected) = controllers::store_all(&self.snapshot, &admitted)?;
+        let (snapshot, affected) = apply::store_all(&self.snapshot, &admitted)?;
         self.snapshot = snapshot;
         for key in affected {
             self.edited.entry(key).or_default();
@@ -103,7 +103,7 @@ impl<'a> Staging<'a> {
             // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
             let is_new = previous.is_none() && Workload::find(&self.snapshot, &key).is_some();
             let scales = !is_new && (update.is_none() || key.kind == "Deployment");
-            let scaled = controllers::prepare(self.original, &mut self.snapshot, &key, scales);
+            let scaled = apply::prepare(self.original, &mut self.snapshot, &key, scales);
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
             match (previous, update) {
                 (None, _) => rollouts.push(Rollout::update(None, workload)),

@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{LabelSelector, QuantityText, StringMap, from_json};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::selectors;
 
-use super::edit::{ObjectEdit, array_items, str_or_empty};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 
 pub(super) const TAINT_EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
@@ -157,42 +158,8 @@ fn without_field(list: &[Value], field: &str) -> Vec<Value> {
     list
 }
 
-/// Returns a spec without default values and with canonical quantities, so that two specs are equal
-/// if the API server would store the same.
-pub(super) fn normalize_spec(value: &Value) -> Value {
-    match value {
-        Value::Array(list) => list.iter().map(normalize_spec).collect(),
-        Value::Object(fields) => {
-            let set = fields.iter().filter(|(field, value)| !is_default(field, value));
-            let canonical = set.map(|(field, value)| match (field.as_str(), value.as_object()) {
-                ("requests" | "limits", Some(amounts)) => {
-                    let amounts = amounts
-                        .iter()
-                        .map(|(name, it)| (name, format!("{:?}", parse_quantity(it))));
-                    (field, amounts.collect())
-                }
-                _ => (field, normalize_spec(value)),
-            });
-            canonical.collect()
-        }
-        scalar => scalar.clone(),
-    }
-}
 
-fn is_default(field: &str, value: &Value) -> bool {
-    match field {
-        "protocol" => value == "TCP",
-        "restartPolicy" => value == "Always",
-        "schedulerName" => value == "default-scheduler",
-        "terminationGracePeriodSeconds" => value == 30,
-        "podManagementPolicy" => value == "OrderedReady",
-        _ => false,
-    }
-}
 
-fn parse_quantity(value: &Value) -> Option<Quantity> {
-    Quantity::try_from(&from_json::<QuantityText>(value).ok()?).ok()
-}
 
 fn validation_errors(kind: Kind, object: &Value) -> Vec<String> {
     let mut problems = Validator::default();

@@ -31,6 +31,7 @@ use super::trace::Frequency;
 
 pub use model::Simulator;
 pub use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
+pub use run::likely_seed;
 pub use stall::{PortHolder, Stall};
 
 use model::Model;

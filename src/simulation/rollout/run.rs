@@ -20,6 +20,14 @@ const STOP_SECONDS: u64 = 2;
 /// Number of simultaneous events above which they happen at once, to bound the time of a run.
 const MAX_INTERLEAVED: usize = 24;
 
+/// Number of consecutive seeds that cover every [`Luck`].
+const SEEDS_PER_CYCLE: usize = 8;
+
+/// Returns the seed of the `index`th run in which the scheduler picks a node with the best score.
+pub fn likely_seed(index: usize) -> usize {
+    index * SEEDS_PER_CYCLE
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     /// The controller has not asked for the pod yet.
@@ -129,7 +137,7 @@ impl<'a> Run<'a> {
         let mut templates = model.rollouts.iter().map(|it| &it.plan.template.spec);
         Self {
             model,
-            luck: match seed % 8 {
+            luck: match seed % SEEDS_PER_CYCLE {
                 1 | 5 => Luck::Worst,
                 2 => Luck::Best,
                 3 => Luck::Scored(i64::from(u16::MAX)),

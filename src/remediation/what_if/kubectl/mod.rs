@@ -14,7 +14,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::text::split_arguments;
 
-use super::edit::{ObjectEdit, array_items, existing_object, was_read};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, existing_object, was_read};
 use super::manifest::{Manifests, OmittedFields};
 use super::{Invocation, patch, validation};
 

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::cluster::kinds::Kind;
-use crate::remediation::what_if::edit::{ObjectEdit, array_items};
+use crate::simulation::apply::edit::{ObjectEdit, array_items};
 use crate::remediation::what_if::validation::{TAINT_EFFECTS, is_qualified_name};
 
 use super::args::{ObjectArgs, PairArgs};

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::remediation::what_if::edit::{ObjectEdit, str_or_empty};
+use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
 
 use super::args::{ObjectArgs, Set};
 use super::targets::TargetResolver;

@@ -5,7 +5,7 @@ use serde_json::Value;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
-use crate::remediation::what_if::edit::{ObjectEdit, existing_object, was_read};
+use crate::simulation::apply::edit::{ObjectEdit, existing_object, was_read};
 
 use super::args::ObjectArgs;
 

@@ -1,28 +1,39 @@
-//! Simulates how the controllers and the scheduler react to edits.
+//! Applies changes to a snapshot, and simulates how the controllers and the scheduler react.
 //!
-//! [`apply_and_reconcile`] stores the edits, lets the node and ownership controllers act,
-//! reconciles every affected workload, schedules the new pods, and recomputes PDBs and leases.
+//! This is the only code that modifies a cluster between simulations. `--with`, the search for a
+//! plan, the check of a finding's advice, `rollout-preflight` and `--by` all use it.
+//!
+//! [`apply`] stores [`edit`]s, lets the node and ownership controllers act, reconciles every
+//! affected workload, schedules the new pods, and recomputes PDBs and leases. A caller that tries
+//! many changes on a large cluster can run the stages itself, and skip those that it does not need:
+//! [`nodes`] and [`node_pool`] change nodes, [`pods`] scales workloads, [`rollout`] replaces their
+//! pods step by step, [`scheduler`] places Pending pods, and [`budgets`] recomputes a PDB.
 
+pub mod admission;
+pub mod budgets;
 mod daemon_sets;
-mod nodes;
+pub mod edit;
+pub mod node_pool;
+pub mod nodes;
+pub mod normalize;
 mod ownership;
-mod pods;
-mod quotas;
-pub(super) mod rollout;
+pub mod pods;
+pub mod quotas;
+pub mod rollout;
 mod scale_down;
-mod scheduler;
+pub mod scheduler;
 
 use std::collections::BTreeSet;
 
-use crate::checks;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
-use crate::remediation::{modified_cluster, replicas};
+
 use crate::simulation::rollout::{Rollout, Workload};
 
-use super::edit::{ObjectEdit, array_items};
+use edit::{ObjectEdit, array_items};
 
 /// Largest number of pods that a change may scale a workload to. Simulation time grows faster than
 /// linearly with it.
@@ -32,7 +43,7 @@ const MAX_REPLICAS: i64 = 2_000;
 ///
 /// # Errors
 /// Fails if the outcome cannot be simulated, for example because a rollout may stall.
-pub fn apply_and_reconcile(
+pub fn apply(
     old: Snapshot,
     edits: Vec<ObjectEdit>,
     seed: usize,
@@ -53,35 +64,20 @@ pub fn apply_and_reconcile(
             _ => scale(&old, &mut new, key, seed)?,
         }
     }
-    settle(&old, new, &rollouts, seed)
-}
-
-/// Returns the cluster after `kubectl rollout restart` of some workloads.
-///
-/// # Errors
-/// Fails if a workload does not exist, or its rollout may stall.
-pub fn restart(old: &Snapshot, workloads: &[WorkloadKey], seed: usize) -> Result<Snapshot, String> {
-    let rollout = |key| Rollout::restart(old, key).ok_or_else(|| format!("{key} was not read"));
-    let rollouts: Vec<Rollout> = workloads.iter().map(rollout).collect::<Result<_, _>>()?;
-    settle(old, old.clone(), &rollouts, seed)
-}
-
-fn settle(
-    old: &Snapshot,
-    mut new: Snapshot,
-    rollouts: &[Rollout],
-    seed: usize,
-) -> Result<Snapshot, String> {
-    rollout::run(&mut new, rollouts, seed)?;
-    scheduler::schedule(&mut new, seed)?;
-    recompute_budgets(&mut new);
-    move_leases(old, &mut new);
+    if let Some(failed) = rollout::run(&mut new, &rollouts, seed).first() {
+        return Err(failed.to_string());
+    }
+    scheduler::schedule_without_preemption(&mut new, seed)?;
+    budgets::recompute_all(&mut new);
+    move_leases(&old, &mut new);
     Ok(new)
 }
 
+
+
 /// Stores edits, and lets all controllers react except those of the affected workloads, which it
 /// returns.
-pub(super) fn store_all(
+pub fn store_all(
     old: &Snapshot,
     edits: &[ObjectEdit],
 ) -> Result<(Snapshot, BTreeSet<WorkloadKey>), String> {
@@ -107,7 +103,7 @@ pub(super) fn store_all(
 
 /// Settles a workload's number of replicas. With `scales`, it also gets that many pods of its
 /// previous template.
-pub(super) fn prepare(
+pub fn prepare(
     old: &Snapshot,
     new: &mut Snapshot,
     key: &WorkloadKey,
@@ -180,38 +176,20 @@ fn clamp_replicas(new: &mut Snapshot, edit: &ObjectEdit) -> Option<WorkloadKey> 
     let target = new.autoscalers.find(&edit.namespace, &edit.name)?.spec.scale_target_ref.clone();
     let key =
         WorkloadKey { kind: target.kind, namespace: edit.namespace.clone(), name: target.name };
-    let replicas = within_autoscaler_bounds(new, &key, replicas::desired(new, &key)?);
-    set_replicas(new, &key, replicas);
+    let replicas = within_autoscaler_bounds(new, &key, workloads::desired_replicas(new, &key)?);
+    pods::set_replicas(new, &key, replicas);
     Some(key)
 }
 
 fn within_autoscaler_bounds(snapshot: &Snapshot, key: &WorkloadKey, replicas: i64) -> i64 {
     // An autoscaler leaves a workload alone that is scaled to zero.
-    let Some(scaler) = checks::find_autoscaler(snapshot, key).filter(|_| replicas > 0) else {
+    let Some(scaler) = find_autoscaler(snapshot, key).filter(|_| replicas > 0) else {
         return replicas;
     };
     let min = scaler.spec.min_replicas.unwrap_or(1);
     replicas.clamp(min, scaler.spec.max_replicas.max(min))
 }
 
-fn set_replicas(new: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
-    let (namespace, name) = (&key.namespace, &key.name);
-    match key.kind.as_str() {
-        "Deployment" => {
-            if let Some(mut deployment) = new.deployments.find(namespace, name).cloned() {
-                deployment.spec.replicas = Some(replicas);
-                new.objects.deployments.upsert(deployment);
-            }
-        }
-        "StatefulSet" => {
-            if let Some(mut set) = new.stateful_sets.find(namespace, name).cloned() {
-                set.spec.replicas = Some(replicas);
-                new.objects.stateful_sets.upsert(set);
-            }
-        }
-        _ => {}
-    }
-}
 
 /// Fails if another controller would revert the new number of replicas, or if it is too large.
 fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Result<(), String> {
@@ -221,12 +199,12 @@ fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Resu
         return Err(format!("{kind} {name} writes its ReplicaSets back: change that"));
     }
     let (before, after) = (desired_replicas(old, key), desired_replicas(new, key));
-    if let Some(scaler) = checks::find_autoscaler(new, key).filter(|_| after > 0) {
+    if let Some(scaler) = find_autoscaler(new, key).filter(|_| after > 0) {
         if before > 0 && after != before && after != within_autoscaler_bounds(new, key, before) {
             let name = &scaler.metadata.name;
             return Err(format!("hpa {name} sets the replicas: patch its minReplicas"));
         }
-        set_replicas(new, key, within_autoscaler_bounds(new, key, after));
+        pods::set_replicas(new, key, within_autoscaler_bounds(new, key, after));
     }
     match desired_replicas(new, key) > before.max(MAX_REPLICAS) {
         true => Err(format!(
@@ -242,17 +220,10 @@ fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
     match snapshot.jobs.find(&key.namespace, &key.name).filter(|_| key.kind == "Job") {
         Some(job) if job.spec.suspend => 0,
         Some(job) => job::desired_pods(job).unwrap_or(1),
-        None => replicas::desired(snapshot, key).unwrap_or(0),
+        None => workloads::desired_replicas(snapshot, key).unwrap_or(0),
     }
 }
 
-fn recompute_budgets(snapshot: &mut Snapshot) {
-    let budgets = snapshot.budgets.loaded().iter();
-    let budgets = budgets
-        .map(|budget| modified_cluster::with_recomputed_status(snapshot, budget.clone()))
-        .collect();
-    snapshot.objects.budgets.upsert_all(budgets);
-}
 
 /// Hands each lease of a deleted pod to another Ready pod of the same workload.
 fn move_leases(old: &Snapshot, new: &mut Snapshot) {

@@ -7,7 +7,7 @@ use crate::cluster::objects::{Meta, PodTemplate, from_json};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
 
-use super::patch;
+
 
 /// The new state of an object.
 #[derive(Clone, Debug)]
@@ -38,7 +38,7 @@ impl ObjectEdit {
     }
 
     /// Returns the object's name as a workload.
-    pub(super) fn workload_key(&self) -> WorkloadKey {
+    pub fn workload_key(&self) -> WorkloadKey {
         WorkloadKey {
             kind: self.kind.info().kind.to_owned(),
             namespace: self.namespace.clone(),
@@ -47,24 +47,24 @@ impl ObjectEdit {
     }
 
     /// Returns the object as it is before this edit.
-    pub(super) fn current_object(&self, snapshot: &Snapshot) -> Option<Value> {
+    pub fn current_object(&self, snapshot: &Snapshot) -> Option<Value> {
         snapshot.objects.to_json(self.kind, &self.namespace, &self.name)
     }
 
     /// Returns whether the pod template has a field that snapshots drop, such as `env` or the
     /// annotation of `kubectl rollout restart`. Only the edit can have set it, so it counts as a
     /// change of the template.
-    pub(super) fn sets_unread_template_field(&self) -> bool {
+    pub fn sets_unread_template_field(&self) -> bool {
         let template = self.object.as_ref().and_then(|object| object.pointer("/spec/template"));
         template.is_some_and(|template| {
             read_template_fields(template)
-                .is_some_and(|read| !patch::has_fields_of(&read, template))
+                .is_some_and(|read| !has_fields_of(&read, template))
         })
     }
 }
 
 /// Returns a pod template without the fields that snapshots drop, or `None` if it is malformed.
-pub(super) fn read_template_fields(template: &Value) -> Option<Value> {
+pub fn read_template_fields(template: &Value) -> Option<Value> {
     from_json(&from_json::<PodTemplate>(template).ok()?).ok()
 }
 
@@ -72,7 +72,7 @@ pub(super) fn read_template_fields(template: &Value) -> Option<Value> {
 ///
 /// # Errors
 /// Fails if the object does not exist or was not read.
-pub(super) fn existing_object(
+pub fn existing_object(
     snapshot: &Snapshot,
     kind: Kind,
     namespace: &str,
@@ -97,7 +97,7 @@ pub(super) fn existing_object(
 
 /// Returns whether the snapshot has all objects of a kind in a namespace, or in the cluster if the
 /// namespace is empty.
-pub(super) fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
+pub fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
     let scope = match namespace.is_empty() {
         true => Scope::Cluster,
         false => Scope::Namespace(namespace.to_owned()),
@@ -106,11 +106,22 @@ pub(super) fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool
 }
 
 /// Returns the elements of a JSON array, or nothing for any other value.
-pub(super) fn array_items(value: &Value) -> &[Value] {
+pub fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Returns a JSON string, or `""` for any other value.
-pub(super) fn str_or_empty(value: &Value) -> &str {
+pub fn str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
+}
+
+/// Returns whether `value` has every field that is set in `other`, whatever their values.
+pub fn has_fields_of(value: &Value, other: &Value) -> bool {
+    match other {
+        Value::Object(fields) => fields.iter().all(|(key, it)| has_fields_of(&value[key], it)),
+        Value::Array(list) => list.iter().enumerate().all(|(at, it)| has_fields_of(&value[at], it)),
+        scalar => {
+            !value.is_null() || scalar.is_null() || scalar == "" || scalar == false || scalar == 0
+        }
+    }
 }

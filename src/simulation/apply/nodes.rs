@@ -1,6 +1,6 @@
 //! The node lifecycle controller, the taint eviction controller and the pod garbage collector.
 
-use crate::cluster::objects::Taint;
+use crate::cluster::objects::{Node, Taint};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::replica_set;
@@ -17,15 +17,42 @@ const CONDITION_TAINTS: [&str; 6] = [
     "node.kubernetes.io/unreachable",
 ];
 
+/// Cordons or uncordons the named nodes.
+pub fn set_cordoned(snapshot: &mut Snapshot, names: &[String], cordoned: bool) {
+    let nodes = names.iter().filter_map(|name| snapshot.nodes.find("", name));
+    let nodes = nodes.cloned().map(|mut node| {
+        node.spec.unschedulable = cordoned;
+        sync_cordon_taint(&mut node);
+        node
+    });
+    let nodes = nodes.collect();
+    snapshot.objects.nodes.upsert_all(nodes);
+}
+
+/// Removes the cordon taint from a node that is schedulable again.
+fn sync_cordon_taint(node: &mut Node) {
+    if !node.spec.unschedulable {
+        let kept = node.spec.taints.iter().filter(|taint| taint.key != CORDON_TAINT);
+        node.spec.taints = Vec::from_iter(kept.cloned()).into();
+    }
+}
+
+/// Deletes the named nodes, and the pods on them as the garbage collector does.
+pub fn delete(snapshot: &mut Snapshot, names: &[String]) {
+    let pods = Vec::from_iter(names.iter().flat_map(|name| snapshot.pods.ids_on_node(name)));
+    if !pods.is_empty() {
+        snapshot.objects.pods.replace_pods(pods, Vec::new());
+    }
+    names.iter().for_each(|name| snapshot.objects.nodes.remove("", name));
+}
+
 /// Reacts to the edit of a node.
 ///
 /// # Errors
 /// Fails if a new `NoExecute` taint evicts a pod.
 pub(super) fn reconcile(old: &Snapshot, new: &mut Snapshot, name: &str) -> Result<(), String> {
     let Some(mut node) = new.nodes.find("", name).cloned() else {
-        let pods = new.pods.loaded().ids().filter(|id| new.pods.at(*id).node() == Some(name));
-        let pods = Vec::from_iter(pods);
-        new.objects.pods.replace_pods(pods, Vec::new());
+        delete(new, &[name.to_owned()]);
         return Ok(());
     };
     let old_taints = old.nodes.find("", name).map_or(&[][..], |node| &node.spec.taints);
@@ -38,8 +65,8 @@ pub(super) fn reconcile(old: &Snapshot, new: &mut Snapshot, name: &str) -> Resul
             taints.push(taint.clone());
         }
     }
-    taints.retain(|taint| node.spec.unschedulable || taint.key != CORDON_TAINT);
     node.spec.taints = taints.into();
+sync_cordon_taint(&mut node);
     new.objects.nodes.upsert(node);
     Ok(())
 }

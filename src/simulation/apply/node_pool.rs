@@ -1,12 +1,12 @@
-//! Adds and removes nodes in a snapshot to simulate the replacement of a node pool.
+//! Adds and retires nodes to simulate the replacement of a node pool.
 
-use std::collections::BTreeSet;
 
-use crate::cluster::ids::PodId;
+
+
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 
-const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
+pub const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// Taint that keeps all pods off a node that is going away, even if the node is uncordoned.
 const LEAVING_TAINT: &str = "gpustack-ha/leaves";
@@ -57,7 +57,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
     let everywhere = |pod: &&Pod| {
         pod.is_mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
     };
-    let pods: Vec<(PodId, Pod)> = snapshot
+    let pods: Vec<Pod> = snapshot
         .pods
         .loaded_on_node(&old.metadata.name)
         .filter(everywhere)
@@ -65,11 +65,11 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
             let mut pod = pod.clone();
             pod.metadata.name = format!("{}-{name}", pod.metadata.name);
             pod.node_name = name.clone().into();
-            (PodId::default(), pod)
+            pod
         })
         .collect();
     if !pods.is_empty() {
-        snapshot.objects.pods.replace_pods([], pods);
+        snapshot.objects.pods.remove_and_add(&[], pods);
     }
     name
 }
@@ -97,71 +97,6 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     snapshot.objects.nodes.upsert_all(leaving);
 }
 
-/// Removes nodes and any pods that are still on them.
-pub fn remove_nodes(snapshot: &mut Snapshot, names: &[String]) {
-    let gone: Vec<PodId> =
-        names.iter().flat_map(|name| snapshot.pods.ids_on_node(name).collect::<Vec<_>>()).collect();
-    if !gone.is_empty() {
-        snapshot.objects.pods.replace_pods(gone, Vec::new());
-    }
-    names.iter().for_each(|name| snapshot.objects.nodes.remove("", name));
-}
 
-/// Returns the first of `names` in each zone.
-pub fn first_node_per_zone(snapshot: &Snapshot, names: &[String]) -> Vec<String> {
-    let mut zones = BTreeSet::new();
-    let zone = |name: &String| {
-        let node = snapshot.nodes.find("", name)?;
-        node.metadata.labels.get_str("topology.kubernetes.io/zone").map(str::to_owned)
-    };
-    names.iter().filter(|name| zones.insert(zone(name))).cloned().collect()
-}
 
-/// A PersistentVolumeClaim whose data is on a node's disk.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct LocalClaim {
-    pub namespace: String,
-    pub name: String,
-    pub node: String,
-    /// Whether the data is known to exist only on this node. A `hostPath` directory may be shared
-    /// by all nodes.
-    pub is_only_copy: bool,
-}
 
-/// Returns the claims with node-local data that pods on these nodes use.
-pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
-    let mut found = BTreeSet::new();
-    for node in names {
-        let host = snapshot
-            .nodes
-            .find("", node)
-            .and_then(|node| node.metadata.labels.get_str(HOSTNAME_LABEL));
-        for pod in snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()) {
-            let namespace = &pod.metadata.namespace;
-            let sources = pod.spec.volumes.iter();
-            let sources = sources.filter_map(|volume| volume.persistent_volume_claim.as_ref());
-            for name in sources.map(|source| &source.claim_name) {
-                let claim = snapshot.claims.find(namespace, name);
-                let volume =
-                    claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-                let Some(volume) = volume else { continue };
-                let terms = volume.spec.node_affinity.required.iter();
-                let terms = terms.flat_map(|required| &required.node_selector_terms);
-                let mut places = terms.flat_map(|term| &term.match_expressions);
-                let alone = places.any(|place| {
-                    place.key == HOSTNAME_LABEL
-                        && host.is_some_and(|host| place.values.iter().any(|value| value == host))
-                });
-                if alone || volume.spec.host_path.is_some() {
-                    found.insert(LocalClaim {
-                        namespace: namespace.to_string(),
-                        name: name.clone(),
-                        node: node.clone(),
-                        is_only_copy: alone,
-                    });
-                }
-            }
-        }
-    }
-    found
-}

@@ -4,7 +4,7 @@ use crate::cluster::objects::{OwnerReference, Pod, ReplicaSet, StringMap};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, replica_set};
-use crate::remediation::what_if::edit::ObjectEdit;
+use crate::simulation::apply::edit::ObjectEdit;
 use crate::simulation::rollout::TEMPLATE_HASH;
 
 use super::pods::owner_reference;

@@ -23,7 +23,7 @@ pub(super) fn reconcile(
     let current = pods::active_pods(old, new, key);
     let Some(set) = new.daemon_sets.find(&key.namespace, &key.name).cloned() else {
         if previous.is_some() {
-            pods::delete(new, key, &current);
+            pods::delete(new, &current);
         }
         return Ok(());
     };
@@ -34,7 +34,7 @@ pub(super) fn reconcile(
         changed && node.is_some_and(|node| !selects(&set, node))
     });
     let outdated = Vec::from_iter(outdated.cloned());
-    pods::delete(new, key, &outdated);
+    pods::delete(new, &outdated);
     let before = pods::active_pods(old, old, key);
     let had_pod = |node: &Node| before.iter().any(|pod| pod.node() == Some(&node.metadata.name));
     let nodes = eligible_nodes(new, &set).into_iter().filter(|node| changed || had_pod(node));
@@ -62,7 +62,7 @@ pub(super) fn reconcile_changed_nodes(old: &Snapshot, new: &mut Snapshot) -> Res
             if before.is_some_and(|it| selects(set, it)) && !selects(set, node) {
                 let mut gone = pods::active_pods(old, new, &key);
                 gone.retain(|pod| pod.node() == Some(name));
-                pods::delete(new, &key, &gone);
+                pods::delete(new, &gone);
             } else if is_eligible(&placement, set, node)
                 && !before.is_some_and(|it| is_eligible(&placement, set, it))
             {
@@ -112,5 +112,5 @@ fn create_missing_pods(
         created.push(pod);
     }
     drop(before);
-    pods::add_if_admitted(new, &key, created)
+    pods::add_if_admitted(new, created)
 }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::objects::{QuantityText, ResourceQuota};
+use crate::kubernetes::workloads::WorkloadKey;
+use crate::cluster::objects::{Pod, QuantityText, ResourceQuota};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
+use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::quantity::Quantity;
 
 /// Charges the quotas of `new` for the pods that were created or deleted since `old`.
@@ -63,4 +64,34 @@ fn pod_usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Qua
         }
     }
     zero.limits_needed(&QuotaUsage::zero(), &total).into_iter().collect()
+}
+
+/// Checks that the quotas admit `more` pods like `model`.
+///
+/// # Errors
+/// Returns the message of the quota that rejects one.
+pub fn check_room(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    model: &Pod,
+    more: usize,
+) -> Result<(), String> {
+    let charge = QuotaUsage::for_pod(&model.spec, false).map_err(|error| error.to_string())?;
+    let mut since = QuotaUsage::zero();
+    for _ in 0..more {
+        for found in quota::pod_quotas(snapshot, &key.namespace).unwrap_or_default() {
+            let quota = Quota::new(found)?;
+            if quota.matches_scopes(&model.spec) != Some(false)
+                && let Some(why) = quota
+                    .missing_resources(&model.spec)
+                    .into_iter()
+                    .chain(quota.rejection_message(&since, &charge))
+                    .next()
+            {
+                return Err(why);
+            }
+        }
+        since.add(&charge);
+    }
+    Ok(())
 }

@@ -1,0 +1,36 @@
+//! Looks up the fields that several kinds of workload have in common.
+
+use crate::cluster::objects::PodTemplate;
+use crate::cluster::snapshot::Snapshot;
+
+use super::WorkloadKey;
+
+/// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
+pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    let replicas = match key.kind.as_str() {
+        "Deployment" => snapshot.deployments.find(namespace, name)?.spec.replicas,
+        "StatefulSet" => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
+        "ReplicaSet" => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
+        "ReplicationController" => {
+            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
+        }
+        _ => return None,
+    };
+    Some(replicas.unwrap_or(1))
+}
+
+/// Returns the pod template of a workload.
+pub fn pod_template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    match key.kind.as_str() {
+        "Deployment" => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
+        "ReplicaSet" => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
+        "ReplicationController" => {
+            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
+        }
+        "StatefulSet" => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
+        "Job" => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
+        _ => None,
+    }
+}

@@ -1,0 +1,55 @@
+//! Finds the data that is lost when a drainer deletes nodes.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::snapshot::Snapshot;
+use crate::simulation::apply::node_pool::HOSTNAME_LABEL;
+
+/// A PersistentVolumeClaim whose data is on a node's disk.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct LocalClaim {
+    pub namespace: String,
+    pub name: String,
+    pub node: String,
+    /// Whether the data is known to exist only on this node. A `hostPath` directory may be shared
+    /// by all nodes.
+    pub is_only_copy: bool,
+}
+
+/// Returns the claims with node-local data that pods on these nodes use.
+pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
+    let mut found = BTreeSet::new();
+    for node in names {
+        let host = snapshot
+            .nodes
+            .find("", node)
+            .and_then(|node| node.metadata.labels.get_str(HOSTNAME_LABEL));
+        for pod in snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()) {
+            let namespace = &pod.metadata.namespace;
+            let sources = pod.spec.volumes.iter();
+            let sources = sources.filter_map(|volume| volume.persistent_volume_claim.as_ref());
+            for name in sources.map(|source| &source.claim_name) {
+                let claim = snapshot.claims.find(namespace, name);
+                let volume =
+                    claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+                let Some(volume) = volume else { continue };
+                let terms = volume.spec.node_affinity.required.iter();
+                let terms = terms.flat_map(|required| &required.node_selector_terms);
+                let mut places = terms.flat_map(|term| &term.match_expressions);
+                let alone = places.any(|place| {
+                    place.key == HOSTNAME_LABEL
+                        && host.is_some_and(|host| place.values.iter().any(|value| value == host))
+                });
+                if alone || volume.spec.host_path.is_some() {
+                    found.insert(LocalClaim {
+                        namespace: namespace.to_string(),
+                        name: name.clone(),
+                        node: node.clone(),
+                        is_only_copy: alone,
+                    });
+                }
+            }
+        }
+    }
+    found
+}

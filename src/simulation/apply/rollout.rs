@@ -1,0 +1,145 @@
+//! Decides which edits start a rollout, and stores the result of [`crate::simulation::rollout`].
+//!
+//! A rollout that may stall counts as failed, because treating it as finished would move pods that
+//! in fact stay.
+
+use std::collections::BTreeSet;
+use std::{fmt, slice};
+
+use crate::document::gap::Gap;
+use crate::cluster::objects::{Pod, PodTemplate, from_json};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::workloads::{self, WorkloadKey};
+
+use crate::simulation::rollout::{Rollout, RunResult, Simulator, Stall, TEMPLATE_HASH, Workload};
+
+use super::normalize::normalize_spec;
+use super::pods;
+use super::scheduler::PREEMPTION_MESSAGE;
+
+/// Returns the rollout that the edit of a workload asks for. `restart` means that the edit changed
+/// a template field that snapshots do not hold.
+pub fn requested(
+    old: &Snapshot,
+    new: &Snapshot,
+    key: &WorkloadKey,
+    restart: bool,
+) -> Option<Rollout> {
+    let (previous, workload) = (Workload::find(old, key)?, Workload::find(new, key)?);
+    let (before, after) = (previous.template(), workload.template());
+    let resumed = previous.is_paused() && !workload.is_paused();
+    let changed = restart
+        || before.metadata.digest.differs_from(&after.metadata.digest)
+        || !same_template(before, after)
+        || resumed && has_outdated_pods(old, key, after);
+    changed.then(|| Rollout::update(Some(previous), workload))
+}
+
+/// Compares the fields of templates that snapshots hold, as the API server stores them.
+pub fn same_template(
+    one: &PodTemplate,
+    other: &PodTemplate,
+) -> bool {
+    one == other || stored(one) == stored(other)
+}
+
+fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
+    let mut json = normalize_spec(&from_json(template).ok()?);
+    let ignored =
+        serde_json::json!({"metadata": {"digest": null, "labels": {TEMPLATE_HASH: null}}});
+    json_patch::merge(&mut json, &ignored);
+    Some(json)
+}
+
+fn has_outdated_pods(snapshot: &Snapshot, key: &WorkloadKey, template: &PodTemplate) -> bool {
+    pods::active_pods(snapshot, snapshot, key).iter().any(|pod| {
+        workloads::resolve_owner(snapshot, pod)
+            .template()
+            .is_some_and(|it| !same_template(it, template))
+    })
+}
+
+/// A rollout that does not certainly finish.
+#[derive(Clone, Debug)]
+pub struct FailedRollout {
+    pub workload: WorkloadKey,
+    pub cause: FailureCause,
+}
+
+/// Why a rollout does not certainly finish.
+#[derive(Clone, Debug)]
+pub enum FailureCause {
+    Stalls(Stall),
+    /// Its pods preempt others.
+    Preempts,
+    /// Something that decides it is unknown.
+    Undecided(Gap),
+}
+
+impl fmt::Display for FailedRollout {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let why = match &self.cause {
+            FailureCause::Preempts => return formatter.write_str(PREEMPTION_MESSAGE),
+            FailureCause::Stalls(stall) => stall.to_string(),
+            FailureCause::Undecided(gap) => format!("it is not known {} ({})", gap.what, gap.why),
+        };
+        write!(formatter, "the rollout of {} may stall, as {why}", self.workload.name)
+    }
+}
+
+/// Runs rollouts together, and stores the pods that their workloads end with. Returns the rollouts
+/// that do not certainly finish.
+pub fn run(snapshot: &mut Snapshot, rollouts: &[Rollout], seed: usize) -> Vec<FailedRollout> {
+    if rollouts.is_empty() {
+        return Vec::new();
+    }
+    let keys = Vec::from_iter(rollouts.iter().map(Rollout::key));
+    let simulator = Simulator::new(Placement::new(snapshot));
+    let (results, gaps) = simulator.run_once(rollouts, seed);
+    let mut failed = undecided_rollouts(&simulator, rollouts, gaps, seed);
+    let old_pods: Vec<Pod> = keys.iter().flat_map(|key| simulator.pods_of(key)).cloned().collect();
+    drop(simulator);
+    let mut new_pods = Vec::new();
+    for (key, (result, pods)) in keys.iter().zip(results) {
+        let cause = failure_cause(result, pods.len());
+        failed.extend(cause.map(|cause| FailedRollout { workload: key.clone(), cause }));
+        new_pods.extend(pods);
+    }
+    let sets = keys.iter().filter_map(|key| pods::next_replica_set(snapshot, key)).collect();
+    snapshot.objects.replica_sets.upsert_all(sets);
+    pods::replace(snapshot, &old_pods, new_pods);
+    pods::resize_replica_sets(snapshot, &keys);
+    failed
+}
+
+/// Attributes the decisive gaps of a run to its rollouts, by running each rollout alone.
+fn undecided_rollouts(
+    simulator: &Simulator<'_>,
+    rollouts: &[Rollout],
+    gaps: BTreeSet<Gap>,
+    seed: usize,
+) -> Vec<FailedRollout> {
+    let Some(shared) = undecided(&rollouts[0], gaps) else { return Vec::new() };
+    let alone = |rollout| undecided(rollout, simulator.run_once(slice::from_ref(rollout), seed).1);
+    let failed = Vec::from_iter(rollouts.iter().filter_map(alone));
+    // The gap may arise only when the rollouts compete for room.
+    if failed.is_empty() { vec![shared] } else { failed }
+}
+
+fn undecided(rollout: &Rollout, gaps: BTreeSet<Gap>) -> Option<FailedRollout> {
+    let gap = gaps.into_iter().find(|gap| gap.decisive)?;
+    Some(FailedRollout { workload: rollout.key(), cause: FailureCause::Undecided(gap) })
+}
+
+fn failure_cause(result: RunResult, pods: usize) -> Option<FailureCause> {
+    if !result.preempted.is_empty() {
+        return Some(FailureCause::Preempts);
+    }
+    // Replicas that were Pending before may stay so.
+    let before = result.timeline.first().map_or(0, |step| step.ready);
+    let is_harmless = result.outdated == 0 && before <= result.nodes.len() && before < pods;
+    result.stall.filter(|_| !is_harmless).map(FailureCause::Stalls)
+}
+
+
