@@ -6,8 +6,8 @@ use bytes::Bytes;
 use futures::channel::oneshot;
 use tokio::task::JoinHandle;
 
-use super::RequestError;
 use super::decode::{BodyReceiver, ListDecoder, ListPage, list_accept_header};
+use super::fault::RequestError;
 use crate::cluster::kinds::Kind;
 
 /// Maximum number of body chunks queued for the decoder. A full queue blocks the download, which

@@ -7,8 +7,8 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde::de::value::Error;
 
-use super::RequestError;
 use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
+use super::fault::RequestError;
 use crate::cluster::connect::sanitize;
 use crate::cluster::objects::Pod;
 use crate::cluster::protobuf::fields::{LIST_META, POD};

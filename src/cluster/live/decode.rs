@@ -3,8 +3,8 @@
 use bytes::Bytes;
 use serde::Deserialize;
 
-use super::RequestError;
 use super::binary::{BinaryDecoder, MEDIA_TYPE};
+use super::fault::RequestError;
 use super::json::JsonDecoder;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;

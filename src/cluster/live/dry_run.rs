@@ -10,10 +10,10 @@ use crate::cluster::dry_run_results::Denial;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope};
 
+use super::ApiReader;
 use super::decode::BufferedJson;
-use super::fault::{ErrorResponse, RequestError};
+use super::fault::{ErrorResponse, MAX_RETRIES, RequestError};
 use super::paths::{list_path, percent_encode};
-use super::{ApiReader, MAX_RETRIES};
 
 /// The query parameter that prevents the server from persisting a request.
 const DRY_RUN_QUERY: &str = "dryRun=All";

@@ -7,6 +7,9 @@ use http::StatusCode;
 use crate::cluster::connect::ConnectError;
 use crate::cluster::snapshot::NotReadReason;
 
+/// Maximum number of retries per request after a 429, a 5xx or a dropped connection.
+pub(super) const MAX_RETRIES: u32 = 4;
+
 /// Limits of the exponential backoff between retries.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Backoff {

@@ -4,8 +4,8 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::RequestError;
 use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
+use super::fault::RequestError;
 use crate::cluster::connect::sanitize;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::parse_first;

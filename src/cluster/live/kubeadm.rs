@@ -2,9 +2,10 @@
 
 use serde::Deserialize;
 
+use super::ApiReader;
 use super::decode::BufferedJson;
 use super::dry_run::ReadOnlyRequest;
-use super::{ApiReader, percent_encode};
+use super::paths::percent_encode;
 use crate::cluster::kubeadm::{CONFIG_MAP_NAME, ConfigMap};
 
 /// Maximum size in bytes of a response with one ConfigMap.

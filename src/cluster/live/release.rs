@@ -10,8 +10,10 @@ use flate2::read::GzDecoder;
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::ApiReader;
 use super::decode::BufferedJson;
-use super::{ApiReader, RequestError, percent_encode};
+use super::fault::RequestError;
+use super::paths::percent_encode;
 use crate::cluster::connect::{ConnectError, sanitize};
 use crate::cluster::snapshot::NotReadReason;
 

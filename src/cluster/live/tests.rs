@@ -1,19 +1,28 @@
+use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use http::{Request, Response};
+use http::{Request, Response, StatusCode};
 use kube::Client;
+use kube::client::Body;
 use serde_json::json;
 
-use super::binary::BinaryDecoder;
-use super::decode::{ListDecoder, MIN_REPARSE_BYTES};
+use super::binary::{BinaryDecoder, MEDIA_TYPE};
+use super::decode::{BodyReceiver, ListDecoder, MIN_REPARSE_BYTES};
+use super::fault::{DEFAULT_BACKOFF, ErrorResponse, MAX_RETRIES, RequestError};
 use super::json::JsonDecoder;
-use super::*;
-use crate::cluster::connect::AuthMethod;
+use super::list::MAX_RESTARTS;
+use super::paths::percent_encode;
+use super::{ApiReader, ListError};
+use crate::cluster::connect::{AuthMethod, ConnectError, Connection};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
 use crate::cluster::protobuf::encode::{self as binary, encode_page, wrap_in_envelope};
 use crate::cluster::protobuf::fields::{POD, STATUS};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 
 /// A response: status, headers and body.
 type MockResponse = (u16, Vec<(&'static str, &'static str)>, String);

@@ -1,0 +1,116 @@
+//! Reads several lists concurrently into a snapshot, and records the result of each.
+
+use std::collections::BTreeSet;
+
+use futures::StreamExt;
+
+use super::{ApiReader, ListError};
+use crate::cluster::connect::{ConnectError, sanitize};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
+use crate::cluster::progress::ProgressLine;
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot, SnapshotSource};
+
+/// Maximum number of concurrent lists: enough to hide latency, but too few to be throttled by API
+/// Priority and Fairness.
+const MAX_CONCURRENT_LISTS: usize = 6;
+
+impl ApiReader {
+    /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`]
+    /// does.
+    ///
+    /// # Errors
+    /// Fails if the server is unreachable or rejects the credentials.
+    pub async fn start_snapshot(&self, first: &[(Kind, Scope)]) -> Result<Snapshot, ConnectError> {
+        let mut snapshot = Snapshot {
+            source: SnapshotSource::Live,
+            context: self.connection.context.clone(),
+            server: Some(self.connection.server.clone()),
+            ..Snapshot::default()
+        };
+        let _progress = self.show_progress(format!("asking {}", sanitize(&self.connection.server)));
+        let (version, read) = tokio::join!(self.version(), self.read_scopes(first, &mut snapshot));
+        snapshot.server_version = version?;
+        // `/version` responded, so the server is reachable. Read again to record the failures per
+        // list instead of as a connection error.
+        if read.is_err() {
+            self.read_scopes(first, &mut snapshot).await?;
+        }
+        snapshot.observed_at = self.observed_at();
+        Ok(snapshot)
+    }
+
+    /// Reads the `wanted` scopes concurrently into a snapshot, and records the result of each.
+    /// Skips scopes that the snapshot already covers.
+    ///
+    /// # Errors
+    /// Fails if the server was never reached or rejects the credentials. All other failures are
+    /// recorded in the snapshot.
+    pub async fn read(
+        &self,
+        wanted: &[(Kind, Scope)],
+        into: &mut Snapshot,
+    ) -> Result<(), ConnectError> {
+        let missing = wanted.iter().filter(|(kind, scope)| !into.objects.covered(*kind, scope));
+        let kinds: BTreeSet<&str> = missing.map(|(kind, _)| kind.info().plural).collect();
+        let _progress = self.show_progress(format!("reading {}", Vec::from_iter(kinds).join(", ")));
+        self.read_scopes(wanted, into).await
+    }
+
+    async fn read_scopes(
+        &self,
+        wanted: &[(Kind, Scope)],
+        into: &mut Snapshot,
+    ) -> Result<(), ConnectError> {
+        let wanted: Vec<(Kind, Scope)> = wanted
+            .iter()
+            .filter(|(kind, scope)| !into.objects.covered(*kind, scope))
+            .cloned()
+            .collect();
+        // `buffered` keeps the request order, so the same copy of a duplicate object always wins.
+        let mut lists = futures::stream::iter(wanted.iter().map(|part| self.read_scope(part)))
+            .buffered(MAX_CONCURRENT_LISTS);
+        let mut refused = None;
+        while let Some((kind, scope, outcome)) = lists.next().await {
+            match outcome {
+                Ok(list) => into.objects.merge(list),
+                Err(ListError::NotRead(missing)) => {
+                    into.objects.record_coverage(kind, scope, Err(missing))
+                }
+                // Impersonation may be allowed for some lists and denied for others.
+                Err(ListError::Connect(error @ ConnectError::Impersonation { .. })) => {
+                    let reason = NotReadReason::Failed(error.to_string());
+                    into.objects.record_coverage(
+                        kind,
+                        scope.clone(),
+                        Err(NotRead { kind, scope, reason }),
+                    );
+                    refused = Some(error);
+                }
+                Err(ListError::Connect(error)) => return Err(error),
+            }
+        }
+        if let Some(error) = refused
+            && !self.server_reached()
+        {
+            return Err(error);
+        }
+        into.objects.sort_and_dedup();
+        if into.observed_at.is_none() {
+            into.observed_at = self.observed_at();
+        }
+        Ok(())
+    }
+
+    /// Shows a status line, unless requests are being logged.
+    fn show_progress(&self, what: String) -> Option<ProgressLine> {
+        (self.verbosity == 0).then(|| ProgressLine::new(what, self.began))
+    }
+
+    async fn read_scope(
+        &self,
+        (kind, scope): &(Kind, Scope),
+    ) -> (Kind, Scope, Result<Listings, ListError>) {
+        (*kind, scope.clone(), self.list(*kind, scope, None).await)
+    }
+}
