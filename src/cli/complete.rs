@@ -150,21 +150,25 @@ impl CompletionRequest {
 }
 
 impl Requester {
-    /// Formats values and their help text for the shell's completion script.
-    fn format_candidates(self, lines: &[(String, String)], files: bool) -> String {
-        let line = |(value, help): &(String, String)| match self {
-            Self::Bash => value.clone(),
+    fn format_candidate(self, value: &str, help: &str) -> String {
+        match self {
+            Self::Bash => value.to_owned(),
             Self::Zsh if help.is_empty() => value.replace('\\', "\\\\").replace(':', "\\:"),
             Self::Zsh => format!(
                 "{}:{}",
                 value.replace('\\', "\\\\").replace(':', "\\:"),
                 help.replace('\\', "\\\\")
             ),
-            _ if help.is_empty() => value.clone(),
+            _ if help.is_empty() => value.to_owned(),
             _ => format!("{value}\t{help}"),
-        };
+        }
+    }
+
+    /// Formats values and their help text for the shell's completion script.
+    fn format_candidates(self, lines: &[(String, String)], files: bool) -> String {
         let separator = if self == Self::Bash { "\u{b}" } else { "\n" };
-        let mut text = lines.iter().map(line).collect::<Vec<_>>().join(separator);
+        let lines = lines.iter().map(|(value, help)| self.format_candidate(value, help));
+        let mut text = lines.collect::<Vec<_>>().join(separator);
         if self == Self::Kubectl {
             if !text.is_empty() {
                 text.push('\n');
@@ -491,26 +495,23 @@ mod tests {
         assert_eq!(zsh, r"arn\:aws\:eks\:a\:1\:cluster/b");
     }
 
+    fn parse_request(words: &[&str], variables: &[(&str, &str)]) -> Option<CompletionRequest> {
+        CompletionRequest::from_process(words.iter().map(OsString::from).collect(), |name| {
+            variables.iter().find(|(known, _)| *known == name).map(|(_, value)| (*value).to_owned())
+        })
+    }
+
     #[test]
     fn detects_the_requester() {
-        let asked = |words: &[&str], variables: &[(&str, &str)]| {
-            let find = |name: &str| {
-                variables
-                    .iter()
-                    .find(|(known, _)| *known == name)
-                    .map(|(_, value)| (*value).to_owned())
-            };
-            CompletionRequest::from_process(words.iter().map(OsString::from).collect(), find)
-        };
-        assert!(asked(&["/bin/kubectl-gpustack_ha", "version"], &[]).is_none());
+        assert!(parse_request(&["/bin/kubectl-gpustack_ha", "version"], &[]).is_none());
         for program in ["/bin/kubectl_complete-gpustack_ha", "kubectl_complete-gpustack_ha.exe"] {
-            let question = asked(&[program, "drain-preflight", ""], &[]).unwrap();
+            let question = parse_request(&[program, "drain-preflight", ""], &[]).unwrap();
             assert_eq!(
                 (question.requester, question.preceding_words.len(), question.word),
                 (Requester::Kubectl, 1, "".into())
             );
         }
-        let question = asked(
+        let question = parse_request(
             &["x", "--", "kubectl-gpustack_ha", "drain-preflight", "c", "after"],
             &[(SHELL_ENV_VAR, "bash"), ("_CLAP_COMPLETE_INDEX", "2")],
         )
@@ -520,7 +521,7 @@ mod tests {
             (Requester::Bash, 1, "c".into())
         );
         // zsh omits an empty last word.
-        let question = asked(
+        let question = parse_request(
             &["x", "--", "kubectl-gpustack_ha", "version"],
             &[(SHELL_ENV_VAR, "zsh"), ("_CLAP_COMPLETE_INDEX", "2")],
         )

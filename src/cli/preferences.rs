@@ -52,13 +52,8 @@ fn kuberc_default_args(
     let preferences = Kuberc::read(file, &Environment::from_process())?;
     let flags: Vec<&clap::Arg> =
         command.find_subcommand(name).into_iter().flat_map(Command::get_arguments).collect();
-    let open = |name: &str| {
-        let flag = flags.iter().find(|flag| flag.get_long() == Some(name));
-        flag.is_some_and(|flag| {
-            given.value_source(flag.get_id().as_str()) != Some(ValueSource::CommandLine)
-        })
-    };
-    let defaults = preferences.drain_defaults().filter(|(name, _)| open(name));
+    let defaults =
+        preferences.drain_defaults().filter(|(name, _)| accepts_default(&flags, given, name));
     let words: Vec<String> = defaults.map(|(name, value)| format!("--{name}={value}")).collect();
     if !words.is_empty() {
         crate::tell!(
@@ -68,4 +63,12 @@ fn kuberc_default_args(
         );
     }
     Ok(words)
+}
+
+/// Returns whether the command has this flag and the command line does not set it.
+fn accepts_default(flags: &[&clap::Arg], matches: &ArgMatches, name: &str) -> bool {
+    let flag = flags.iter().find(|flag| flag.get_long() == Some(name));
+    flag.is_some_and(|flag| {
+        matches.value_source(flag.get_id().as_str()) != Some(ValueSource::CommandLine)
+    })
 }

@@ -228,16 +228,17 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
 /// Finds the lease given as `[NAMESPACE/]NAME`, or the worker's lease by default.
 fn find_lease<'a>(wanted: Option<&str>, snapshot: &'a Snapshot) -> Result<&'a Lease, Failure> {
     let wanted = wanted.unwrap_or(DEFAULT_LEASE);
-    let is = |lease: &&Lease| {
-        let meta = &lease.metadata;
-        meta.name == wanted
-            || wanted.split_once('/') == Some((meta.namespace.as_str(), meta.name.as_str()))
-    };
     snapshot.leases.all().map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
-    snapshot.leases.loaded().iter().find(is).ok_or_else(|| {
+    snapshot.leases.loaded().iter().find(|lease| has_name(lease, wanted)).ok_or_else(|| {
         let hint = "see `kubectl gpustack-ha leases`; another one is given with --lease".to_owned();
         Failure::unreadable(format!("there is no lease {wanted}"), Some(hint))
     })
+}
+
+/// Returns whether the lease matches `[NAMESPACE/]NAME`.
+fn has_name(lease: &Lease, name: &str) -> bool {
+    let meta = &lease.metadata;
+    meta.name == name || name.split_once('/') == Some((meta.namespace.as_str(), meta.name.as_str()))
 }
 
 struct Drill<'a> {
@@ -414,21 +415,10 @@ impl Drill<'_> {
     }
 
     fn build_probes(&self) -> Vec<AvailabilityProbe> {
-        let probe = |name: &str, connection, words: Vec<String>| AvailabilityProbe {
-            args: words,
-            good: Instant::now(),
-            result: ProbeResult {
-                name: name.to_owned(),
-                connection,
-                requests: 0,
-                failed: 0,
-                longest_gap_seconds: 0.0,
-            },
-        };
         let mut probes = Vec::new();
         for path in self.api_paths {
-            probes.push(probe(path, "kept", Vec::new()));
-            probes.push(probe(
+            probes.push(AvailabilityProbe::new(path, "kept", Vec::new()));
+            probes.push(AvailabilityProbe::new(
                 path,
                 "new",
                 vec!["get".to_owned(), "--raw".to_owned(), path.clone()],
@@ -438,7 +428,11 @@ impl Drill<'_> {
         let create =
             ["run", "gpustack-ha-drill", "--image=none", "--restart=Never", "--dry-run=server"]
                 .map(str::to_owned);
-        probes.push(probe("webhooks, by a pod that is not created", "new", create.to_vec()));
+        probes.push(AvailabilityProbe::new(
+            "webhooks, by a pod that is not created",
+            "new",
+            create.to_vec(),
+        ));
         probes
     }
 
@@ -470,6 +464,22 @@ struct AvailabilityProbe {
     args: Vec<String>,
     good: Instant,
     result: ProbeResult,
+}
+
+impl AvailabilityProbe {
+    fn new(name: &str, connection: &'static str, args: Vec<String>) -> Self {
+        Self {
+            args,
+            good: Instant::now(),
+            result: ProbeResult {
+                name: name.to_owned(),
+                connection,
+                requests: 0,
+                failed: 0,
+                longest_gap_seconds: 0.0,
+            },
+        }
+    }
 }
 
 /// The outcome of the drill's drain.

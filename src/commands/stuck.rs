@@ -52,14 +52,7 @@ impl ReadOnlyCommand for StuckArgs {
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let flags = DrainFlags::default();
         let question = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
-        let held = |snapshot: &Snapshot| {
-            snapshot
-                .nodes
-                .all()
-                .map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
-            Ok(stuck::held_nodes(snapshot))
-        };
-        let (snapshot, _) = reading::drain::read(connection, &question, held).await?;
+        let (snapshot, _) = reading::drain::read(connection, &question, select_held_nodes).await?;
         Ok(snapshot)
     }
 
@@ -84,4 +77,10 @@ impl ReadOnlyCommand for StuckArgs {
         let verdict = document.verdict;
         Ok((document, verdict))
     }
+}
+
+/// Returns the nodes that are out of service. Fails if the nodes were not read.
+fn select_held_nodes(snapshot: &Snapshot) -> Result<Vec<String>, Failure> {
+    snapshot.nodes.all().map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
+    Ok(stuck::held_nodes(snapshot))
 }

@@ -127,29 +127,42 @@ pub fn current_hold(snapshot: &Snapshot, node: &Node) -> Option<NodeHold> {
     let writes =
         |drainer: &&Drainer| writer.is_some_and(|name| drainer.field_managers.contains(&name));
     let drainer = DRAINERS.iter().find(busy).or_else(|| DRAINERS.iter().find(writes));
-    let added = |taint: &Taint| match taint.key.as_str() {
-        // The value is a Unix time in seconds (kubernetes-sigs/cluster-autoscaler:
-        // `pkg/utils/taints`).
-        "ToBeDeletedByClusterAutoscaler" => Timestamp::from_second(taint.value.parse().ok()?).ok(),
-        _ => taint.time_added.get(),
-    };
     let cordoned = node.spec.taints.iter().find(|taint| taint.key == CORDON_TAINT);
-    let since = taken.iter().find_map(|taint| added(taint));
+    let since = taken.iter().find_map(|taint| time_added(taint));
     Some(NodeHold {
         drainer_name: drainer.map(|drainer| drainer.name),
         holder: drainer.map(|drainer| drainer.title.to_owned()).or(writer.map(str::to_owned)),
         since: since
             .or_else(|| cordon?.time.get())
-            .or_else(|| added(cordoned?))
+            .or_else(|| time_added(cordoned?))
             .or_else(|| node.metadata.deletion_timestamp.get()),
         evidence: how,
     })
+}
+
+/// Returns when a taint was set, if that is recorded.
+fn time_added(taint: &Taint) -> Option<Timestamp> {
+    match taint.key.as_str() {
+        // The value is a Unix time in seconds (kubernetes-sigs/cluster-autoscaler:
+        // `pkg/utils/taints`).
+        "ToBeDeletedByClusterAutoscaler" => Timestamp::from_second(taint.value.parse().ok()?).ok(),
+        _ => taint.time_added.get(),
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::kubernetes::testing::snapshot;
+
+    /// Returns the drainer's name, the start time and the evidence of a node's hold.
+    fn hold_summary(
+        cluster: &Snapshot,
+        name: &str,
+    ) -> Option<(Option<&'static str>, Option<String>, String)> {
+        let hold = current_hold(cluster, cluster.nodes.find("", name).unwrap())?;
+        Some((hold.drainer_name, hold.since.map(|time| time.to_string()), hold.evidence.join(", ")))
+    }
 
     #[test]
     fn detects_who_holds_a_node() {
@@ -168,14 +181,7 @@ mod tests {
 {apiVersion: v1, kind: Node, metadata: {name: configured, annotations: {machineconfiguration.openshift.io/desiredDrain: drain-a, machineconfiguration.openshift.io/lastAppliedDrain: uncordon-b}}, spec: {unschedulable: true}}
 "#,
         );
-        let held = |name: &str| {
-            let hold = current_hold(&cluster, cluster.nodes.find("", name).unwrap())?;
-            Some((
-                hold.drainer_name,
-                hold.since.map(|time| time.to_string()),
-                hold.evidence.join(", "),
-            ))
-        };
+        let held = |name: &str| hold_summary(&cluster, name);
         let at = |text: &str| Some(format!("{text}T00:00:00Z"));
         assert_eq!(held("idle"), None);
         assert_eq!(held("cordoned"), Some((Some("kubectl"), at("2026-01-01"), "cordoned".into())));

@@ -159,14 +159,15 @@ mod tests {
         );
     }
 
+    fn node_with_machine(name: &str) -> String {
+        format!(
+            "{{apiVersion: v1, kind: Node, metadata: {{name: {name}, annotations: {{cluster.x-k8s.io/machine: m-{name}, cluster.x-k8s.io/cluster-namespace: fleet}}}}}}\n---\n"
+        )
+    }
+
     #[test]
     fn cluster_api_timeout_comes_from_machines() {
-        let node = |name: &str| {
-            format!(
-                "{{apiVersion: v1, kind: Node, metadata: {{name: {name}, annotations: {{cluster.x-k8s.io/machine: m-{name}, cluster.x-k8s.io/cluster-namespace: fleet}}}}}}\n---\n"
-            )
-        };
-        let cluster = ["a", "b", "c", "d"].map(node).concat()
+        let cluster = ["a", "b", "c", "d"].map(node_with_machine).concat()
             + "
 {apiVersion: cluster.x-k8s.io/v1beta1, kind: Machine, metadata: {name: m-a, namespace: fleet}, spec: {nodeDrainTimeout: 10m}}
 ---
@@ -192,14 +193,15 @@ mod tests {
         );
     }
 
+    fn cluster_with_kured(flags: &str) -> String {
+        format!(
+            "{{apiVersion: v1, kind: Node, metadata: {{name: a}}}}\n---\n{{apiVersion: apps/v1, kind: DaemonSet, metadata: {{name: kured, namespace: kube-system}}, spec: {{template: {{spec: {{containers: [{{name: kured, command: [/usr/bin/kured], args: [{flags}]}}]}}}}}}}}"
+        )
+    }
+
     #[test]
     fn kured_timeout_comes_from_its_flags() {
-        let cluster = |flags: &str| {
-            format!(
-                "{{apiVersion: v1, kind: Node, metadata: {{name: a}}}}\n---\n{{apiVersion: apps/v1, kind: DaemonSet, metadata: {{name: kured, namespace: kube-system}}, spec: {{template: {{spec: {{containers: [{{name: kured, command: [/usr/bin/kured], args: [{flags}]}}]}}}}}}}}"
-            )
-        };
-        let kured = |flags: &str| configured_timeout("kured", &["a"], &cluster(flags));
+        let kured = |flags: &str| configured_timeout("kured", &["a"], &cluster_with_kured(flags));
         assert_eq!(kured(""), (None, TimeoutAction::Never, false));
         assert_eq!(kured("--drain-timeout=15m"), (Some(15), TimeoutAction::Skips, false));
         assert_eq!(kured("--drain-timeout, 15m"), (Some(15), TimeoutAction::Skips, false));

@@ -4,7 +4,7 @@ use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 
-use super::entry::{BudgetEntry, DrainReaction, Operator, labels_match};
+use super::entry::{BudgetEntry, CustomResource, DrainReaction, Operator, labels_match};
 use super::pods::{self, OperatorInfo, advice_applies};
 use super::step::{OwningResource, RemedyStep};
 use super::{OPERATORS, owners};
@@ -37,12 +37,7 @@ pub fn identify_manager_with_pods<'a>(
     pods: &[&'a Pod],
 ) -> Option<ManagedBudget<'a>> {
     let above = owners::owner_chain(snapshot, &budget.metadata);
-    let fitting = |operator: &&'static Operator| {
-        let found =
-            operator.budgets.iter().find(|entry| matches_entry(entry, budget, &above, pods))?;
-        Some((*operator, found))
-    };
-    let known = OPERATORS.iter().find_map(fitting);
+    let known = find_entry(budget, &above, pods);
     let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
     let theirs = !pods.is_empty()
         && pods.iter().all(|pod| pod.metadata.controller().is_some_and(owners::is_custom_resource));
@@ -83,31 +78,45 @@ fn selected_pods<'a>(snapshot: &'a Snapshot, budget: &PodDisruptionBudget) -> Ve
     .collect()
 }
 
+/// Returns the first catalog entry that matches the PDB, and its operator.
+fn find_entry(
+    budget: &PodDisruptionBudget,
+    above: &[&OwnerReference],
+    pods: &[&Pod],
+) -> Option<(&'static Operator, &'static BudgetEntry)> {
+    OPERATORS.iter().find_map(|operator| {
+        let entry =
+            operator.budgets.iter().find(|entry| matches_entry(entry, budget, above, pods))?;
+        Some((*operator, entry))
+    })
+}
+
 fn matches_entry(
     entry: &BudgetEntry,
     budget: &PodDisruptionBudget,
     above: &[&OwnerReference],
     pods: &[&Pod],
 ) -> bool {
-    let of_resource = |pod: &&Pod| {
-        let owner = pod.metadata.controller();
-        owner.is_some_and(|owner| {
-            entry.resources.iter().any(|resource| resource.matches_owner(owner))
-        })
-    };
-    let only_theirs = !pods.is_empty() && pods.iter().all(of_resource);
+    let only_theirs =
+        !pods.is_empty() && pods.iter().all(|pod| is_controlled_by(pod, entry.resources));
     let selector = budget.spec.selector.clone().unwrap_or_default();
     entry.matches_budget(&budget.metadata.name, &selector.match_labels, above, only_theirs)
 }
 
+fn is_controlled_by(pod: &Pod, resources: &[CustomResource]) -> bool {
+    let owner = pod.metadata.controller();
+    owner.is_some_and(|owner| resources.iter().any(|resource| resource.matches_owner(owner)))
+}
+
 /// Returns the operator that defines the referenced custom resource.
 fn operator_for_resource(owner: &OwnerReference) -> Option<&'static Operator> {
-    let names = |operator: &&&'static Operator| {
-        let of_pods = operator.pods.iter().flat_map(|pods| pods.resources);
-        let of_budgets = operator.budgets.iter().flat_map(|budget| budget.resources);
-        of_pods.chain(of_budgets).any(|resource| resource.matches_owner(owner))
-    };
-    OPERATORS.iter().find(names).copied()
+    OPERATORS.iter().find(|operator| defines_resource(operator, owner)).copied()
+}
+
+fn defines_resource(operator: &Operator, owner: &OwnerReference) -> bool {
+    let pod_owners = operator.pods.iter().flat_map(|class| class.resources);
+    let budget_owners = operator.budgets.iter().flat_map(|budget| budget.resources);
+    pod_owners.chain(budget_owners).any(|resource| resource.matches_owner(owner))
 }
 
 /// Returns whether Helm installed the PDB.

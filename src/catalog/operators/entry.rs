@@ -13,12 +13,13 @@ pub type LabelRequirements = &'static [(&'static str, &'static str)];
 
 /// Returns whether `labels` satisfies every requirement in `wanted`.
 pub(super) fn labels_match(labels: &StringMap, wanted: LabelRequirements) -> bool {
-    let fits = |(label, value): &(&str, &str)| {
-        labels
-            .get_str(label)
-            .is_some_and(|found| value.is_empty() || matches_name_pattern(value, found))
-    };
-    wanted.iter().all(fits)
+    wanted.iter().all(|(key, pattern)| label_matches(labels, key, pattern))
+}
+
+fn label_matches(labels: &StringMap, key: &str, pattern: &str) -> bool {
+    labels
+        .get_str(key)
+        .is_some_and(|value| pattern.is_empty() || matches_name_pattern(pattern, value))
 }
 
 /// A project whose controllers create pods.

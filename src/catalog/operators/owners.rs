@@ -21,7 +21,8 @@ pub fn owner_chain<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a Owne
     found
 }
 
-fn direct_owner(object: &Meta) -> Option<&OwnerReference> {
+/// Returns the controller reference, or the first owner if there is no controller.
+pub(super) fn direct_owner(object: &Meta) -> Option<&OwnerReference> {
     object.controller().or(object.owner_references.first())
 }
 

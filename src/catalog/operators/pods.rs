@@ -58,19 +58,28 @@ fn owning_resource<'a>(
     labelled: &'a str,
     namespace: &'a str,
 ) -> Option<OwningResource<'a>> {
-    let named = |resource: CustomResource| OwningResource {
-        kind: resource.kind,
-        name: labelled,
-        namespace,
-        kubectl_type: resource.kubectl_type.to_owned(),
-    };
     let written = pods.and_then(|pods| pods.user_facing_resource).filter(|_| !labelled.is_empty());
     let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
     match (written, owner) {
-        (Some(written), _) => Some(named(written)),
+        (Some(written), _) => Some(named_resource(written, labelled, namespace)),
         (None, Some(owner)) => Some(OwningResource::new(owner, namespace, catalog_resource(owner))),
         (None, None) if labelled.is_empty() => None,
-        (None, None) => pods?.resources.first().copied().map(named),
+        (None, None) => {
+            pods?.resources.first().map(|resource| named_resource(*resource, labelled, namespace))
+        }
+    }
+}
+
+fn named_resource<'a>(
+    resource: CustomResource,
+    name: &'a str,
+    namespace: &'a str,
+) -> OwningResource<'a> {
+    OwningResource {
+        kind: resource.kind,
+        name,
+        namespace,
+        kubectl_type: resource.kubectl_type.to_owned(),
     }
 }
 
@@ -225,29 +234,25 @@ impl<'a> OperatorInfo<'a> {
     /// Returns the pod's peers: pods with the same owner, or the same catalog entry and resource.
     pub fn peers(&self) -> Result<Vec<&'a Pod>, NotRead> {
         let pods = self.snapshot.pods.in_namespace(&self.pod.metadata.namespace)?;
-        let direct = |pod: &Pod| {
-            pod.metadata.controller().or(pod.metadata.owner_references.first()).cloned()
-        };
-        let own = direct(self.pod);
+        Ok(pods.iter().filter(|other| self.is_peer(other)).collect())
+    }
+
+    fn is_peer(&self, other: &Pod) -> bool {
+        let owner = owners::direct_owner(&self.pod.metadata);
+        let other_owner = owners::direct_owner(&other.metadata);
+        if other.metadata.name == self.pod.metadata.name
+            || other.metadata.is_terminating()
+            || other_owner.map(|it| &it.kind) != owner.map(|it| &it.kind)
+        {
+            return false;
+        }
         let entry = self.entry.map(|(_, pods)| std::ptr::from_ref(pods));
-        let same = |other: &&Pod| {
-            let owner = direct(other);
-            let kind =
-                |owner: &Option<OwnerReference>| owner.as_ref().map(|owner| owner.kind.clone());
-            if other.metadata.name == self.pod.metadata.name
-                || other.metadata.is_terminating()
-                || kind(&owner) != kind(&own)
-            {
-                return false;
-            }
-            // Pods with the same direct owner are peers without a catalog lookup.
-            owner == own && own.is_some()
-                || identify_operator(self.snapshot, other).is_some_and(|other| {
-                    other.name == self.name
-                        && other.entry.map(|(_, pods)| std::ptr::from_ref(pods)) == entry
-                })
-        };
-        Ok(pods.iter().filter(same).collect())
+        // Pods with the same direct owner are peers without a catalog lookup.
+        other_owner == owner && owner.is_some()
+            || identify_operator(self.snapshot, other).is_some_and(|other| {
+                other.name == self.name
+                    && other.entry.map(|(_, pods)| std::ptr::from_ref(pods)) == entry
+            })
     }
 
     /// Builds the step that adds a replica through the owning resource.

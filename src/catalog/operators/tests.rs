@@ -208,16 +208,19 @@ fn database_advice_depends_on_peers() {
     assert_eq!(found.has_no_peer(), None);
 }
 
+fn group_member(name: &str, group: &str) -> String {
+    let labels = format!(
+        "leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: \
+            '{group}'"
+    );
+    pod(name, &format!("apps/v1 StatefulSet set-{name}"), &labels)
+}
+
 #[test]
 fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
-    let member = |name: &str, group: &str| {
-        let labels = format!(
-            "leaderworkerset.sigs.k8s.io/name: chat, leaderworkerset.sigs.k8s.io/group-index: \
-                '{group}'"
-        );
-        pod(name, &format!("apps/v1 StatefulSet set-{name}"), &labels)
-    };
-    let one = member("chat-0", "0") + &member("chat-0-1", "0") + &member("chat-0-2", "0");
+    let one = group_member("chat-0", "0")
+        + &group_member("chat-0-1", "0")
+        + &group_member("chat-0-2", "0");
     // The StatefulSets were not read, so the labels identify the group.
     let cluster = snapshot(&one);
     let found = operator_info(&cluster, "chat-0-1");
@@ -230,7 +233,7 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
         "kubectl scale leaderworkerset/chat -n n --replicas=2"
     );
 
-    let cluster = snapshot(&(one + &member("chat-1", "1") + &member("chat-1-1", "1")));
+    let cluster = snapshot(&(one + &group_member("chat-1", "1") + &group_member("chat-1-1", "1")));
     let found = operator_info(&cluster, "chat-1");
     assert_eq!((found.has_no_peer(), found.pods_lost_with_it().unwrap().len()), (Some(false), 1));
     assert!(command_line(&found.add_replica_step().unwrap()).ends_with("--replicas=3"));
@@ -353,18 +356,20 @@ fn primary_pdb_is_final_only_without_a_standby() {
     assert!(!managed_budget(&unread, "orders-primary").unwrap().is_final());
 }
 
+fn elasticsearch_pod(name: &str, cluster_name: &str, master: bool) -> String {
+    let labels = format!("{cluster_name}, elasticsearch.k8s.elastic.co/node-master: '{master}'");
+    pod(name, "apps/v1 StatefulSet logs", &labels)
+}
+
 #[test]
 fn pdb_is_final_for_the_only_pod_of_a_role() {
     let cluster_name = "elasticsearch.k8s.elastic.co/cluster-name: logs";
     let owner = "elasticsearch.k8s.elastic.co/v1 Elasticsearch logs";
-    let node = |name: &str, master: bool| {
-        let labels =
-            format!("{cluster_name}, elasticsearch.k8s.elastic.co/node-master: '{master}'");
-        pod(name, "apps/v1 StatefulSet logs", &labels)
-    };
-    let first = node("logs-0", true) + &budget("logs-es-default", owner, cluster_name);
+    let first = elasticsearch_pod("logs-0", cluster_name, true)
+        + &budget("logs-es-default", owner, cluster_name);
     for (second, stands) in [(true, false), (false, true)] {
-        let cluster = snapshot(&(first.clone() + &node("logs-1", second)));
+        let cluster =
+            snapshot(&(first.clone() + &elasticsearch_pod("logs-1", cluster_name, second)));
         assert_eq!(managed_budget(&cluster, "logs-es-default").unwrap().is_final(), stands);
     }
 }

@@ -63,22 +63,24 @@ fn prompt_for_number(
 mod tests {
     use super::prompt_for_number;
 
+    /// Returns the chosen index and the text of the prompts.
+    fn prompt_with_input(items: &[String], answers: &str) -> (Option<usize>, String) {
+        let mut questions = Vec::new();
+        let chosen = prompt_for_number(items, &mut answers.as_bytes(), &mut questions);
+        (chosen, String::from_utf8(questions).unwrap())
+    }
+
     #[test]
     fn prompts_until_the_number_is_valid() {
         let items = ["--release a -n one".to_owned(), "--release b\u{1b}[2J -n two".to_owned()];
-        let ask = |answers: &str| {
-            let mut questions = Vec::new();
-            let chosen = prompt_for_number(&items, &mut answers.as_bytes(), &mut questions);
-            (chosen, String::from_utf8(questions).unwrap())
-        };
-        let (chosen, questions) = ask("0\nb\n3\n 2 \n");
+        let (chosen, questions) = prompt_with_input(&items, "0\nb\n3\n 2 \n");
         assert_eq!(chosen, Some(1));
         assert_eq!(questions.matches("Which (1 to 2)?").count(), 4);
         assert!(
             questions.contains("  1  --release a -n one\n") && !questions.contains('\u{1b}'),
             "{questions}"
         );
-        assert_eq!(ask("1\n").0, Some(0));
-        assert_eq!(ask("").0, None);
+        assert_eq!(prompt_with_input(&items, "1\n").0, Some(0));
+        assert_eq!(prompt_with_input(&items, "").0, None);
     }
 }

@@ -51,19 +51,19 @@ struct Rule {
     verbs: Vec<&'static str>,
 }
 
+impl Rule {
+    fn new(group: &'static str, resources: Vec<&'static str>, verb: &'static str) -> Self {
+        Self { api_groups: [group], resources, resource_names: Vec::new(), verbs: vec![verb] }
+    }
+}
+
 /// Builds one `list` rule per API group.
 fn list_rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
     let mut groups: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for kind in kinds {
         groups.entry(kind.info().group).or_default().push(kind.info().plural);
     }
-    let rule = |(group, resources)| Rule {
-        api_groups: [group],
-        resources,
-        resource_names: Vec::new(),
-        verbs: vec!["list"],
-    };
-    groups.into_iter().map(rule).collect()
+    groups.into_iter().map(|(group, resources)| Rule::new(group, resources, "list")).collect()
 }
 
 /// Builds one rule per verb used in dry-run requests.
@@ -72,13 +72,7 @@ fn dry_run_rules(rights: &Permissions) -> Vec<Rule> {
     for (verb, resource) in rights.dry_runs {
         verbs.entry(verb).or_default().push(resource);
     }
-    let rule = |(verb, resources)| Rule {
-        api_groups: [""],
-        resources,
-        resource_names: Vec::new(),
-        verbs: vec![verb],
-    };
-    verbs.into_iter().map(rule).collect()
+    verbs.into_iter().map(|(verb, resources)| Rule::new("", resources, verb)).collect()
 }
 
 /// Prints the roles and the commands that bind them. With a namespace, permissions are limited to
@@ -152,6 +146,18 @@ fn written(result: io::Result<()>) -> Result<u8, Failure> {
     }
 }
 
+/// Returns the command line that binds a role to a user. `kind` is `role` or `clusterrole`.
+fn binding_command(
+    kubectl: &CommandBuilder,
+    name: &str,
+    kind: &str,
+    extra_args: &[&str],
+) -> String {
+    let (binding, role) = (format!("{kind}binding"), format!("--{kind}={name}"));
+    let words = ["create", &binding, name, &role, "--user=USER"];
+    kubectl.command_line(words.iter().chain(extra_args).map(|word| (*word).to_owned()))
+}
+
 fn write_roles(
     command: &str,
     rights: &Permissions,
@@ -161,11 +167,6 @@ fn write_roles(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let name = format!("gpustack-ha-{command}");
-    let grant = |kind: &str, place: &[&str]| {
-        let (binding, role) = (format!("{kind}binding"), format!("--{kind}={name}"));
-        let words = ["create", &binding, &name, &role, "--user=USER"];
-        kubectl.command_line(words.iter().chain(place).map(|word| (*word).to_owned()))
-    };
     let cluster = |kind: &Kind| {
         namespace.is_none() || !kind.info().namespaced || rights.cluster_wide.contains(kind)
     };
@@ -196,10 +197,14 @@ fn write_roles(
     }));
     let does = if grants.is_empty() { "reads" } else { "reads and changes" };
     writeln!(out, "# All that {command} {does}. Apply it, and grant it to USER:")?;
-    writeln!(out, "#   {}", escape(&grant("clusterrole", &[]), false))?;
+    writeln!(out, "#   {}", escape(&binding_command(kubectl, &name, "clusterrole", &[]), false))?;
     // Never grant cluster-wide access to Secrets.
     if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
-        writeln!(out, "#   {}", escape(&grant("role", &["-n", namespace]), false))?;
+        writeln!(
+            out,
+            "#   {}",
+            escape(&binding_command(kubectl, &name, "role", &["-n", namespace]), false)
+        )?;
         if rights.kinds.iter().any(|kind| !cluster(kind)) {
             writeln!(
                 out,

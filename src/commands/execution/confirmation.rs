@@ -48,33 +48,38 @@ pub fn print_summary(document: &DrainPreflight) -> Option<String> {
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.
 pub fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
-    let gone = |finding: &&Finding| {
-        matches!(finding.code, Code::UnmanagedPod | Code::OrphanedPod | Code::OrphanedDaemonSetPod)
-    };
-    let names = |certainty: Certainty| -> Vec<String> {
-        let findings = document.findings.iter().filter(gone);
-        let findings = findings.filter(|finding| finding.certainty == certainty);
-        let name = |finding: &Finding| match &finding.object.namespace {
-            Some(namespace) => format!("{namespace}/{}", finding.object.name),
-            None => finding.object.name.clone(),
-        };
-        findings.map(name).collect()
-    };
-    let pods = |names: &[String]| match names {
-        [one] => format!("pod {one}"),
-        some => {
-            format!("{}: {}", pluralize(some.len(), "pod"), abbreviated_list(some, MAX_LISTED_PODS))
-        }
-    };
-    let (surely, maybe) = (names(Certainty::Certain), names(Certainty::Possible));
+    let surely = unreplaced_pods(document, Certainty::Certain);
+    let maybe = unreplaced_pods(document, Certainty::Possible);
     let data = document.findings.iter().filter(|finding| finding.code == Code::LocalData).count();
     let lost = [
-        (!surely.is_empty()).then(|| pods(&surely)),
-        (!maybe.is_empty()).then(|| format!("{}, unless it is recreated", pods(&maybe))),
+        (!surely.is_empty()).then(|| describe_pods(&surely)),
+        (!maybe.is_empty()).then(|| format!("{}, unless it is recreated", describe_pods(&maybe))),
         (data > 0).then(|| format!("the emptyDir data of {}", pluralize(data, "workload"))),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     (!lost.is_empty()).then(|| format!("Deleted permanently: {}.", lost.join("; ")))
+}
+
+/// Returns the pods that nothing recreates, as `namespace/name`.
+fn unreplaced_pods(document: &DrainPreflight, certainty: Certainty) -> Vec<String> {
+    let findings = document.findings.iter().filter(|finding| {
+        matches!(finding.code, Code::UnmanagedPod | Code::OrphanedPod | Code::OrphanedDaemonSetPod)
+            && finding.certainty == certainty
+    });
+    let name = |finding: &Finding| match &finding.object.namespace {
+        Some(namespace) => format!("{namespace}/{}", finding.object.name),
+        None => finding.object.name.clone(),
+    };
+    findings.map(name).collect()
+}
+
+fn describe_pods(names: &[String]) -> String {
+    match names {
+        [one] => format!("pod {one}"),
+        some => {
+            format!("{}: {}", pluralize(some.len(), "pod"), abbreviated_list(some, MAX_LISTED_PODS))
+        }
+    }
 }
 
 /// Returns whether a terminal is available for prompting.
@@ -114,14 +119,15 @@ mod tests {
     use crate::kubernetes::drain::DrainFlags;
     use crate::kubernetes::testing::snapshot;
 
+    fn pod(name: &str, more: &str) -> String {
+        format!(
+            "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: app}}, spec: \
+                {{nodeName: n1{more}}}, status: {{phase: Running}}}}\n---\n"
+        )
+    }
+
     #[test]
     fn prompt_names_permanent_losses() {
-        let pod = |name: &str, more: &str| {
-            format!(
-                "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: app}}, spec: \
-                    {{nodeName: n1{more}}}, status: {{phase: Running}}}}\n---\n"
-            )
-        };
         let cluster = [
             "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {conditions: [{type: \
                 Ready, status: 'True'}]}}\n---\n"

@@ -49,14 +49,7 @@ pub async fn dry_run_drain(
         .collect();
     let mut answers = DryRunResults::default();
 
-    let eviction = |pod: &&Pod| {
-        let (namespace, name) = (pod.metadata.namespace.as_str(), pod.metadata.name.as_str());
-        match flags.disable_eviction {
-            true => DryRun::deletion(namespace, name),
-            false => DryRun::eviction(namespace, name),
-        }
-    };
-    let evictions = removed.iter().map(|pod| (*pod, eviction(pod))).collect();
+    let evictions = removed.iter().map(|pod| (*pod, removal_request(pod, flags))).collect();
     for (pod, tried) in send_dry_runs(reader, evictions, "evictions", &mut answers.skipped).await {
         match tried {
             DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => {
@@ -88,6 +81,15 @@ pub async fn dry_run_drain(
         }
     }
     snapshot.dry_runs = Arc::new(answers);
+}
+
+/// Builds the dry run of the request with which the drain removes the pod.
+fn removal_request(pod: &Pod, flags: &DrainFlags) -> DryRun {
+    let (namespace, name) = (pod.metadata.namespace.as_str(), pod.metadata.name.as_str());
+    match flags.disable_eviction {
+        true => DryRun::deletion(namespace, name),
+        false => DryRun::eviction(namespace, name),
+    }
 }
 
 /// Sends the dry-run requests and returns the responses. One request per namespace goes first, and
@@ -157,19 +159,13 @@ async fn creation_requests<'a>(
             alike.entry(replacement_key(pod)).or_default().push(pod);
         }
     }
-    let kind = |owner: &OwnerReference| match owner.kind.as_str() {
-        "ReplicaSet" => Kind::ReplicaSet,
-        "StatefulSet" => Kind::StatefulSet,
-        "Job" => Kind::Job,
-        _ => Kind::ReplicationController,
-    };
     let firsts = alike.values().filter_map(|pods| {
         let pod = *pods.first()?;
         Some((pod, pod.metadata.controller()?))
     });
     let created = firsts.map(|(pod, owner)| async move {
         let namespace = pod.metadata.namespace.as_str();
-        let set = reader.get_full_object(kind(owner), namespace, &owner.name).await?;
+        let set = reader.get_full_object(controller_kind(owner), namespace, &owner.name).await?;
         Some((
             pod,
             DryRun::creation(namespace, replacement_manifest(&set, owner, &pod.metadata.name)),
@@ -178,6 +174,15 @@ async fn creation_requests<'a>(
     let created: Vec<Option<(&Pod, DryRun)>> =
         futures::stream::iter(created).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
     (created.into_iter().flatten().collect(), alike)
+}
+
+fn controller_kind(owner: &OwnerReference) -> Kind {
+    match owner.kind.as_str() {
+        "ReplicaSet" => Kind::ReplicaSet,
+        "StatefulSet" => Kind::StatefulSet,
+        "Job" => Kind::Job,
+        _ => Kind::ReplicationController,
+    }
 }
 
 /// Builds the pod that a controller would create (`pkg/controller/controller_utils.go`,
@@ -227,15 +232,18 @@ fn replacement_manifest(set: &Value, owner: &OwnerReference, pod: &str) -> Value
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_replacement_is_what_its_controller_creates() {
-        let owner = |kind: &str| OwnerReference {
+    fn owner(kind: &str) -> OwnerReference {
+        OwnerReference {
             api_version: "apps/v1".to_owned(),
             kind: kind.to_owned(),
             name: "db".to_owned(),
             uid: "u".to_owned(),
             ..OwnerReference::default()
-        };
+        }
+    }
+
+    #[test]
+    fn a_replacement_is_what_its_controller_creates() {
         let set = json!({"spec": {
             "serviceName": "db",
             "template": {

@@ -124,17 +124,11 @@ pub async fn read_with_reader(
         // A pod without a priority class may get the global default.
         (Kind::PriorityClass, Scope::Cluster),
     ];
-    let pods = |nodes: &[String]| -> Vec<(Kind, Scope)> {
-        match nodes.len() > MAX_SEPARATE_NODES {
-            true => vec![(Kind::Pod, Scope::Cluster)],
-            false => nodes.iter().map(|node| (Kind::Pod, Scope::Node(node.clone()))).collect(),
-        }
-    };
-    first.extend(pods(question.names));
+    first.extend(pod_lists(question.names));
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
     let nodes = choose(&snapshot)?;
     if question.names.is_empty() {
-        reader.read(&pods(&nodes), &mut snapshot).await?;
+        reader.read(&pod_lists(&nodes), &mut snapshot).await?;
     }
     // A remediation may add flags, so also cover the pods that those flags would remove.
     let flags = match question.each {
@@ -173,6 +167,14 @@ pub async fn read_with_reader(
     }
     print_request_stats(&reader);
     Ok((reader, snapshot, nodes))
+}
+
+/// Returns the lists that cover the pods on these nodes.
+fn pod_lists(nodes: &[String]) -> Vec<(Kind, Scope)> {
+    match nodes.len() > MAX_SEPARATE_NODES {
+        true => vec![(Kind::Pod, Scope::Cluster)],
+        false => nodes.iter().map(|node| (Kind::Pod, Scope::Node(node.clone()))).collect(),
+    }
 }
 
 /// Returns the namespaces of the pods that the drain removes.

@@ -59,25 +59,28 @@ pub fn print_request_stats(reader: &ApiReader) {
     }
     let asked = reader.request_stats();
     let mut table = Table::new(&["REQUEST", "PAGES", "OBJECTS", "BYTES", "TIME"], 5);
-    let mut row = |asked: &RequestStats| {
-        let numbers = [asked.requests, asked.objects, asked.bytes]
-            .map(|number| Cell::new(number.to_string()));
-        let mut cells = vec![Cell::new(&asked.path)];
-        cells.extend(numbers);
-        cells.push(Cell::new(format!("{} ms", asked.time.as_millis())));
-        table.push(cells, Vec::new());
-    };
-    asked.iter().for_each(&mut row);
-    row(&RequestStats {
+    let total = RequestStats {
         path: "in all".to_owned(),
-        requests: asked.iter().map(|asked| asked.requests).sum(),
-        objects: asked.iter().map(|asked| asked.objects).sum(),
-        bytes: asked.iter().map(|asked| asked.bytes).sum(),
-        time: asked.iter().map(|asked| asked.time).sum(),
-    });
+        requests: asked.iter().map(|stats| stats.requests).sum(),
+        objects: asked.iter().map(|stats| stats.objects).sum(),
+        bytes: asked.iter().map(|stats| stats.bytes).sum(),
+        time: asked.iter().map(|stats| stats.time).sum(),
+    };
+    for stats in asked.iter().chain([&total]) {
+        table.push(stats_row(stats), Vec::new());
+    }
     let style = Style { color: false, width: usize::MAX, ascii: false, headers: true };
     // These statistics are optional, so ignore a closed stderr.
     let _ = table.write(&style, &mut io::stderr().lock());
+}
+
+fn stats_row(stats: &RequestStats) -> Vec<Cell> {
+    let numbers =
+        [stats.requests, stats.objects, stats.bytes].map(|number| Cell::new(number.to_string()));
+    let mut cells = vec![Cell::new(&stats.path)];
+    cells.extend(numbers);
+    cells.push(Cell::new(format!("{} ms", stats.time.as_millis())));
+    cells
 }
 
 /// Reads a snapshot from the `-f` files.

@@ -65,17 +65,18 @@ pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 /// # Errors
 /// Fails if the file cannot be written.
 pub fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    let written = || {
-        let path = fs::canonicalize(path)?;
-        let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
-        let mut file = NamedTempFile::new_in(folder)?;
-        file.write_all(bytes)?;
-        file.as_file().set_permissions(fs::metadata(&path)?.permissions())?;
-        file.as_file().sync_all()?;
-        file.persist(path)?;
-        Ok(())
-    };
-    written().map_err(|error: io::Error| write_error(path, &error))
+    write_and_rename(path, bytes).map_err(|error| write_error(path, &error))
+}
+
+fn write_and_rename(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let path = fs::canonicalize(path)?;
+    let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
+    let mut file = NamedTempFile::new_in(folder)?;
+    file.write_all(bytes)?;
+    file.as_file().set_permissions(fs::metadata(&path)?.permissions())?;
+    file.as_file().sync_all()?;
+    file.persist(path)?;
+    Ok(())
 }
 
 fn write_error(path: &Path, error: &io::Error) -> Failure {
