@@ -164,26 +164,29 @@ fn explanations_are_valid() {
     assert!(!schema::validation_errors("explanation", &wrong).is_empty());
 }
 
+/// Asserts that the sample document is invalid with `value` at `pointer`.
+#[track_caller]
+fn assert_rejected(pointer: &str, value: Value) {
+    let mut document = sample_document();
+    *document.pointer_mut(pointer).unwrap_or_else(|| panic!("no {pointer}")) = value;
+    assert!(!schema::validation_errors(PREFLIGHT, &document).is_empty(), "{pointer}");
+}
+
 #[test]
 fn invalid_values_are_rejected() {
-    let wrong = |pointer: &str, value: Value| {
-        let mut document = sample_document();
-        *document.pointer_mut(pointer).unwrap_or_else(|| panic!("no {pointer}")) = value;
-        assert!(!schema::validation_errors(PREFLIGHT, &document).is_empty(), "{pointer}");
-    };
-    wrong("/apiVersion", json!("v1"));
-    wrong("/verdict", json!("fine"));
-    wrong("/source", json!("guess"));
-    wrong("/drain/outcome", json!("not-reached"));
-    wrong("/drain/perNode/0/outcome", json!("evicted"));
-    wrong("/findings/0/code", json!("webhook-sad"));
-    wrong("/findings/0/severity", json!("fatal"));
-    wrong("/evictions/0/action", json!("drop"));
-    wrong("/evictions/0/round", json!(0));
-    wrong("/evictions/0/replacement/outcome", json!("crash_loops"));
-    wrong("/unserved/0/what", json!("crd"));
-    wrong("/unserved/0/until", json!("later"));
-    wrong("/after/nextNodeMayFollow", json!("no"));
+    assert_rejected("/apiVersion", json!("v1"));
+    assert_rejected("/verdict", json!("fine"));
+    assert_rejected("/source", json!("guess"));
+    assert_rejected("/drain/outcome", json!("not-reached"));
+    assert_rejected("/drain/perNode/0/outcome", json!("evicted"));
+    assert_rejected("/findings/0/code", json!("webhook-sad"));
+    assert_rejected("/findings/0/severity", json!("fatal"));
+    assert_rejected("/evictions/0/action", json!("drop"));
+    assert_rejected("/evictions/0/round", json!(0));
+    assert_rejected("/evictions/0/replacement/outcome", json!("crash_loops"));
+    assert_rejected("/unserved/0/what", json!("crd"));
+    assert_rejected("/unserved/0/until", json!("later"));
+    assert_rejected("/after/nextNodeMayFollow", json!("no"));
     let mut leader = serde_json::to_value(documents::safe_drain()).unwrap();
     leader["leaders"][0]["gapSeconds"] = json!([1]);
     assert!(!schema::validation_errors(PREFLIGHT, &leader).is_empty());

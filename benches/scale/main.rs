@@ -208,13 +208,27 @@ fn compare_in_subprocess(served: &ControlPlane, lists: &TempDir) {
     assert!(command.arg(served.kubeconfig()).arg(lists.path()).status().unwrap().success());
 }
 
+fn live_preflight_command(served: &ControlPlane) -> Command {
+    plugin_command(&["drain-preflight", DRAINED_NODE], &served.kubeconfig())
+}
+
+/// Measures a live preflight of one node against downloading all pods.
+fn bench_live_preflight(table: &Table, served: &ControlPlane, what: &str) {
+    let (_, bytes) = requested_lists(&mut live_preflight_command(served));
+    let all = ["/api/v1/pods".to_owned()];
+    let both = measure_with_baseline(
+        &mut || live_preflight_command(served),
+        &mut || served.download_command(&all),
+        REPETITIONS,
+    );
+    let note = format!("asks for {} MB, unpacked", bytes / 1_000_000);
+    table.print_row(what, both, "curl of all pods", 1.0, Some(64), &note);
+}
+
 fn bench(nodes: usize, pods: usize) {
     let programs = components::ensure_built().unwrap();
     let table = Table::begin();
     let size = |nodes, pods, narrow| ClusterSize { nodes, pods, narrow };
-    let preflight = |served: &ControlPlane| {
-        plugin_command(&["drain-preflight", DRAINED_NODE], &served.kubeconfig())
-    };
 
     let both = measure_with_baseline(
         &mut || help_command(TOOL),
@@ -224,7 +238,7 @@ fn bench(nodes: usize, pods: usize) {
     table.print_row("`--help`", both, "kubectl --help", 0.1, None, "");
     let served = ControlPlane::start(&programs, size(3, 60, false));
     let both = measure_with_baseline(
-        &mut || preflight(&served),
+        &mut || live_preflight_command(&served),
         &mut || served.kubectl(&["get", "pods", "-A"]),
         REPETITIONS,
     );
@@ -260,21 +274,18 @@ fn bench(nodes: usize, pods: usize) {
     );
     bench_all_nodes(&table, nodes, [lists.path(), fewer.path()], &["drain-plan"], (10.0, 2.5));
 
-    let live = |what: &str| {
-        let (_, bytes) = requested_lists(&mut preflight(&served));
-        let all = ["/api/v1/pods".to_owned()];
-        let both = measure_with_baseline(
-            &mut || preflight(&served),
-            &mut || served.download_command(&all),
-            REPETITIONS,
-        );
-        let note = format!("asks for {} MB, unpacked", bytes / 1_000_000);
-        table.print_row(what, both, "curl of all pods", 1.0, Some(64), &note);
-    };
-    live(&format!("live preflight of a node, {nodes} nodes, {pods} pods"));
+    bench_live_preflight(
+        &table,
+        &served,
+        &format!("live preflight of a node, {nodes} nodes, {pods} pods"),
+    );
     served.write_objects(size(nodes, pods, true), "Node");
     compare_in_subprocess(&served, &served.capture());
-    live("the same with only three nodes that take pods, the last ones");
+    bench_live_preflight(
+        &table,
+        &served,
+        "the same with only three nodes that take pods, the last ones",
+    );
     for words in [["placement", "-A"], ["pdb", "-A"], ["leases", "-A"]] {
         let (paths, bytes) = requested_lists(&mut plugin_command(&words, &served.kubeconfig()));
         let both = measure_with_baseline(
@@ -288,6 +299,22 @@ fn bench(nodes: usize, pods: usize) {
     }
 }
 
+fn offline_command(words: &[&str], lists: &Path) -> Command {
+    let mut command = Command::new(TOOL);
+    command.args(words).args(["-o", "name", "--complete", "-f"]).arg(lists);
+    command
+}
+
+/// Measures a command on the files in `lists`, with reading them as the baseline.
+fn measure_on_files(words: &[&str], lists: &Path) -> (Measurement, Measurement) {
+    let folder = lists.display().to_string();
+    measure_with_baseline(
+        &mut || offline_command(words, lists),
+        &mut || self_command(&["read", &folder]),
+        REPETITIONS,
+    )
+}
+
 /// Measures a command that covers every node of a snapshot, and again on a tenth of the nodes.
 /// `most` is the time limit as a multiple of reading the files. `growth_at_most` is the limit for
 /// the cost per node, relative to the smaller cluster.
@@ -298,16 +325,7 @@ fn bench_all_nodes(
     words: &[&str],
     (most, growth_at_most): (f64, f64),
 ) {
-    let measured = |lists: &Path| {
-        let all = || {
-            let mut command = Command::new(TOOL);
-            command.args(words).args(["-o", "name", "--complete", "-f"]).arg(lists);
-            command
-        };
-        let folder = lists.display().to_string();
-        measure_with_baseline(&mut || all(), &mut || self_command(&["read", &folder]), REPETITIONS)
-    };
-    let (both, few) = (measured(lists), measured(fewer));
+    let (both, few) = (measure_on_files(words, lists), measure_on_files(words, fewer));
     let cost = |(whole, read): (Measurement, Measurement), nodes: usize| {
         whole.time.saturating_sub(read.time).as_secs_f64() / nodes as f64
     };

@@ -106,22 +106,24 @@ fn node(name: &str) -> String {
     )
 }
 
+/// Builds a Ready pod of the ReplicaSet `shop-1`.
+fn shop_pod(name: &str, on: &str) -> String {
+    format!(
+        "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: web, labels: {{app: shop}}, ownerReferences: \
+             [{{apiVersion: apps/v1, kind: ReplicaSet, name: shop-1, uid: r, controller: true}}]}}\n\
+             spec: {{nodeName: {on}, containers: [{{name: main}}]}}\n\
+             status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}\n---\n"
+    )
+}
+
 /// Owners need not be captured, whatever the files claim: running pods tell of them. Pods must be.
 #[test]
 fn files_that_claim_too_much_are_answered_from_what_their_pods_show() {
     let files = TempFiles::new();
-    let pod = |name: &str, on: &str| {
-        format!(
-            "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: web, labels: {{app: shop}}, ownerReferences: \
-             [{{apiVersion: apps/v1, kind: ReplicaSet, name: shop-1, uid: r, controller: true}}]}}\n\
-             spec: {{nodeName: {on}, containers: [{{name: main}}]}}\n\
-             status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}\n---\n"
-        )
-    };
     let budget = "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: shop, namespace: web}\n\
                   spec: {minAvailable: 2, selector: {matchLabels: {app: shop}}}\n\
                   status: {expectedPods: 2, currentHealthy: 2, desiredHealthy: 2}\n";
-    let pods = [node("n1"), node("n2"), pod("a", "n1"), pod("b", "n2")].concat();
+    let pods = [node("n1"), node("n2"), shop_pod("a", "n1"), shop_pod("b", "n2")].concat();
     let file = files.write("cluster.yaml", format!("{pods}{budget}"));
     let output = preflight(&["n1", "-f", &file, "--complete"]);
     assert!(
@@ -322,20 +324,21 @@ fn nodes_that_are_not_there() {
     }
 }
 
+/// Runs `--each` on the two-replica example, and returns the exit code and the output.
+fn preflight_each(words: &[&str]) -> (Option<i32>, String) {
+    let output = preflight(&[&["--each", "--complete", "-f", TWO_REPLICA_EXAMPLE], words].concat());
+    (output.status.code(), String::from_utf8(output.stdout).unwrap())
+}
+
 #[test]
 fn each_node_has_a_row_in_every_form() {
-    let ask = |words: &[&str]| {
-        let output =
-            preflight(&[&["--each", "--complete", "-f", TWO_REPLICA_EXAMPLE], words].concat());
-        (output.status.code(), String::from_utf8(output.stdout).unwrap())
-    };
-    let (exit, table) = ask(&["--no-headers"]);
+    let (exit, table) = preflight_each(&["--no-headers"]);
     assert_eq!(exit, Some(1));
     let rows = ["cp-1   unsafe", "cp-2   unsafe", "cp-3   safe"]
         .map(|row| table.find(row).unwrap_or_else(|| panic!("{row}: {table}")));
     assert!(rows.is_sorted(), "{table}");
     for format in ["wide", "json", "yaml", "markdown", "html"] {
-        let (exit, text) = ask(&["-o", format]);
+        let (exit, text) = preflight_each(&["-o", format]);
         assert!(
             exit == Some(1)
                 && ["cp-1", "cp-2", "cp-3", "pdb-blocks-drain"]
@@ -344,14 +347,17 @@ fn each_node_has_a_row_in_every_form() {
             "{text}"
         );
     }
-    assert_eq!(ask(&["-o", "name"]), (Some(1), "node/cp-1\nnode/cp-2\nnode/cp-3\n".to_owned()));
-    assert_eq!(ask(&["cp-3", "-o", "name"]), (Some(0), "node/cp-3\n".to_owned()));
     assert_eq!(
-        ask(&["-l", "kubernetes.io/hostname=cp-2", "-o", "name"]),
+        preflight_each(&["-o", "name"]),
+        (Some(1), "node/cp-1\nnode/cp-2\nnode/cp-3\n".to_owned())
+    );
+    assert_eq!(preflight_each(&["cp-3", "-o", "name"]), (Some(0), "node/cp-3\n".to_owned()));
+    assert_eq!(
+        preflight_each(&["-l", "kubernetes.io/hostname=cp-2", "-o", "name"]),
         (Some(1), "node/cp-2\n".to_owned())
     );
-    assert_eq!(ask(&["--accept", "pdb-blocks-drain"]).0, Some(0));
-    assert_eq!(ask(&["-l", "no=node"]).0, Some(2));
+    assert_eq!(preflight_each(&["--accept", "pdb-blocks-drain"]).0, Some(0));
+    assert_eq!(preflight_each(&["-l", "no=node"]).0, Some(2));
 }
 
 #[test]
@@ -631,50 +637,54 @@ fn every_format_tells_the_same_verdict() {
     assert_eq!(form("name"), "pod/gpustack-operator-worker-645ff7d7c5-dv2rt\n", "the pods that go");
 }
 
+/// Returns the first three lines of the preflight of cp-1, joined with single spaces.
+fn first_three_lines(file: &str) -> String {
+    let output = isolated_binary()
+        .args(["drain-preflight", "cp-1", "-f", file, "--complete"])
+        .env("COLUMNS", "100")
+        .output()
+        .unwrap();
+    // A sentence may go on in the next line.
+    let text = stdout_of(&output).lines().take(3).collect::<Vec<_>>().join(" ");
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 #[test]
 fn the_first_three_lines_say_the_verdict_the_reason_and_what_to_do() {
-    let first = |file: &str| -> String {
-        let output = isolated_binary()
-            .args(["drain-preflight", "cp-1", "-f", file, "--complete"])
-            .env("COLUMNS", "100")
-            .output()
-            .unwrap();
-        // A sentence may go on in the next line.
-        let text = stdout_of(&output).lines().take(3).collect::<Vec<_>>().join(" ");
-        text.split_whitespace().collect::<Vec<_>>().join(" ")
-    };
-    let unsafe_ = first(TWO_REPLICA_EXAMPLE);
+    let unsafe_ = first_three_lines(TWO_REPLICA_EXAMPLE);
     for part in ["UNSAFE", "hangs", "kueue-manager-pdb", "To do:", "nothing goes down"] {
         assert!(unsafe_.contains(part), "{part:?} is not in {unsafe_}");
     }
-    let safe = first(HA_EXAMPLE);
+    let safe = first_three_lines(HA_EXAMPLE);
     for part in ["SAFE", "finishes", "To do:", "uncordon cp-1"] {
         assert!(safe.contains(part), "{part:?} is not in {safe}");
     }
 }
 
+/// Returns the preflight of cp-1 with extra arguments and an optional environment variable.
+fn output_with(words: &[&str], variable: Option<(&str, &str)>) -> String {
+    let mut command = isolated_binary();
+    command
+        .args(["drain-preflight", "cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"])
+        .args(words)
+        .envs(variable);
+    assert_output(&command.output().unwrap(), 1)
+}
+
 #[test]
 fn headers_and_colours_as_asked() {
-    let with = |words: &[&str], variable: Option<(&str, &str)>| {
-        let mut command = isolated_binary();
-        command
-            .args(["drain-preflight", "cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"])
-            .args(words)
-            .envs(variable);
-        assert_output(&command.output().unwrap(), 1)
-    };
-    assert!(with(&[], None).contains("REPLACEMENT"));
-    let bare = with(&["--no-headers"], None);
+    assert!(output_with(&[], None).contains("REPLACEMENT"));
+    let bare = output_with(&["--no-headers"], None);
     assert!(!bare.contains("REPLACEMENT") && !bare.contains("LEADER OF"));
-    assert!(!with(&[], None).contains('\x1b'), "a pipe gets no colours");
-    assert!(with(&["--color", "always"], None).contains('\x1b'));
+    assert!(!output_with(&[], None).contains('\x1b'), "a pipe gets no colours");
+    assert!(output_with(&["--color", "always"], None).contains('\x1b'));
     assert!(
-        with(&["--color", "always"], Some(("NO_COLOR", "1"))).contains('\x1b'),
+        output_with(&["--color", "always"], Some(("NO_COLOR", "1"))).contains('\x1b'),
         "a flag outranks the environment"
     );
-    assert!(!with(&[], Some(("NO_COLOR", "1"))).contains('\x1b'));
-    assert!(!with(&["--color", "never"], Some(("CLICOLOR_FORCE", "1"))).contains('\x1b'));
-    assert!(with(&["--ascii"], Some(("COLUMNS", "60"))).is_ascii());
+    assert!(!output_with(&[], Some(("NO_COLOR", "1"))).contains('\x1b'));
+    assert!(!output_with(&["--color", "never"], Some(("CLICOLOR_FORCE", "1"))).contains('\x1b'));
+    assert!(output_with(&["--ascii"], Some(("COLUMNS", "60"))).is_ascii());
 }
 
 #[test]
@@ -785,19 +795,22 @@ fn it_is_always_a_dry_run() {
     );
 }
 
+fn output_with_non_ascii_context(path: &str, words: &[&str]) -> String {
+    assert_output(
+        &preflight(&[&["a", "-f", path, "--complete", "--context", "größer"], words].concat()),
+        0,
+    )
+}
+
 #[test]
 fn a_command_to_paste_holds_every_name_as_it_is() {
     let files = TempFiles::new();
     let path = files.write("nodes.yaml", node("a") + &node("b"));
-    let ask = |words: &[&str]| {
-        assert_output(
-            &preflight(&[&["a", "-f", &path, "--complete", "--context", "größer"], words].concat()),
-            0,
-        )
-    };
-    assert!(ask(&[]).contains("kubectl --context 'größer' drain a "));
+    assert!(
+        output_with_non_ascii_context(&path, &[]).contains("kubectl --context 'größer' drain a ")
+    );
     for format in ["table", "markdown", "html"] {
-        let text = ask(&["--ascii", "-o", format]);
+        let text = output_with_non_ascii_context(&path, &["--ascii", "-o", format]);
         assert!(
             text.is_ascii()
                 && text
@@ -1343,6 +1356,22 @@ fn kubectls_preferences_give_the_defaults_of_a_drain() {
     assert!(stderr_of(&ask(&["--grace-period=5", "--force=false"])).is_empty());
 }
 
+/// Runs a preflight of `file` with a stub kubectl 1.`minor` in `folder`, and returns standard
+/// error.
+fn stderr_with_kubectl(folder: &Path, file: &Path, minor: u32, words: &[&str]) -> String {
+    let path = format!("{}:/usr/bin:/bin", folder.display());
+    let kubectl = folder.join("kubectl");
+    fs::write(
+        &kubectl,
+        format!("#!/bin/sh\necho '{{\"clientVersion\": {{\"minor\": \"{minor}\"}}}}'\n"),
+    )
+    .unwrap();
+    #[cfg(unix)]
+    fs::set_permissions(&kubectl, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
+    let words = [&["drain-preflight", "n1", "-f", file.to_str().unwrap()], words].concat();
+    stderr_of(&isolated_binary().env("PATH", &path).args(words).output().unwrap())
+}
+
 #[test]
 fn an_older_kubectl_looks_for_other_daemon_sets_in_apps() {
     let folder = TempDir::new().unwrap();
@@ -1351,19 +1380,8 @@ fn an_older_kubectl_looks_for_other_daemon_sets_in_apps() {
                 {apiVersion: v1, kind: Pod, metadata: {name: agent-1, namespace: kube-system, ownerReferences: [{apiVersion: apps.kruise.io/v1alpha1, \
                 kind: DaemonSet, name: agent, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running}}\n";
     fs::write(&file, text).unwrap();
-    let path = format!("{}:/usr/bin:/bin", folder.path().display());
-    let said = |minor: u32, words: &[&str]| {
-        let kubectl = folder.path().join("kubectl");
-        fs::write(
-            &kubectl,
-            format!("#!/bin/sh\necho '{{\"clientVersion\": {{\"minor\": \"{minor}\"}}}}'\n"),
-        )
-        .unwrap();
-        #[cfg(unix)]
-        fs::set_permissions(&kubectl, std::os::unix::fs::PermissionsExt::from_mode(0o755)).unwrap();
-        let words = [&["drain-preflight", "n1", "-f", file.to_str().unwrap()], words].concat();
-        stderr_of(&isolated_binary().env("PATH", &path).args(words).output().unwrap())
-    };
+
+    let said = |minor, words: &[&str]| stderr_with_kubectl(folder.path(), &file, minor, words);
     assert!(said(33, &[]).contains("refuses the node without --force"), "{}", said(33, &[]));
     assert_eq!((said(34, &[]), said(33, &["--force"])), (String::new(), String::new()));
 }

@@ -1,7 +1,7 @@
 //! Answers from partial captures: what they may claim, and what they must leave open.
 
 use std::fs;
-use std::process::Command;
+use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -38,23 +38,27 @@ impl CommandResult {
     }
 }
 
+fn run_binary_in(directory: &TempDir, command: &str, more: &[&str]) -> Output {
+    let mut binary = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    binary.current_dir(directory.path()).env("HOME", "/nonexistent");
+    binary.args(command.split(' ')).args(["-f", "."]).args(more).output().unwrap()
+}
+
 /// Runs a command on a directory with these files.
 fn run_on_folder(command: &str, files: &[(&str, &str)]) -> CommandResult {
     let directory = TempDir::new().unwrap();
     for (name, content) in files {
         fs::write(directory.path().join(name), content).unwrap();
     }
-    let run = |more: &[&str]| {
-        let mut binary = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
-        binary.current_dir(directory.path()).env("HOME", "/nonexistent");
-        binary.args(command.split(' ')).args(["-f", "."]).args(more).output().unwrap()
-    };
-    let output = run(&[]);
+    let output = run_binary_in(&directory, command, &[]);
     let text = String::from_utf8(output.stdout).unwrap();
     CommandResult {
         text: Vec::from_iter(text.split_whitespace()).join(" "),
         errors: String::from_utf8(output.stderr).unwrap(),
-        document: serde_json::from_slice(&run(&["-o", "json"]).stdout).unwrap_or_default(),
+        document: serde_json::from_slice(
+            &run_binary_in(&directory, command, &["-o", "json"]).stdout,
+        )
+        .unwrap_or_default(),
         exit: output.status.code().unwrap(),
     }
 }
@@ -71,15 +75,16 @@ fn list(kind: &str, items: &[Value]) -> Value {
     json!({"apiVersion": "v1", "kind": format!("{kind}List"), "items": items})
 }
 
-/// Builds nodes `n1` and up, with real kubelets.
-fn nodes(count: usize) -> Value {
-    let node = |index| {
-        json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": format!("n{index}")},
+fn ready_node(index: usize) -> Value {
+    json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": format!("n{index}")},
             "status": {"allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"},
                 "conditions": [{"type": "Ready", "status": "True"}],
                 "nodeInfo": {"containerRuntimeVersion": "containerd://2.1"}}})
-    };
-    list("", &Vec::from_iter((1..=count).map(node)))
+}
+
+/// Builds nodes `n1` and up, with real kubelets.
+fn nodes(count: usize) -> Value {
+    list("", &Vec::from_iter((1..=count).map(ready_node)))
 }
 
 /// Builds a Ready pod of ReplicaSet `APP-abc`.
@@ -208,24 +213,28 @@ fn owners_that_were_not_captured_are_not_reported_as_deleted() {
     run_on_documents("drain-preflight n1 --complete", &one_set).assert_contains("orphaned-pod");
 }
 
+/// Runs a preflight in which `field` of the `web` pods names an object that was not captured. The
+/// capture includes `other`.
+fn preflight_with_reference(field: &str, other: Value) -> CommandResult {
+    let mut pods = pods();
+    pods[..2].iter_mut().for_each(|pod| pod["spec"][field] = json!("web"));
+    run_on_documents("drain-preflight n1 --complete", &[nodes(3), list("", &pods), other])
+}
+
 #[test]
 fn what_a_running_pod_uses_exists_despite_a_partial_list() {
     let account = |name: &str| {
         json!({"apiVersion": "v1", "kind": "ServiceAccount",
             "metadata": {"name": name, "namespace": "shop"}})
     };
-    let cluster = |field: &str, other: Value| {
-        let mut pods = pods();
-        pods[..2].iter_mut().for_each(|pod| pod["spec"][field] = json!("web"));
-        run_on_documents("drain-preflight n1 --complete", &[nodes(3), list("", &pods), other])
-    };
-    cluster("serviceAccountName", account("webhook"))
+    preflight_with_reference("serviceAccountName", account("webhook"))
         .assert_verdict("safe")
         .assert_contains("admission accepts");
-    cluster("priorityClassName", priority_class("batch")).assert_verdict("safe");
+    preflight_with_reference("priorityClassName", priority_class("batch")).assert_verdict("safe");
     // With the objects that every cluster has, the lists are whole.
-    cluster("serviceAccountName", account("default")).assert_contains("replacement-not-created");
-    cluster("priorityClassName", priority_class("system-node-critical"))
+    preflight_with_reference("serviceAccountName", account("default"))
+        .assert_contains("replacement-not-created");
+    preflight_with_reference("priorityClassName", priority_class("system-node-critical"))
         .assert_contains("replacement-not-created");
 }
 

@@ -140,22 +140,30 @@ fn verify_compares_too() {
     assert_eq!(changes(&output, "verify")["new"][0]["code"], "pdb-never-allows");
 }
 
+/// Asserts that the command exits with `code` and an error that contains `part`.
+#[track_caller]
+fn assert_refused(command: &[&str], words: &[&str], code: i32, part: &str) {
+    let output = run_on_file(command, HA_EXAMPLE, words);
+    let text = stderr_of(&output);
+    assert_eq!(output.status.code(), Some(code), "{text}");
+    assert!(text.starts_with("error: ") && text.contains(part), "{text}");
+}
+
 #[test]
 fn another_question_is_not_compared() {
     let folder = tempfile::tempdir().unwrap();
     let of_verify = save_json(folder.path(), &["verify"], HA_EXAMPLE);
-    let refuses = |command: &[&str], words: &[&str], code: i32, part: &str| {
-        let output = run_on_file(command, HA_EXAMPLE, words);
-        let text = stderr_of(&output);
-        assert_eq!(output.status.code(), Some(code), "{text}");
-        assert!(text.starts_with("error: ") && text.contains(part), "{text}");
-    };
-    refuses(&EACH_ARGS, &["--since", &of_verify], 2, "answers another command (Verification)");
-    refuses(&EACH_ARGS, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
-    refuses(&EACH_ARGS, &["--fail-on", "new"], 2, "needs something to compare with");
-    refuses(&["drain-preflight", "cp-1"], &["--since", HA_EXAMPLE], 2, "--each");
+    assert_refused(
+        &EACH_ARGS,
+        &["--since", &of_verify],
+        2,
+        "answers another command (Verification)",
+    );
+    assert_refused(&EACH_ARGS, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
+    assert_refused(&EACH_ARGS, &["--fail-on", "new"], 2, "needs something to compare with");
+    assert_refused(&["drain-preflight", "cp-1"], &["--since", HA_EXAMPLE], 2, "--each");
     let forced = save_json(folder.path(), &["drain-preflight", "--each", "--force"], HA_EXAMPLE);
-    refuses(&EACH_ARGS, &["--since", &forced], 2, "other flags: --force");
+    assert_refused(&EACH_ARGS, &["--since", &forced], 2, "other flags: --force");
 }
 
 #[test]
@@ -329,6 +337,15 @@ impl Drop for ChildGuard {
     }
 }
 
+/// Returns whether the blocking alerts become `wanted` within about 30 seconds.
+fn wait_for_alerts(prometheus: &str, wanted: &[&str]) -> bool {
+    let wanted: BTreeSet<String> = wanted.iter().map(|name| (*name).to_owned()).collect();
+    (0..300).any(|_| {
+        std::thread::sleep(Duration::from_millis(100));
+        blocking_alerts(prometheus, "DrainDoesNotFinish").as_ref() == Some(&wanted)
+    })
+}
+
 /// The whole way: our metrics, our alert, Prometheus, and what kured asks it.
 #[test]
 #[ignore = "needs prometheus in PATH"]
@@ -353,18 +370,11 @@ fn kured_reboots_no_node_while_a_drain_would_not_finish() {
         .stderr(Stdio::null())
         .spawn();
     let _running = ChildGuard(prometheus.expect("prometheus in PATH"));
-    let soon = |wanted: &[&str]| {
-        let wanted: BTreeSet<String> = wanted.iter().map(|name| (*name).to_owned()).collect();
-        (0..300).any(|_| {
-            std::thread::sleep(Duration::from_millis(100));
-            blocking_alerts(&address, "DrainDoesNotFinish").as_ref() == Some(&wanted)
-        })
-    };
-    assert!(soon(&[]), "Prometheus does not answer");
+    assert!(wait_for_alerts(&address, &[]), "Prometheus does not answer");
     *text.lock().unwrap() = metrics(BLOCKING_PDB_EXAMPLE);
-    assert!(soon(&["DrainDoesNotFinish"]), "kured would reboot");
+    assert!(wait_for_alerts(&address, &["DrainDoesNotFinish"]), "kured would reboot");
     *text.lock().unwrap() = metrics(HA_EXAMPLE);
-    assert!(soon(&[]), "kured waits for nothing");
+    assert!(wait_for_alerts(&address, &[]), "kured waits for nothing");
 }
 
 /// The objects of an example for clusters.

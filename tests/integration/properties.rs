@@ -120,6 +120,13 @@ fn run_preflight(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) 
     serde_json::to_value(assess(&snapshot, &found, &request)).unwrap()
 }
 
+fn is_pdb_named(object: &Value, namespace: &str, name: &str) -> bool {
+    let meta = &object["metadata"];
+    is_kind(object, Kind::PodDisruptionBudget)
+        && meta["name"] == name
+        && meta["namespace"] == namespace
+}
+
 /// Applies a suggested `kubectl patch pdb` command, and updates the status as the disruption
 /// controller would. Returns the objects and the PDB's name, or `None` for other commands.
 fn apply_pdb_patch(objects: &[Value], command: &str) -> Option<(Vec<Value>, String)> {
@@ -130,13 +137,7 @@ fn apply_pdb_patch(objects: &[Value], command: &str) -> Option<(Vec<Value>, Stri
     };
     let patch: Value = serde_json::from_str(patch.trim_matches('\'')).unwrap();
     let mut objects = objects.to_vec();
-    let meant = |object: &&mut Value| {
-        let meta = &object["metadata"];
-        is_kind(object, Kind::PodDisruptionBudget)
-            && meta["name"] == name
-            && meta["namespace"] == namespace
-    };
-    let budget = objects.iter_mut().find(meant).unwrap();
+    let budget = objects.iter_mut().find(|object| is_pdb_named(object, namespace, name)).unwrap();
     for (field, value) in patch["spec"].as_object().unwrap() {
         budget["spec"][field] = value.clone();
     }
@@ -196,32 +197,36 @@ fn empty_node() -> Value {
         "status": {"allocatable": {"cpu": "1", "memory": "1Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
+fn is_unconstrained_replica_set(set: &Value) -> bool {
+    let spec = &set["spec"]["template"]["spec"];
+    let bound = [
+        "topologySpreadConstraints",
+        "affinity",
+        "hostNetwork",
+        "nodeName",
+        "nodeSelector",
+        "volumes",
+        "schedulingGates",
+    ];
+    let ports = spec["containers"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .flat_map(|container| container["ports"].as_array().into_iter().flatten());
+    is_kind(set, Kind::ReplicaSet)
+        && set["metadata"]["ownerReferences"][0]["kind"] == "Deployment"
+        && bound.iter().all(|field| spec.get(field).is_none())
+        && ports.clone().all(|port| port.get("hostPort").is_none())
+}
+
 /// Returns the indexes of the Deployments' ReplicaSets that have a Ready pod which could run on any
 /// node: it has no spread, affinity, host ports, node constraints or volumes.
 fn movable_replica_sets(objects: &[Value]) -> Vec<usize> {
-    let free = |set: &Value| {
-        let spec = &set["spec"]["template"]["spec"];
-        let bound = [
-            "topologySpreadConstraints",
-            "affinity",
-            "hostNetwork",
-            "nodeName",
-            "nodeSelector",
-            "volumes",
-            "schedulingGates",
-        ];
-        let ports = spec["containers"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .flat_map(|container| container["ports"].as_array().into_iter().flatten());
-        is_kind(set, Kind::ReplicaSet)
-            && set["metadata"]["ownerReferences"][0]["kind"] == "Deployment"
-            && bound.iter().all(|field| spec.get(field).is_none())
-            && ports.clone().all(|port| port.get("hostPort").is_none())
-    };
     (0..objects.len())
-        .filter(|index| free(&objects[*index]) && ready_pod_of(objects, &objects[*index]).is_some())
+        .filter(|index| {
+            is_unconstrained_replica_set(&objects[*index])
+                && ready_pod_of(objects, &objects[*index]).is_some()
+        })
         .collect()
 }
 
@@ -235,6 +240,17 @@ fn ready_pod_of<'a>(objects: &'a [Value], set: &Value) -> Option<&'a Value> {
             && pod["metadata"].get("deletionTimestamp").is_none()
             && pod["status"]["conditions"].as_array().into_iter().flatten().any(ready)
     })
+}
+
+/// Resolves a PDB's number or percentage of `expected` pods, rounding up.
+fn pod_count(expected: i64, value: &Value) -> i64 {
+    match value.as_str() {
+        Some(percent) => {
+            let percent: i64 = percent.trim_end_matches('%').parse().unwrap();
+            (expected * percent + 99) / 100
+        }
+        None => value.as_i64().unwrap(),
+    }
 }
 
 /// Adds a Ready replica of a ReplicaSet on a new node, and updates the status of its PDBs as the
@@ -267,16 +283,9 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
                 let (spec, status) = (object["spec"].clone(), &mut object["status"]);
                 let expected = status["expectedPods"].as_i64().unwrap_or(0) + 1;
                 let healthy = status["currentHealthy"].as_i64().unwrap_or(0) + 1;
-                let share = |value: &Value| match value.as_str() {
-                    Some(percent) => {
-                        let percent: i64 = percent.trim_end_matches('%').parse().unwrap();
-                        (expected * percent + 99) / 100
-                    }
-                    None => value.as_i64().unwrap(),
-                };
                 let desired = match spec.get("minAvailable") {
-                    Some(least) => share(least),
-                    None => (expected - share(&spec["maxUnavailable"])).max(0),
+                    Some(least) => pod_count(expected, least),
+                    None => (expected - pod_count(expected, &spec["maxUnavailable"])).max(0),
                 };
                 *status = json!({"observedGeneration": status["observedGeneration"], "expectedPods": expected, "currentHealthy": healthy,
                     "desiredHealthy": desired, "disruptionsAllowed": (healthy - desired).max(0)});

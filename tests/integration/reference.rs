@@ -57,21 +57,22 @@ fn the_page_of_drainers_is_current() {
     assert_up_to_date(&files);
 }
 
+fn add_man_page(pages: &mut BTreeMap<PathBuf, Vec<u8>>, command: Command, name: &str) {
+    let mut page = Vec::new();
+    let man = clap_mangen::Man::new(command).title(name).manual("kubectl gpustack-ha");
+    man.render(&mut page).unwrap();
+    pages.insert(docs_path("man").join(format!("{name}.1")), page);
+}
+
 #[test]
 fn the_man_pages_are_current() {
     let command = cli_definition();
     let mut pages = BTreeMap::new();
-    let mut add = |command: Command, name: String| {
-        let mut page = Vec::new();
-        let man = clap_mangen::Man::new(command).title(&name).manual("kubectl gpustack-ha");
-        man.render(&mut page).unwrap();
-        pages.insert(docs_path("man").join(format!("{name}.1")), page);
-    };
     let root = command.get_name().to_owned();
     for (name, subcommand) in leaf_commands(&command) {
-        add(subcommand, format!("{root}-{}", name.replace(' ', "-")));
+        add_man_page(&mut pages, subcommand, &format!("{root}-{}", name.replace(' ', "-")));
     }
-    add(command, root);
+    add_man_page(&mut pages, command, &root);
     let stale: Vec<PathBuf> = fs::read_dir(docs_path("man"))
         .map(|entries| entries.map(|entry| entry.unwrap().path()).collect())
         .unwrap_or_default();

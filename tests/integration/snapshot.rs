@@ -82,6 +82,32 @@ fn first_node(objects: &[Value]) -> String {
     node["metadata"]["name"].as_str().unwrap().to_owned()
 }
 
+/// Runs a command, and returns the part of its output that must not depend on the source.
+fn comparable_output(command: &[String], more: &[&str]) -> String {
+    let words: Vec<&str> = command
+        .iter()
+        .map(String::as_str)
+        .chain(["-o", "json"])
+        .chain(more.iter().copied())
+        .collect();
+    let output = run_binary(&words);
+    // Without a document, what it says is compared; notes tell of tries that only a live
+    // cluster has.
+    match output.stdout.is_empty() {
+        true => text(&output.stderr)
+            .lines()
+            .filter(|line| !line.starts_with("note: "))
+            .collect::<Vec<_>>()
+            .join("\n"),
+        false => {
+            // Of what was not asked for nothing is supposed.
+            let mut document: Value = serde_json::from_slice(&output.stdout).unwrap();
+            document.as_object_mut().unwrap().remove("assumed");
+            format!("{document:#}")
+        }
+    }
+}
+
 /// Holds every command's answer from a snapshot against the live one.
 fn assert_round_trip(
     objects: Vec<Value>,
@@ -96,32 +122,12 @@ fn assert_round_trip(
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
     let mut problems = Vec::new();
     for command in read_only_commands(&node) {
-        let ask = |more: &[&str]| {
-            let words: Vec<&str> = command
-                .iter()
-                .map(String::as_str)
-                .chain(["-o", "json"])
-                .chain(more.iter().copied())
-                .collect();
-            let output = run_binary(&words);
-            // Without a document, what it says is compared; notes tell of tries that only a live
-            // cluster has.
-            match output.stdout.is_empty() {
-                true => text(&output.stderr)
-                    .lines()
-                    .filter(|line| !line.starts_with("note: "))
-                    .collect::<Vec<_>>()
-                    .join("\n"),
-                false => {
-                    // Of what was not asked for nothing is supposed.
-                    let mut document: Value = serde_json::from_slice(&output.stdout).unwrap();
-                    document.as_object_mut().unwrap().remove("assumed");
-                    format!("{document:#}")
-                }
-            }
-        };
-        let live = ask(&[&kubeconfig]).replacen("\"source\": \"live\"", "\"source\": \"files\"", 1);
-        let read = ask(&[&kubeconfig, "-f", &file]);
+        let live = comparable_output(&command, &[&kubeconfig]).replacen(
+            "\"source\": \"live\"",
+            "\"source\": \"files\"",
+            1,
+        );
+        let read = comparable_output(&command, &[&kubeconfig, "-f", &file]);
         if live != read {
             let pairs = live.lines().zip(read.lines()).filter(|(live, read)| live != read);
             let lines: Vec<String> = pairs
@@ -143,6 +149,16 @@ fn every_command_answers_as_live() {
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+/// Returns the numbers in the row for `path` of the request table that `-v` prints.
+fn request_row(command: &[&str], told: &str, path: &str) -> Vec<u64> {
+    let words = told.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let mut rows =
+        words.filter(|words| words.len() > 4 && words.join(" ").starts_with(&format!("{path} ")));
+    let found = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {told}"));
+    assert_eq!(rows.next(), None, "{command:?}: {path} twice");
+    found.iter().filter_map(|word| word.parse().ok()).collect()
 }
 
 #[test]
@@ -167,27 +183,18 @@ fn requests_are_accounted_for() {
         server.requests.lock().unwrap().clear();
         let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
         let told = text(&output.stderr);
-        let row = |path: &str| -> Vec<u64> {
-            let words = told.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
-            let mut rows = words.filter(|words| {
-                words.len() > 4 && words.join(" ").starts_with(&format!("{path} "))
-            });
-            let found = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {told}"));
-            assert_eq!(rows.next(), None, "{command:?}: {path} twice");
-            found.iter().filter_map(|word| word.parse().ok()).collect()
-        };
         let lists = server.requests.lock().unwrap().len() as u64;
         // kubeadm's configuration is no list of a kind that is read.
         let configuration = u64::from(told.contains("\n/api/v1/namespaces/kube-system/configmaps"));
         assert_eq!(
-            row("in all")[0],
+            request_row(command, &told, "in all")[0],
             lists + 1 + configuration,
             "{command:?}: the lists and /version: {told}"
         );
         if command[0] != "leases" {
-            let all = row("/api/v1/pods");
+            let all = request_row(command, &told, "/api/v1/pods");
             assert_eq!(all[..2], [3, pods as u64], "{command:?}: {told}");
-            assert!(all[2] > 50_000 && row("in all")[2] > all[2], "{told}");
+            assert!(all[2] > 50_000 && request_row(command, &told, "in all")[2] > all[2], "{told}");
         }
         // A cache of any age could hide a budget.
         assert!(!told.contains("resourceVersion"), "{told}");

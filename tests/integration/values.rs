@@ -164,22 +164,27 @@ fn fixes_leave_nothing_that_could_be_fixed_and_make_nothing_worse() {
     }
 }
 
+/// Converts `key=value:effect` to YAML.
+fn taint_yaml(taint: &str) -> String {
+    let (key, effect) = taint.rsplit_once(':').unwrap();
+    let (key, value) = key.split_once('=').unwrap_or((key, ""));
+    format!("{{key: '{key}', value: '{value}', effect: {effect}}}")
+}
+
+fn node_yaml(index: usize, zone: &str, taints: &[&str]) -> String {
+    let taints: Vec<String> = taints.iter().copied().map(taint_yaml).collect();
+    format!(
+        "{{apiVersion: v1, kind: Node, metadata: {{name: n{index}, labels: {{topology.kubernetes.io/zone: '{zone}'}}}}, \
+             spec: {{taints: [{}]}}, status: {{conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n",
+        taints.join(", ")
+    )
+}
+
 /// A cluster of nodes, each with a zone and its taints, as `key=value:effect`.
 fn cluster(nodes: &[(&str, &[&str])]) -> Snapshot {
-    let taint = |taint: &&str| {
-        let (key, effect) = taint.rsplit_once(':').unwrap();
-        let (key, value) = key.split_once('=').unwrap_or((key, ""));
-        format!("{{key: '{key}', value: '{value}', effect: {effect}}}")
-    };
-    let node = |(index, (zone, taints)): (usize, &(&str, &[&str]))| {
-        let taints: Vec<String> = taints.iter().map(taint).collect();
-        format!(
-            "{{apiVersion: v1, kind: Node, metadata: {{name: n{index}, labels: {{topology.kubernetes.io/zone: '{zone}'}}}}, \
-             spec: {{taints: [{}]}}, status: {{conditions: [{{type: Ready, status: 'True'}}]}}}}\n---\n",
-            taints.join(", ")
-        )
-    };
-    snapshot(&nodes.iter().enumerate().map(node).collect::<String>())
+    let documents =
+        nodes.iter().enumerate().map(|(index, (zone, taints))| node_yaml(index, zone, taints));
+    snapshot(&documents.collect::<String>())
 }
 
 fn snapshot(text: &str) -> Snapshot {
@@ -422,6 +427,14 @@ fn start_api_server(release: Option<serde_json::Value>, called: &'static str) ->
     address
 }
 
+/// Builds the Secret in which Helm stores one revision of a release.
+fn release_secret(revision: &str, data: &str) -> serde_json::Value {
+    serde_json::json!({
+        "metadata": {"name": format!("sh.helm.release.v1.ours.v{revision}"), "labels": {"version": revision}},
+        "data": {"release": data},
+    })
+}
+
 fn respond(
     path: &str,
     release: Option<&serde_json::Value>,
@@ -476,14 +489,8 @@ fn respond(
             .read_to_end(&mut packed)
             .unwrap();
         let data = BASE64_STANDARD.encode(BASE64_STANDARD.encode(packed));
-        let secret = |revision: &str, data: &str| {
-            serde_json::json!({
-                "metadata": {"name": format!("sh.helm.release.v1.ours.v{revision}"), "labels": {"version": revision}},
-                "data": {"release": data},
-            })
-        };
         // An upgrade that was cut short leaves several; the API sorts them by their names.
-        return list(serde_json::json!([secret("10", &data), secret("9", "older")]));
+        return list(serde_json::json!([release_secret("10", &data), release_secret("9", "older")]));
     }
     list(serde_json::json!([]))
 }

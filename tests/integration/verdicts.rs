@@ -170,18 +170,20 @@ fn replacement_with_node_name_returns_to_the_drained_node() {
     assert!(document.to_string().contains("replacement-returns"), "{document}");
 }
 
+/// Builds `web` with priority 1000 and a Deployment with priority `low`, which together fill n2.
+fn competing_deployments(low: i64) -> Vec<Value> {
+    let mut objects = deployment("web", &["n1", "n2"], &spec_requesting("1", 1000));
+    objects.extend(deployment("low", &["n2"], &spec_requesting("1", low)));
+    objects
+}
+
 #[test]
 fn replacement_that_preempts_another_workload_is_unsafe() {
-    let cluster = |low: i64| {
-        let mut objects = deployment("web", &["n1", "n2"], &spec_requesting("1", 1000));
-        objects.extend(deployment("low", &["n2"], &spec_requesting("1", low)));
-        objects
-    };
-    let document = preflight_n1(cluster(0), &[]);
+    let document = preflight_n1(competing_deployments(0), &[]);
     assert_eq!(document["verdict"], "unsafe");
     assert!(document.to_string().contains("replacement-preempts"), "{document}");
-    assert_eq!(preflight_n1(cluster(1000), &[])["verdict"], "at-risk");
-    let mut never = cluster(0);
+    assert_eq!(preflight_n1(competing_deployments(1000), &[])["verdict"], "at-risk");
+    let mut never = competing_deployments(0);
     never[2]["spec"]["preemptionPolicy"] = json!("Never");
     assert_eq!(preflight_n1(never, &[])["verdict"], "at-risk");
 }

@@ -187,6 +187,12 @@ fn merge(into: &mut Value, from: &Value) {
     }
 }
 
+fn check_equal(problems: &mut Vec<String>, field: &str, expected: &Value, actual: &Value) {
+    if expected != actual {
+        problems.push(format!("{field}: expected {expected}, found {actual}"));
+    }
+}
+
 impl Case {
     /// Rejects a case that would also pass for the wrong reason.
     fn require_named_cause(&self) -> Result<(), Failed> {
@@ -225,18 +231,18 @@ impl Case {
             false => input.run_through_binary(&arguments, Formats::JsonAndText)?,
         };
         let mut problems = Vec::new();
-        let mut same = |what: &str, stated: &Value, found: &Value| {
-            if stated != found {
-                problems.push(format!("{what}: expected {stated}, found {found}"));
-            }
-        };
-        same("exit", &json!(self.exit), &json!(answer.exit));
+        check_equal(&mut problems, "exit", &json!(self.exit), &json!(answer.exit));
         let none = Value::Null;
         let document = answer.document.as_ref().unwrap_or(&none);
-        same("verdict", &json!(self.verdict), &document["verdict"]);
-        same("drain.outcome", &json!(self.outcome), &document["drain"]["outcome"]);
+        check_equal(&mut problems, "verdict", &json!(self.verdict), &document["verdict"]);
+        check_equal(
+            &mut problems,
+            "drain.outcome",
+            &json!(self.outcome),
+            &document["drain"]["outcome"],
+        );
         for (pointer, stated) in &self.document {
-            same(pointer, stated, document.pointer(pointer).unwrap_or(&none));
+            check_equal(&mut problems, pointer, stated, document.pointer(pointer).unwrap_or(&none));
         }
         let findings: Vec<(&str, &str)> = document["findings"]
             .as_array()

@@ -197,13 +197,14 @@ impl Input {
 
     /// Returns the parsed objects, unless reading them gives an error or a warning.
     pub fn snapshot(&self, complete: bool) -> Option<&Snapshot> {
-        let read = || {
-            let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
-            file.write_all(self.to_json_list().as_bytes()).expect("a writable file");
-            let snapshot = files::read(&[file.path().to_owned()], complete).ok();
-            snapshot.filter(|snapshot| snapshot.contradiction.is_none())
-        };
-        self.snapshots[usize::from(complete)].get_or_init(read).as_ref()
+        self.snapshots[usize::from(complete)].get_or_init(|| self.read_snapshot(complete)).as_ref()
+    }
+
+    fn read_snapshot(&self, complete: bool) -> Option<Snapshot> {
+        let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
+        file.write_all(self.to_json_list().as_bytes()).expect("a writable file");
+        let snapshot = files::read(&[file.path().to_owned()], complete).ok();
+        snapshot.filter(|snapshot| snapshot.contradiction.is_none())
     }
 }
 

@@ -147,6 +147,21 @@ fn number_before(text: &str, phrases: &[&str]) -> Option<usize> {
     })
 }
 
+/// Returns whether a finding is a certain outage of a single replica that decides the verdict.
+fn is_decisive_outage(document: &Value, found: &Value) -> bool {
+    found["code"] == "single-replica"
+        && found["certainty"] == "certain"
+        && found["severity"] == document["verdict"]
+        && found["accepted"] == false
+}
+
+/// Returns whether the drain evicts a pod of the workload in `loss`.
+fn is_evicted(evictions: &[Value], loss: &Value) -> bool {
+    evictions
+        .iter()
+        .any(|row| row["action"] == "evict" && text(&row["pod"]).starts_with(text(&loss["name"])))
+}
+
 fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     let first = text(&document["headline"]["text"]);
     let (losses, way) = (list(&document["losses"]), &document["ways"][0]);
@@ -166,17 +181,6 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     };
     let replicas =
         |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
-    let is_outage = |found: &Value| {
-        found["code"] == "single-replica"
-            && found["certainty"] == "certain"
-            && found["severity"] == document["verdict"]
-            && found["accepted"] == false
-    };
-    let is_evicted = |loss: &Value| {
-        evictions.iter().any(|row| {
-            row["action"] == "evict" && text(&row["pod"]).starts_with(text(&loss["name"]))
-        })
-    };
     let mut fractions = head.split(' ').filter_map(|word| word.split_once('/'));
     vec![
         ("fits on one screen", page.lines().count() <= SCREEN_LINES),
@@ -199,7 +203,9 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         (
             "an outage comes before fewer replicas",
             !losses.iter().any(|loss| is_said(loss, "runs "))
-                || !list(&document["findings"]).iter().any(is_outage),
+                || !list(&document["findings"])
+                    .iter()
+                    .any(|found| is_decisive_outage(document, found)),
         ),
         (
             "a certain outage",
@@ -207,7 +213,7 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
                 loss["before"] == 1
                     && loss["lowest"] == 0
                     && is_said(loss, "may have no Ready pod until you")
-                    && is_evicted(loss)
+                    && is_evicted(evictions, loss)
             }),
         ),
         (

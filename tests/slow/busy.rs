@@ -43,14 +43,15 @@ fn preflight_command(nodes: usize, flags: &[&str], cluster: &NamedTempFile) -> C
     tool
 }
 
+fn cpu_seconds_of_one_run(tool: &mut Command, exit_code: i32) -> f64 {
+    let ended = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
+    assert_eq!(ended.status.code(), Some(exit_code), "{tool:?}");
+    (ended.rusage.utime + ended.rusage.stime).as_secs_f64()
+}
+
 /// Returns the lower CPU time of two runs, because other load on the machine only adds time.
 fn cpu_seconds(mut tool: Command, exit_code: i32) -> f64 {
-    let mut once = || {
-        let ended = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
-        assert_eq!(ended.status.code(), Some(exit_code), "{tool:?}");
-        (ended.rusage.utime + ended.rusage.stime).as_secs_f64()
-    };
-    once().min(once())
+    cpu_seconds_of_one_run(&mut tool, exit_code).min(cpu_seconds_of_one_run(&mut tool, exit_code))
 }
 
 fn first_plan(preflight: Command) -> Value {

@@ -57,6 +57,13 @@ const FAULTS: &[Fault] = &[
     Fault::Bare,
 ];
 
+/// Builds the head of a chunked response, with `text` as its first chunk.
+fn start_chunked_response(text: &str) -> Vec<u8> {
+    let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: \
+                chunked\r\n\r\n";
+    format!("{head}{:x}\r\n{text}\r\n", text.len()).into_bytes()
+}
+
 impl Fault {
     /// Returns whether the list is still readable, so that the verdict must not change.
     fn is_harmless(self) -> bool {
@@ -72,11 +79,6 @@ impl Fault {
         let list = |token: &str, items: &[Value]| {
             let kind = asked.kind.info().kind;
             json!({"kind": format!("{kind}List"), "apiVersion": asked.kind.api_version(), "metadata": {"continue": token}, "items": items})
-        };
-        let begun = |text: &str| {
-            let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: \
-                chunked\r\n\r\n";
-            format!("{head}{:x}\r\n{text}\r\n", text.len()).into_bytes()
         };
         let kind = asked.kind.info().kind;
         let opening = format!(
@@ -118,7 +120,7 @@ impl Fault {
                 Reply::Bytes(whole[..whole.len() - 3].to_vec())
             }
             Self::Endless => Reply::Endless(
-                begun(&opening),
+                start_chunked_response(&opening),
                 http_chunk(&format!(
                     "{{\"metadata\":{{\"name\":\"x\",\"note\":\"{}\"}}}},",
                     "x".repeat(4000)

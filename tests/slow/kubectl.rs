@@ -129,6 +129,15 @@ fn serve(answer: impl Fn(&str) -> Option<Vec<u8>> + Send + 'static) -> String {
 
 // Completion
 
+/// Builds the JSON of a list of objects that have only a name.
+fn list_body(kind: &str, names: [&str; 2]) -> Vec<u8> {
+    let items: Vec<_> =
+        names.iter().map(|name| serde_json::json!({"metadata": {"name": name}})).collect();
+    serde_json::json!({"kind": kind, "apiVersion": "v1", "metadata": {}, "items": items})
+        .to_string()
+        .into_bytes()
+}
+
 #[test]
 fn kubectl_completes_commands_flags_and_names() {
     let home = Home::new();
@@ -153,16 +162,9 @@ fn kubectl_completes_commands_flags_and_names() {
             .contains(&"pdb-blocks-drain".to_owned())
     );
 
-    let list = |kind: &str, names: [&str; 2]| {
-        let items: Vec<_> =
-            names.iter().map(|name| serde_json::json!({"metadata": {"name": name}})).collect();
-        serde_json::json!({"kind": kind, "apiVersion": "v1", "metadata": {}, "items": items})
-            .to_string()
-            .into_bytes()
-    };
     let server = serve(move |path| match path {
-        "/api/v1/nodes" => Some(list("NodeList", ["n-2", "n-1"])),
-        "/api/v1/namespaces" => Some(list("NamespaceList", ["app", "kube-system"])),
+        "/api/v1/nodes" => Some(list_body("NodeList", ["n-2", "n-1"])),
+        "/api/v1/namespaces" => Some(list_body("NamespaceList", ["app", "kube-system"])),
         _ => None,
     });
     let kubeconfig = home.write_kubeconfig(&server);
@@ -193,24 +195,29 @@ fn completion_times_out_on_an_unresponsive_server() {
     assert!(took > Duration::from_secs(1) && took < Duration::from_secs(15), "{took:?}");
 }
 
+/// Returns what bash offers for the last of `words`, after it has sourced `script`.
+fn bash_completions(home: &Home, script: &Path, words: &str) -> Vec<String> {
+    let line = format!(
+        "source {}; COMP_WORDS=(kubectl-gpustack_ha {words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); COMP_TYPE=9; \
+             _clap_complete_kubectl_gpustack_ha kubectl-gpustack_ha \"${{COMP_WORDS[-1]}}\"; printf '%s\\n' \"${{COMPREPLY[@]}}\"",
+        script.display()
+    );
+    let output = home.command("bash").args(["-c", &line]).output().unwrap();
+    assert_success(&output).lines().map(str::to_owned).collect::<Vec<_>>()
+}
+
 #[test]
 fn bash_completes_the_binary() {
     let home = Home::new();
     home.link_binaries();
     let script = home.file("script");
     fs::write(&script, home.kubectl(&["gpustack-ha", "completion", "bash"])).unwrap();
-    let complete = |words: &str| {
-        let line = format!(
-            "source {}; COMP_WORDS=(kubectl-gpustack_ha {words}); COMP_CWORD=$((${{#COMP_WORDS[@]}} - 1)); COMP_TYPE=9; \
-             _clap_complete_kubectl_gpustack_ha kubectl-gpustack_ha \"${{COMP_WORDS[-1]}}\"; printf '%s\\n' \"${{COMPREPLY[@]}}\"",
-            script.display()
-        );
-        let output = home.command("bash").args(["-c", &line]).output().unwrap();
-        assert_success(&output).lines().map(str::to_owned).collect::<Vec<_>>()
-    };
-    assert_eq!(complete("drain-pr"), ["drain-preflight"]);
-    assert_eq!(complete(&format!("drain-preflight -f {EXAMPLE} ''")), ["cp-1", "cp-2", "cp-3"]);
-    assert_eq!(complete("drain-preflight -f examples/high"), [EXAMPLE]);
+    assert_eq!(bash_completions(&home, &script, "drain-pr"), ["drain-preflight"]);
+    assert_eq!(
+        bash_completions(&home, &script, &format!("drain-preflight -f {EXAMPLE} ''")),
+        ["cp-1", "cp-2", "cp-3"]
+    );
+    assert_eq!(bash_completions(&home, &script, "drain-preflight -f examples/high"), [EXAMPLE]);
 }
 
 // k9s
@@ -269,6 +276,41 @@ fn ensure_krew_built() -> PathBuf {
     folder
 }
 
+/// Runs `krew/package.sh` for a release that is written to `site` and served at `uri`.
+fn run_package_script(
+    home: &Home,
+    site: &Path,
+    uri: &str,
+    version: &str,
+    words: &[&str],
+) -> String {
+    let mut command = home.command("krew/package.sh");
+    command.args(words).env("OUT", site).env("VERSION", version).env("URI", uri);
+    assert_success(&command.output().unwrap())
+}
+
+/// Runs git in the local krew index.
+fn git_in_index(home: &Home, words: &[&str]) {
+    let identity = [
+        "-c",
+        "user.name=test",
+        "-c",
+        "user.email=test@localhost",
+        "-c",
+        "init.defaultBranch=main",
+    ];
+    let mut command = home.command("git");
+    command.arg("-C").arg(home.file("index")).args(identity).args(words);
+    assert_success(&command.output().unwrap());
+}
+
+/// Commits the manifest to the local krew index.
+fn publish_manifest(home: &Home, manifest: &str) {
+    fs::copy(manifest, home.file("index/plugins/gpustack-ha.yaml")).unwrap();
+    git_in_index(home, &["add", "."]);
+    git_in_index(home, &["commit", "--quiet", "--message", "Publish"]);
+}
+
 #[test]
 fn krew_installs_upgrades_and_removes() {
     let home = Home::new();
@@ -278,14 +320,9 @@ fn krew_installs_upgrades_and_removes() {
     let served = site.clone();
     let uri = serve(move |path| fs::read(served.join(path.trim_start_matches('/'))).ok());
 
-    // The test binary stands in for one built with the `dist` profile.
-    let package = |version: &str, words: &[&str]| {
-        let mut command = home.command("krew/package.sh");
-        command.args(words).env("OUT", &site).env("VERSION", version).env("URI", &uri);
-        assert_success(&command.output().unwrap())
-    };
     let target = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
-    let said = package("v0.1.0", &["--pack", &target, BINARY]);
+    // The test binary stands in for one built with the `dist` profile.
+    let said = run_package_script(&home, &site, &uri, "v0.1.0", &["--pack", &target, BINARY]);
     let archive = said.lines().next().unwrap();
     let manifest = site.join("gpustack-ha.yaml");
     let manifest = manifest.to_str().unwrap();
@@ -296,27 +333,9 @@ fn krew_installs_upgrades_and_removes() {
     assert_success(&validate.unwrap());
 
     // Most krew commands need an index.
-    let git = |words: &[&str]| {
-        let identity = [
-            "-c",
-            "user.name=test",
-            "-c",
-            "user.email=test@localhost",
-            "-c",
-            "init.defaultBranch=main",
-        ];
-        let mut command = home.command("git");
-        command.arg("-C").arg(home.file("index")).args(identity).args(words);
-        assert_success(&command.output().unwrap());
-    };
-    let publish = || {
-        fs::copy(manifest, home.file("index/plugins/gpustack-ha.yaml")).unwrap();
-        git(&["add", "."]);
-        git(&["commit", "--quiet", "--message", "Publish"]);
-    };
     fs::create_dir_all(home.file("index/plugins")).unwrap();
-    git(&["init", "--quiet"]);
-    publish();
+    git_in_index(&home, &["init", "--quiet"]);
+    publish_manifest(&home, manifest);
     home.kubectl(&["krew", "update"]);
 
     home.kubectl(&["krew", "install", "--manifest", manifest, "--archive", archive]);
@@ -335,8 +354,8 @@ fn krew_installs_upgrades_and_removes() {
     assert!(said.contains("krew/bin/kubectl_complete-gpustack_ha (made)"), "{said}");
 
     fs::copy(archive, archive.replace("v0.1.0", "v0.1.1")).unwrap();
-    package("v0.1.1", &["--manifest"]);
-    publish();
+    run_package_script(&home, &site, &uri, "v0.1.1", &["--manifest"]);
+    publish_manifest(&home, manifest);
     home.kubectl(&["krew", "upgrade"]);
     let listed = home.kubectl(&["krew", "list"]);
     assert!(listed.contains("gpustack-ha"), "{listed}");

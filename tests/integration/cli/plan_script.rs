@@ -188,16 +188,18 @@ fn new_plan_ignores_the_progress_of_an_earlier_plan() {
     assert!(stdout_of(&again).contains("step 1 was done before"), "{}", stdout_of(&again));
 }
 
+/// Runs the script from standard input.
+fn run_piped(script: &Script, work: Option<&str>) -> Output {
+    let mut command = script.command(&[]);
+    command.stdin(fs::File::open(script.path("plan.sh")).unwrap());
+    command.envs(work.map(|work| ("WORK", work))).output().unwrap()
+}
+
 #[test]
 fn work_command_cannot_read_a_piped_script_from_stdin() {
     let script = script_for_nodes(&["a"]);
     fs::write(script.path("uid"), "1-a").unwrap();
-    let piped = |work: Option<&str>| {
-        let mut command = script.command(&[]);
-        command.stdin(fs::File::open(script.path("plan.sh")).unwrap());
-        command.envs(work.map(|work| ("WORK", work))).output().unwrap()
-    };
-    let output = piped(Some("if read -r line; then echo \"took $line\"; fi"));
+    let output = run_piped(&script, Some("if read -r line; then echo \"took $line\"; fi"));
     assert!(
         output.status.success() && !stdout_of(&output).contains("took"),
         "{}",

@@ -22,6 +22,10 @@ struct Helm {
     random: BTreeSet<String>,
 }
 
+fn string_at<'a>(object: &'a serde_yaml::Value, keys: &[&str]) -> Option<&'a str> {
+    keys.iter().try_fold(object, |value, key| value.get(key)).and_then(|value| value.as_str())
+}
+
 impl Helm {
     fn new() -> Self {
         let chart = std::env::var("CHART").expect("CHART names the chart's folder");
@@ -60,15 +64,10 @@ impl Helm {
             // What is no YAML is no manifest either.
             let object =
                 serde_yaml::Value::deserialize(document).map_err(|error| error.to_string())?;
-            let text = |keys: &[&str]| {
-                keys.iter()
-                    .try_fold(&object, |value, key| value.get(key))
-                    .and_then(|value| value.as_str())
-            };
             let name = format!(
                 "{}/{}",
-                text(&["kind"]).unwrap_or_default(),
-                text(&["metadata", "name"]).unwrap_or_default()
+                string_at(&object, &["kind"]).unwrap_or_default(),
+                string_at(&object, &["metadata", "name"]).unwrap_or_default()
             );
             collect_scalars(&name, &object, &mut rendered);
         }
@@ -197,6 +196,14 @@ fn sample_value(path: &str, takes: KeyType) -> Vec<Value> {
     }
 }
 
+/// Returns whether setting `path` to `value` changes what the chart renders, or makes it fail.
+fn has_effect(helm: &Helm, path: &str, values: &Value, baseline: &Rendered, value: Value) -> bool {
+    match helm.render(&with_value(values, path, Some(value))) {
+        Ok(rendered) => !diff_rendered(baseline, &rendered).is_empty(),
+        Err(_) => true,
+    }
+}
+
 #[test]
 #[ignore = "needs helm and a chart's folder in CHART"]
 fn the_table_of_keys_is_the_charts() {
@@ -215,12 +222,6 @@ fn the_table_of_keys_is_the_charts() {
     let [plainly, fully] = [&plain, &full].map(|values| helm.render(values).unwrap());
     let mut wrong = Vec::new();
     for (path, kind) in KEYS {
-        let effect = |values: &Value, before: &Rendered, value: Value| match helm
-            .render(&with_value(values, path, Some(value)))
-        {
-            Ok(rendered) => !diff_rendered(before, &rendered).is_empty(),
-            Err(_) => true,
-        };
         match kind {
             KeyType::Misspelled(_) | KeyType::Ignored(_) => {
                 let meant = match kind {
@@ -230,14 +231,16 @@ fn the_table_of_keys_is_the_charts() {
                     _ => Vec::new(),
                 };
                 let value = meant.into_iter().next().unwrap_or_else(|| json!({"probe": "yes"}));
-                if effect(&plain, &plainly, value) {
+                if has_effect(&helm, path, &plain, &plainly, value) {
                     wrong.push(format!("{path} has an effect"));
                 }
             }
             _ => {
                 let samples = sample_value(path, *kind);
                 if !samples.is_empty()
-                    && !samples.into_iter().any(|value| effect(&full, &fully, value))
+                    && !samples
+                        .into_iter()
+                        .any(|value| has_effect(&helm, path, &full, &fully, value))
                 {
                     wrong.push(format!("{path} has no effect"));
                 }

@@ -90,16 +90,18 @@ fn the_rest_of_gpustacks_own_values_is_left_alone() {
     assert!(error.message.contains("a tab"), "{error}");
 }
 
-#[test]
-fn of_several_releases_each_is_judged_by_itself() {
-    let release = |name: &str, replicas: u32| {
-        format!(
-            "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {{name: {name}}}\n\
+/// Builds a Flux HelmRelease of the operator with this many worker replicas.
+fn helm_release(name: &str, replicas: u32) -> String {
+    format!(
+        "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {{name: {name}}}\n\
              spec: {{chart: {{spec: {{chart: gpustack-operator}}}}, values: {{worker: {{replicas: \
              {replicas}}}}}}}\n---\n"
-        )
-    };
-    let text = release("small", 1) + &release("large", 3);
+    )
+}
+
+#[test]
+fn of_several_releases_each_is_judged_by_itself() {
+    let text = helm_release("small", 1) + &helm_release("large", 3);
     assert_eq!(lint_findings("two", text.as_bytes(), None), ["pdb-missing 9"]);
 }
 
