@@ -74,19 +74,14 @@ impl File {
 
     /// Resolves relative paths against `folder`, the directory of the file.
     pub(super) fn resolve_paths(&mut self, folder: &Path) {
-        let resolve = |path: &mut Option<String>| {
-            if let Some(path) = path.as_mut().filter(|path| !path.is_empty()) {
-                *path = folder.join(&*path).to_string_lossy().into_owned();
-            }
-        };
         for cluster in self.clusters.iter_mut().flatten().filter_map(|named| named.cluster.as_mut())
         {
-            resolve(&mut cluster.certificate_authority);
+            resolve_path(folder, &mut cluster.certificate_authority);
         }
         for user in self.users.iter_mut().flatten().filter_map(|named| named.auth_info.as_mut()) {
-            resolve(&mut user.client_certificate);
-            resolve(&mut user.client_key);
-            resolve(&mut user.token_file);
+            resolve_path(folder, &mut user.client_certificate);
+            resolve_path(folder, &mut user.client_key);
+            resolve_path(folder, &mut user.token_file);
             // A command without a path separator is looked up in PATH.
             if let Some(exec) = &mut user.exec
                 && exec
@@ -94,13 +89,20 @@ impl File {
                     .as_ref()
                     .is_some_and(|command| command.contains(std::path::MAIN_SEPARATOR))
             {
-                resolve(&mut exec.command);
+                resolve_path(folder, &mut exec.command);
             }
         }
     }
 
     fn user_mut(&mut self, name: &str) -> Option<&mut AuthInfo> {
         self.users.iter_mut().flatten().find(|named| named.name == name)?.auth_info.as_mut()
+    }
+}
+
+/// Resolves `path` against `folder`, unless it is unset or empty.
+fn resolve_path(folder: &Path, path: &mut Option<String>) {
+    if let Some(path) = path.as_mut().filter(|path| !path.is_empty()) {
+        *path = folder.join(&*path).to_string_lossy().into_owned();
     }
 }
 
@@ -119,23 +121,22 @@ fn append_new_entries<T>(
 
 /// Parses a kubeconfig file without resolving its paths.
 pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
-    let broken = |line, message: String| ConnectError::BrokenKubeconfig {
-        path: path.to_owned(),
-        line,
-        message: sanitize(&message),
-    };
     let bytes = fs::read(path).map_err(|source| ConnectError::ReadKubeconfig {
         path: path.to_owned(),
         source: source.into(),
     })?;
-    let text = decode_text(bytes).ok_or_else(|| broken(None, "it is no text".to_owned()))?;
+    let text = decode_text(bytes).ok_or_else(|| parse_error(path, None, "it is no text"))?;
     let documents: Vec<File> = serde_saphyr::from_multiple(&text).map_err(|error| {
         let line = error.location().map(|location| (location.line(), location.column()));
-        broken(line, error.without_snippet().to_string())
+        parse_error(path, line, &error.without_snippet().to_string())
     })?;
     let mut file = File::default();
     documents.into_iter().for_each(|document| file.merge(document));
     Ok(file)
+}
+
+fn parse_error(path: &Path, line: Option<(u64, u64)>, message: &str) -> ConnectError {
+    ConnectError::BrokenKubeconfig { path: path.to_owned(), line, message: sanitize(message) }
 }
 
 /// Decodes UTF-8, or the UTF-16 that Windows PowerShell writes.

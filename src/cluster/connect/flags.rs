@@ -130,16 +130,9 @@ impl ConnectionFlags {
     /// user. Secrets are replaced with `"$TOKEN"` and `"$PASSWORD"`.
     pub fn to_shell_args(&self) -> Vec<String> {
         let mut words = Vec::new();
-        let mut add = |flag: &str, value: &str| {
-            if value.starts_with('-') {
-                words.push(format!("{flag}={}", shell_quote(value)));
-            } else {
-                words.extend([flag.to_owned(), shell_quote(value)]);
-            }
-        };
         for (flag, path) in [("--kubeconfig", &self.kubeconfig), ("--kuberc", &self.kuberc)] {
             if let Some(path) = path {
-                add(flag, &path.to_string_lossy());
+                push_flag(&mut words, flag, &path.to_string_lossy());
             }
         }
         let before = [
@@ -150,14 +143,14 @@ impl ConnectionFlags {
         ];
         for (flag, value) in before {
             if let Some(value) = value.as_ref().filter(|value| !value.is_empty()) {
-                add(flag, value);
+                push_flag(&mut words, flag, value);
             }
         }
         for group in &self.as_group {
-            add("--as-group", group);
+            push_flag(&mut words, "--as-group", group);
         }
         for extra in &self.as_user_extra {
-            add("--as-user-extra", extra);
+            push_flag(&mut words, "--as-user-extra", extra);
         }
         let after = [
             ("--as-uid", &self.as_uid),
@@ -170,7 +163,7 @@ impl ConnectionFlags {
         ];
         for (flag, value) in after {
             if let Some(value) = value {
-                add(flag, value);
+                push_flag(&mut words, flag, value);
             }
         }
         if self.insecure_skip_tls_verify {
@@ -186,6 +179,16 @@ impl ConnectionFlags {
             words.push(r#"--password="$PASSWORD""#.to_owned());
         }
         words
+    }
+}
+
+/// Appends a flag and its quoted value. A value that starts with `-` is joined with `=`, so that it
+/// is not parsed as a flag.
+fn push_flag(words: &mut Vec<String>, flag: &str, value: &str) {
+    if value.starts_with('-') {
+        words.push(format!("{flag}={}", shell_quote(value)));
+    } else {
+        words.extend([flag.to_owned(), shell_quote(value)]);
     }
 }
 

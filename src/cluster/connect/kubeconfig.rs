@@ -333,26 +333,29 @@ fn apply_impersonation(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(
 /// Validates the server URL. The `http` crate would silently replace an out-of-range port with the
 /// default one.
 fn check_address(server: &str) -> Result<(), ConnectError> {
-    let invalid = |why: String| {
-        ConnectError::Settings(format!(
-            "the API server's URL {:?} is invalid: {why}",
-            without_password(server)
-        ))
-    };
-    let uri: http::Uri =
-        server.parse().map_err(|error: http::uri::InvalidUri| invalid(error.to_string()))?;
+    let uri: http::Uri = server
+        .parse()
+        .map_err(|error: http::uri::InvalidUri| invalid_url_error(server, &error.to_string()))?;
     let authority = uri.authority().filter(|authority| !authority.host().is_empty());
-    let authority = authority.ok_or_else(|| invalid("it names no host".to_owned()))?.as_str();
+    let authority =
+        authority.ok_or_else(|| invalid_url_error(server, "it names no host"))?.as_str();
     match authority.rsplit_once(':') {
         Some((_, port))
             if port.bytes().all(|byte| byte.is_ascii_digit())
                 && !port.is_empty()
                 && port.parse::<u16>().is_err() =>
         {
-            Err(invalid(format!("there is no port {port}")))
+            Err(invalid_url_error(server, &format!("there is no port {port}")))
         }
         _ => Ok(()),
     }
+}
+
+fn invalid_url_error(server: &str, why: &str) -> ConnectError {
+    ConnectError::Settings(format!(
+        "the API server's URL {:?} is invalid: {why}",
+        without_password(server)
+    ))
 }
 
 /// Returns the user's inline bearer token.

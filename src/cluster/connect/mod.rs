@@ -163,13 +163,7 @@ impl Connection {
         };
         let server_shown = without_password(&server);
         let proxy_shown = proxy.as_deref().map(without_password);
-        let proxy_error = |message: String| ConnectError::Proxy {
-            server: server_shown.clone(),
-            proxy: proxy_shown.clone().unwrap_or_default(),
-            message,
-        };
-        let proxy =
-            proxy.map(|url| proxy::parse_proxy_url(&url).map_err(proxy_error)).transpose()?;
+        let proxy = proxy.map(|url| parse_proxy(&url, &server_shown)).transpose()?;
 
         // Build the `Config` by hand. kube's loader applies HTTPS_PROXY and NO_PROXY differently
         // from kubectl, and rejects some NO_PROXY values that Go accepts.
@@ -347,6 +341,15 @@ impl Connection {
             message: format!("no answer within {limit:?}"),
         }
     }
+}
+
+/// Parses the URL of the proxy for `server`. The error shows the URL without its password.
+fn parse_proxy(url: &str, server: &str) -> Result<http::Uri, ConnectError> {
+    proxy::parse_proxy_url(url).map_err(|message| ConnectError::Proxy {
+        server: server.to_owned(),
+        proxy: without_password(url),
+        message,
+    })
 }
 
 /// Returns the message of the root cause.

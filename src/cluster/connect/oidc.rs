@@ -87,13 +87,11 @@ impl OidcSession {
     }
 
     async fn renew(&self, settings: &ProviderConfig) -> Result<Tokens, ConnectError> {
-        let needed = |name: &str| {
-            non_empty_setting(settings, name).ok_or_else(|| {
-                oidc_error(format!("the ID token has expired, and the kubeconfig gives no {name}"))
-            })
-        };
-        let (refresh, issuer, client) =
-            (needed("refresh-token")?, needed("idp-issuer-url")?, needed("client-id")?);
+        let (refresh, issuer, client) = (
+            required_setting(settings, "refresh-token")?,
+            required_setting(settings, "idp-issuer-url")?,
+            required_setting(settings, "client-id")?,
+        );
         let secret = non_empty_setting(settings, "client-secret").unwrap_or_default();
         let discovery =
             format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
@@ -165,6 +163,13 @@ impl OidcSession {
 
 fn non_empty_setting<'a>(settings: &'a ProviderConfig, name: &str) -> Option<&'a str> {
     settings.get(name).map(String::as_str).filter(|value| !value.is_empty())
+}
+
+/// Returns a setting without which the ID token cannot be refreshed.
+fn required_setting<'a>(settings: &'a ProviderConfig, name: &str) -> Result<&'a str, ConnectError> {
+    non_empty_setting(settings, name).ok_or_else(|| {
+        oidc_error(format!("the ID token has expired, and the kubeconfig gives no {name}"))
+    })
 }
 
 fn form_request(pairs: &[(&str, &str)]) -> Request<Body> {

@@ -280,21 +280,27 @@ fn incomplete_context_does_not_break_other_contexts() {
     assert_eq!(token(&resolve_ok(&elsewhere, &environment).user), "from-file");
 }
 
+/// Writes `text` to the token file, and returns the resolved inline token and method.
+fn auth_with_token_file(
+    environment: &Environment,
+    path: &Path,
+    text: &str,
+) -> (String, AuthMethod) {
+    std::fs::write(path, text).unwrap();
+    let user = resolve_ok(&flags(), environment).user;
+    (token(&user), auth_method(&user))
+}
+
 #[test]
 fn token_file_overrides_inline_token() {
     let beside = CONFIG.replace("{token: from-file}", "{token: beside, tokenFile: token}");
     let (dir, environment) = home_with_kubeconfig(&beside);
     let path = dir.path().join(".kube/token");
-    let shown = |text: &str| {
-        std::fs::write(&path, text).unwrap();
-        let user = resolve_ok(&flags(), &environment).user;
-        (token(&user), auth_method(&user))
-    };
     let in_file = AuthMethod::TokenFile(path.to_string_lossy().into_owned());
-    assert_eq!(shown("renewed"), (String::new(), in_file));
-    assert_eq!(shown("renewed\n").0, "renewed");
+    assert_eq!(auth_with_token_file(&environment, &path, "renewed"), (String::new(), in_file));
+    assert_eq!(auth_with_token_file(&environment, &path, "renewed\n").0, "renewed");
     // An unusable token file falls back to the inline token.
-    assert_eq!(shown("\n").0, "beside");
+    assert_eq!(auth_with_token_file(&environment, &path, "\n").0, "beside");
     std::fs::remove_file(&path).unwrap();
     assert_eq!(token(&resolve_ok(&flags(), &environment).user), "beside");
 
@@ -427,22 +433,26 @@ fn a_pod_uses_its_service_account() {
     assert_eq!(resolve_ok(&flags(), &environment).context.as_deref(), Some("prod"));
 }
 
-#[test]
-fn proxy_variables_follow_go_rules() {
-    let environment = |no_proxy: &str| Environment {
+fn environment_with_proxies(no_proxy: &str) -> Environment {
+    Environment {
         https_proxy: some("proxy:3128"),
         http_proxy: some("socks5://plain:1080"),
         no_proxy: some(no_proxy),
         ..Environment::default()
+    }
+}
+
+#[test]
+fn proxy_variables_follow_go_rules() {
+    let proxied = |server: &str, no_proxy: &str| {
+        environment_proxy(server, &environment_with_proxies(no_proxy)).is_some()
     };
-    let proxied =
-        |server: &str, no_proxy: &str| environment_proxy(server, &environment(no_proxy)).is_some();
     assert_eq!(
-        environment_proxy("https://api.example", &environment("")).as_deref(),
+        environment_proxy("https://api.example", &environment_with_proxies("")).as_deref(),
         Some("http://proxy:3128")
     );
     assert_eq!(
-        environment_proxy("http://api.example", &environment("")).as_deref(),
+        environment_proxy("http://api.example", &environment_with_proxies("")).as_deref(),
         Some("socks5://plain:1080")
     );
     for (server, no_proxy, expected) in [
@@ -900,14 +910,15 @@ async fn client_certificates_are_presented() {
     assert_eq!(server_version(&flags(), &environment).await.unwrap(), "v1.36.3");
 }
 
+fn home_with_proxy(proxy: &str) -> (TempDir, Environment) {
+    home_with_kubeconfig(&format!(
+        "current-context: x\nclusters:\n- name: x\n  cluster: {{server: 'https://api.invalid:6443', insecure-skip-tls-verify: true, proxy-url: '{proxy}'}}\n\
+             contexts:\n- name: x\n  context: {{cluster: x, user: x}}\n"
+    ))
+}
+
 #[tokio::test]
 async fn proxy_failures_are_reported() {
-    let config = |proxy: String| {
-        home_with_kubeconfig(&format!(
-            "current-context: x\nclusters:\n- name: x\n  cluster: {{server: 'https://api.invalid:6443', insecure-skip-tls-verify: true, proxy-url: '{proxy}'}}\n\
-             contexts:\n- name: x\n  context: {{cluster: x, user: x}}\n"
-        ))
-    };
     let denies = plain_server("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
     let asks =
         plain_server("HTTP/1.1 407 Proxy Authentication Required\r\nContent-Length: 0\r\n\r\n");
@@ -919,7 +930,7 @@ async fn proxy_failures_are_reported() {
         ("ftp://proxy".to_owned(), "must begin with"),
         ("http://bad host".to_owned(), "invalid"),
     ] {
-        let (_dir, environment) = config(proxy.clone());
+        let (_dir, environment) = home_with_proxy(&proxy);
         let error = connect_error(&flags(), &environment).await;
         let message = error.to_string();
         assert!(

@@ -253,17 +253,18 @@ pub(super) fn nodes_from_pods(objects: &Listings) -> Vec<Node> {
             *answers.entry(node).or_default() |= pod.is_ready();
         }
     }
-    let node = |(name, answers): (&str, bool)| {
-        let mut node = Node::default();
-        name.clone_into(&mut node.metadata.name);
-        if answers {
-            let ready =
-                Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
-            node.status.conditions = vec![ready].into();
-        }
-        node
-    };
-    answers.into_iter().map(node).collect()
+    answers.into_iter().map(|(name, is_ready)| placeholder_node(name, is_ready)).collect()
+}
+
+fn placeholder_node(name: &str, is_ready: bool) -> Node {
+    let mut node = Node::default();
+    name.clone_into(&mut node.metadata.name);
+    if is_ready {
+        let ready =
+            Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
+        node.status.conditions = vec![ready].into();
+    }
+    node
 }
 
 /// Returns whether the capture is from `kubectl cluster-info dump`. Other tools put the events of

@@ -25,22 +25,24 @@ pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
     Ok(())
 }
 
-/// Returns whether an object outside `namespaces` has an owner of `kind`. A ReplicaSet owner counts
-/// as a Deployment, because most ReplicaSets belong to one.
+/// Returns whether an object outside `namespaces` has an owner of `kind`.
 pub(super) fn has_owner_outside_namespaces(
     objects: &Listings,
     kind: Kind,
     namespaces: &[String],
 ) -> bool {
-    let above = |owner: &str| {
-        owner == kind.info().kind || kind == Kind::Deployment && owner == "ReplicaSet"
-    };
-    let owned = |meta: &Meta| {
-        let mut owners = meta.owner_references.iter();
-        owners.any(|owner| above(&owner.kind))
-            && !namespaces.iter().any(|namespace| *namespace == *meta.namespace)
-    };
-    Kind::ALL.iter().any(|owned_kind| objects.metas(*owned_kind).any(owned))
+    let is_outside =
+        |meta: &Meta| !namespaces.iter().any(|namespace| *namespace == *meta.namespace);
+    let mut metas = Kind::ALL.iter().flat_map(|owned_kind| objects.metas(*owned_kind));
+    metas.any(|meta| has_owner_of_kind(meta, kind) && is_outside(meta))
+}
+
+/// Returns whether an object has an owner of `kind`. A ReplicaSet owner counts as a Deployment,
+/// because most ReplicaSets belong to one.
+fn has_owner_of_kind(meta: &Meta, kind: Kind) -> bool {
+    meta.owner_references.iter().any(|owner| {
+        owner.kind == kind.info().kind || kind == Kind::Deployment && owner.kind == "ReplicaSet"
+    })
 }
 
 /// Returns the namespaces in which running pods have a controller of `kind` that is not in the
@@ -193,36 +195,47 @@ fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>
 mod tests {
     use super::*;
 
+    fn missing_for_replica_set_pod(labels: serde_json::Value) -> BTreeSet<Kind> {
+        let mut objects = Listings::default();
+        let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet",
+                "name": "web-5d", "controller": true}]);
+        let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
+                "labels": labels, "ownerReferences": owner}});
+        objects.insert(Kind::Pod, pod).unwrap();
+        missing_kinds(&objects)
+    }
+
     #[test]
     fn pods_of_a_deployment_show_that_deployments_are_missing() {
-        let lacking = |labels: serde_json::Value| {
-            let mut objects = Listings::default();
-            let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet",
-                "name": "web-5d", "controller": true}]);
-            let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
-                "labels": labels, "ownerReferences": owner}});
-            objects.insert(Kind::Pod, pod).unwrap();
-            missing_kinds(&objects)
-        };
         let hash = serde_json::json!({"pod-template-hash": "5d"});
-        assert_eq!(lacking(hash), BTreeSet::from([Kind::Deployment, Kind::ReplicaSet]));
-        assert_eq!(lacking(serde_json::json!({})), BTreeSet::from([Kind::ReplicaSet]));
+        assert_eq!(
+            missing_for_replica_set_pod(hash),
+            BTreeSet::from([Kind::Deployment, Kind::ReplicaSet])
+        );
+        assert_eq!(
+            missing_for_replica_set_pod(serde_json::json!({})),
+            BTreeSet::from([Kind::ReplicaSet])
+        );
+    }
+
+    fn missing_for_daemon_set_pods(sets: &[&str]) -> BTreeSet<Kind> {
+        let mut objects = Listings::default();
+        objects.record_coverage(Kind::PriorityClass, Scope::Cluster, Ok(()));
+        for set in sets {
+            let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "DaemonSet",
+                    "name": set, "controller": true}]);
+            let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
+            objects.insert(Kind::Pod, pod).unwrap();
+        }
+        missing_kinds(&objects)
     }
 
     #[test]
     fn thorough_capture_tolerates_one_missing_daemon_set() {
-        let lacking = |sets: &[&str]| {
-            let mut objects = Listings::default();
-            objects.record_coverage(Kind::PriorityClass, Scope::Cluster, Ok(()));
-            for set in sets {
-                let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "DaemonSet",
-                    "name": set, "controller": true}]);
-                let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
-                objects.insert(Kind::Pod, pod).unwrap();
-            }
-            missing_kinds(&objects)
-        };
-        assert_eq!(lacking(&["proxy"]), BTreeSet::new());
-        assert_eq!(lacking(&["proxy", "logs"]), BTreeSet::from([Kind::DaemonSet]));
+        assert_eq!(missing_for_daemon_set_pods(&["proxy"]), BTreeSet::new());
+        assert_eq!(
+            missing_for_daemon_set_pods(&["proxy", "logs"]),
+            BTreeSet::from([Kind::DaemonSet])
+        );
     }
 }

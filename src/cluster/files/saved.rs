@@ -233,14 +233,10 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
         server_version: snapshot.server_version.as_ref().map(|version| version.git_version.clone()),
         control_plane_endpoint: snapshot.control_plane_endpoint.clone(),
     };
-    let parts = || {
-        Kind::ALL
-            .iter()
-            .flat_map(|kind| snapshot.objects.coverage(*kind).map(move |part| (*kind, part)))
-    };
-    let read = parts()
-        .filter_map(|(kind, (scope, outcome))| Part::new(kind, scope).filter(|_| outcome.is_ok()));
-    let not_read = parts().filter_map(|(_, (_, outcome))| Gap::new(outcome.as_ref().err()?));
+    let read = all_coverage(snapshot)
+        .filter_map(|(kind, scope, outcome)| Part::new(kind, scope).filter(|_| outcome.is_ok()));
+    let not_read =
+        all_coverage(snapshot).filter_map(|(_, _, outcome)| Gap::new(outcome.as_ref().err()?));
     writeln!(out, "{{\n  \"apiVersion\": \"{API_VERSION}\",\n  \"kind\": \"{KIND}\",")?;
     writeln!(out, "  \"cluster\": {},", escape_json(&serde_json::to_string(&cluster)?))?;
     writeln!(out, "  \"observedAt\": {},", serde_json::to_string(&snapshot.observed_at)?)?;
@@ -261,6 +257,13 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
     list.end("")?;
     out.write_all(b"}\n")?;
     out.flush()
+}
+
+/// Returns the result of each attempted read, for all kinds.
+fn all_coverage(snapshot: &Snapshot) -> impl Iterator<Item = (Kind, &Scope, &Result<(), NotRead>)> {
+    Kind::ALL.iter().flat_map(move |&kind| {
+        snapshot.objects.coverage(kind).map(move |(scope, outcome)| (kind, scope, outcome))
+    })
 }
 
 /// A writer for a list in the document, with one item per line.

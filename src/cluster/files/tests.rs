@@ -77,56 +77,71 @@ fn reads_all_yaml_layouts() {
     );
 }
 
+/// Builds a pod whose namespace has characters that could confuse the JSON scanner.
+fn json_pod(name: &str) -> String {
+    format!(
+        r#"{{"kind":"Pod","apiVersion":"v1","metadata":{{"name":"{name}","namespace":"x\"}}]"}}}}"#
+    )
+}
+
+/// Reads JSON and returns the names of its pods. Pads the input, so that the YAML fallback cannot
+/// hide a failure of the JSON reader.
+fn json_pod_names(text: String) -> Result<Vec<String>, InputError> {
+    load(text + &" ".repeat(2 << 20)).map(|snapshot| {
+        snapshot.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<Vec<_>>()
+    })
+}
+
 #[test]
 fn reads_all_json_layouts() {
-    let pod = |name: &str| {
-        format!(
-            r#"{{"kind":"Pod","apiVersion":"v1","metadata":{{"name":"{name}","namespace":"x\"}}]"}}}}"#
-        )
-    };
-    // Pad the input, so that the YAML fallback cannot hide a failure of the JSON reader.
-    let names = |text: String| {
-        load(text + &" ".repeat(2 << 20)).map(|snapshot| {
-            snapshot.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<Vec<_>>()
-        })
-    };
-    assert_eq!(names(pod("a")).unwrap(), ["a"]);
+    assert_eq!(json_pod_names(json_pod("a")).unwrap(), ["a"]);
     assert_eq!(
-        names(format!("{}{}\n\n {}\n", pod("a"), pod("b"), pod("c"))).unwrap(),
+        json_pod_names(format!("{}{}\n\n {}\n", json_pod("a"), json_pod("b"), json_pod("c")))
+            .unwrap(),
         ["a", "b", "c"]
     );
-    assert_eq!(names(format!("\u{feff}\n{}", pod("a"))).unwrap(), ["a"]);
+    assert_eq!(json_pod_names(format!("\u{feff}\n{}", json_pod("a"))).unwrap(), ["a"]);
     assert!(
         load_with_limits(
-            format!("\u{feff}{}", pod("a")),
+            format!("\u{feff}{}", json_pod("a")),
             SizeLimits { yaml: 1, ..SizeLimits::DEFAULT }
         )
         .is_ok()
     );
-    assert_eq!(load(format!("{}\n---\n{}", pod("a"), pod("b"))).unwrap().pods.loaded().len(), 2);
+    assert_eq!(
+        load(format!("{}\n---\n{}", json_pod("a"), json_pod("b"))).unwrap().pods.loaded().len(),
+        2
+    );
     for kind in [r#""apiVersion": "v1", "kind": "List","#, ""] {
         let end = if kind.is_empty() { r#", "kind": "List", "apiVersion": "v1""# } else { "" };
         assert_eq!(
-            names(format!("{{ {kind} \"items\" : [ {} , {} ] {end} }}", pod("a"), pod("b")))
-                .unwrap(),
+            json_pod_names(format!(
+                "{{ {kind} \"items\" : [ {} , {} ] {end} }}",
+                json_pod("a"),
+                json_pod("b")
+            ))
+            .unwrap(),
             ["a", "b"]
         );
     }
     let bare = r#"[{"metadata":{"name":"a","labels":{"n":"19e5"}}},{"metadata":{"name":"b"}}]"#;
     assert_eq!(
-        names(format!(r#"{{"kind":"PodList","apiVersion":"v1","metadata":{{}},"items":{bare}}}"#))
-            .unwrap(),
+        json_pod_names(format!(
+            r#"{{"kind":"PodList","apiVersion":"v1","metadata":{{}},"items":{bare}}}"#
+        ))
+        .unwrap(),
         ["a", "b"]
     );
     assert_eq!(
-        names(format!(r#"{{"apiVersion":"v1","items":{bare},"kind":"PodList"}}"#)).unwrap(),
+        json_pod_names(format!(r#"{{"apiVersion":"v1","items":{bare},"kind":"PodList"}}"#))
+            .unwrap(),
         ["a", "b"]
     );
     let nested = format!(
         r#"{{"apiVersion":"v1","kind":"List","items":[{{"apiVersion":"v1","items":{bare},"kind":"PodList"}},{}]}}"#,
-        pod("c")
+        json_pod("c")
     );
-    assert_eq!(names(nested).unwrap(), ["a", "b", "c"]);
+    assert_eq!(json_pod_names(nested).unwrap(), ["a", "b", "c"]);
 }
 
 #[test]
@@ -145,17 +160,21 @@ fn reads_utf_16_with_and_without_bom() {
     }
 }
 
+fn single_item_list(kind: &str, name: &str) -> String {
+    format!(
+        "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: {kind}\n  metadata: {{name: \
+                {name}, namespace: x}}\nkind: List\nmetadata:\n  resourceVersion: \"\"\n"
+    )
+}
+
 #[test]
 fn reads_concatenated_kubectl_output() {
-    let list = |kind: &str, name: &str| {
-        format!(
-            "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: {kind}\n  metadata: {{name: \
-                {name}, namespace: x}}\nkind: List\nmetadata:\n  resourceVersion: \"\"\n"
-        )
-    };
-    let snapshot =
-        load(list("Node", "n") + &list("Pod", "a") + POD.replace("name: a", "name: b").as_str())
-            .unwrap();
+    let snapshot = load(
+        single_item_list("Node", "n")
+            + &single_item_list("Pod", "a")
+            + POD.replace("name: a", "name: b").as_str(),
+    )
+    .unwrap();
     assert_eq!(
         (snapshot.nodes.loaded().len(), pod_names(&snapshot)),
         (1, vec!["x/a".to_owned(), "x/b".to_owned()])
@@ -334,15 +353,24 @@ fn excerpt_shows_the_error_position() {
     "#);
 }
 
+/// Reads `text` with `--complete`, and fails with the contradiction if there is one.
+fn check_complete(text: &str) -> Result<(), String> {
+    let snapshot = load_as_complete(text);
+    assert_eq!(snapshot.complete, snapshot.contradiction.is_none());
+    snapshot.contradiction.map_or(Ok(()), |error| {
+        Err(format!("{}\nhint: {}", error.message, error.hint().unwrap_or_default()))
+    })
+}
+
+/// Reads `text` with `--complete`, and returns why `kind` still counts as not read.
+fn reason_despite_complete(text: &str, kind: Kind) -> Option<NotReadReason> {
+    let objects = load_as_complete(text).objects;
+    let missing = objects.coverage(kind).find_map(|(_, outcome)| outcome.clone().err());
+    missing.map(|missing| missing.reason)
+}
+
 #[test]
 fn inconsistent_files_are_detected() {
-    let whole = |text: &str| {
-        let snapshot = load_as_complete(text);
-        assert_eq!(snapshot.complete, snapshot.contradiction.is_none());
-        snapshot.contradiction.map_or(Ok(()), |error| {
-            Err(format!("{}\nhint: {}", error.message, error.hint().unwrap_or_default()))
-        })
-    };
     let owned = format!(
         "{}\n---\n",
         POD.replace(
@@ -351,36 +379,36 @@ fn inconsistent_files_are_detected() {
         )
     );
     // A kind that objects refer to was not captured, despite `--complete`.
-    let lacking = |text: &str, kind| {
-        let objects = load_as_complete(text).objects;
-        let missing = objects.coverage(kind).find_map(|(_, outcome)| outcome.clone().err());
-        missing.map(|missing| missing.reason)
-    };
-    assert_eq!(lacking(&owned, Kind::ReplicaSet), Some(NotReadReason::IncompleteCapture));
-    assert_eq!(lacking(&owned, Kind::StatefulSet), None);
+    assert_eq!(
+        reason_despite_complete(&owned, Kind::ReplicaSet),
+        Some(NotReadReason::IncompleteCapture)
+    );
+    assert_eq!(reason_despite_complete(&owned, Kind::StatefulSet), None);
     let mounts = format!(
         "{POD}spec: {{nodeName: n, volumes: [{{name: v, persistentVolumeClaim: \
             {{claimName: c}}}}]}}"
     );
     assert_eq!(
-        lacking(&mounts, Kind::PersistentVolumeClaim),
+        reason_despite_complete(&mounts, Kind::PersistentVolumeClaim),
         Some(NotReadReason::IncompleteCapture)
     );
-    assert_eq!(lacking(POD, Kind::PersistentVolumeClaim), None);
+    assert_eq!(reason_despite_complete(POD, Kind::PersistentVolumeClaim), None);
     // One missing owner among others, or an empty typed list, is not a contradiction.
     assert_eq!(
-        whole(&format!("{owned}{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: s}}}}")),
+        check_complete(&format!(
+            "{owned}{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: s}}}}"
+        )),
         Ok(())
     );
     assert_eq!(
-        whole(&format!("{owned}{{apiVersion: apps/v1, kind: ReplicaSetList, items: []}}")),
+        check_complete(&format!("{owned}{{apiVersion: apps/v1, kind: ReplicaSetList, items: []}}")),
         Ok(())
     );
-    assert_eq!(whole(&owned.replace("apps/v1", "example.com/v1")), Ok(()));
+    assert_eq!(check_complete(&owned.replace("apps/v1", "example.com/v1")), Ok(()));
     assert!(load(&owned).is_ok(), "nothing is claimed");
     let deployment = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: x}, \
         status: {readyReplicas: 2}}";
-    insta::assert_snapshot!(whole(deployment).unwrap_err(), @r#"
+    insta::assert_snapshot!(check_complete(deployment).unwrap_err(), @r#"
     not the whole cluster, as --complete claims: there are no pods, but Deployment x/d has ready ones
     hint: capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`
     "#);
@@ -478,56 +506,63 @@ fn fields_may_be_missing_null_or_unknown() {
     assert_eq!(quantities, ["2", "1Gi", "0.5"]);
 }
 
+/// Builds a YAML document with a pod on node `n`.
+fn bound_pod(namespace: &str) -> String {
+    format!(
+        "---\n{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: {namespace}}}, \
+                spec: {{nodeName: n}}}}\n"
+    )
+}
+
 #[test]
 fn pods_of_one_namespace_do_not_cover_a_node() {
     let node = "---\n{apiVersion: v1, kind: Node, metadata: {name: n}, status: {nodeInfo: \
         {containerRuntimeVersion: 'containerd://2.0.1'}}}\n";
-    let pod = |namespace: &str| {
-        format!(
-            "---\n{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: {namespace}}}, \
-                spec: {{nodeName: n}}}}\n"
-        )
-    };
     let elsewhere =
         "---\n{apiVersion: v1, kind: Service, metadata: {name: s, namespace: kube-system}}\n";
     let on_node = |text: String| load(text).unwrap().pods.on_node("n").map(|pods| pods.count());
 
-    let filtered = format!("{node}{}", pod("app"));
+    let filtered = format!("{node}{}", bound_pod("app"));
     let missing = on_node(filtered.clone()).unwrap_err();
     assert_eq!(missing.reason, NotReadReason::OneNamespace);
     assert_eq!(missing.to_string(), "the files do not hold the pods of every namespace");
     assert_eq!(load(filtered).unwrap().pods.in_namespace("app").unwrap().len(), 1);
 
-    assert_eq!(on_node(format!("{node}{}{}", pod("app"), pod("kube-system"))), Ok(2));
-    assert_eq!(on_node(format!("{node}{}{elsewhere}", pod("app"))), Ok(1));
+    assert_eq!(on_node(format!("{node}{}{}", bound_pod("app"), bound_pod("kube-system"))), Ok(2));
+    assert_eq!(on_node(format!("{node}{}{elsewhere}", bound_pod("app"))), Ok(1));
     // Without kubelets, one namespace may be the whole cluster. A typed list also counts as
     // complete.
     assert_eq!(
         on_node(format!(
             "---\n{{apiVersion: v1, kind: Node, metadata: {{name: n}}}}\n{}",
-            pod("app")
+            bound_pod("app")
         )),
         Ok(1)
     );
     assert_eq!(
-        on_node(format!("{node}{}---\n{{apiVersion: v1, kind: PodList, items: []}}\n", pod("app"))),
+        on_node(format!(
+            "{node}{}---\n{{apiVersion: v1, kind: PodList, items: []}}\n",
+            bound_pod("app")
+        )),
         Ok(1)
     );
+}
+
+/// Builds a ReplicaSet pod as a list item.
+fn replica_set_pod(namespace: &str) -> String {
+    format!(
+        "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: {namespace}, \
+                ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: r, controller: \
+                true}}]}}}}"
+    )
 }
 
 /// Builds `kubectl get -A` output with pods in two namespaces, followed by `kubectl get -n
 /// NAMESPACE` output for `more`.
 fn kubectl_get_output(more: &str) -> String {
-    let pod = |namespace: &str| {
-        format!(
-            "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: {namespace}, \
-                ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: r, controller: \
-                true}}]}}}}"
-        )
-    };
     let node = "{apiVersion: v1, kind: Node, metadata: {name: n}, status: {nodeInfo: \
         {containerRuntimeVersion: 'containerd://2.0.1'}}}";
-    let all = [node.to_owned(), pod("app"), pod("kube-system")].join(", ");
+    let all = [node.to_owned(), replica_set_pod("app"), replica_set_pod("kube-system")].join(", ");
     format!(
         "{{apiVersion: v1, kind: List, items: [{all}]}}\n---\n{{apiVersion: v1, kind: List, \
             items: [{more}]}}\n"
@@ -634,19 +669,14 @@ fn item_kind_overrides_list_kind() {
 
 #[test]
 fn classes_are_not_read_without_built_in_priority_classes() {
-    let file = |text: &str| {
-        let file = tempfile::NamedTempFile::new().unwrap();
-        fs::write(file.path(), text).unwrap();
-        read(&[file.path().to_owned()], true).unwrap()
-    };
     let node = "{apiVersion: v1, kind: Node, metadata: {name: n1}}";
-    let by_hand = file(node);
+    let by_hand = load_as_complete(node);
     for missing in [by_hand.priority_classes.all().err(), by_hand.runtime_classes.all().err()] {
         assert_eq!(missing.unwrap().reason, NotReadReason::IncompleteCapture);
     }
     let class = "{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: \
         system-node-critical}, value: 2}";
-    let captured = file(&format!("{node}\n---\n{class}"));
+    let captured = load_as_complete(&format!("{node}\n---\n{class}"));
     assert!(
         captured.priority_classes.all().is_ok()
             && captured.runtime_classes.all().unwrap().is_empty()
@@ -998,22 +1028,23 @@ fn alias_and_nesting_bombs_fail_fast() {
     assert!(load(&closed).unwrap_err().to_string().contains("lists nested more than 8 deep"));
 }
 
+fn load_with_small_limits(content: String) -> Result<(), String> {
+    let limits = SizeLimits { yaml: 100, json: 200, object: 80, ..SizeLimits::DEFAULT };
+    load_with_limits(content, limits)
+        .map(|_| ())
+        .map_err(|error| format!("{error}; {}", error.hint().unwrap_or_default()))
+}
+
 #[test]
 fn size_limits_are_enforced() {
-    let limits = SizeLimits { yaml: 100, json: 200, object: 80, ..SizeLimits::DEFAULT };
     let pod = |name: &str| {
         format!("{{\"kind\":\"Pod\",\"apiVersion\":\"v1\",\"metadata\":{{\"name\":\"{name}\"}}}}\n")
     };
-    let text = |content: String| {
-        load_with_limits(content, limits)
-            .map(|_| ())
-            .map_err(|error| format!("{error}; {}", error.hint().unwrap_or_default()))
-    };
-    assert_eq!(text(POD.to_owned()), Ok(()));
-    insta::assert_snapshot!(text(POD.repeat(2)).unwrap_err(), @r#"cannot read in.yaml: over the limit of 100 bytes for one YAML input; capture it as JSON, which may have 200 bytes: `kubectl get … -o json`"#);
-    assert_eq!(text(pod("a").repeat(3)), Ok(()));
-    insta::assert_snapshot!(text(pod("a").repeat(4)).unwrap_err(), @r#"cannot read in.yaml: over the limit of 200 bytes for one JSON input; capture fewer kinds at a time: -f may be repeated"#);
-    insta::assert_snapshot!(text(pod(&"a".repeat(60))).unwrap_err(), @r#"
+    assert_eq!(load_with_small_limits(POD.to_owned()), Ok(()));
+    insta::assert_snapshot!(load_with_small_limits(POD.repeat(2)).unwrap_err(), @r#"cannot read in.yaml: over the limit of 100 bytes for one YAML input; capture it as JSON, which may have 200 bytes: `kubectl get … -o json`"#);
+    assert_eq!(load_with_small_limits(pod("a").repeat(3)), Ok(()));
+    insta::assert_snapshot!(load_with_small_limits(pod("a").repeat(4)).unwrap_err(), @r#"cannot read in.yaml: over the limit of 200 bytes for one JSON input; capture fewer kinds at a time: -f may be repeated"#);
+    insta::assert_snapshot!(load_with_small_limits(pod(&"a".repeat(60))).unwrap_err(), @r#"
     cannot read in.yaml, line 1, column 44: over the limit of 80 bytes for one object
       1 | {"kind":"Pod","apiVersion":"v1","metadata":
         |                                            ^;
@@ -1058,16 +1089,18 @@ proptest! {
     }
 }
 
-/// Builds a capture with two nodes that have kubelets, and one pod list per entry of `lists`.
-fn capture_with_pods(lists: &[&str]) -> String {
-    let node = |name: &str| {
-        format!(
-            "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{nodeInfo: \
+/// Builds a YAML document with a Ready node that has a kubelet.
+fn ready_node(name: &str) -> String {
+    format!(
+        "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{nodeInfo: \
                 {{containerRuntimeVersion: 'containerd://2.0.1'}}, conditions: [{{type: Ready, \
                 status: 'True'}}]}}}}\n---\n"
-        )
-    };
-    format!("{}{}{}", node("n"), node("m"), lists.join("\n---\n"))
+    )
+}
+
+/// Builds a capture with two nodes that have kubelets, and one pod list per entry of `lists`.
+fn capture_with_pods(lists: &[&str]) -> String {
+    format!("{}{}{}", ready_node("n"), ready_node("m"), lists.join("\n---\n"))
 }
 
 /// Builds a DaemonSet pod as a list item.
@@ -1081,6 +1114,26 @@ fn daemon_set_pod(namespace: &str, node: &str) -> String {
 
 fn pod_list(items: &[String]) -> String {
     format!("{{apiVersion: v1, kind: PodList, items: [{}]}}", items.join(", "))
+}
+
+fn namespace_list(names: &[&str]) -> String {
+    let items: Vec<String> =
+        names.iter().map(|name| format!("{{metadata: {{name: {name}}}}}")).collect();
+    format!("{{apiVersion: v1, kind: NamespaceList, items: [{}]}}", items.join(", "))
+}
+
+/// Builds a capture with the namespaces `names`, two pod lists, and an empty one.
+fn support_bundle(dns: &str, sdn: &str, names: &[&str]) -> String {
+    capture_with_pods(&[
+        &namespace_list(names),
+        dns,
+        "{apiVersion: v1, kind: PodList, items: null}",
+        sdn,
+    ])
+}
+
+fn capture_with_generic_list(items: &[String]) -> String {
+    capture_with_pods(&[&format!("{{apiVersion: v1, kind: List, items: [{}]}}", items.join(", "))])
 }
 
 #[test]
@@ -1099,22 +1152,9 @@ fn partial_pod_captures_are_detected() {
         assert_eq!(reach(&inspected, complete), Err(NotReadReason::OneNamespace));
     }
     // A support bundle has one for every namespace, empty ones included.
-    let spaces = |names: &[&str]| {
-        let items: Vec<String> =
-            names.iter().map(|name| format!("{{metadata: {{name: {name}}}}}")).collect();
-        format!("{{apiVersion: v1, kind: NamespaceList, items: [{}]}}", items.join(", "))
-    };
-    let bundle = |names: &[&str]| {
-        capture_with_pods(&[
-            &spaces(names),
-            &dns,
-            "{apiVersion: v1, kind: PodList, items: null}",
-            &sdn,
-        ])
-    };
-    assert_eq!(reach(&bundle(&["default", "dns", "sdn"]), false), Ok(2));
+    assert_eq!(reach(&support_bundle(&dns, &sdn, &["default", "dns", "sdn"]), false), Ok(2));
     assert_eq!(
-        reach(&bundle(&["default", "dns", "sdn", "shop"]), false),
+        reach(&support_bundle(&dns, &sdn, &["default", "dns", "sdn", "shop"]), false),
         Err(NotReadReason::OneNamespace)
     );
     // Individual pods that are all in OpenShift's namespaces indicate an Insights archive.
@@ -1124,13 +1164,8 @@ fn partial_pod_captures_are_detected() {
     assert_eq!(reach(&single, false), Err(NotReadReason::OneNamespace));
     assert_eq!(reach(&single.replace("openshift-sdn", "shop"), false), Ok(2));
     // `--field-selector spec.nodeName=n` leaves the pods of other nodes out.
-    let list = |items: &[String]| {
-        capture_with_pods(&[&format!(
-            "{{apiVersion: v1, kind: List, items: [{}]}}",
-            items.join(", ")
-        )])
-    };
-    let selected = list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "n")]);
+    let selected =
+        capture_with_generic_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "n")]);
     for complete in [false, true] {
         let snapshot =
             if complete { load_as_complete(&selected) } else { load(&selected).unwrap() };
@@ -1138,7 +1173,10 @@ fn partial_pod_captures_are_detected() {
         assert_eq!(snapshot.pods.all().unwrap_err().reason, NotReadReason::OneNode);
     }
     assert_eq!(
-        reach(&list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]), false),
+        reach(
+            &capture_with_generic_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]),
+            false
+        ),
         Ok(1)
     );
 }

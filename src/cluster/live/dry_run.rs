@@ -205,18 +205,19 @@ mod tests {
         }
     }
 
+    fn classify(status: u16, blocked_by_pdb: bool, message: &str) -> DryRunOutcome {
+        classify_refusal(&ErrorResponse {
+            status: StatusCode::from_u16(status).unwrap(),
+            message: message.to_owned(),
+            from_api_server: true,
+            names_object: false,
+            blocked_by_pdb,
+            retry_after: None,
+        })
+    }
+
     #[test]
     fn refusals_are_classified() {
-        let tried = |status: u16, budget: bool, message: &str| {
-            classify_refusal(&ErrorResponse {
-                status: StatusCode::from_u16(status).unwrap(),
-                message: message.to_owned(),
-                from_api_server: true,
-                names_object: false,
-                blocked_by_pdb: budget,
-                retry_after: None,
-            })
-        };
         let denied = |status, message: &str| {
             DryRunOutcome::Denied(Denial { status, message: message.to_owned() })
         };
@@ -233,7 +234,7 @@ mod tests {
             (400, false, "admission webhook \"old.example\" does not support dry run", DryRunOutcome::Skipped("admission webhook \"old.example\" does not support dry run".to_owned())),
             (404, false, "pods \"web-1\" not found", DryRunOutcome::Gone),
         ] {
-            assert_eq!(tried(status, budget, message), meaning, "{message}");
+            assert_eq!(classify(status, budget, message), meaning, "{message}");
         }
     }
 }

@@ -11,7 +11,7 @@ use kube::client::Body;
 use serde_json::json;
 
 use super::binary::{BinaryDecoder, MEDIA_TYPE};
-use super::decode::{BodyReceiver, ListDecoder, MIN_REPARSE_BYTES};
+use super::decode::{BodyReceiver, ListDecoder, ListPage, MIN_REPARSE_BYTES};
 use super::fault::{DEFAULT_BACKOFF, ErrorResponse, MAX_RETRIES, RequestError};
 use super::json::JsonDecoder;
 use super::list::MAX_RESTARTS;
@@ -168,20 +168,24 @@ async fn pages_are_followed_to_the_last() {
     assert!(reader.bytes_received() > 200);
 }
 
-#[tokio::test]
-async fn truncated_page_is_retried() {
-    let page = |path: &str| match path.split_once("continue=p").map_or("0", |(_, page)| page) {
+/// Returns the requested page of a list that has eight pages with one pod each.
+fn numbered_page(path: &str) -> MockResponse {
+    match path.split_once("continue=p").map_or("0", |(_, page)| page) {
         "7" => pod_list_response(&["pod-7"], ""),
         page => pod_list_response(
             &[&format!("pod-{page}")],
             &format!("p{}", page.parse::<u32>().unwrap() + 1),
         ),
-    };
+    }
+}
+
+#[tokio::test]
+async fn truncated_page_is_retried() {
     // Truncate once before the continue token and once after it.
     for length in [20, 110] {
         let seen = Mutex::new(BTreeSet::new());
         let (reader, asked) = mock_server(move |_, path| {
-            let (code, headers, mut body) = page(path);
+            let (code, headers, mut body) = numbered_page(path);
             if seen.lock().unwrap().insert(path.to_owned()) {
                 body.truncate(length);
             }
@@ -192,7 +196,7 @@ async fn truncated_page_is_retried() {
         assert_eq!(asked.lock().unwrap().len(), 16);
     }
     let (reader, _) = mock_server(move |_, path| {
-        let (code, headers, mut body) = page(path);
+        let (code, headers, mut body) = numbered_page(path);
         body.truncate(if path.ends_with("p3") { 110 } else { body.len() });
         (code, headers, body)
     });
@@ -308,35 +312,39 @@ async fn a_forbidden_list_is_not_an_empty_one() {
     assert!(failure_message(&reader).await.contains("blocked"));
 }
 
+/// Creates a mock server that serves only discovery. `resources` maps each group version to its
+/// resources.
+fn discovery_server(
+    groups: &'static str,
+    resources: &'static [(&'static str, &'static str)],
+) -> ApiReader {
+    let (reader, _) = mock_server(move |_, path| {
+        if path == "/apis" {
+            return json_response(format!(r#"{{"kind":"APIGroupList","groups":[{groups}]}}"#));
+        }
+        match resources.iter().find(|(version, _)| path == format!("/apis/{version}")) {
+            Some((version, names)) => json_response(format!(
+                r#"{{"kind":"APIResourceList","groupVersion":"{version}","resources":[{names}]}}"#
+            )),
+            None => (404, vec![("content-type", "text/plain")], "404 page not found".to_owned()),
+        }
+    });
+    reader
+}
+
 #[tokio::test]
 async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
     const OTHER_RESOURCE: &str = r#"{"name":"podsecuritypolicies"}"#;
     const PDB_RESOURCE: &str = r#"{"name":"poddisruptionbudgets"}"#;
-    let discovery = |groups: &'static str, resources: &'static [(&'static str, &'static str)]| {
-        mock_server(move |_, path| {
-            if path == "/apis" {
-                return json_response(format!(r#"{{"kind":"APIGroupList","groups":[{groups}]}}"#));
-            }
-            let saw_items = resources.iter().find(|(version, _)| path == format!("/apis/{version}"));
-            saw_items.map_or_else(
-                || (404, vec![("content-type", "text/plain")], "404 page not found".to_owned()),
-                |(version, names)| {
-                    json_response(format!(
-                        r#"{{"kind":"APIResourceList","groupVersion":"{version}","resources":[{names}]}}"#
-                    ))
-                },
-            )
-        })
-        .0
-    };
     let budgets = async |reader: ApiReader| {
         reader.list(Kind::PodDisruptionBudget, &Scope::Cluster, None).await
     };
-    let no_group = budgets(discovery(r#"{"name":"apps","versions":[]}"#, &[])).await.unwrap();
+    let no_group =
+        budgets(discovery_server(r#"{"name":"apps","versions":[]}"#, &[])).await.unwrap();
     assert_eq!(no_group.budgets.all().unwrap().len(), 0);
 
     let both = r#"{"name":"policy","versions":[{"version":"v1"},{"version":"v1beta1"}]}"#;
-    let nowhere = budgets(discovery(
+    let nowhere = budgets(discovery_server(
         both,
         &[("policy/v1", OTHER_RESOURCE), ("policy/v1beta1", OTHER_RESOURCE)],
     ))
@@ -351,12 +359,12 @@ async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
         &[("policy/v1", OTHER_RESOURCE), ("policy/v2", OTHER_RESOURCE)],
     ] {
         assert!(
-            matches!(budgets(discovery(both, there)).await, Err(ListError::NotRead(_))),
+            matches!(budgets(discovery_server(both, there)).await, Err(ListError::NotRead(_))),
             "{there:?}"
         );
     }
     // Core kinds always exist, and a server without group discovery proves nothing.
-    assert!(failure_message(&discovery("", &[])).await.contains("404"));
+    assert!(failure_message(&discovery_server("", &[])).await.contains("404"));
     let (mute, _) = mock_server(|_, _| (404, vec![], String::new()));
     assert!(matches!(budgets(mute).await, Err(ListError::NotRead(_))));
 }
@@ -558,13 +566,14 @@ fn protobuf_decoding_ignores_chunk_boundaries() {
     }
 }
 
+fn decode_pod_page(bytes: &[u8]) -> Result<ListPage, RequestError> {
+    let mut decoder = ListDecoder::new(Kind::Pod);
+    decoder.push_chunk(&to_bytes(bytes)).map_err(RequestError::Malformed)?;
+    decoder.finish()
+}
+
 #[test]
 fn protobuf_response_must_be_a_pod_list() {
-    let decoded = |bytes: &[u8]| {
-        let mut decoder = ListDecoder::new(Kind::Pod);
-        decoder.push_chunk(&to_bytes(bytes)).map_err(RequestError::Malformed)?;
-        decoder.finish()
-    };
     let other = encode_page("NodeList", "", &[]);
     let twice =
         [encode_page("PodList", "", &[]), encode_page("PodList", "", &[])[4..].to_vec()].concat();
@@ -578,10 +587,12 @@ fn protobuf_response_must_be_a_pod_list() {
         (broken, "object 1 of a page cannot be read"),
         (b"kubernetes".to_vec(), "neither JSON nor protobuf"),
     ] {
-        let Err(RequestError::Malformed(error)) = decoded(&bytes) else { panic!("{message}") };
+        let Err(RequestError::Malformed(error)) = decode_pod_page(&bytes) else {
+            panic!("{message}")
+        };
         assert!(error.contains(message), "{error}");
     }
-    assert_eq!(decoded(&encode_page("PodList", "", &[])).unwrap().continue_token, None);
+    assert_eq!(decode_pod_page(&encode_page("PodList", "", &[])).unwrap().continue_token, None);
 }
 
 #[tokio::test]

@@ -104,16 +104,10 @@ impl Pod {
     /// Returns whether the pod is scheduled and its containers are about to start for the first
     /// time.
     pub fn is_starting(&self) -> bool {
-        let fresh = |status: &ContainerStatus| {
-            let reason =
-                status.state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str());
-            status.restart_count == 0
-                && matches!(reason, "" | "ContainerCreating" | "PodInitializing")
-        };
         self.status.phase == "Pending"
             && self.node().is_some()
             && !self.metadata.is_terminating()
-            && self.status.container_statuses.iter().all(fresh)
+            && self.status.container_statuses.iter().all(is_on_first_start)
     }
 
     /// Returns whether the phase is `Succeeded` or `Failed`.
@@ -126,17 +120,19 @@ impl Pod {
     /// The mirror annotation decides. Files may lack it, so a Node as the owner also counts, as do
     /// kubeadm's labels and naming scheme (`cmd/kubeadm/app/util/staticpod/utils.go`).
     pub fn is_mirror(&self) -> bool {
-        let labels = &self.metadata.labels;
-        let manifest = || {
-            labels.get_str("tier") == Some("control-plane")
-                && labels.contains_key("component")
-                && self.node().is_some_and(|node| self.metadata.name.ends_with(node))
-        };
         self.metadata.annotations.contains_key("kubernetes.io/config.mirror")
             || match self.metadata.controller() {
                 Some(owner) => owner.kind == "Node",
-                None => manifest(),
+                None => self.looks_like_kubeadm_static_pod(),
             }
+    }
+
+    /// Returns whether the labels and the name are those that kubeadm gives its static pods.
+    fn looks_like_kubeadm_static_pod(&self) -> bool {
+        let labels = &self.metadata.labels;
+        labels.get_str("tier") == Some("control-plane")
+            && labels.contains_key("component")
+            && self.node().is_some_and(|node| self.metadata.name.ends_with(node))
     }
 
     /// Returns the node that the pod is bound to.
@@ -148,6 +144,12 @@ impl Pod {
     pub fn key(&self) -> (&str, &str) {
         (&self.metadata.namespace, &self.metadata.name)
     }
+}
+
+/// Returns whether a container has never restarted, and is not waiting because of an error.
+fn is_on_first_start(status: &ContainerStatus) -> bool {
+    let reason = status.state.waiting.as_ref().map_or("", |waiting| waiting.reason.as_str());
+    status.restart_count == 0 && matches!(reason, "" | "ContainerCreating" | "PodInitializing")
 }
 
 /// A pod.

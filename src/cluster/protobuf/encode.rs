@@ -102,13 +102,6 @@ fn write_unknown_field(field: u32, json: &Json, out: &mut Vec<u8>) {
 pub fn encode_object(message: &Message, json: &Json) -> Vec<u8> {
     let nothing = Map::new();
     let json = json.as_object().unwrap_or(&nothing);
-    let inline = |name: &str| {
-        let inner = message.fields.iter().filter_map(|(_, _, value)| match value {
-            Field::Inline(inner) => Some(*inner),
-            _ => None,
-        });
-        inner.flat_map(|inner| inner.fields).any(|(_, inner, _)| *inner == name)
-    };
     let mut out = Vec::new();
     for (number, name, value) in message.fields {
         match value {
@@ -126,14 +119,25 @@ pub fn encode_object(message: &Message, json: &Json) -> Vec<u8> {
     {
         write_field(NODE_NAME_FIELD, Field::Text, node, &mut out);
     }
-    let known = |name: &str| {
-        message.fields.iter().any(|(_, known, _)| *known == name)
-            || inline(name)
-            || name == "nodeName"
-    };
-    let others = json.iter().filter(|(name, _)| !known(name));
+    let others = json.iter().filter(|(name, _)| !is_known_field(message, name));
     (100..).zip(others).for_each(|(number, (_, json))| write_unknown_field(number, json, &mut out));
     out
+}
+
+/// Returns whether the JSON field `name` has a field number in `message`.
+fn is_known_field(message: &Message, name: &str) -> bool {
+    message.fields.iter().any(|(_, known, _)| *known == name)
+        || has_inlined_field(message, name)
+        || name == "nodeName"
+}
+
+/// Returns whether a message that is inlined into `message` has the field `name`.
+fn has_inlined_field(message: &Message, name: &str) -> bool {
+    let inner = message.fields.iter().filter_map(|(_, _, value)| match value {
+        Field::Inline(inner) => Some(*inner),
+        _ => None,
+    });
+    inner.flat_map(|inner| inner.fields).any(|(_, inner, _)| *inner == name)
 }
 
 /// Encodes one page of a list as a response body.

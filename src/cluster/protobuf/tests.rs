@@ -39,17 +39,20 @@ fn full_object(message: &Message) -> Json {
         }
     }
     if message.name == "PodStatus" {
-        let condition = |kind| {
-            let mut condition = full_object(&CONDITION);
-            (condition["type"], condition["status"]) = (json!(kind), json!("True"));
-            condition
-        };
-        fields["conditions"] = json!(["PodScheduled", "ContainersReady", "Ready"].map(condition));
+        fields["conditions"] =
+            json!(["PodScheduled", "ContainersReady", "Ready"].map(true_condition));
     }
     if message.name == "PodSpec" {
         fields.insert("nodeName".to_owned(), json!("n1"));
     }
     Json::Object(fields)
+}
+
+/// Builds a pod condition of type `kind` whose status is `True`.
+fn true_condition(kind: &str) -> Json {
+    let mut condition = full_object(&CONDITION);
+    (condition["type"], condition["status"]) = (json!(kind), json!("True"));
+    condition
 }
 
 /// Collects the paths of all scalar values.
