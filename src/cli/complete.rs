@@ -63,18 +63,18 @@ struct CompletionRequest {
 /// Prints completions if the process was started for that purpose, and returns `None` otherwise.
 /// Never writes to stderr.
 pub fn complete_if_requested() -> Option<ExitCode> {
-    let question = CompletionRequest::from_process(std::env::args_os().collect(), |name| {
+    let request = CompletionRequest::from_process(std::env::args_os().collect(), |name| {
         std::env::var(name).ok()
     })?;
-    let asker = question.requester;
+    let requester = request.requester;
     let (sender, receiver) = mpsc::channel();
     std::panic::set_hook(Box::new(|_| {}));
     let thread = std::thread::Builder::new().stack_size(STACK_BYTES);
     let text = thread
-        .spawn(move || sender.send(question.completions()))
+        .spawn(move || sender.send(request.completions()))
         .ok()
         .and_then(|_| receiver.recv_timeout(COMPLETION_TIMEOUT).ok())
-        .unwrap_or_else(|| asker.format_candidates(&[], false));
+        .unwrap_or_else(|| requester.format_candidates(&[], false));
     let _ = std::io::stdout().write_all(text.as_bytes());
     Some(ExitCode::SUCCESS)
 }
@@ -88,11 +88,11 @@ impl CompletionRequest {
     ) -> Option<Self> {
         let mut words = arguments.into_iter();
         let program = words.next()?;
-        let (asker, mut words, index) =
+        let (requester, mut words, index) =
             if Path::new(&program).file_stem().is_some_and(|name| name == COMPLETION_EXECUTABLE) {
                 (Requester::Kubectl, words.collect::<Vec<_>>(), None)
             } else {
-                let asker = match variable(SHELL_ENV_VAR)?.as_str() {
+                let requester = match variable(SHELL_ENV_VAR)?.as_str() {
                     "bash" => Requester::Bash,
                     "zsh" => Requester::Zsh,
                     _ => Requester::Other,
@@ -101,26 +101,28 @@ impl CompletionRequest {
                 let words = words.skip_while(|word| word != "--").skip(2).collect();
                 let index =
                     variable("_CLAP_COMPLETE_INDEX").and_then(|index| index.parse::<usize>().ok());
-                (asker, words, index.map(|index| index.saturating_sub(1)))
+                (requester, words, index.map(|index| index.saturating_sub(1)))
             };
         let index = index.unwrap_or(words.len().saturating_sub(1)).min(words.len());
         let word = words.get(index).cloned().unwrap_or_default();
         words.truncate(index);
-        Some(Self { requester: asker, preceding_words: words, word })
+        Some(Self { requester, preceding_words: words, word })
     }
 
     fn completions(self) -> String {
-        let Self { requester: asker, preceding_words: before, word } = self;
+        let Self { requester, preceding_words, word } = self;
         let (files, typed) =
-            (Arc::new(AtomicBool::new(false)), Arc::new(PrecedingArgs::parse(&before)));
-        let of_files = (asker == Requester::Kubectl).then(|| Arc::clone(&files));
-        let mut command = attach_completers(help::build_command(), &typed, of_files.as_ref());
-        let words: Vec<OsString> =
-            std::iter::once("kubectl".into()).chain(before).chain([word.clone()]).collect();
+            (Arc::new(AtomicBool::new(false)), Arc::new(PrecedingArgs::parse(&preceding_words)));
+        let wants_files = (requester == Requester::Kubectl).then(|| Arc::clone(&files));
+        let mut command = attach_completers(help::build_command(), &typed, wants_files.as_ref());
+        let words: Vec<OsString> = std::iter::once("kubectl".into())
+            .chain(preceding_words)
+            .chain([word.clone()])
+            .collect();
         let index = words.len() - 1;
-        let here = std::env::current_dir().ok();
+        let current_dir = std::env::current_dir().ok();
         let mut candidates =
-            complete(&mut command, words, index, here.as_deref()).unwrap_or_default();
+            complete(&mut command, words, index, current_dir.as_deref()).unwrap_or_default();
         let word = word.to_string_lossy();
         if !word.starts_with('-') {
             candidates
@@ -136,7 +138,7 @@ impl CompletionRequest {
                 let value = candidate.get_value().to_string_lossy();
                 // kubectl's completion scripts prepend the flag themselves.
                 let value = match &flag {
-                    Some(flag) if asker == Requester::Kubectl => {
+                    Some(flag) if requester == Requester::Kubectl => {
                         value.strip_prefix(flag.as_str()).unwrap_or(&value)
                     }
                     _ => &value,
@@ -145,7 +147,7 @@ impl CompletionRequest {
                 (value.to_owned(), help.lines().next().unwrap_or_default().to_owned())
             })
             .collect();
-        asker.format_candidates(&lines, files.load(Ordering::Relaxed))
+        requester.format_candidates(&lines, files.load(Ordering::Relaxed))
     }
 }
 
@@ -358,8 +360,8 @@ fn release_candidates(typed: &PrecedingArgs) -> Vec<(String, String)> {
 fn read_snapshot(typed: &PrecedingArgs, wanted: &[(Kind, Scope)]) -> Snapshot {
     if !typed.files.is_empty() {
         // A pipe can be read only once, so leave it for the command itself.
-        let at_rest = typed.files.iter().all(|path| path.is_file() || path.is_dir());
-        let read = at_rest.then(|| files::read(&typed.files, true).ok());
+        let rereadable = typed.files.iter().all(|path| path.is_file() || path.is_dir());
+        let read = rereadable.then(|| files::read(&typed.files, true).ok());
         return read.flatten().unwrap_or_default();
     }
     let mut snapshot = Snapshot::default();
@@ -377,10 +379,10 @@ fn read_snapshot(typed: &PrecedingArgs, wanted: &[(Kind, Scope)]) -> Snapshot {
 mod tests {
     use super::*;
 
-    fn complete_words(asker: Requester, words: &[&str]) -> String {
+    fn complete_words(requester: Requester, words: &[&str]) -> String {
         let mut words: Vec<OsString> = words.iter().map(OsString::from).collect();
         let word = words.pop().unwrap();
-        CompletionRequest { requester: asker, preceding_words: words, word }.completions()
+        CompletionRequest { requester, preceding_words: words, word }.completions()
     }
 
     fn candidate_values(words: &[&str]) -> Vec<String> {
@@ -478,14 +480,15 @@ mod tests {
                         clusters: [{name: one}]\nusers: [{name: me}]\n";
         std::fs::write(file.path(), contexts).unwrap();
         let path = file.path().to_str().unwrap();
-        let of = |flag| candidate_values(&["drain-preflight", "--kubeconfig", path, flag, ""]);
+        let values_for =
+            |flag| candidate_values(&["drain-preflight", "--kubeconfig", path, flag, ""]);
         assert_eq!(
-            of("--context"),
+            values_for("--context"),
             ["arn:aws:eks:a:1:cluster/b", "prod"],
             "and nothing that a shell would run"
         );
         assert_eq!(
-            (of("--cluster"), of("--user")),
+            (values_for("--cluster"), values_for("--user")),
             (vec!["one".to_owned()], vec!["me".to_owned()])
         );
         let zsh = complete_words(
@@ -505,27 +508,27 @@ mod tests {
     fn detects_the_requester() {
         assert!(parse_request(&["/bin/kubectl-gpustack_ha", "version"], &[]).is_none());
         for program in ["/bin/kubectl_complete-gpustack_ha", "kubectl_complete-gpustack_ha.exe"] {
-            let question = parse_request(&[program, "drain-preflight", ""], &[]).unwrap();
+            let request = parse_request(&[program, "drain-preflight", ""], &[]).unwrap();
             assert_eq!(
-                (question.requester, question.preceding_words.len(), question.word),
+                (request.requester, request.preceding_words.len(), request.word),
                 (Requester::Kubectl, 1, "".into())
             );
         }
-        let question = parse_request(
+        let request = parse_request(
             &["x", "--", "kubectl-gpustack_ha", "drain-preflight", "c", "after"],
             &[(SHELL_ENV_VAR, "bash"), ("_CLAP_COMPLETE_INDEX", "2")],
         )
         .unwrap();
         assert_eq!(
-            (question.requester, question.preceding_words.len(), question.word),
+            (request.requester, request.preceding_words.len(), request.word),
             (Requester::Bash, 1, "c".into())
         );
         // zsh omits an empty last word.
-        let question = parse_request(
+        let request = parse_request(
             &["x", "--", "kubectl-gpustack_ha", "version"],
             &[(SHELL_ENV_VAR, "zsh"), ("_CLAP_COMPLETE_INDEX", "2")],
         )
         .unwrap();
-        assert_eq!((question.preceding_words.len(), question.word), (1, "".into()));
+        assert_eq!((request.preceding_words.len(), request.word), (1, "".into()));
     }
 }

@@ -42,8 +42,8 @@ const BINARY_NAME: &str = "kubectl-gpustack_ha";
 ///
 /// # Errors
 /// Fails if the link cannot be created or stdout cannot be written.
-pub fn run(what: Completion) -> Result<u8, Failure> {
-    let shell: &dyn EnvCompleter = match what {
+pub fn run(action: Completion) -> Result<u8, Failure> {
+    let shell: &dyn EnvCompleter = match action {
         Completion::Install => return install_link().map(|()| 0),
         Completion::Bash => &Bash,
         Completion::Zsh => &Zsh,
@@ -63,20 +63,20 @@ pub fn run(what: Completion) -> Result<u8, Failure> {
 /// Creates the completion link next to the binary. kubectl looks for it on `PATH`, and krew links
 /// only one name per plugin.
 fn install_link() -> Result<(), Failure> {
-    let called = invocation_path()
+    let program = invocation_path()
         .ok_or_else(|| Failure::unreadable("cannot find the path of this program", None))?;
-    let directory = called.parent().unwrap_or(Path::new("."));
+    let directory = program.parent().unwrap_or(Path::new("."));
     let link = directory.join(format!("{COMPLETION_EXECUTABLE}{}", std::env::consts::EXE_SUFFIX));
-    let made = create_link(&called, &link).map_err(|error| {
+    let created = create_link(&program, &link).map_err(|error| {
         Failure::unreadable(
             format!("cannot make {}: {error}", link.display()),
             Some(format!(
                 "make a link of this name to {}, in a folder on your PATH",
-                called.display()
+                program.display()
             )),
         )
     })?;
-    let word = if made { "made" } else { "there already" };
+    let word = if created { "made" } else { "there already" };
     check_write(io::Write::write_all(
         &mut io::stdout().lock(),
         format!(
@@ -100,21 +100,21 @@ fn install_link() -> Result<(), Failure> {
 /// Returns the path this program was invoked by, without resolving symlinks: krew's link survives
 /// an upgrade, but its target does not.
 fn invocation_path() -> Option<PathBuf> {
-    let called = PathBuf::from(std::env::args_os().next()?);
-    if called.components().count() > 1 {
-        return std::path::absolute(called).ok();
+    let program = PathBuf::from(std::env::args_os().next()?);
+    if program.components().count() > 1 {
+        return std::path::absolute(program).ok();
     }
     let path = std::env::var_os("PATH")?;
     let found =
-        std::env::split_paths(&path).map(|entry| entry.join(&called)).find(|path| path.is_file());
+        std::env::split_paths(&path).map(|entry| entry.join(&program)).find(|path| path.is_file());
     found.or_else(|| std::env::current_exe().ok())
 }
 
 /// Creates the symlink, and returns `false` if it was already correct. Never replaces a file that
 /// is not a symlink.
 #[cfg(unix)]
-fn create_link(called: &Path, link: &Path) -> io::Result<bool> {
-    let target = Path::new(called.file_name().unwrap_or(called.as_os_str()));
+fn create_link(program: &Path, link: &Path) -> io::Result<bool> {
+    let target = Path::new(program.file_name().unwrap_or(program.as_os_str()));
     match std::fs::read_link(link) {
         Ok(existing) if existing == target => return Ok(false),
         Ok(_) => std::fs::remove_file(link)?,
@@ -125,6 +125,6 @@ fn create_link(called: &Path, link: &Path) -> io::Result<bool> {
 
 /// Copies the binary, because creating a symlink needs a privilege that few users have.
 #[cfg(not(unix))]
-fn create_link(called: &Path, link: &Path) -> io::Result<bool> {
-    std::fs::copy(called, link).map(|_| true)
+fn create_link(program: &Path, link: &Path) -> io::Result<bool> {
+    std::fs::copy(program, link).map(|_| true)
 }

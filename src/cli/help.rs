@@ -91,7 +91,7 @@ fn shorten_help(command: Command, parent: &str) -> Command {
                 || SHORT_HELP_FLAGS.contains(&arg.get_id().as_str());
             shorten_flag_help(with_supported_formats(arg, &name).hide_short_help(!own))
         })
-        .mut_subcommands(|below| shorten_help(below, &format!("{name} ")))
+        .mut_subcommands(|subcommand| shorten_help(subcommand, &format!("{name} ")))
         .disable_help_flag(true)
         .arg(help.help("Print this help"))
 }

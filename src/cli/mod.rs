@@ -72,8 +72,8 @@ impl Cli {
     pub async fn run(&self) -> Result<u8, Failure> {
         ProgressLine::enable();
         let connection = &self.connection;
-        let answer = match &self.command {
-            Command::Question(question) => question.run(connection).await,
+        let result = match &self.command {
+            Command::Question(subcommand) => subcommand.run(connection).await,
             Command::Drain(args) => drain::run(args, connection).await,
             Command::FailoverDrill(args) => failover_drill::run(args, connection).await,
             Command::Values(args) => values::run(args, connection).await,
@@ -83,7 +83,7 @@ impl Cli {
             Command::Completion(args) => completion::run(args.what),
             Command::Version(args) => version::run(args, connection).await,
         };
-        answer.map_err(|failure| {
+        result.map_err(|failure| {
             failure.with_connection_flags(&CommandBuilder::new(connection.to_shell_args()))
         })
     }

@@ -21,11 +21,11 @@ pub fn parse_command_line() -> Cli {
         .and_then(|matches| match kuberc_default_args(&command, &matches) {
             Ok(defaults) if defaults.is_empty() => Ok(matches),
             Ok(defaults) => {
-                let after = words
+                let subcommand_index = words
                     .iter()
                     .position(|word| Some(&**word) == matches.subcommand_name().map(AsRef::as_ref));
-                let place = after.map_or(words.len(), |index| index + 1);
-                words.splice(place..place, defaults.into_iter().map(OsString::from));
+                let insert_at = subcommand_index.map_or(words.len(), |index| index + 1);
+                words.splice(insert_at..insert_at, defaults.into_iter().map(OsString::from));
                 command.try_get_matches_from_mut(&words)
             }
             Err(error) => Err(command.error(clap::error::ErrorKind::ValueValidation, error)),
@@ -42,18 +42,18 @@ fn kuberc_default_args(
     command: &Command,
     matches: &ArgMatches,
 ) -> Result<Vec<String>, ConnectError> {
-    let asked = matches.subcommand();
-    let Some((name, given)) =
-        asked.filter(|(_, given)| given.try_contains_id("ignore_daemonsets").is_ok())
+    let subcommand = matches.subcommand();
+    let Some((name, sub_matches)) = subcommand
+        .filter(|(_, sub_matches)| sub_matches.try_contains_id("ignore_daemonsets").is_ok())
     else {
         return Ok(Vec::new());
     };
-    let file = given.get_one::<std::path::PathBuf>("kuberc").map(AsRef::as_ref);
+    let file = sub_matches.get_one::<std::path::PathBuf>("kuberc").map(AsRef::as_ref);
     let preferences = Kuberc::read(file, &Environment::from_process())?;
     let flags: Vec<&clap::Arg> =
         command.find_subcommand(name).into_iter().flat_map(Command::get_arguments).collect();
     let defaults =
-        preferences.drain_defaults().filter(|(name, _)| accepts_default(&flags, given, name));
+        preferences.drain_defaults().filter(|(name, _)| accepts_default(&flags, sub_matches, name));
     let words: Vec<String> = defaults.map(|(name, value)| format!("--{name}={value}")).collect();
     if !words.is_empty() {
         crate::tell!(

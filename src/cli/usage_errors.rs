@@ -7,7 +7,7 @@ use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use crate::text::escape;
 
 /// Flags that select files, which the commands that change a cluster do not have.
-const OF_FILES: [&str; 4] = ["-f", "--filename", "--complete", "--with"];
+const FILE_FLAGS: [&str; 4] = ["-f", "--filename", "--complete", "--with"];
 
 /// Corrects the tips of a parse error. `words` is the whole command line.
 pub fn correct(error: &mut Error, words: &[OsString]) {
@@ -16,9 +16,9 @@ pub fn correct(error: &mut Error, words: &[OsString]) {
             // clap builds the usage line from the given arguments, which yields an invalid
             // combination when a flag is mistyped.
             error.remove(ContextKind::Usage);
-            for_a_flag(error, words)
+            tip_for_flag(error, words)
         }
-        ErrorKind::InvalidSubcommand => for_a_node_name(error, words),
+        ErrorKind::InvalidSubcommand => tip_for_node_name(error, words),
         _ => None,
     };
     if let Some(tip) = tip {
@@ -28,15 +28,15 @@ pub fn correct(error: &mut Error, words: &[OsString]) {
     }
 }
 
-fn for_a_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
+fn tip_for_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
     let flag = error.get(ContextKind::InvalidArg)?.to_string();
     // clap suggests `-- FLAG` where a command takes names, but no name starts with a dash.
-    let as_a_value = error.get(ContextKind::Suggested).map(ToString::to_string);
-    if as_a_value.is_some_and(|tip| tip.contains(&format!("-- {flag}"))) {
+    let clap_tip = error.get(ContextKind::Suggested).map(ToString::to_string);
+    if clap_tip.is_some_and(|tip| tip.contains(&format!("-- {flag}"))) {
         error.remove(ContextKind::Suggested);
     }
     let changes_a_cluster = words.iter().any(|word| word == "drain" || word == "failover-drill");
-    (changes_a_cluster && OF_FILES.contains(&flag.as_str())).then(|| {
+    (changes_a_cluster && FILE_FLAGS.contains(&flag.as_str())).then(|| {
         format!(
             "this command works on a live cluster. For a prediction with {flag}, use \
                 'kubectl gpustack-ha drain-preflight'"
@@ -44,7 +44,7 @@ fn for_a_flag(error: &mut Error, words: &[OsString]) -> Option<String> {
     })
 }
 
-fn for_a_node_name(error: &Error, words: &[OsString]) -> Option<String> {
+fn tip_for_node_name(error: &Error, words: &[OsString]) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
     let is_typo = error.get(ContextKind::SuggestedSubcommand).is_some()
         && word.chars().all(|character| character.is_ascii_lowercase() || character == '-');

@@ -69,7 +69,7 @@ impl ReadOnlyCommand for ControlPlaneArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        _found: &Installations<'_>,
+        _installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(ControlPlaneStatus, Verdict), Failure> {
         if !self.nodes.is_empty() {

@@ -117,21 +117,22 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         require_kubectl()?;
         exit_unchanged_on_signal();
     }
-    let mut now = CurrentPreflight::read(args, connection, &flags, args.drain.to_args()).await?;
-    let mut report = initial_report(&now);
+    let mut current =
+        CurrentPreflight::read(args, connection, &flags, args.drain.to_args()).await?;
+    let mut report = initial_report(&current);
     if args.drain.dry_run.is_some() {
-        print(&now.document, &args.output)?;
-        return Ok(u8::from(now.document.verdict != Verdict::Safe));
+        print(&current.document, &args.output)?;
+        return Ok(u8::from(current.document.verdict != Verdict::Safe));
     }
-    report.because = print_summary(&now.document);
-    let way = match args.restore || report.because.is_some() && can_prompt() {
-        true => ExecutablePlan::find(&now.snapshot, &now.request, &now.document),
+    report.because = print_summary(&current.document);
+    let plan = match args.restore || report.because.is_some() && can_prompt() {
+        true => ExecutablePlan::find(&current.snapshot, &current.request, &current.document),
         false => None,
     };
     // With `--yes`, the user never gets to confirm the downtime that the remediation leaves.
-    let way = way.filter(|way| !args.yes || way.verdict != Verdict::Unsafe);
+    let plan = plan.filter(|plan| !args.yes || plan.verdict != Verdict::Unsafe);
     if args.yes
-        && let Some(node) = way.as_ref().and_then(ExecutablePlan::uncordoned_node)
+        && let Some(node) = plan.as_ref().and_then(ExecutablePlan::uncordoned_node)
     {
         report.because = Some(format!(
             "the advice uncordons {node}, which may be under repair. Check that and \
@@ -140,36 +141,36 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         print(&report, &args.output)?;
         return Ok(1);
     }
-    if report.because.is_some() && way.is_none() {
+    if report.because.is_some() && plan.is_none() {
         print(&report, &args.output)?;
-        return Ok(if now.document.verdict == Verdict::Unknown { 3 } else { 1 });
+        return Ok(if current.document.verdict == Verdict::Unknown { 3 } else { 1 });
     }
-    if !confirm_drain(&now, way.as_ref(), args.yes)? {
+    if !confirm_drain(&current, plan.as_ref(), args.yes)? {
         report.outcome = RealDrainOutcome::Declined;
         report.because = Some("you said no".to_owned());
         print(&report, &args.output)?;
         return Ok(1);
     }
-    let kubectl = KubectlRunner::new(connection, now.snapshot.context.as_deref());
-    let changes = RestoreGuard::install(kubectl, now.request.kubectl.clone(), CordonPolicy::Keep);
-    if let Some(way) = &way {
-        report.commands.extend(way.preparation_commands());
+    let kubectl = KubectlRunner::new(connection, current.snapshot.context.as_deref());
+    let guard = RestoreGuard::install(kubectl, current.request.kubectl.clone(), CordonPolicy::Keep);
+    if let Some(plan) = &plan {
+        report.commands.extend(plan.preparation_commands());
         let before = report.cordoned.iter().filter(|cordon| cordon.before);
         let cordoned: Vec<String> = before.map(|cordon| cordon.node.clone()).collect();
         let prepared = tokio::select! {
-            signal = changes.wait_for_signal() => Err((format!("stopped by {}", signal.as_str()), signal.exit_code())),
-            prepared = way.run_preparation(&changes, &cordoned) => prepared.map_err(|why| (why, 1)),
+            signal = guard.wait_for_signal() => Err((format!("stopped by {}", signal.as_str()), signal.exit_code())),
+            prepared = plan.run_preparation(&guard, &cordoned) => prepared.map_err(|why| (why, 1)),
         };
         report.because = match prepared {
             Ok(()) => {
                 // Repeat the preflight, because others may have changed the cluster too.
-                let (flags, words) = (&way.drain.flags, way.drain.flag_args.clone());
-                now = CurrentPreflight::read(args, connection, flags, words).await?;
-                report.preflight = now.document.verdict;
-                let why = print_summary(&now.document);
+                let (flags, words) = (&plan.drain.flags, plan.drain.flag_args.clone());
+                current = CurrentPreflight::read(args, connection, flags, words).await?;
+                report.preflight = current.document.verdict;
+                let why = print_summary(&current.document);
                 // The user already accepted the remaining downtime, so only require that it
                 // finishes.
-                why.filter(|_| now.document.drain.outcome != DrainOutcome::Finishes)
+                why.filter(|_| current.document.drain.outcome != DrainOutcome::Finishes)
                     .map(|why| (why, 1))
             }
             Err(why) => Some(why),
@@ -180,36 +181,36 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
             why
         });
         if report.because.is_some() {
-            changes.restore()?;
-            let exit = changes.received_signal().map_or(1, Signal::exit_code);
+            guard.restore()?;
+            let exit = guard.received_signal().map_or(1, Signal::exit_code);
             return print_report(&report, &args.output, exit);
         }
     }
-    let CurrentPreflight { reader, snapshot, request, document } = &now;
-    let mut watch = DrainMonitor::new(reader, snapshot, document, &request.nodes, &request.flags);
-    let mut stopped = None;
-    let ended = tokio::select! {
-        signal = changes.wait_for_signal() => {
-            stopped = Some(signal);
+    let CurrentPreflight { reader, snapshot, request, document } = &current;
+    let mut monitor = DrainMonitor::new(reader, snapshot, document, &request.nodes, &request.flags);
+    let mut stop_signal = None;
+    let result = tokio::select! {
+        signal = guard.wait_for_signal() => {
+            stop_signal = Some(signal);
             report.outcome = RealDrainOutcome::Interrupted;
             report.because = Some(format!("stopped by {}; accepted evictions go on", signal.as_str()));
             Ok(())
         }
-        ended = run_drain(&changes, request, &mut watch, args.stuck_after, &mut report) => ended,
+        result = run_drain(&guard, request, &mut monitor, args.stuck_after, &mut report) => result,
     };
     if report.outcome == RealDrainOutcome::Drained && !args.restore {
-        report.restore_commands = changes.keep_changes();
+        report.restore_commands = guard.keep_changes();
     }
     // The node stays cordoned, but no further eviction is sent.
-    changes.restore()?;
+    guard.restore()?;
     // Report the remaining pods regardless of the outcome.
-    let now = watch.poll().await.ok();
-    let answers = now.is_some();
-    if let Some(look) = now.or(watch.last.take()) {
-        record_poll(&mut report, document, &look);
+    let final_poll = monitor.poll().await.ok();
+    let is_reachable = final_poll.is_some();
+    if let Some(poll) = final_poll.or(monitor.last.take()) {
+        record_poll(&mut report, document, &poll);
     }
-    report.leaders = std::mem::take(&mut watch.leaders);
-    let lost = match ended {
+    report.leaders = std::mem::take(&mut monitor.leaders);
+    let drain_failed = match result {
         Ok(()) => false,
         Err(failure) => {
             report.outcome = RealDrainOutcome::Failed;
@@ -217,7 +218,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
             true
         }
     };
-    if !answers {
+    if !is_reachable {
         let why = report.because.take().unwrap_or_else(|| "kubectl has ended".to_owned());
         report.outcome = RealDrainOutcome::Failed;
         report.because = Some(format!(
@@ -228,9 +229,9 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
         report.outcome = RealDrainOutcome::Failed;
         report.because = Some("kubectl has ended, and pods are left".to_owned());
     }
-    let exit = match stopped {
+    let exit = match stop_signal {
         Some(signal) => signal.exit_code(),
-        None if lost || !answers => 3,
+        None if drain_failed || !is_reachable => 3,
         None => report.outcome.exit_code(),
     };
     print_report(&report, &args.output, exit)
@@ -240,8 +241,9 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
 pub fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
     let mut assumed = snapshot.clone();
     inference::infer_unread_kinds(&mut assumed);
-    let found = install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
-    preflight::assess(&assumed, &found, request)
+    let installations =
+        install::find(&assumed, request.release.as_deref(), request.namespace.as_deref());
+    preflight::assess(&assumed, &installations, request)
 }
 
 /// A fresh snapshot and its preflight result.
@@ -257,14 +259,14 @@ impl CurrentPreflight {
         args: &DrainArgs,
         connection: &ConnectionFlags,
         flags: &DrainFlags,
-        flag_words: Vec<String>,
+        flag_args: Vec<String>,
     ) -> Result<Self, Failure> {
         let names = nodes::strip_kind_prefixes(&args.nodes);
-        let question = reading::drain::DrainQuery { names: &names, each: false, flags };
+        let query = reading::drain::DrainQuery { names: &names, each: false, flags };
         let choose =
             |snapshot: &Snapshot| nodes::resolve(&args.nodes, args.selector.as_ref(), snapshot);
         let (reader, mut snapshot, nodes) =
-            reading::drain::read_with_reader(connection, &question, choose).await?;
+            reading::drain::read_with_reader(connection, &query, choose).await?;
         // Dry-run requests are acceptable here, because the command is about to write anyway.
         if args.drain.dry_run.is_none() || args.drain.is_server_dry_run() {
             reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, flags).await;
@@ -272,7 +274,7 @@ impl CurrentPreflight {
         let request = DrainRequest {
             nodes,
             flags: flags.clone(),
-            flag_args: flag_words,
+            flag_args,
             one_by_one: false,
             later_nodes: Vec::new(),
             drained_by: DrainedBy::KUBECTL,
@@ -289,29 +291,29 @@ impl CurrentPreflight {
 
 /// Shows the remediation, if any, and asks the user to confirm the drain.
 fn confirm_drain(
-    now: &CurrentPreflight,
-    way: Option<&ExecutablePlan>,
+    current: &CurrentPreflight,
+    plan: Option<&ExecutablePlan>,
     yes: bool,
 ) -> Result<bool, Failure> {
-    let snapshot = &now.snapshot;
+    let snapshot = &current.snapshot;
     let cluster =
         snapshot.context.as_deref().or(snapshot.server.as_deref()).unwrap_or("this cluster");
-    let nodes = now.request.nodes.join(", ");
-    let Some(way) = way else {
+    let nodes = current.request.nodes.join(", ");
+    let Some(plan) = plan else {
         let question = format!("Drain {nodes} of {cluster}?");
-        return confirm(describe_permanent_losses(&now.document).as_deref(), &question, yes);
+        return confirm(describe_permanent_losses(&current.document).as_deref(), &question, yes);
     };
     crate::tell!("\nThe plan, before the drain:");
-    way.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
-    let down = way.downtime.iter().map(|down| format!("{down}."));
+    plan.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
+    let down = plan.downtime.iter().map(|down| format!("{down}."));
     let lost: Vec<String> =
-        describe_permanent_losses(&now.document).into_iter().chain(down).collect();
+        describe_permanent_losses(&current.document).into_iter().chain(down).collect();
     let lost = (!lost.is_empty()).then(|| lost.join(" "));
     confirm(lost.as_deref(), &format!("Do this and drain {nodes} of {cluster}?"), yes)
 }
 
-fn initial_report(now: &CurrentPreflight) -> DrainReport {
-    let CurrentPreflight { snapshot, document, request, .. } = now;
+fn initial_report(current: &CurrentPreflight) -> DrainReport {
+    let CurrentPreflight { snapshot, document, request, .. } = current;
     let words = std::iter::once("uncordon".to_owned()).chain(request.nodes.iter().cloned());
     let cordoned =
         |node: &String| snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
@@ -342,27 +344,27 @@ fn initial_report(now: &CurrentPreflight) -> DrainReport {
     }
 }
 
-fn record_poll(report: &mut DrainReport, document: &DrainPreflight, look: &PollResult) {
+fn record_poll(report: &mut DrainReport, document: &DrainPreflight, poll: &PollResult) {
     // Count only the pods from the preflight: kubectl does not remove pods that arrived later.
     let names = document.removed_pods().map(|row| format!("{}/{}", row.namespace, row.pod));
-    (report.left, report.evicted) = names.partition(|name| look.remaining_pods.contains(name));
+    (report.left, report.evicted) = names.partition(|name| poll.remaining_pods.contains(name));
     for cordon in &mut report.cordoned {
-        cordon.after = !look.uncordoned.contains(&cordon.node);
+        cordon.after = !poll.uncordoned.contains(&cordon.node);
     }
 }
 
 /// Cordons all nodes, then drains them one at a time. A single `kubectl drain` would continue with
 /// the next node after an error.
 async fn run_drain(
-    changes: &RestoreGuard,
+    guard: &RestoreGuard,
     request: &DrainRequest,
-    watch: &mut DrainMonitor<'_>,
+    monitor: &mut DrainMonitor<'_>,
     stuck_after: Duration,
     report: &mut DrainReport,
 ) -> Result<(), Failure> {
     let cordon = std::iter::once("cordon").chain(request.nodes.iter().map(String::as_str));
     report.commands.push(request.kubectl.command_line(cordon));
-    if let Err(refused) = changes.cordon(&request.nodes) {
+    if let Err(refused) = guard.cordon(&request.nodes) {
         report.outcome = RealDrainOutcome::Stopped;
         report.because = Some(refused.message);
         return Ok(());
@@ -373,17 +375,17 @@ async fn run_drain(
         report.undo_command
     ));
     // Record the current state, so that there is something to report if the cluster goes away.
-    watch.poll().await?;
+    monitor.poll().await?;
     for node in &request.nodes {
         let drain: Vec<String> = ["drain".to_owned(), node.clone()]
             .into_iter()
             .chain(request.flag_args.iter().cloned())
             .collect();
         report.commands.push(request.kubectl.command_line(&drain));
-        let mut child = changes.spawn_drain(&drain)?;
+        let mut child = guard.spawn_drain(&drain)?;
         let (outcome, because) =
-            monitor_drain(&mut child, watch, stuck_after, &request.flags, report).await?;
-        changes.record_drain_exit();
+            monitor_drain(&mut child, monitor, stuck_after, &request.flags, report).await?;
+        guard.record_drain_exit();
         report.outcome = outcome;
         report.because = because;
         if outcome != RealDrainOutcome::Drained {
@@ -397,71 +399,71 @@ async fn run_drain(
 /// goes down unexpectedly, or the cluster becomes unreachable.
 async fn monitor_drain(
     child: &mut Child,
-    watch: &mut DrainMonitor<'_>,
+    monitor: &mut DrainMonitor<'_>,
     stuck_after: Duration,
     flags: &DrainFlags,
     report: &mut DrainReport,
 ) -> Result<(RealDrainOutcome, Option<String>), Failure> {
-    let (mut last, mut moved) = (Vec::new(), Instant::now());
-    let (mut unanswered, mut failed) = (0, 0);
+    let (mut last_progress, mut last_progress_at) = (Vec::new(), Instant::now());
+    let (mut outage_polls, mut failed_polls) = (0, 0);
     loop {
         tokio::select! {
             status = child.wait() => {
-                let fine = status.is_ok_and(|status| status.success());
-                return Ok(match fine {
+                let succeeded = status.is_ok_and(|status| status.success());
+                return Ok(match succeeded {
                     true => (RealDrainOutcome::Drained, None),
                     false => (RealDrainOutcome::Failed, Some("kubectl drain ended with an error, see above".to_owned())),
                 });
             }
             () = tokio::time::sleep(POLL_INTERVAL) => {}
         }
-        let look = match watch.poll().await {
-            Ok(look) => look,
+        let poll = match monitor.poll().await {
+            Ok(poll) => poll,
             Err(error) => {
-                failed += 1;
-                if failed == MAX_FAILED_POLLS {
+                failed_polls += 1;
+                if failed_polls == MAX_FAILED_POLLS {
                     kill_kubectl(child).await;
                     return Err(error);
                 }
                 continue;
             }
         };
-        failed = 0;
-        let because = if let Some(node) = look.uncordoned.first() {
+        failed_polls = 0;
+        let stop_reason = if let Some(node) = poll.uncordoned.first() {
             Some((RealDrainOutcome::Stopped, format!("{node} was uncordoned during the drain")))
-        } else if look.unpredicted_outages.is_empty() {
-            unanswered = 0;
+        } else if poll.unpredicted_outages.is_empty() {
+            outage_polls = 0;
             None
         } else {
-            unanswered += 1;
-            let names = look.unpredicted_outages.join(", ");
-            (unanswered >= POLLS_UNTIL_SERVICE_DOWN).then(|| {
-                report.unforeseen.clone_from(&look.unpredicted_outages);
+            outage_polls += 1;
+            let names = poll.unpredicted_outages.join(", ");
+            (outage_polls >= POLLS_UNTIL_SERVICE_DOWN).then(|| {
+                report.unforeseen.clone_from(&poll.unpredicted_outages);
                 (
                     RealDrainOutcome::Stopped,
                     format!("{names} has no ready endpoint, which was not predicted"),
                 )
             })
         };
-        if look.progress != last {
-            last = look.progress;
-            moved = Instant::now();
+        if poll.progress != last_progress {
+            last_progress = poll.progress;
+            last_progress_at = Instant::now();
         }
         // A pod may use its whole grace period without visible progress.
-        let patience =
+        let stall_timeout =
             stuck_after.max(Duration::from_secs(u64::try_from(flags.grace_period).unwrap_or(0)));
-        let stuck = (moved.elapsed() > patience).then(|| {
-            let left: Vec<String> = look.remaining_pods.iter().take(3).cloned().collect();
+        let stuck = (last_progress_at.elapsed() > stall_timeout).then(|| {
+            let left: Vec<String> = poll.remaining_pods.iter().take(3).cloned().collect();
             (
                 RealDrainOutcome::Stuck,
                 format!(
                     "nothing has moved for {} s; it waits for {}",
-                    patience.as_secs(),
+                    stall_timeout.as_secs(),
                     left.join(", ")
                 ),
             )
         });
-        if let Some((outcome, why)) = because.or(stuck) {
+        if let Some((outcome, why)) = stop_reason.or(stuck) {
             kill_kubectl(child).await;
             return Ok((outcome, Some(why)));
         }

@@ -141,7 +141,7 @@ impl DrainPlanArgs {
         if !self.nodes.is_empty() || self.selector.is_some() {
             words.extend(nodes.iter().cloned());
         }
-        words.extend(self.max_unavailable.map(|most| format!("--max-unavailable={most}")));
+        words.extend(self.max_unavailable.map(|count| format!("--max-unavailable={count}")));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
         words.extend(self.drain.to_args());
         words
@@ -201,11 +201,11 @@ impl ReadOnlyCommand for DrainPlanArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
-        asked: &results::ViewOptions,
+        installations: &Installations<'_>,
+        options: &results::ViewOptions,
     ) -> Result<(DrainPlanOutput, Verdict), Failure> {
         let nodes = nodes::resolve(&self.nodes, self.selector.as_ref(), snapshot)?;
-        let kubectl = asked.kubectl.clone().with_invocation(self.invocation_args(&nodes));
+        let kubectl = options.kubectl.clone().with_invocation(self.invocation_args(&nodes));
         let request = DrainRequest {
             nodes,
             flags: self.drain.to_drain_flags()?,
@@ -213,33 +213,33 @@ impl ReadOnlyCommand for DrainPlanArgs {
             one_by_one: true,
             later_nodes: Vec::new(),
             drained_by: DrainedBy::KUBECTL,
-            accept: asked.accept.clone(),
+            accept: options.accept.clone(),
             max_downtime: self.downtime.max_downtime,
             kubectl,
             release: self.install.release.clone(),
-            namespace: asked.namespace.clone(),
+            namespace: options.namespace.clone(),
         };
-        let _working = ProgressLine::new("planning the drains", Instant::now());
+        let _progress = ProgressLine::new("planning the drains", Instant::now());
         if let Some(drainer) = drainer_flag::unless_kubectl(self.by) {
-            let at_once = self.max_unavailable;
-            let asked = RunOptions {
+            let run_options = RunOptions {
                 drainer,
                 request: &request,
-                concurrency: at_once,
+                concurrency: self.max_unavailable,
                 skip_plan_search: false,
             };
-            let document = drainer_run::assess(snapshot, found, &asked);
+            let document = drainer_run::assess(snapshot, installations, &run_options);
             let verdict = document.verdict;
             return Ok((DrainPlanOutput::Run(Box::new(document)), verdict));
         }
-        let advises = self.output.output.shows_plans();
-        let most = self.max_unavailable.unwrap_or(1);
-        let mut document = drain_plan::assess(snapshot, &request, most, StepPlanner::new(advises));
-        if advises {
-            remediation::attach_to_drain_plan(&mut document, snapshot, found, &request);
+        let shows_plans = self.output.output.shows_plans();
+        let max_unavailable = self.max_unavailable.unwrap_or(1);
+        let mut document =
+            drain_plan::assess(snapshot, &request, max_unavailable, StepPlanner::new(shows_plans));
+        if shows_plans {
+            remediation::attach_to_drain_plan(&mut document, snapshot, installations, &request);
         }
         document.other_drainers =
-            drainer_flag::predict_other_drainers(snapshot, found, &request, self.by);
+            drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);
         let verdict = document.verdict;
         Ok((DrainPlanOutput::Plan(Box::new(document)), verdict))
     }

@@ -248,11 +248,11 @@ impl ReadOnlyCommand for DrainPreflightArgs {
     }
 
     fn permissions(&self) -> Permissions {
-        let tries = match self.drain.to_drain_flags() {
+        let dry_runs = match self.drain.to_drain_flags() {
             Ok(flags) if self.drain.is_server_dry_run() => reading::admission::permissions(&flags),
             _ => &[],
         };
-        Permissions { dry_runs: tries, ..reading::drain::permissions() }
+        Permissions { dry_runs, ..reading::drain::permissions() }
     }
 
     async fn validate(&self, connection: &ConnectionFlags) -> Result<(), Failure> {
@@ -276,14 +276,14 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         let mut flags = self.drain.to_drain_flags()?;
         // Other drainers evict pods without a controller, so their PDBs and volumes matter.
         flags.force |= drainer_flag::unless_kubectl(self.by).is_some();
-        let question = reading::drain::DrainQuery {
+        let query = reading::drain::DrainQuery {
             names: &nodes::strip_kind_prefixes(&self.nodes),
             each: self.each,
             flags: &flags,
         };
-        let chosen = |snapshot: &Snapshot| self.selected_nodes(snapshot);
+        let choose = |snapshot: &Snapshot| self.selected_nodes(snapshot);
         let (reader, mut snapshot, nodes) =
-            reading::drain::read_with_reader(connection, &question, chosen).await?;
+            reading::drain::read_with_reader(connection, &query, choose).await?;
         if self.drain.is_server_dry_run() {
             reading::admission::dry_run_drain(&reader, &mut snapshot, &nodes, &flags).await;
         }
@@ -297,8 +297,8 @@ impl ReadOnlyCommand for DrainPreflightArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
-        asked: &results::ViewOptions,
+        installations: &Installations<'_>,
+        options: &results::ViewOptions,
     ) -> Result<(PreflightOutput, Verdict), Failure> {
         let nodes = self.selected_nodes(snapshot)?;
         older_kubectl::warn_about_daemon_sets(snapshot, &nodes, self.drain.force);
@@ -308,33 +308,38 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             one_by_one: self.one_by_one,
             later_nodes: Vec::new(),
             drained_by: DrainedBy::KUBECTL,
-            accept: asked.accept.clone(),
+            accept: options.accept.clone(),
             max_downtime: self.downtime.max_downtime,
-            kubectl: asked.kubectl.clone().with_invocation(self.invocation_args(&nodes)),
+            kubectl: options.kubectl.clone().with_invocation(self.invocation_args(&nodes)),
             release: self.install.release.clone(),
-            namespace: asked.namespace.clone(),
+            namespace: options.namespace.clone(),
             nodes,
         };
-        let _working = ProgressLine::new("simulating the drain", Instant::now());
-        let other = drainer_flag::unless_kubectl(self.by);
-        let asked = other.map(|drainer| RunOptions {
+        let _progress = ProgressLine::new("simulating the drain", Instant::now());
+        let other_drainer = drainer_flag::unless_kubectl(self.by);
+        let run_options = other_drainer.map(|drainer| RunOptions {
             drainer,
             request: &request,
             concurrency: None,
             skip_plan_search: false,
         });
-        Ok(if let Some(asked) = asked.filter(|_| !self.each) {
-            let document = drainer_run::assess(snapshot, found, &asked);
+        Ok(if let Some(run_options) = run_options.filter(|_| !self.each) {
+            let document = drainer_run::assess(snapshot, installations, &run_options);
             let verdict = document.verdict;
             (PreflightOutput::Run(Box::new(document)), verdict)
         } else if self.each {
-            let mut document = match &asked {
-                Some(asked) => drainer_run::assess_each_node(snapshot, found, asked),
+            let mut document = match &run_options {
+                Some(run_options) => {
+                    drainer_run::assess_each_node(snapshot, installations, run_options)
+                }
                 None => PerNodePreflights {
                     other_drainers: drainer_flag::predict_other_drainers(
-                        snapshot, found, &request, self.by,
+                        snapshot,
+                        installations,
+                        &request,
+                        self.by,
                     ),
-                    ..each::assess(snapshot, found, &request)
+                    ..each::assess(snapshot, installations, &request)
                 },
             };
             for row in &mut document.nodes {
@@ -343,12 +348,12 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             let verdict = document.verdict;
             (PreflightOutput::Each(Box::new(document)), verdict)
         } else {
-            let mut document = preflight::assess(snapshot, found, &request);
+            let mut document = preflight::assess(snapshot, installations, &request);
             if self.output.output.shows_plans() {
-                remediation::attach_plans(&mut document, snapshot, found, &request);
+                remediation::attach_plans(&mut document, snapshot, installations, &request);
             }
             document.other_drainers =
-                drainer_flag::predict_other_drainers(snapshot, found, &request, self.by);
+                drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);
             let (verdict, document) = (document.verdict, Box::new(document));
             match self.by_namespace {
                 true => (PreflightOutput::Namespaces(document), verdict),

@@ -109,8 +109,8 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     let flags =
         DrainFlags { ignore_daemonsets: true, delete_emptydir_data: true, ..DrainFlags::default() };
     let names = [node.to_owned()];
-    let question = reading::drain::DrainQuery { names: &names, each: false, flags: &flags };
-    let (snapshot, _) = reading::drain::read(connection, &question, |_| Ok(names.to_vec())).await?;
+    let query = reading::drain::DrainQuery { names: &names, each: false, flags: &flags };
+    let (snapshot, _) = reading::drain::read(connection, &query, |_| Ok(names.to_vec())).await?;
     let request = DrainRequest {
         nodes: names.to_vec(),
         flags: flags.clone(),
@@ -128,7 +128,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
     };
     let document = assess_drain(&snapshot, &request);
     let refused = print_summary(&document);
-    let foretold = document.leaders.iter().find(|leader| leader.lease == lease.metadata.name);
+    let predicted = document.leaders.iter().find(|leader| leader.lease == lease.metadata.name);
     let mut header = document.header.clone();
     header.kind = "DrillReport";
     let mut report = DrillReport {
@@ -140,7 +140,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         released: false,
         without_leader_seconds: None,
         since_drain_seconds: None,
-        foretold_seconds: foretold.map(|leader| leader.gap_seconds),
+        foretold_seconds: predicted.map(|leader| leader.gap_seconds),
         probes: Vec::new(),
         uncordoned: false,
         outcome: DrillOutcome::Refused,
@@ -148,9 +148,9 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         next_step: None,
         undo_command: request.kubectl.command_line(["uncordon", node]),
     };
-    let out =
+    let unavailable_node =
         leases.nodes.loaded().iter().find(|other| other.spec.unschedulable || !other.is_ready());
-    report.because = match (refused, out) {
+    report.because = match (refused, unavailable_node) {
         (Some(refused), _) => Some(refused),
         (_, Some(other)) => {
             let name = &other.metadata.name;
@@ -167,7 +167,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
             let state = if other.spec.unschedulable { "cordoned" } else { "not Ready" };
             Some(format!("{name} is {state}, so a drill would take a second node out"))
         }
-        _ if foretold.is_none_or(|leader| leader.successors.is_empty()) => {
+        _ if predicted.is_none_or(|leader| leader.successors.is_empty()) => {
             Some("no other replica runs that could take over".to_owned())
         }
         _ => None,
@@ -185,7 +185,7 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         return print_report(&report, &args.output, 1);
     }
     let kubectl = KubectlRunner::new(connection, snapshot.context.as_deref());
-    let served: Vec<String> = snapshot
+    let api_paths: Vec<String> = snapshot
         .api_services
         .loaded()
         .iter()
@@ -197,14 +197,14 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
         })
         .map(|api| format!("/apis/{}/{}", api.spec.group, api.spec.version))
         .collect();
-    let changes =
+    let guard =
         RestoreGuard::install(kubectl.clone(), request.kubectl.clone(), CordonPolicy::Uncordon);
     let drill =
-        Drill { reader: &reader, kubectl: &kubectl, guard: &changes, lease, api_paths: &served };
+        Drill { reader: &reader, kubectl: &kubectl, guard: &guard, lease, api_paths: &api_paths };
     let ended = drill.run(args, &request, &mut report).await;
     // Uncordon the node regardless of the outcome.
-    let back = changes.restore();
-    report.uncordoned = back.is_ok();
+    let restored = guard.restore();
+    report.uncordoned = restored.is_ok();
     let mut exit = match ended {
         Ok(exit) => exit,
         Err(failure) => {
@@ -213,15 +213,15 @@ pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, F
             3
         }
     };
-    if let Err(failure) = back {
+    if let Err(failure) = restored {
         if report.outcome == DrillOutcome::Passed {
             report.outcome = DrillOutcome::Failed;
         }
-        let before = report.because.take().map(|because| format!("{because}; "));
-        report.because = Some(format!("{}{}", before.unwrap_or_default(), failure.message));
+        let earlier_reason = report.because.take().map(|because| format!("{because}; "));
+        report.because = Some(format!("{}{}", earlier_reason.unwrap_or_default(), failure.message));
         exit = exit.max(1);
     }
-    let exit = changes.received_signal().map_or(exit, Signal::exit_code);
+    let exit = guard.received_signal().map_or(exit, Signal::exit_code);
     print_report(&report, &args.output, exit)
 }
 
@@ -258,18 +258,18 @@ impl Drill<'_> {
         report: &mut DrillReport,
     ) -> Result<u8, Failure> {
         let mut probes = self.build_probes();
-        let followed = RefCell::new(Takeover::default());
+        let takeover = RefCell::new(Takeover::default());
         let ended = tokio::select! {
             signal = self.guard.wait_for_signal() => DrillDrainOutcome::Stopped(signal),
-            ended = self.drain_and_probe(args, request, &mut probes, &followed) => ended?,
+            ended = self.drain_and_probe(args, request, &mut probes, &takeover) => ended?,
         };
-        let followed = followed.into_inner();
+        let takeover = takeover.into_inner();
         report.probes = probes.into_iter().map(|probe| probe.result).collect();
-        report.released = followed.released;
-        report.to.clone_from(&followed.to);
-        report.without_leader_seconds = followed.gap.map(|gap| gap.as_secs_f64());
-        report.since_drain_seconds = followed.after.map(|after| after.as_secs_f64());
-        let unanswered = report.probes.iter().find(|probe| probe.failed > 0);
+        report.released = takeover.released;
+        report.to.clone_from(&takeover.to);
+        report.without_leader_seconds = takeover.gap.map(|gap| gap.as_secs_f64());
+        report.since_drain_seconds = takeover.after.map(|after| after.as_secs_f64());
+        let failed_probe = report.probes.iter().find(|probe| probe.failed > 0);
         (report.outcome, report.because) = match ended {
             DrillDrainOutcome::Refused(because) => (DrillOutcome::Refused, Some(because)),
             DrillDrainOutcome::Stopped(signal) => {
@@ -281,7 +281,7 @@ impl Drill<'_> {
                 let because = "kubectl drain did not finish, see above".to_owned();
                 (DrillOutcome::Failed, Some(because))
             }
-            DrillDrainOutcome::Drained => match (unanswered, followed.gap) {
+            DrillDrainOutcome::Drained => match (failed_probe, takeover.gap) {
                 (Some(probe), _) => {
                     let gap = probe.longest_gap_seconds;
                     let because = format!("{} was not answered for up to {gap:.0} s", probe.name);
@@ -289,8 +289,8 @@ impl Drill<'_> {
                 }
                 (_, None) => (DrillOutcome::Failed, Some("no other replica took over".to_owned())),
                 (_, Some(gap)) if gap > args.max_gap => {
-                    let (gap, most) = (gap.as_secs(), args.max_gap.as_secs());
-                    let because = format!("{gap} s without a leader, and --max-gap is {most} s");
+                    let (gap, max_gap) = (gap.as_secs(), args.max_gap.as_secs());
+                    let because = format!("{gap} s without a leader, and --max-gap is {max_gap} s");
                     (DrillOutcome::Failed, Some(because))
                 }
                 (_, Some(_)) => (DrillOutcome::Passed, None),
@@ -305,7 +305,7 @@ impl Drill<'_> {
         args: &DrillArgs,
         request: &DrainRequest,
         probes: &mut [AvailabilityProbe],
-        followed: &RefCell<Takeover>,
+        takeover: &RefCell<Takeover>,
     ) -> Result<DrillDrainOutcome, Failure> {
         for _ in 0..WARM_UP_ROUNDS {
             for probe in &mut *probes {
@@ -328,7 +328,7 @@ impl Drill<'_> {
             .collect();
         let started = Instant::now();
         let mut child = self.guard.spawn_drain(&words)?;
-        let asking = async {
+        let probing = async {
             let (mut drained, mut since) = (None, started);
             loop {
                 tokio::select! {
@@ -336,7 +336,7 @@ impl Drill<'_> {
                         self.guard.record_drain_exit();
                         drained = Some(status.is_ok_and(|status| status.success()));
                         since = Instant::now();
-                        if followed.borrow().to.is_none() {
+                        if takeover.borrow().to.is_none() {
                             log_progress("drained; waiting until another replica leads");
                         }
                     }
@@ -345,40 +345,41 @@ impl Drill<'_> {
                 for probe in &mut *probes {
                     self.run_probe(probe).await;
                 }
-                let late = started.elapsed() > DRILL_TIMEOUT;
+                let timed_out = started.elapsed() > DRILL_TIMEOUT;
                 // Keep probing after the takeover: failures tend to appear once the new leader
                 // starts.
-                let led = followed.borrow().to.is_some()
+                let takeover_settled = takeover.borrow().to.is_some()
                     && started.elapsed()
                         > args.max_gap.min(Duration::from_secs(15)) + PROBE_INTERVAL * 5;
-                let too_long = since.elapsed() > args.max_gap + PROBE_INTERVAL * 5;
-                if late || drained.is_some() && (led || too_long) {
+                let gap_exceeded = since.elapsed() > args.max_gap + PROBE_INTERVAL * 5;
+                if timed_out || drained.is_some() && (takeover_settled || gap_exceeded) {
                     return drained == Some(true);
                 }
             }
         };
         let drained = tokio::select! {
-            drained = asking => drained,
-            never = self.track_takeover(started, followed) => match never {},
+            drained = probing => drained,
+            never = self.track_takeover(started, takeover) => match never {},
         };
         Ok(if drained { DrillDrainOutcome::Drained } else { DrillDrainOutcome::Hangs })
     }
 
     /// Polls the lease and records the takeover. Runs until the future is dropped.
-    async fn track_takeover(&self, started: Instant, followed: &RefCell<Takeover>) -> Infallible {
+    async fn track_takeover(&self, started: Instant, takeover: &RefCell<Takeover>) -> Infallible {
         let from = &self.lease.spec.holder_identity;
         // A leader that exits without releasing the lease remains its holder until another replica
         // takes over, so the gap is measured from the last renewal.
         let mut renewed = (self.lease.spec.renew_time, Instant::now());
         let mut last_held = Instant::now();
-        let runs_out = u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
-        let runs_out = Duration::from_secs(runs_out);
+        let lease_duration =
+            u64::try_from(self.lease.spec.lease_duration_seconds).unwrap_or_default();
+        let lease_duration = Duration::from_secs(lease_duration);
         loop {
             tokio::time::sleep(LEASE_POLL_INTERVAL).await;
             let meta = &self.lease.metadata;
             let mut now = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
             let wanted = [(Kind::Lease, Scope::Namespace(meta.namespace.to_string()))];
-            let known = followed.borrow().to.is_some();
+            let known = takeover.borrow().to.is_some();
             if known || self.reader.read(&wanted, &mut now).await.is_err() {
                 continue;
             }
@@ -386,15 +387,15 @@ impl Drill<'_> {
                 continue;
             };
             let holder = &lease.spec.holder_identity;
-            let mut followed = followed.borrow_mut();
+            let mut takeover = takeover.borrow_mut();
             if holder == from {
                 last_held = Instant::now();
                 if lease.spec.renew_time != renewed.0 {
                     renewed = (lease.spec.renew_time, Instant::now());
                 }
             } else if holder.is_empty() {
-                if !followed.released {
-                    followed.released = true;
+                if !takeover.released {
+                    takeover.released = true;
                     renewed.1 = Instant::now();
                 }
             } else {
@@ -402,13 +403,13 @@ impl Drill<'_> {
                 // A lease can be taken over before it expires only if it was released
                 // (`k8s.io/client-go/tools/leaderelection`, tryAcquireOrRenew). If no poll saw the
                 // release, it happened after the last poll that saw the old leader.
-                if !followed.released && gap < runs_out {
-                    followed.released = true;
+                if !takeover.released && gap < lease_duration {
+                    takeover.released = true;
                     gap = last_held.elapsed();
                 }
-                followed.gap = Some(gap);
-                followed.after = Some(started.elapsed());
-                followed.to = Some(holder.clone());
+                takeover.gap = Some(gap);
+                takeover.after = Some(started.elapsed());
+                takeover.to = Some(holder.clone());
                 log_progress(&format!("{holder} leads"));
             }
         }
@@ -447,13 +448,13 @@ impl Drill<'_> {
         }
         if !answered
             || probe.result.failed > 0
-                && probe.result.longest_gap_seconds < probe.good.elapsed().as_secs_f64()
+                && probe.result.longest_gap_seconds < probe.last_success.elapsed().as_secs_f64()
         {
             probe.result.longest_gap_seconds =
-                probe.result.longest_gap_seconds.max(probe.good.elapsed().as_secs_f64());
+                probe.result.longest_gap_seconds.max(probe.last_success.elapsed().as_secs_f64());
         }
         if answered {
-            probe.good = Instant::now();
+            probe.last_success = Instant::now();
         }
     }
 }
@@ -462,7 +463,7 @@ impl Drill<'_> {
 struct AvailabilityProbe {
     /// kubectl arguments. If empty, the request goes over this program's existing connection.
     args: Vec<String>,
-    good: Instant,
+    last_success: Instant,
     result: ProbeResult,
 }
 
@@ -470,7 +471,7 @@ impl AvailabilityProbe {
     fn new(name: &str, connection: &'static str, args: Vec<String>) -> Self {
         Self {
             args,
-            good: Instant::now(),
+            last_success: Instant::now(),
             result: ProbeResult {
                 name: name.to_owned(),
                 connection,

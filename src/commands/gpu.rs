@@ -56,7 +56,7 @@ impl ReadOnlyCommand for GpuArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        _found: &Installations<'_>,
+        _installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(AcceleratorStatus, Verdict), Failure> {
         if !self.nodes.is_empty() {

@@ -71,10 +71,10 @@ impl ReadOnlyCommand for LeasesArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(LeaseStatus, Verdict), Failure> {
-        let document = leases::assess(snapshot, found.single(), request);
+        let document = leases::assess(snapshot, installations.single(), request);
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -152,7 +152,7 @@ impl Tool {
 #[derive(Parser)]
 struct ToolCommandLine {
     #[command(subcommand)]
-    question: ReadOnlySubcommand,
+    subcommand: ReadOnlySubcommand,
 }
 
 /// Serves requests until stdin closes, and returns the exit code.
@@ -176,9 +176,9 @@ pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Fai
     let unreadable =
         |error| Failure::unreadable(format!("cannot read the requests: {error}"), None);
     while let Some(frame) = protocol::read_frame(&mut io::stdin().lock()).map_err(unreadable)? {
-        if let Some(answer) = server.handle_frame(frame).await {
+        if let Some(response) = server.handle_frame(frame).await {
             let mut out = io::stdout().lock();
-            output::check_write(writeln!(out, "{answer}").and_then(|()| out.flush()))?;
+            output::check_write(writeln!(out, "{response}").and_then(|()| out.flush()))?;
         }
     }
     Ok(0)
@@ -187,10 +187,10 @@ pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Fai
 /// Extracts the summary, "When it is raised" and "How to fix it" from a finding's documentation.
 fn explain_code(code: Code) -> String {
     let mut parts = code.explanation().split("\n## ");
-    let means = parts.next().unwrap_or_default();
+    let summary = parts.next().unwrap_or_default();
     let wanted = parts
         .filter(|part| part.starts_with("When it is raised") || part.starts_with("How to fix it"));
-    std::iter::once(means).chain(wanted).map(str::trim).collect::<Vec<_>>().join("\n\n")
+    std::iter::once(summary).chain(wanted).map(str::trim).collect::<Vec<_>>().join("\n\n")
 }
 
 struct McpServer<'a> {
@@ -272,12 +272,13 @@ impl McpServer<'_> {
             .chain(names.iter().map(OsString::from));
         let line = ToolCommandLine::try_parse_from(words)
             .map_err(|error| Failure::usage(error.to_string(), None))?;
-        let page = line.question.run_to_page(self.connection).await?;
-        let again = ["kubectl", "gpustack-ha"].into_iter().chain(command.iter().copied());
-        let again = again.chain(names.iter().map(String::as_str)).map(shell_quote);
+        let page = line.subcommand.run_to_page(self.connection).await?;
+        let repeat_command = ["kubectl", "gpustack-ha"].into_iter().chain(command.iter().copied());
+        let repeat_command =
+            repeat_command.chain(names.iter().map(String::as_str)).map(shell_quote);
         let source = source.iter().map(|word| shell_quote(&word.to_string_lossy()));
-        let again: Vec<String> =
-            again.chain(source).chain(self.connection.to_shell_args()).collect();
-        Ok(brief::render(&page, MAX_RESPONSE_WORDS, &again.join(" ")))
+        let repeat_command: Vec<String> =
+            repeat_command.chain(source).chain(self.connection.to_shell_args()).collect();
+        Ok(brief::render(&page, MAX_RESPONSE_WORDS, &repeat_command.join(" ")))
     }
 }

@@ -8,7 +8,7 @@
 //! arguments ─► reading ─► snapshot ─► installation ─► checks ─► document ─► output ─► exit code
 //! ```
 //! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it
-//! in the `questions!` call below.
+//! in the `read_only_subcommands!` call below.
 
 pub mod common;
 pub mod control_plane;
@@ -39,7 +39,7 @@ use common::pipeline;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::render::page::Page;
 
-macro_rules! questions {
+macro_rules! read_only_subcommands {
     ($($(#[$about:meta])* $name:ident($arguments:ty),)*) => {
         /// The questions, as commands.
         #[derive(Debug, Subcommand)]
@@ -51,7 +51,7 @@ macro_rules! questions {
             /// # Errors
             /// Fails on invalid arguments, or an unreadable cluster or file.
             pub async fn run(&self, connection: &ConnectionFlags) -> Result<u8, Failure> {
-                match self { $(Self::$name(question) => pipeline::run(question, connection).await,)* }
+                match self { $(Self::$name(command) => pipeline::run(command, connection).await,)* }
             }
 
             /// Runs the command and returns its human-readable page.
@@ -59,13 +59,13 @@ macro_rules! questions {
             /// # Errors
             /// Same as [`Self::run`].
             pub async fn run_to_page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
-                match self { $(Self::$name(question) => pipeline::run_to_page(question, connection).await,)* }
+                match self { $(Self::$name(command) => pipeline::run_to_page(command, connection).await,)* }
             }
         }
     };
 }
 
-questions! {
+read_only_subcommands! {
     /// Predict what kubectl drain does to these nodes
     DrainPreflight(drain_preflight::DrainPreflightArgs),
     /// Plan the order in which to drain nodes

@@ -212,18 +212,18 @@ impl ReadOnlyCommand for NodeFailureArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         options: &results::ViewOptions,
     ) -> Result<(FailureOutput, Verdict), Failure> {
         let nodes = nodes::resolve(&self.nodes, self.selector.as_ref(), snapshot)?;
         let kubectl = options.kubectl.clone().with_invocation(self.invocation_args(&nodes));
         let request = failure::FailureOptions {
             options: &results::ViewOptions { kubectl, ..options.clone() },
-            install: found.single(),
+            install: installations.single(),
             max_downtime: self.downtime.max_downtime,
             effort: Effort::default(),
         };
-        let _working = ProgressLine::new("simulating the failure", Instant::now());
+        let _progress = ProgressLine::new("simulating the failure", Instant::now());
         if !self.is_each() {
             let document = self.assess_one(snapshot, &nodes, &request);
             let verdict = document.verdict;
@@ -234,10 +234,10 @@ impl ReadOnlyCommand for NodeFailureArgs {
             false => each_failure::by_node(nodes.clone()),
         };
         if domains.is_empty() {
-            let what = format!("no zone label on {}", join_names(&nodes));
+            let message = format!("no zone label on {}", join_names(&nodes));
             let hint =
                 "label the nodes with topology.kubernetes.io/zone, or select a group with -l";
-            return Err(Failure::usage(what, Some(hint.to_owned())));
+            return Err(Failure::usage(message, Some(hint.to_owned())));
         }
         let document = each_failure::assess(snapshot, &domains, &request);
         let verdict = document.verdict;

@@ -86,17 +86,17 @@ impl ReadOnlyCommand for PdbArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(BudgetView, Verdict), Failure> {
         let only = request.namespace.clone().filter(|_| self.name.is_some() && !self.all);
         let request =
             &ViewOptions { only: only.or_else(|| request.only.clone()), ..request.clone() };
-        let mut document = pdb::assess(snapshot, found.single(), request);
+        let mut document = pdb::assess(snapshot, installations.single(), request);
         advice::verify_remedies(
             &mut document.findings,
             snapshot,
-            found.single(),
+            installations.single(),
             |changed, install| pdb::assess(changed, install, request).findings,
         );
         if let Some(name) = &self.name {

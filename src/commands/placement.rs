@@ -89,14 +89,14 @@ impl ReadOnlyCommand for PlacementArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(PlacementStatus, Verdict), Failure> {
-        let mut document = placement::assess(snapshot, found.single(), request);
+        let mut document = placement::assess(snapshot, installations.single(), request);
         advice::verify_remedies(
             &mut document.findings,
             snapshot,
-            found.single(),
+            installations.single(),
             |changed, install| placement::assess(changed, install, request).findings,
         );
         let verdict = document.verdict;

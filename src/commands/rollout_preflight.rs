@@ -74,25 +74,29 @@ pub struct RolloutPreflightArgs {
 
 impl RolloutPreflightArgs {
     /// Resolves the named workloads. With `-A`, a name may be in any namespace.
-    fn named(&self, snapshot: &Snapshot, namespace: &str) -> Result<Vec<WorkloadKey>, Failure> {
+    fn resolve_workloads(
+        &self,
+        snapshot: &Snapshot,
+        namespace: &str,
+    ) -> Result<Vec<WorkloadKey>, Failure> {
         if self.workloads.is_empty() {
             return Ok(Vec::new());
         }
         let resolve =
             |namespace: &str, words: &[String]| Invocation::workloads(snapshot, namespace, words);
-        let found = match self.all {
+        let resolved = match self.all {
             false => resolve(namespace, &self.workloads),
-            true => self.workloads.chunks(1).try_fold(Vec::new(), |mut found, word| {
+            true => self.workloads.chunks(1).try_fold(Vec::new(), |mut resolved, word| {
                 let metas = KINDS.iter().flat_map(|kind| snapshot.objects.metas(*kind));
                 let namespaces = BTreeSet::from_iter(metas.map(|meta| meta.namespace.as_str()));
                 let keys = namespaces.into_iter().flat_map(|it| resolve(it, word)).flatten();
                 let keys = Vec::from_iter(keys);
-                found.extend(if keys.is_empty() { resolve(namespace, word)? } else { keys });
-                Ok(found)
+                resolved.extend(if keys.is_empty() { resolve(namespace, word)? } else { keys });
+                Ok(resolved)
             }),
         };
         let scope = Scope::Namespace(namespace.to_owned());
-        found.map_err(|why| {
+        resolved.map_err(|why| {
             match KINDS.iter().any(|kind| snapshot.objects.covered(*kind, &scope)) {
                 true => Failure::usage(why, None),
                 false => Failure::unreadable(
@@ -152,12 +156,12 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(RolloutPreflight, Verdict), Failure> {
         let connection =
             ConnectionFlags { namespace: request.namespace.clone(), ..ConnectionFlags::default() };
-        self.assess_in_context(snapshot, found, request, &connection)
+        self.assess_in_context(snapshot, installations, request, &connection)
     }
 
     fn assess_in_context(
@@ -175,7 +179,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
                 invocation.stage(snapshot, changes).map_err(|why| Failure::usage(why, None))?
             }
         };
-        for key in self.named(&change.snapshot, namespace)? {
+        for key in self.resolve_workloads(&change.snapshot, namespace)? {
             change.restart(&key);
         }
         let each = match (self.workloads.is_empty(), self.all, self.with.with.is_empty()) {

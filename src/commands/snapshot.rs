@@ -111,12 +111,12 @@ fn write_atomically(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
     let mut name = std::ffi::OsString::from(".");
     name.push(path.file_name().ok_or(io::ErrorKind::InvalidInput)?);
     name.push(format!(".{}.tmp", std::process::id()));
-    let beside = path.with_file_name(name);
-    let file = create_private_file(&beside)?;
-    let written = write_snapshot(file, snapshot).and_then(|()| fs::rename(&beside, path));
+    let temp_path = path.with_file_name(name);
+    let file = create_private_file(&temp_path)?;
+    let written = write_snapshot(file, snapshot).and_then(|()| fs::rename(&temp_path, path));
     if written.is_err() {
         // Ignore cleanup errors so that the original error is returned.
-        let _ = fs::remove_file(&beside);
+        let _ = fs::remove_file(&temp_path);
     }
     written
 }

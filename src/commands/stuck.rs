@@ -51,8 +51,8 @@ impl ReadOnlyCommand for StuckArgs {
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
         let flags = DrainFlags::default();
-        let question = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
-        let (snapshot, _) = reading::drain::read(connection, &question, select_held_nodes).await?;
+        let query = reading::drain::DrainQuery { names: &[], each: false, flags: &flags };
+        let (snapshot, _) = reading::drain::read(connection, &query, select_held_nodes).await?;
         Ok(snapshot)
     }
 
@@ -63,16 +63,16 @@ impl ReadOnlyCommand for StuckArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(StuckNodes, Verdict), Failure> {
         snapshot.nodes.all().map_err(|missing| {
             let hint = files::CAPTURE_HINT.to_owned();
             Failure::unreadable(format!("cannot tell who is drained: {missing}"), Some(hint))
         })?;
-        let _working = ProgressLine::new("simulating the drains", Instant::now());
-        let document = stuck::assess(snapshot, found, request, |drain, request| {
-            remediation::attach_plans(drain, snapshot, found, request);
+        let _progress = ProgressLine::new("simulating the drains", Instant::now());
+        let document = stuck::assess(snapshot, installations, request, |drain, request| {
+            remediation::attach_plans(drain, snapshot, installations, request);
         });
         let verdict = document.verdict;
         Ok((document, verdict))

@@ -100,21 +100,24 @@ impl ReadOnlyCommand for VerifyArgs {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(Verification, Verdict), Failure> {
         let namespace = request.namespace.as_deref();
         // The generic checks are for clusters without GPUStack. If it is installed in another
         // namespace than `-n`, report that instead.
-        let beside = namespace.is_some() && matches!(found, Installations::None);
-        if beside && !matches!(install::find(snapshot, None, None), Installations::None) {
+        let absent_from_namespace =
+            namespace.is_some() && matches!(installations, Installations::None);
+        if absent_from_namespace
+            && !matches!(install::find(snapshot, None, None), Installations::None)
+        {
             return Err(no_install_error(None, namespace));
         }
-        let mut document = verify::assess(snapshot, found.single(), request);
+        let mut document = verify::assess(snapshot, installations.single(), request);
         advice::verify_remedies(
             &mut document.findings,
             snapshot,
-            found.single(),
+            installations.single(),
             |changed, install| verify::assess(changed, install, request).findings,
         );
         let verdict = document.verdict;

@@ -270,11 +270,11 @@ impl Drainer {
     /// Returns whether one run replaces all nodes of a pool, so that any node can delay or abort
     /// it.
     pub fn replaces_pools(&self) -> bool {
-        let comes = matches!(
+        let creates_node = matches!(
             self.new_node,
             NewNodeTiming::First | NewNodeTiming::AllFirst | NewNodeTiming::Last
         );
-        self.pool_label.is_some() && comes && self.on_timeout != TimeoutAction::Skips
+        self.pool_label.is_some() && creates_node && self.on_timeout != TimeoutAction::Skips
     }
 
     /// Returns whether a drained node loses its local data.
@@ -284,13 +284,13 @@ impl Drainer {
 
     /// Returns the description of this drainer that findings use.
     pub fn to_drained_by(&self) -> DrainedBy {
-        let afterwards = match self.old_node {
+        let node_fate = match self.old_node {
             OldNodeFate::Gone => NodeFate::Deleted,
             OldNodeFate::Wiped | OldNodeFate::Returns => NodeFate::Returns,
         };
         DrainedBy {
             title: self.title,
-            node_fate: afterwards,
+            node_fate,
             skips_blocked_nodes: self.on_timeout == TimeoutAction::Skips && !self.keeps_cordon,
         }
     }

@@ -43,8 +43,8 @@ pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) ->
     let Some(set) = daemon_set(drainer, snapshot) else { return Vec::new() };
     let words = command_line(set);
     let values =
-        words.iter().enumerate().filter_map(|(place, word)| match word.strip_prefix(flag)? {
-            "" => words.get(place + 1).copied(),
+        words.iter().enumerate().filter_map(|(index, word)| match word.strip_prefix(flag)? {
+            "" => words.get(index + 1).copied(),
             rest => rest.strip_prefix('='),
         });
     values.chain(override_env_var(drainer, set, flag)).collect()

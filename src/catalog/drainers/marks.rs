@@ -46,21 +46,23 @@ impl NodeMark {
     fn matches_node(&self, node: &Node, snapshot: &Snapshot) -> bool {
         let meta = &node.metadata;
         match self {
-            Self::Label(start) => meta.labels.iter().any(|(key, _)| key.starts_with(start)),
+            Self::Label(prefix) => meta.labels.iter().any(|(key, _)| key.starts_with(prefix)),
             Self::LabelIs(key, values) => {
                 meta.labels.get(*key).is_some_and(|value| values.contains(&value.as_str()))
             }
             Self::Annotation(key) => meta.annotations.contains_key(*key),
-            Self::PendingRequest(asked, done) => {
-                let asked =
-                    meta.annotations.get(*asked).filter(|asked| asked.starts_with("drain-"));
-                asked.is_some_and(|asked| meta.annotations.get(*done) != Some(asked))
+            Self::PendingRequest(requested, done) => {
+                let requested = meta
+                    .annotations
+                    .get(*requested)
+                    .filter(|requested| requested.starts_with("drain-"));
+                requested.is_some_and(|requested| meta.annotations.get(*done) != Some(requested))
             }
             Self::Taint(key) => node.spec.taints.iter().any(|taint| taint.key == *key),
-            Self::OsImage(start, least, most) => {
-                let version = node.status.node_info.os_image.strip_prefix(start);
+            Self::OsImage(prefix, min, max) => {
+                let version = node.status.node_info.os_image.strip_prefix(prefix);
                 let minor = version.and_then(|version| version.split('.').nth(1)?.parse().ok());
-                minor.is_some_and(|minor: u32| (*least..=*most).contains(&minor))
+                minor.is_some_and(|minor: u32| (*min..=*max).contains(&minor))
             }
             Self::ControllerInstalled(name) => {
                 let deployments = snapshot.deployments.loaded().iter();
@@ -106,37 +108,37 @@ const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// Returns who cordoned, tainted or is deleting the node, or `None` if it is in service.
 pub fn current_hold(snapshot: &Snapshot, node: &Node) -> Option<NodeHold> {
-    let taken: Vec<&Taint> = node
+    let drain_taints: Vec<&Taint> = node
         .spec
         .taints
         .iter()
         .filter(|taint| DRAIN_TAINTS.contains(&taint.key.as_str()))
         .collect();
-    let mut how: Vec<String> = Vec::new();
-    how.extend(node.spec.unschedulable.then(|| "cordoned".to_owned()));
-    how.extend(taken.iter().map(|taint| format!("tainted {}", taint.key)));
-    how.extend(node.metadata.is_terminating().then(|| "being deleted".to_owned()));
-    if how.is_empty() {
+    let mut evidence: Vec<String> = Vec::new();
+    evidence.extend(node.spec.unschedulable.then(|| "cordoned".to_owned()));
+    evidence.extend(drain_taints.iter().map(|taint| format!("tainted {}", taint.key)));
+    evidence.extend(node.metadata.is_terminating().then(|| "being deleted".to_owned()));
+    if evidence.is_empty() {
         return None;
     }
     let cordon = node.metadata.managed_fields.cordon().filter(|_| node.spec.unschedulable);
     let writer = cordon.map(|cordon| cordon.manager.as_str()).filter(|name| !name.is_empty());
-    let busy = |drainer: &&Drainer| {
+    let is_draining = |drainer: &&Drainer| {
         drainer.draining_marks.iter().any(|mark| mark.matches_node(node, snapshot))
     };
-    let writes =
+    let wrote_cordon =
         |drainer: &&Drainer| writer.is_some_and(|name| drainer.field_managers.contains(&name));
-    let drainer = DRAINERS.iter().find(busy).or_else(|| DRAINERS.iter().find(writes));
-    let cordoned = node.spec.taints.iter().find(|taint| taint.key == CORDON_TAINT);
-    let since = taken.iter().find_map(|taint| time_added(taint));
+    let drainer = DRAINERS.iter().find(is_draining).or_else(|| DRAINERS.iter().find(wrote_cordon));
+    let cordon_taint = node.spec.taints.iter().find(|taint| taint.key == CORDON_TAINT);
+    let since = drain_taints.iter().find_map(|taint| time_added(taint));
     Some(NodeHold {
         drainer_name: drainer.map(|drainer| drainer.name),
         holder: drainer.map(|drainer| drainer.title.to_owned()).or(writer.map(str::to_owned)),
         since: since
             .or_else(|| cordon?.time.get())
-            .or_else(|| time_added(cordoned?))
+            .or_else(|| time_added(cordon_taint?))
             .or_else(|| node.metadata.deletion_timestamp.get()),
-        evidence: how,
+        evidence,
     })
 }
 
@@ -186,10 +188,13 @@ mod tests {
         assert_eq!(held("idle"), None);
         assert_eq!(held("cordoned"), Some((Some("kubectl"), at("2026-01-01"), "cordoned".into())));
         assert_eq!(held("by-hand"), Some((None, at("2026-01-02"), "cordoned".into())));
-        let how = "cordoned, tainted ToBeDeletedByClusterAutoscaler".to_owned();
-        assert_eq!(held("scaled-down"), Some((Some("cluster-autoscaler"), at("2026-01-01"), how)));
-        let how = "tainted karpenter.sh/disrupted, being deleted".to_owned();
-        assert_eq!(held("expired"), Some((Some("karpenter"), at("2026-01-03"), how)));
+        let evidence = "cordoned, tainted ToBeDeletedByClusterAutoscaler".to_owned();
+        assert_eq!(
+            held("scaled-down"),
+            Some((Some("cluster-autoscaler"), at("2026-01-01"), evidence))
+        );
+        let evidence = "tainted karpenter.sh/disrupted, being deleted".to_owned();
+        assert_eq!(held("expired"), Some((Some("karpenter"), at("2026-01-03"), evidence)));
         assert_eq!(held("configured"), Some((Some("openshift"), None, "cordoned".into())));
     }
 

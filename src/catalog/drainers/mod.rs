@@ -28,8 +28,10 @@ pub use timeouts::{required_lists, with_configured_timeout};
 
 /// Looks up a drainer by name or alias, ignoring case.
 pub fn find_by_name(name: &str) -> Option<&'static Drainer> {
-    let is = |other: &str| other.eq_ignore_ascii_case(name);
-    DRAINERS.iter().find(|drainer| is(drainer.name) || drainer.aliases.iter().copied().any(is))
+    let matches_name = |other: &str| other.eq_ignore_ascii_case(name);
+    DRAINERS.iter().find(|drainer| {
+        matches_name(drainer.name) || drainer.aliases.iter().copied().any(matches_name)
+    })
 }
 
 #[cfg(test)]

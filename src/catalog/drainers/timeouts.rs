@@ -32,7 +32,7 @@ pub fn with_configured_timeout(
     if limits.iter().flatten().any(Duration::is_zero) {
         return known;
     }
-    let end = match drainer.timeout_source {
+    let on_timeout = match drainer.timeout_source {
         TimeoutSource::DaemonSet { force, .. } if !is_enabled(drainer, snapshot, force) => {
             TimeoutAction::Skips
         }
@@ -40,7 +40,7 @@ pub fn with_configured_timeout(
     };
     Drainer {
         timeout_minutes: Some(longest.as_secs().div_ceil(60)),
-        on_timeout: end,
+        on_timeout,
         settings: &[],
         ..known
     }
@@ -62,7 +62,7 @@ pub fn required_lists(snapshot: &Snapshot, nodes: &[String]) -> Vec<(Kind, Scope
 
 /// Returns the node's drain timeout: zero if it is unlimited, `None` if it was not read.
 fn node_timeout(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<Duration> {
-    let read = |text: &str| match text {
+    let parse_timeout = |text: &str| match text {
         "" => Some(Duration::ZERO),
         text => parse_go_duration(text),
     };
@@ -71,7 +71,7 @@ fn node_timeout(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<D
         TimeoutSource::NodeClaim => {
             let mut claims = snapshot.node_claims.loaded().iter();
             let claim = claims.find(|claim| claim.status.node_name == node.metadata.name)?;
-            read(&claim.spec.termination_grace_period)
+            parse_timeout(&claim.spec.termination_grace_period)
         }
         TimeoutSource::Machine => {
             let annotation = |key: &str| node.metadata.annotations.get_str(key);
@@ -80,12 +80,12 @@ fn node_timeout(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<D
             let spec = &snapshot.machines.find(namespace, name)?.spec;
             match u64::try_from(spec.deletion.node_drain_timeout_seconds) {
                 Ok(seconds) if seconds > 0 => Some(Duration::from_secs(seconds)),
-                _ => read(&spec.node_drain_timeout),
+                _ => parse_timeout(&spec.node_drain_timeout),
             }
         }
         TimeoutSource::DaemonSet { flag, .. } => {
             daemon_set(drainer, snapshot)?;
-            read(flag_values(drainer, snapshot, flag).last().unwrap_or(&""))
+            parse_timeout(flag_values(drainer, snapshot, flag).last().unwrap_or(&""))
         }
     }
 }
@@ -98,13 +98,16 @@ mod tests {
 
     /// Returns the timeout in minutes, the action on timeout, and whether the timeout is assumed.
     fn configured_timeout(
-        by: &str,
+        drainer_name: &str,
         nodes: &[&str],
         objects: &str,
     ) -> (Option<u64>, TimeoutAction, bool) {
         let nodes: Vec<String> = nodes.iter().map(|node| (*node).to_owned()).collect();
-        let drainer =
-            with_configured_timeout(find_by_name(by).unwrap(), &snapshot(objects), &nodes);
+        let drainer = with_configured_timeout(
+            find_by_name(drainer_name).unwrap(),
+            &snapshot(objects),
+            &nodes,
+        );
         (drainer.timeout_minutes, drainer.on_timeout, drainer.unread_timeout_assumption.is_some())
     }
 

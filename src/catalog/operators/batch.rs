@@ -103,8 +103,8 @@ pub(super) const JOBSET: Operator = Operator {
     ..Operator::DEFAULTS
 };
 
-const fn kubeflow_resource(kind: &'static str, argument: &'static str) -> CustomResource {
-    CustomResource { group: "kubeflow.org", kind, kubectl_type: argument }
+const fn kubeflow_resource(kind: &'static str, kubectl_type: &'static str) -> CustomResource {
+    CustomResource { group: "kubeflow.org", kind, kubectl_type }
 }
 
 const MPI_JOB: CustomResource = kubeflow_resource("MPIJob", "mpijob");

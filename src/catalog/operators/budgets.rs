@@ -36,13 +36,13 @@ pub fn identify_manager_with_pods<'a>(
     budget: &'a PodDisruptionBudget,
     pods: &[&'a Pod],
 ) -> Option<ManagedBudget<'a>> {
-    let above = owners::owner_chain(snapshot, &budget.metadata);
-    let known = find_entry(budget, &above, pods);
-    let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
-    let theirs = !pods.is_empty()
+    let owner_chain = owners::owner_chain(snapshot, &budget.metadata);
+    let known = find_entry(budget, &owner_chain, pods);
+    let owner = owner_chain.iter().rev().find(|owner| owners::is_custom_resource(owner));
+    let selects_operator_pods = !pods.is_empty()
         && pods.iter().all(|pod| pod.metadata.controller().is_some_and(owners::is_custom_resource));
     let info = pods.first().and_then(|pod| pods::identify_operator(snapshot, pod));
-    let by_user = !theirs
+    let by_user = !selects_operator_pods
         || is_installed_by_helm(budget)
         || info.as_ref().is_some_and(OperatorInfo::creates_no_budgets);
     if known.is_none() && owner.is_none() && by_user {
@@ -81,12 +81,14 @@ fn selected_pods<'a>(snapshot: &'a Snapshot, budget: &PodDisruptionBudget) -> Ve
 /// Returns the first catalog entry that matches the PDB, and its operator.
 fn find_entry(
     budget: &PodDisruptionBudget,
-    above: &[&OwnerReference],
+    owner_chain: &[&OwnerReference],
     pods: &[&Pod],
 ) -> Option<(&'static Operator, &'static BudgetEntry)> {
     OPERATORS.iter().find_map(|operator| {
-        let entry =
-            operator.budgets.iter().find(|entry| matches_entry(entry, budget, above, pods))?;
+        let entry = operator
+            .budgets
+            .iter()
+            .find(|entry| matches_entry(entry, budget, owner_chain, pods))?;
         Some((*operator, entry))
     })
 }
@@ -94,13 +96,18 @@ fn find_entry(
 fn matches_entry(
     entry: &BudgetEntry,
     budget: &PodDisruptionBudget,
-    above: &[&OwnerReference],
+    owner_chain: &[&OwnerReference],
     pods: &[&Pod],
 ) -> bool {
-    let only_theirs =
+    let selects_only_entry_pods =
         !pods.is_empty() && pods.iter().all(|pod| is_controlled_by(pod, entry.resources));
     let selector = budget.spec.selector.clone().unwrap_or_default();
-    entry.matches_budget(&budget.metadata.name, &selector.match_labels, above, only_theirs)
+    entry.matches_budget(
+        &budget.metadata.name,
+        &selector.match_labels,
+        owner_chain,
+        selects_only_entry_pods,
+    )
 }
 
 fn is_controlled_by(pod: &Pod, resources: &[CustomResource]) -> bool {
@@ -198,22 +205,23 @@ impl<'a> ManagedBudget<'a> {
 
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
     /// operator's custom resource, never the PDB itself.
-    pub fn remedy_steps(&self, held: &Pod) -> Vec<RemedyStep> {
-        let info = pods::identify_operator(self.snapshot, held);
-        let mut names = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
+    pub fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
+        let info = pods::identify_operator(self.snapshot, blocked_pod);
+        let mut placeholders = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
         if let Some(resource) = &self.owning_resource {
-            (names.kind, names.name, names.kubectl_type) =
+            (placeholders.kind, placeholders.name, placeholders.kubectl_type) =
                 (resource.kind, resource.name, &resource.kubectl_type);
         }
-        (names.namespace, names.pod) = (&self.budget.metadata.namespace, &held.metadata.name);
-        let alone = match self.entry.map(|entry| entry.reaction) {
+        (placeholders.namespace, placeholders.pod) =
+            (&self.budget.metadata.namespace, &blocked_pod.metadata.name);
+        let has_no_peer = match self.entry.map(|entry| entry.reaction) {
             Some(DrainReaction::UnblocksWithPeers(roles)) => self.has_no_failover_peer(roles),
             _ => info.as_ref().and_then(OperatorInfo::has_no_peer),
         };
         let advice = self.entry.map_or(&[][..], |entry| entry.advice).iter();
         let mut steps: Vec<RemedyStep> = advice
-            .filter(|advice| advice_applies(advice.when, alone))
-            .filter_map(|advice| names.build_step(advice))
+            .filter(|advice| advice_applies(advice.when, has_no_peer))
+            .filter_map(|advice| placeholders.build_step(advice))
             .collect();
         if steps.is_empty() {
             steps.push(self.owning_resource.as_ref().map_or_else(

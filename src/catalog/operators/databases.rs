@@ -372,8 +372,8 @@ pub(super) const REDIS_SPOTAHOME: Operator = Operator {
     ..Operator::DEFAULTS
 };
 
-const fn opstree_resource(kind: &'static str, argument: &'static str) -> CustomResource {
-    CustomResource { group: "redis.redis.opstreelabs.in", kind, kubectl_type: argument }
+const fn opstree_resource(kind: &'static str, kubectl_type: &'static str) -> CustomResource {
+    CustomResource { group: "redis.redis.opstreelabs.in", kind, kubectl_type }
 }
 
 const OPSTREE_RESOURCES: &[CustomResource] = &[

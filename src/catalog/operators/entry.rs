@@ -229,20 +229,20 @@ impl PodClass {
     }
 
     /// Returns whether a pod with this owner chain and these labels matches the entry.
-    pub(super) fn matches_pod(&self, above: &[&OwnerReference], labels: &StringMap) -> bool {
+    pub(super) fn matches_pod(&self, owner_chain: &[&OwnerReference], labels: &StringMap) -> bool {
         let resource = |owner: &&OwnerReference| {
             self.resources.iter().any(|resource| resource.matches_owner(owner))
         };
-        let made = match self.direct_owner {
-            DirectOwner::Resource => above.first().is_some_and(resource),
-            DirectOwner::BuiltIn(kinds) => above.first().is_some_and(|owner| {
+        let direct_owner_matches = match self.direct_owner {
+            DirectOwner::Resource => owner_chain.first().is_some_and(resource),
+            DirectOwner::BuiltIn(kinds) => owner_chain.first().is_some_and(|owner| {
                 kinds.iter().any(|(group, kind)| owner.kind == *kind && owner.group() == *group)
             }),
-            DirectOwner::Nobody => above.is_empty(),
+            DirectOwner::Nobody => owner_chain.is_empty(),
         };
-        let belongs = above.iter().any(resource)
+        let belongs = owner_chain.iter().any(resource)
             || !self.labels.is_empty() && labels_match(labels, self.labels);
-        made && belongs && labels_match(labels, self.role)
+        direct_owner_matches && belongs && labels_match(labels, self.role)
     }
 }
 
@@ -298,22 +298,24 @@ impl BudgetEntry {
     };
 
     /// Returns whether a PDB with this name, selector and owner chain matches the entry.
-    /// `only_theirs` is true if the PDB selects only pods of the entry's resources.
+    /// `selects_only_entry_pods` is true if the PDB selects only pods of the entry's resources.
     pub(super) fn matches_budget(
         &self,
         name: &str,
-        selects: &StringMap,
-        above: &[&OwnerReference],
-        only_theirs: bool,
+        match_labels: &StringMap,
+        owner_chain: &[&OwnerReference],
+        selects_only_entry_pods: bool,
     ) -> bool {
-        let owned = above
+        let owned = owner_chain
             .iter()
             .any(|owner| self.resources.iter().any(|resource| resource.matches_owner(owner)));
-        let nobodys = !above.iter().any(|owner| owners::is_custom_resource(owner));
-        let theirs = owned || nobodys && (only_theirs || !self.selector_labels.is_empty());
-        theirs
+        let has_no_custom_owner =
+            !owner_chain.iter().any(|owner| owners::is_custom_resource(owner));
+        let belongs_to_operator = owned
+            || has_no_custom_owner && (selects_only_entry_pods || !self.selector_labels.is_empty());
+        belongs_to_operator
             && matches_name_pattern(self.name, name)
-            && labels_match(selects, self.selector_labels)
+            && labels_match(match_labels, self.selector_labels)
     }
 }
 

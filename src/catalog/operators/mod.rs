@@ -87,8 +87,8 @@ pub fn owning_resource_of<'a>(
     snapshot: &'a Snapshot,
     object: &'a Meta,
 ) -> Option<OwningResource<'a>> {
-    let above = owners::owner_chain(snapshot, object);
-    let owner = above.into_iter().rev().find(|owner| owners::is_custom_resource(owner))?;
+    let owner_chain = owners::owner_chain(snapshot, object);
+    let owner = owner_chain.into_iter().rev().find(|owner| owners::is_custom_resource(owner))?;
     Some(OwningResource::new(owner, &object.namespace, pods::catalog_resource(owner)))
 }
 

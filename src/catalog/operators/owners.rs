@@ -12,13 +12,13 @@ const MAX_CHAIN_LENGTH: usize = 8;
 /// follows the controller reference, or the first owner if there is no controller.
 pub fn owner_chain<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
     let namespace = object.namespace.as_str();
-    let mut found = Vec::new();
+    let mut chain = Vec::new();
     let mut next = Some(object);
-    while let Some(owner) = next.and_then(direct_owner).filter(|_| found.len() < MAX_CHAIN_LENGTH) {
-        found.push(owner);
+    while let Some(owner) = next.and_then(direct_owner).filter(|_| chain.len() < MAX_CHAIN_LENGTH) {
+        chain.push(owner);
         next = find_owner(snapshot, namespace, owner);
     }
-    found
+    chain
 }
 
 /// Returns the controller reference, or the first owner if there is no controller.
@@ -86,15 +86,15 @@ mod tests {
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: chat, namespace: n, uid: u, ownerReferences: [{apiVersion: example.com/v1, kind: Extra, name: other}, {apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: chat, controller: true}]}}",
         );
         let pod = cluster.pods.find("n", "chat-0-1").unwrap();
-        let above = owner_chain(&cluster, &pod.metadata);
-        let kinds: Vec<&str> = above.iter().map(|owner| owner.kind.as_str()).collect();
+        let chain = owner_chain(&cluster, &pod.metadata);
+        let kinds: Vec<&str> = chain.iter().map(|owner| owner.kind.as_str()).collect();
         assert_eq!(kinds, ["StatefulSet", "Pod", "StatefulSet", "LeaderWorkerSet"]);
         assert_eq!(
-            above.iter().map(|owner| is_custom_resource(owner)).collect::<Vec<_>>(),
+            chain.iter().map(|owner| is_custom_resource(owner)).collect::<Vec<_>>(),
             [false, false, false, true]
         );
         assert_eq!(
-            above.iter().map(|owner| replaces_lost_pods(owner)).collect::<Vec<_>>(),
+            chain.iter().map(|owner| replaces_lost_pods(owner)).collect::<Vec<_>>(),
             [true, false, true, false]
         );
     }

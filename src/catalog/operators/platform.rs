@@ -192,8 +192,8 @@ pub(super) const VAULT: Operator = Operator {
     ..Operator::DEFAULTS
 };
 
-const fn kruise_resource(kind: &'static str, argument: &'static str) -> CustomResource {
-    CustomResource { group: "apps.kruise.io", kind, kubectl_type: argument }
+const fn kruise_resource(kind: &'static str, kubectl_type: &'static str) -> CustomResource {
+    CustomResource { group: "apps.kruise.io", kind, kubectl_type }
 }
 
 /// openkruise/kruise: `apis/apps/pub/lifecycle.go`. kubectl before 1.34 refuses to drain a node

@@ -27,25 +27,31 @@ pub struct OperatorInfo<'a> {
 ///
 /// Check [`crate::gpustack::tenants`] first, which handles GPUStack's own pods.
 pub fn identify_operator<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'a>> {
-    let above = owners::owner_chain(snapshot, &pod.metadata);
+    let owner_chain = owners::owner_chain(snapshot, &pod.metadata);
     let labels = &pod.metadata.labels;
     let entries = OPERATORS
         .iter()
-        .flat_map(|operator| operator.pods.iter().map(move |pods| (*operator, pods)));
-    let known = entries.into_iter().find(|(_, pods)| {
-        pod.metadata.namespace.starts_with(pods.namespace_prefix)
-            && pods.matches_pod(&above, labels)
+        .flat_map(|operator| operator.pods.iter().map(move |class| (*operator, class)));
+    let known = entries.into_iter().find(|(_, class)| {
+        pod.metadata.namespace.starts_with(class.namespace_prefix)
+            && class.matches_pod(&owner_chain, labels)
     });
-    let labelled = known.and_then(|(_, pods)| labels.get_str(pods.name_label)).unwrap_or_default();
-    let owning_resource =
-        owning_resource(&above, known.map(|(_, pods)| pods), labelled, &pod.metadata.namespace);
-    let strange = above.first().is_some_and(|owner| !owners::replaces_lost_pods(owner));
-    (known.is_some() || owning_resource.is_some() || strange).then(|| OperatorInfo {
+    let labeled_name =
+        known.and_then(|(_, class)| labels.get_str(class.name_label)).unwrap_or_default();
+    let owning_resource = owning_resource(
+        &owner_chain,
+        known.map(|(_, class)| class),
+        labeled_name,
+        &pod.metadata.namespace,
+    );
+    let has_foreign_owner =
+        owner_chain.first().is_some_and(|owner| !owners::replaces_lost_pods(owner));
+    (known.is_some() || owning_resource.is_some() || has_foreign_owner).then(|| OperatorInfo {
         snapshot,
         pod,
         entry: known,
-        name: owning_resource.as_ref().map_or(labelled, |resource| resource.name),
-        owner_chain: above,
+        name: owning_resource.as_ref().map_or(labeled_name, |resource| resource.name),
+        owner_chain,
         owning_resource,
     })
 }
@@ -53,20 +59,22 @@ pub fn identify_operator<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<Ope
 /// Returns the outermost custom resource in the owner chain, or the one that a label names if the
 /// chain was not read that far.
 fn owning_resource<'a>(
-    above: &[&'a OwnerReference],
-    pods: Option<&PodClass>,
-    labelled: &'a str,
+    owner_chain: &[&'a OwnerReference],
+    class: Option<&PodClass>,
+    labeled_name: &'a str,
     namespace: &'a str,
 ) -> Option<OwningResource<'a>> {
-    let written = pods.and_then(|pods| pods.user_facing_resource).filter(|_| !labelled.is_empty());
-    let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
-    match (written, owner) {
-        (Some(written), _) => Some(named_resource(written, labelled, namespace)),
+    let user_facing =
+        class.and_then(|class| class.user_facing_resource).filter(|_| !labeled_name.is_empty());
+    let owner = owner_chain.iter().rev().find(|owner| owners::is_custom_resource(owner));
+    match (user_facing, owner) {
+        (Some(user_facing), _) => Some(named_resource(user_facing, labeled_name, namespace)),
         (None, Some(owner)) => Some(OwningResource::new(owner, namespace, catalog_resource(owner))),
-        (None, None) if labelled.is_empty() => None,
-        (None, None) => {
-            pods?.resources.first().map(|resource| named_resource(*resource, labelled, namespace))
-        }
+        (None, None) if labeled_name.is_empty() => None,
+        (None, None) => class?
+            .resources
+            .first()
+            .map(|resource| named_resource(*resource, labeled_name, namespace)),
     }
 }
 
@@ -85,11 +93,11 @@ fn named_resource<'a>(
 
 /// Returns the catalog's resource for an owner reference.
 pub(super) fn catalog_resource(owner: &OwnerReference) -> Option<&'static CustomResource> {
-    let of_pods =
-        OPERATORS.iter().flat_map(|operator| operator.pods).flat_map(|pods| pods.resources);
-    let of_budgets =
+    let pod_owners =
+        OPERATORS.iter().flat_map(|operator| operator.pods).flat_map(|class| class.resources);
+    let budget_owners =
         OPERATORS.iter().flat_map(|operator| operator.budgets).flat_map(|budget| budget.resources);
-    of_pods.chain(of_budgets).find(|resource| resource.matches_owner(owner))
+    pod_owners.chain(budget_owners).find(|resource| resource.matches_owner(owner))
 }
 
 impl<'a> OperatorInfo<'a> {
@@ -101,14 +109,14 @@ impl<'a> OperatorInfo<'a> {
     /// Returns how the pod is recreated.
     pub fn recreation(&self) -> Recreation {
         match self.entry {
-            Some((_, pods))
-                if !pods.leader.is_empty()
-                    && labels_match(&self.pod.metadata.labels, pods.leader)
+            Some((_, class))
+                if !class.leader.is_empty()
+                    && labels_match(&self.pod.metadata.labels, class.leader)
                     && self.has_no_peer() == Some(false) =>
             {
                 Recreation::AfterSwitchover
             }
-            Some((_, pods)) => pods.recreation,
+            Some((_, class)) => class.recreation,
             None if self
                 .owner_chain
                 .first()
@@ -124,21 +132,27 @@ impl<'a> OperatorInfo<'a> {
     pub fn describe_recreation(&self) -> String {
         let recreation = self.recreation();
         match (self.entry, self.owner_chain.first()) {
-            (Some((_, pods)), Some(owner)) if recreation == Recreation::Kubernetes => {
+            (Some((_, class)), Some(owner)) if recreation == Recreation::Kubernetes => {
                 format!(
                     "its {} {}{}",
                     owner.kind,
                     recreation.describe(),
-                    duration_sentence(pods.time_to_leave)
+                    duration_sentence(class.time_to_leave)
                 )
             }
-            (Some((operator, pods)), _) => {
-                let takes = if pods.leader.is_empty() || recreation == Recreation::AfterSwitchover {
-                    pods.time_to_leave
-                } else {
-                    ""
-                };
-                format!("{} {}{}", operator.name, recreation.describe(), duration_sentence(takes))
+            (Some((operator, class)), _) => {
+                let duration =
+                    if class.leader.is_empty() || recreation == Recreation::AfterSwitchover {
+                        class.time_to_leave
+                    } else {
+                        ""
+                    };
+                format!(
+                    "{} {}{}",
+                    operator.name,
+                    recreation.describe(),
+                    duration_sentence(duration)
+                )
             }
             (None, Some(owner)) if recreation == Recreation::Kubernetes => {
                 format!("its {} {}", owner.kind, recreation.describe())
@@ -152,29 +166,29 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns whether evicting the pod may lose in-progress work that nothing restarts.
     pub fn loses_work(&self) -> bool {
-        self.entry.is_some_and(|(_, pods)| pods.loses_work)
+        self.entry.is_some_and(|(_, class)| class.loses_work)
     }
 
     /// Returns whether evicting the pod stops a job that also runs on its peers.
     pub fn stops_job(&self) -> bool {
-        self.entry.is_some_and(|(_, pods)| pods.stops_job)
+        self.entry.is_some_and(|(_, class)| class.stops_job)
     }
 
     /// Returns what must happen before a replacement becomes Ready, if it does not become Ready on
     /// its own.
     pub fn ready_precondition(&self) -> Option<&'static str> {
-        let (_, pods) = self.entry?;
-        Some(pods.ready_precondition).filter(|once| !once.is_empty())
+        let (_, class) = self.entry?;
+        Some(class.ready_precondition).filter(|condition| !condition.is_empty())
     }
 
     /// Describes the impact of losing the pod, without a final period. Scans the namespace's pods
     /// for peers.
     pub fn describe_loss(&self) -> String {
         match self.entry {
-            Some((_, pods)) if self.has_no_peer() == Some(true) => {
-                pods.loss_without_peers.to_owned()
+            Some((_, class)) if self.has_no_peer() == Some(true) => {
+                class.loss_without_peers.to_owned()
             }
-            Some((_, pods)) => pods.loss_with_peers.to_owned(),
+            Some((_, class)) => class.loss_with_peers.to_owned(),
             None => self.describe_loss_for_unknown_owner(),
         }
     }
@@ -207,7 +221,7 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns whether the operator restarts all pods of a group when it loses one.
     pub fn restarts_whole_group(&self) -> bool {
-        self.entry.is_some_and(|(_, pods)| pods.recreation == Recreation::WholeGroup)
+        self.entry.is_some_and(|(_, class)| class.recreation == Recreation::WholeGroup)
     }
 
     /// Returns the other pods of its group that are lost with it, including those on other nodes.
@@ -225,8 +239,8 @@ impl<'a> OperatorInfo<'a> {
 
     fn is_in_same_group(&self, other: &Pod) -> bool {
         let group = |pod: &Pod| {
-            let (_, pods) = self.entry?;
-            pod.metadata.labels.get_str(pods.group_label).map(str::to_owned)
+            let (_, class) = self.entry?;
+            pod.metadata.labels.get_str(class.group_label).map(str::to_owned)
         };
         group(self.pod).is_some_and(|own| group(other) == Some(own))
     }
@@ -246,12 +260,12 @@ impl<'a> OperatorInfo<'a> {
         {
             return false;
         }
-        let entry = self.entry.map(|(_, pods)| std::ptr::from_ref(pods));
+        let entry = self.entry.map(|(_, class)| std::ptr::from_ref(class));
         // Pods with the same direct owner are peers without a catalog lookup.
         other_owner == owner && owner.is_some()
             || identify_operator(self.snapshot, other).is_some_and(|other| {
                 other.name == self.name
-                    && other.entry.map(|(_, pods)| std::ptr::from_ref(pods)) == entry
+                    && other.entry.map(|(_, class)| std::ptr::from_ref(class)) == entry
             })
     }
 
@@ -263,8 +277,8 @@ impl<'a> OperatorInfo<'a> {
     /// would scale the workload down.
     pub fn add_replica_step(&self) -> Option<RemedyStep> {
         let owning_resource = self.owning_resource.as_ref()?;
-        let (_, pods) = self.entry?;
-        match pods.scaling {
+        let (_, class) = self.entry?;
+        match class.scaling {
             ScalingMethod::Scale => Some(self.replica_count().map_or_else(
                 || owning_resource.generic_edit_step(),
                 |count| owning_resource.scale_step(count + 1),
@@ -279,15 +293,15 @@ impl<'a> OperatorInfo<'a> {
     /// Returns the current replica count, in pods or in groups of pods.
     fn replica_count(&self) -> Option<usize> {
         let others = self.peers().ok()?;
-        let (_, pods) = self.entry?;
-        if pods.group_label.is_empty() {
+        let (_, class) = self.entry?;
+        if class.group_label.is_empty() {
             return Some(others.len() + 1);
         }
         let mut groups: Vec<&str> = others
             .iter()
             .copied()
             .chain([self.pod])
-            .filter_map(|pod| pod.metadata.labels.get_str(pods.group_label))
+            .filter_map(|pod| pod.metadata.labels.get_str(class.group_label))
             .collect();
         groups.sort_unstable();
         groups.dedup();
@@ -307,15 +321,16 @@ impl<'a> OperatorInfo<'a> {
     /// Returns remedies that use the operator's own resource, best first. For an owner that is not
     /// in the catalog, suggests inspecting it.
     pub fn remedy_steps(&self) -> Vec<RemedyStep> {
-        let Some((_, pods)) = self.entry else {
+        let Some((_, class)) = self.entry else {
             return self.owning_resource.iter().map(inspect_owner_step).collect();
         };
-        let alone = self.has_no_peer();
-        let names = self.placeholders();
-        pods.advice
+        let has_no_peer = self.has_no_peer();
+        let placeholders = self.placeholders();
+        class
+            .advice
             .iter()
-            .filter(|advice| advice_applies(advice.when, alone))
-            .filter_map(|advice| names.build_step(advice))
+            .filter(|advice| advice_applies(advice.when, has_no_peer))
+            .filter_map(|advice| placeholders.build_step(advice))
             .collect()
     }
 
@@ -336,11 +351,11 @@ impl<'a> OperatorInfo<'a> {
 
 /// Returns whether advice applies. If it is unknown whether the pod has peers, assumes that it
 /// does.
-pub(super) fn advice_applies(when: AdviceCondition, alone: Option<bool>) -> bool {
+pub(super) fn advice_applies(when: AdviceCondition, has_no_peer: Option<bool>) -> bool {
     match when {
         AdviceCondition::Always => true,
-        AdviceCondition::WithoutPeers => alone == Some(true),
-        AdviceCondition::WithPeers => alone != Some(true),
+        AdviceCondition::WithoutPeers => has_no_peer == Some(true),
+        AdviceCondition::WithPeers => has_no_peer != Some(true),
     }
 }
 

@@ -76,11 +76,11 @@ impl<'a> OwningResource<'a> {
         namespace: &'a str,
         known: Option<&CustomResource>,
     ) -> Self {
-        let argument = match known {
+        let kubectl_type = match known {
             Some(resource) => resource.kubectl_type.to_owned(),
             None => format!("{}.{}", owner.kind.to_lowercase(), owner.group()),
         };
-        Self { kind: &owner.kind, name: &owner.name, namespace, kubectl_type: argument }
+        Self { kind: &owner.kind, name: &owner.name, namespace, kubectl_type }
     }
 
     pub(super) fn placeholders(&self) -> Placeholders<'_> {

@@ -16,22 +16,22 @@ const ALL_PLACEHOLDERS: Placeholders<'_> = Placeholders {
 };
 
 /// Returns whether a text contains a placeholder such as `{name}`.
-fn holds_a_placeholder(text: &str) -> bool {
+fn contains_placeholder(text: &str) -> bool {
     let inside = text.split('{').skip(1).filter_map(|rest| rest.split_once('}'));
     inside.into_iter().any(|(inside, _)| {
         !inside.is_empty() && inside.bytes().all(|byte| byte.is_ascii_lowercase())
     })
 }
 
-fn assert_advice_is_complete(of: &str, advice: &[Advice]) {
+fn assert_advice_is_complete(operator: &str, advice: &[Advice]) {
     for advice in advice {
         let step = ALL_PLACEHOLDERS.build_step(advice).unwrap();
-        assert!(!step.text.is_empty() && !step.text.ends_with('.'), "{of}: {}", step.text);
+        assert!(!step.text.is_empty() && !step.text.ends_with('.'), "{operator}: {}", step.text);
         for text in step.command.iter().chain([&step.text]) {
-            assert!(!holds_a_placeholder(text), "{of}: {text}");
+            assert!(!contains_placeholder(text), "{operator}: {text}");
         }
         let program = step.command.first().map_or("kubectl", String::as_str);
-        assert!(["kubectl", "kubectl-cnpg", "virtctl"].contains(&program), "{of}: {program}");
+        assert!(["kubectl", "kubectl-cnpg", "virtctl"].contains(&program), "{operator}: {program}");
     }
 }
 
@@ -41,11 +41,11 @@ fn every_entry_is_complete() {
         let name = operator.name;
         assert!(!name.is_empty() && !operator.pods.is_empty(), "{name}");
         for PodClass {
-            direct_owner: maker,
+            direct_owner,
             resources,
             labels,
-            loss_with_peers: loss,
-            loss_without_peers: alone,
+            loss_with_peers,
+            loss_without_peers,
             advice,
             ..
         } in operator.pods
@@ -55,26 +55,24 @@ fn every_entry_is_complete() {
                 "{name}: `resources` or `labels` say which pods are its own"
             );
             assert!(
-                !matches!(maker, DirectOwner::Resource) || !resources.is_empty(),
+                !matches!(direct_owner, DirectOwner::Resource) || !resources.is_empty(),
                 "{name}: who makes them?"
             );
-            assert!(!loss.is_empty() && !alone.is_empty(), "{name}");
+            assert!(!loss_with_peers.is_empty() && !loss_without_peers.is_empty(), "{name}");
             assert_advice_is_complete(name, advice);
         }
         for BudgetEntry {
-            resources,
-            selector_labels: selects,
-            behavior: does,
-            blocking_condition: unless,
-            advice,
-            ..
+            resources, selector_labels, behavior, blocking_condition, advice, ..
         } in operator.budgets
         {
             assert!(
-                !resources.is_empty() || !selects.is_empty(),
+                !resources.is_empty() || !selector_labels.is_empty(),
                 "{name}: how are its budgets known?"
             );
-            assert!(!does.is_empty() && !unless.is_empty() && !advice.is_empty(), "{name}");
+            assert!(
+                !behavior.is_empty() && !blocking_condition.is_empty() && !advice.is_empty(),
+                "{name}"
+            );
             assert_advice_is_complete(name, advice);
         }
     }
@@ -129,7 +127,7 @@ fn every_pod_class_matches_its_own_entry() {
                     (group, kind) => format!("{group}/v1 {kind} x"),
                 },
             };
-            let above = entry.resources.first().map_or_else(String::new, |resource| {
+            let owners = entry.resources.first().map_or_else(String::new, |resource| {
                 owned_object(
                     "apps/v1",
                     "StatefulSet",
@@ -153,16 +151,16 @@ fn every_pod_class_matches_its_own_entry() {
                 )
             });
             let namespace = format!("{}n", entry.namespace_prefix);
-            let objects = pod("p", &owner, &labels.join(", ")) + &above;
+            let objects = pod("p", &owner, &labels.join(", ")) + &owners;
             let cluster =
                 snapshot(&objects.replace("namespace: n,", &format!("namespace: {namespace},")));
-            let found = identify_operator(&cluster, cluster.pods.find(&namespace, "p").unwrap());
-            let found = found.unwrap_or_else(|| panic!("{}: {owner} {labels:?}", operator.name));
-            assert_eq!(found.operator_name(), Some(operator.name), "{owner}");
-            assert_eq!(found.recreation(), entry.recreation, "{}", operator.name);
+            let info = identify_operator(&cluster, cluster.pods.find(&namespace, "p").unwrap());
+            let info = info.unwrap_or_else(|| panic!("{}: {owner} {labels:?}", operator.name));
+            assert_eq!(info.operator_name(), Some(operator.name), "{owner}");
+            assert_eq!(info.recreation(), entry.recreation, "{}", operator.name);
             assert!(
-                found.describe_recreation().contains(entry.recreation.describe())
-                    && !holds_a_placeholder(&found.describe_loss())
+                info.describe_recreation().contains(entry.recreation.describe())
+                    && !contains_placeholder(&info.describe_loss())
             );
         }
     }
@@ -175,37 +173,37 @@ fn database_advice_depends_on_peers() {
     let replica = pod("orders-2", &format!("{cluster} orders"), "cnpg.io/instanceRole: replica");
     let foreign = pod("bills-1", &format!("{cluster} bills"), "cnpg.io/instanceRole: primary");
 
-    let alone = snapshot(&(primary.clone() + &foreign));
-    let found = operator_info(&alone, "orders-1");
-    assert_eq!((found.has_no_peer(), found.recreation()), (Some(true), Recreation::SameName));
-    assert_eq!(found.describe_loss(), "the database is down until its only instance is back");
+    let single_instance = snapshot(&(primary.clone() + &foreign));
+    let info = operator_info(&single_instance, "orders-1");
+    assert_eq!((info.has_no_peer(), info.recreation()), (Some(true), Recreation::SameName));
+    assert_eq!(info.describe_loss(), "the database is down until its only instance is back");
     let more = "kubectl scale clusters.postgresql.cnpg.io/orders -n n --replicas=2";
     assert_eq!(
-        (command_line(&found.add_replica_step().unwrap()), command_line(&found.remedy_steps()[0])),
+        (command_line(&info.add_replica_step().unwrap()), command_line(&info.remedy_steps()[0])),
         (more.to_owned(), more.to_owned())
     );
 
-    let among = snapshot(&(primary.clone() + &replica));
-    let found = operator_info(&among, "orders-1");
+    let with_replica = snapshot(&(primary.clone() + &replica));
+    let info = operator_info(&with_replica, "orders-1");
     assert_eq!(
-        (found.has_no_peer(), found.recreation(), found.remedy_steps()),
+        (info.has_no_peer(), info.recreation(), info.remedy_steps()),
         (Some(false), Recreation::AfterSwitchover, Vec::new())
     );
     assert!(
-        found.describe_recreation().ends_with("That takes about a minute")
-            && found.describe_loss().contains("one instance less")
+        info.describe_recreation().ends_with("That takes about a minute")
+            && info.describe_loss().contains("one instance less")
     );
-    assert!(command_line(&found.add_replica_step().unwrap()).ends_with("--replicas=3"));
-    assert_eq!(operator_info(&among, "orders-2").recreation(), Recreation::SameName);
+    assert!(command_line(&info.add_replica_step().unwrap()).ends_with("--replicas=3"));
+    assert_eq!(operator_info(&with_replica, "orders-2").recreation(), Recreation::SameName);
 
     // An undercount would scale the database down.
     let unread = snapshot_without(&[Kind::Pod], &primary);
-    let found = operator_info(&unread, "orders-1");
+    let info = operator_info(&unread, "orders-1");
     assert_eq!(
-        command_line(&found.add_replica_step().unwrap()),
+        command_line(&info.add_replica_step().unwrap()),
         "kubectl edit clusters.postgresql.cnpg.io/orders -n n"
     );
-    assert_eq!(found.has_no_peer(), None);
+    assert_eq!(info.has_no_peer(), None);
 }
 
 fn group_member(name: &str, group: &str) -> String {
@@ -223,20 +221,20 @@ fn a_group_is_lost_as_a_whole_and_scaled_as_one() {
         + &group_member("chat-0-2", "0");
     // The StatefulSets were not read, so the labels identify the group.
     let cluster = snapshot(&one);
-    let found = operator_info(&cluster, "chat-0-1");
+    let info = operator_info(&cluster, "chat-0-1");
     let lost: Vec<&str> =
-        found.pods_lost_with_it().unwrap().iter().map(|pod| pod.metadata.name.as_str()).collect();
+        info.pods_lost_with_it().unwrap().iter().map(|pod| pod.metadata.name.as_str()).collect();
     assert_eq!(lost, ["chat-0", "chat-0-2"]);
-    assert_eq!((found.has_no_peer(), found.recreation()), (Some(true), Recreation::WholeGroup));
+    assert_eq!((info.has_no_peer(), info.recreation()), (Some(true), Recreation::WholeGroup));
     assert_eq!(
-        command_line(&found.add_replica_step().unwrap()),
+        command_line(&info.add_replica_step().unwrap()),
         "kubectl scale leaderworkerset/chat -n n --replicas=2"
     );
 
     let cluster = snapshot(&(one + &group_member("chat-1", "1") + &group_member("chat-1-1", "1")));
-    let found = operator_info(&cluster, "chat-1");
-    assert_eq!((found.has_no_peer(), found.pods_lost_with_it().unwrap().len()), (Some(false), 1));
-    assert!(command_line(&found.add_replica_step().unwrap()).ends_with("--replicas=3"));
+    let info = operator_info(&cluster, "chat-1");
+    assert_eq!((info.has_no_peer(), info.pods_lost_with_it().unwrap().len()), (Some(false), 1));
+    assert!(command_line(&info.add_replica_step().unwrap()).ends_with("--replicas=3"));
 }
 
 #[test]
@@ -244,12 +242,12 @@ fn a_vault_server_is_not_ready_by_itself() {
     let labels =
         "app.kubernetes.io/name: vault, component: server, app.kubernetes.io/instance: safe";
     let cluster = snapshot(&pod("safe-0", "apps/v1 StatefulSet safe", labels));
-    let found = operator_info(&cluster, "safe-0");
+    let info = operator_info(&cluster, "safe-0");
     assert!(
-        found.ready_precondition().unwrap().contains("unsealed") && found.owning_resource.is_none()
+        info.ready_precondition().unwrap().contains("unsealed") && info.owning_resource.is_none()
     );
     assert_eq!(
-        command_line(&found.remedy_steps()[0]),
+        command_line(&info.remedy_steps()[0]),
         "kubectl exec -ti safe-0 -n n -- vault operator unseal"
     );
 }
@@ -283,13 +281,13 @@ fn built_in_and_unknown_owners_are_classified() {
         ("one-0", "nothing of it runs unless it is recreated"),
         ("task", "runs once (restartPolicy Never)"),
     ] {
-        let found = operator_info(&cluster, name);
+        let info = operator_info(&cluster, name);
         assert_eq!(
-            (found.operator_name(), found.recreation()),
+            (info.operator_name(), info.recreation()),
             (None, Recreation::Unknown),
             "{name}"
         );
-        assert!(found.describe_loss().contains(loss), "{name}: {}", found.describe_loss());
+        assert!(info.describe_loss().contains(loss), "{name}: {}", info.describe_loss());
     }
     let ring = operator_info(&cluster, "ring-0");
     assert_eq!(ring.describe_recreation(), "Ring/ring may recreate it, or not");
@@ -311,8 +309,9 @@ fn built_in_and_unknown_owners_are_classified() {
 }
 
 /// Builds a PDB in namespace `n` with the given owner and selector.
-fn budget(name: &str, owner: &str, selects: &str) -> String {
-    let selector = format!("spec: {{minAvailable: 1, selector: {{matchLabels: {{{selects}}}}}}}");
+fn budget(name: &str, owner: &str, match_labels: &str) -> String {
+    let selector =
+        format!("spec: {{minAvailable: 1, selector: {{matchLabels: {{{match_labels}}}}}}}");
     owned_object("policy/v1", "PodDisruptionBudget", name, owner)
         .replace("spec: {nodeName: a}", &selector)
 }
@@ -326,12 +325,12 @@ fn managed_budget<'a>(cluster: &'a Snapshot, name: &str) -> Option<ManagedBudget
 fn primary_pdb_is_final_only_without_a_standby() {
     let owner = "postgresql.cnpg.io/v1 Cluster orders";
     let role = "cnpg.io/instanceRole: primary";
-    let alone = pod("orders-1", owner, role) + &budget("orders-primary", owner, role);
-    let cluster = snapshot(&alone);
-    let found = managed_budget(&cluster, "orders-primary").unwrap();
-    let held = cluster.pods.find("n", "orders-1").unwrap();
-    assert!(found.is_final() && found.reverts_manual_changes());
-    let lines: Vec<String> = found.remedy_steps(held).iter().map(command_line).collect();
+    let single_instance = pod("orders-1", owner, role) + &budget("orders-primary", owner, role);
+    let cluster = snapshot(&single_instance);
+    let managed = managed_budget(&cluster, "orders-primary").unwrap();
+    let blocked_pod = cluster.pods.find("n", "orders-1").unwrap();
+    assert!(managed.is_final() && managed.reverts_manual_changes());
+    let lines: Vec<String> = managed.remedy_steps(blocked_pod).iter().map(command_line).collect();
     assert_eq!(
         lines,
         [
@@ -340,19 +339,21 @@ fn primary_pdb_is_final_only_without_a_standby() {
         ]
     );
 
-    let cluster =
-        snapshot(&(alone.clone() + &pod("orders-2", owner, "cnpg.io/instanceRole: replica")));
-    let found = managed_budget(&cluster, "orders-primary").unwrap();
-    let held = cluster.pods.find("n", "orders-1").unwrap();
+    let cluster = snapshot(
+        &(single_instance.clone() + &pod("orders-2", owner, "cnpg.io/instanceRole: replica")),
+    );
+    let managed = managed_budget(&cluster, "orders-primary").unwrap();
+    let blocked_pod = cluster.pods.find("n", "orders-1").unwrap();
     assert!(
-        !found.is_final() && found.describe_behavior().starts_with("CloudNativePG switches over")
+        !managed.is_final()
+            && managed.describe_behavior().starts_with("CloudNativePG switches over")
     );
     assert_eq!(
-        command_line(&found.remedy_steps(held)[0]),
+        command_line(&managed.remedy_steps(blocked_pod)[0]),
         "kubectl-cnpg promote orders orders-2 -n n"
     );
     // Without the pods, it is unknown whether the instance has peers.
-    let unread = snapshot_without(&[Kind::Pod], &alone);
+    let unread = snapshot_without(&[Kind::Pod], &single_instance);
     assert!(!managed_budget(&unread, "orders-primary").unwrap().is_final());
 }
 
@@ -367,10 +368,10 @@ fn pdb_is_final_for_the_only_pod_of_a_role() {
     let owner = "elasticsearch.k8s.elastic.co/v1 Elasticsearch logs";
     let first = elasticsearch_pod("logs-0", cluster_name, true)
         + &budget("logs-es-default", owner, cluster_name);
-    for (second, stands) in [(true, false), (false, true)] {
+    for (second, is_final) in [(true, false), (false, true)] {
         let cluster =
             snapshot(&(first.clone() + &elasticsearch_pod("logs-1", cluster_name, second)));
-        assert_eq!(managed_budget(&cluster, "logs-es-default").unwrap().is_final(), stands);
+        assert_eq!(managed_budget(&cluster, "logs-es-default").unwrap().is_final(), is_final);
     }
 }
 
@@ -391,11 +392,11 @@ fn identifies_pdbs_without_an_owner() {
             + &budget("web", "", "app: web")
             + &budget("nothing", "", "app: none")),
     );
-    let held = cluster.pods.find("n", "instance-manager-1").unwrap();
+    let blocked_pod = cluster.pods.find("n", "instance-manager-1").unwrap();
     let longhorn = managed_budget(&cluster, "instance-manager-1").unwrap();
     assert_eq!((longhorn.operator_name(), longhorn.is_final()), (Some("Longhorn"), false));
     assert!(
-        command_line(&longhorn.remedy_steps(held)[0])
+        command_line(&longhorn.remedy_steps(blocked_pod)[0])
             .starts_with("kubectl patch settings.longhorn.io node-drain-policy -n n ")
     );
 
@@ -410,9 +411,9 @@ fn identifies_pdbs_without_an_owner() {
         (ring.operator_name(), ring.is_final(), ring.blocking_condition()),
         (None, false, None)
     );
-    let held = cluster.pods.find("n", "ring-0").unwrap();
+    let blocked_pod = cluster.pods.find("n", "ring-0").unwrap();
     assert_eq!(
-        command_line(&ring.remedy_steps(held)[0]),
+        command_line(&ring.remedy_steps(blocked_pod)[0]),
         "kubectl edit ring.example.com/ring -n n"
     );
 
@@ -436,9 +437,9 @@ fn identifies_pdbs_through_the_owner_chain() {
             + &budget("db-pxc", "apps/v1 StatefulSet db-pxc", labels)
             + &budget("by-hand", "k8s.mariadb.com/v1alpha1 MariaDB db", "app: db")),
     );
-    let found = managed_budget(&cluster, "db-pxc").unwrap();
-    assert_eq!(found.owning_resource.as_ref().unwrap().to_string(), "PerconaXtraDBCluster/db");
-    assert!(found.is_final() && found.reverts_manual_changes());
+    let managed = managed_budget(&cluster, "db-pxc").unwrap();
+    assert_eq!(managed.owning_resource.as_ref().unwrap().to_string(), "PerconaXtraDBCluster/db");
+    assert!(managed.is_final() && managed.reverts_manual_changes());
     assert!(!managed_budget(&cluster, "by-hand").unwrap().reverts_manual_changes());
 }
 
@@ -451,12 +452,19 @@ fn identifies_webhooks_and_finalizers() {
         &(["kafka", "zookeeper", "kafka-exporter", "entity-operator"].map(strimzi).concat()
             + &pod("web", "", "")),
     );
-    let of = |name: &str| {
+    let rejection_status = |name: &str| {
         rejecting_webhook("strimzi-drain-cleaner.strimzi.io", cluster.pods.find("n", name).unwrap())
             .map(|(_, hook)| hook.status)
     };
-    assert_eq!((of("kafka"), of("zookeeper")), (Some(500), Some(500)));
-    assert_eq!((of("kafka-exporter"), of("entity-operator"), of("web")), (None, None, None));
+    assert_eq!((rejection_status("kafka"), rejection_status("zookeeper")), (Some(500), Some(500)));
+    assert_eq!(
+        (
+            rejection_status("kafka-exporter"),
+            rejection_status("entity-operator"),
+            rejection_status("web")
+        ),
+        (None, None, None)
+    );
     assert!(
         rejecting_webhook("other.example.com", cluster.pods.find("n", "kafka").unwrap()).is_none()
     );

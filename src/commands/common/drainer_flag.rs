@@ -35,7 +35,7 @@ pub fn unless_kubectl(by: Option<&'static Drainer>) -> Option<&'static Drainer> 
 /// was given.
 pub fn predict_other_drainers(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
     by: Option<&'static Drainer>,
 ) -> Vec<OtherDrainer> {
@@ -50,9 +50,9 @@ pub fn predict_other_drainers(
             }
         }
     }
-    let answers = drainers.into_iter().take(MAX_OTHER_DRAINERS).map(|drainer| {
-        let asked = RunOptions { drainer, request, concurrency: None, skip_plan_search: true };
-        OtherDrainer::from_run(&drainer_run::assess(snapshot, found, &asked))
+    let predictions = drainers.into_iter().take(MAX_OTHER_DRAINERS).map(|drainer| {
+        let options = RunOptions { drainer, request, concurrency: None, skip_plan_search: true };
+        OtherDrainer::from_run(&drainer_run::assess(snapshot, installations, &options))
     });
-    answers.collect()
+    predictions.collect()
 }

@@ -68,10 +68,10 @@ fn sanitize(text: &str) -> String {
 }
 
 fn cause_chain(error: &dyn std::error::Error) -> Vec<String> {
-    let said = error.to_string();
+    let message = error.to_string();
     std::iter::successors(error.source(), |error| error.source())
         .map(ToString::to_string)
-        .filter(|cause| !said.contains(cause.as_str()))
+        .filter(|cause| !message.contains(cause.as_str()))
         .collect()
 }
 

@@ -35,19 +35,19 @@ pub fn prompt_for_install(mut installs: Vec<Install<'_>>) -> Result<Install<'_>,
 fn prompt_for_number(
     items: &[String],
     answers: &mut impl BufRead,
-    questions: &mut impl Write,
+    prompts: &mut impl Write,
 ) -> Option<usize> {
     for (index, item) in items.iter().enumerate() {
-        writeln!(questions, "{:>3}  {}", index + 1, escape(item, false)).ok()?;
+        writeln!(prompts, "{:>3}  {}", index + 1, escape(item, false)).ok()?;
     }
     loop {
         write!(
-            questions,
+            prompts,
             "There is more than one GPUStack installation. Which (1 to {})? ",
             items.len()
         )
         .ok()?;
-        questions.flush().ok()?;
+        prompts.flush().ok()?;
         let mut answer = String::new();
         if answers.read_line(&mut answer).ok()? == 0 {
             return None;
@@ -65,20 +65,20 @@ mod tests {
 
     /// Returns the chosen index and the text of the prompts.
     fn prompt_with_input(items: &[String], answers: &str) -> (Option<usize>, String) {
-        let mut questions = Vec::new();
-        let chosen = prompt_for_number(items, &mut answers.as_bytes(), &mut questions);
-        (chosen, String::from_utf8(questions).unwrap())
+        let mut prompts = Vec::new();
+        let chosen = prompt_for_number(items, &mut answers.as_bytes(), &mut prompts);
+        (chosen, String::from_utf8(prompts).unwrap())
     }
 
     #[test]
     fn prompts_until_the_number_is_valid() {
         let items = ["--release a -n one".to_owned(), "--release b\u{1b}[2J -n two".to_owned()];
-        let (chosen, questions) = prompt_with_input(&items, "0\nb\n3\n 2 \n");
+        let (chosen, prompts) = prompt_with_input(&items, "0\nb\n3\n 2 \n");
         assert_eq!(chosen, Some(1));
-        assert_eq!(questions.matches("Which (1 to 2)?").count(), 4);
+        assert_eq!(prompts.matches("Which (1 to 2)?").count(), 4);
         assert!(
-            questions.contains("  1  --release a -n one\n") && !questions.contains('\u{1b}'),
-            "{questions}"
+            prompts.contains("  1  --release a -n one\n") && !prompts.contains('\u{1b}'),
+            "{prompts}"
         );
         assert_eq!(prompt_with_input(&items, "1\n").0, Some(0));
         assert_eq!(prompt_with_input(&items, "").0, None);

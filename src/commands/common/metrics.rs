@@ -79,19 +79,19 @@ async fn push_to_gateway(command: &str, target: &str, text: Vec<u8>) -> Result<(
         .map_err(|error| error.to_string())?;
     let client = Client::builder(TokioExecutor::new()).build_http::<Full<Bytes>>();
     let exchange = async {
-        let answer = client.request(request).await.map_err(|error| {
+        let response = client.request(request).await.map_err(|error| {
             std::error::Error::source(&error).map_or(error.to_string(), ToString::to_string)
         })?;
-        if answer.status().is_success() {
+        if response.status().is_success() {
             return Ok(());
         }
-        let status = answer.status();
-        let body = answer.into_body().collect().await.map_err(|error| error.to_string())?;
-        let said = String::from_utf8_lossy(&body.to_bytes())
+        let status = response.status();
+        let body = response.into_body().collect().await.map_err(|error| error.to_string())?;
+        let excerpt = String::from_utf8_lossy(&body.to_bytes())
             .chars()
             .take(MAX_ERROR_CHARS)
             .collect::<String>();
-        Err(format!("{status}: {}", escape(said.trim(), false)))
+        Err(format!("{status}: {}", escape(excerpt.trim(), false)))
     };
     timeout(PUSH_TIMEOUT, exchange).await.unwrap_or_else(|_| Err("no answer in time".to_owned()))
 }

@@ -68,7 +68,7 @@ pub fn resolve(
             }
             let hint =
                 match closest_name(&name, nodes.iter().map(|node| node.metadata.name.as_str())) {
-                    Some(meant) => format!("did you mean {meant}?"),
+                    Some(closest) => format!("did you mean {closest}?"),
                     None => format!(
                         "there are: {}",
                         crate::checks::join_names(
@@ -79,11 +79,11 @@ pub fn resolve(
                         )
                     ),
                 };
-            let what = match snapshot.nodes.all() {
+            let message = match snapshot.nodes.all() {
                 Ok(_) => format!("there is no node {name}"),
                 Err(missing) => format!("{missing}, and no pod that is on {name}"),
             };
-            return Err(Failure::usage(what, Some(hint)));
+            return Err(Failure::usage(message, Some(hint)));
         }
         if !chosen.contains(&name) {
             chosen.push(name);
@@ -94,9 +94,9 @@ pub fn resolve(
 
 /// Strips the `node/`, `nodes/` or `no/` prefix from each name.
 pub fn strip_kind_prefixes(names: &[String]) -> Vec<String> {
-    let without = |name: &String| {
+    let strip_prefix = |name: &String| {
         let mut prefixes = ["node/", "nodes/", "no/"].iter();
         prefixes.find_map(|prefix| name.strip_prefix(prefix)).unwrap_or(name).to_owned()
     };
-    names.iter().map(without).collect()
+    names.iter().map(strip_prefix).collect()
 }

@@ -116,7 +116,7 @@ pub trait ReadOnlyCommand {
     fn assess(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
     ) -> Result<(Self::Document, Verdict), Failure>;
 
@@ -127,11 +127,11 @@ pub trait ReadOnlyCommand {
     fn assess_in_context(
         &self,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &ViewOptions,
         _connection: &ConnectionFlags,
     ) -> Result<(Self::Document, Verdict), Failure> {
-        self.assess(snapshot, found, request)
+        self.assess(snapshot, installations, request)
     }
 }
 
@@ -139,60 +139,60 @@ pub trait ReadOnlyCommand {
 ///
 /// # Errors
 /// Fails on invalid arguments, a missing required installation, or an unreadable cluster or file.
-pub async fn run<Q: ReadOnlyCommand>(
-    question: &Q,
+pub async fn run<C: ReadOnlyCommand>(
+    command: &C,
     connection: &ConnectionFlags,
 ) -> Result<u8, Failure> {
-    let given = question.common_flags();
-    if given.source.explain_rbac {
+    let flags = command.common_flags();
+    if flags.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
-        let rights = match given.with.is_empty() {
-            true => question.permissions(),
+        let permissions = match flags.with.is_empty() {
+            true => command.permissions(),
             false => reading::all_kinds::permissions(),
         };
-        return rbac::print_roles(Q::NAME, &rights, connection.namespace.as_deref(), &kubectl);
+        return rbac::print_roles(C::NAME, &permissions, connection.namespace.as_deref(), &kubectl);
     }
-    if given.fail_on == Some(FailOn::New) && given.since.is_none() {
+    if flags.fail_on == Some(FailOn::New) && flags.since.is_none() {
         let hint = "give --since FILE: what the same command printed with -o json".to_owned();
         return Err(Failure::usage("`--fail-on new` needs something to compare with", Some(hint)));
     }
-    question.validate(connection).await?;
-    let request = view_options(question, connection);
-    if given.watch {
-        return watch::run(question, connection, &request).await;
+    command.validate(connection).await?;
+    let request = view_options(command, connection);
+    if flags.watch {
+        return watch::run(command, connection, &request).await;
     }
-    let (document, verdict) = read_and_assess(question, connection, &request, &mut None).await?;
-    if let Some(target) = given.metrics_to {
-        metrics::deliver(&document, Q::NAME, target).await?;
+    let (document, verdict) = read_and_assess(command, connection, &request, &mut None).await?;
+    if let Some(target) = flags.metrics_to {
+        metrics::deliver(&document, C::NAME, target).await?;
     }
-    let mut exit = exit_code(question, &document, verdict);
-    match given.since {
+    let mut exit = exit_code(command, &document, verdict);
+    match flags.since {
         Some(file) => {
-            let (changes, open) =
-                since::changes_since(question, connection, &request, &document, file)?;
-            if given.fail_on == Some(FailOn::New) {
-                exit = match (changes.new.is_empty(), open) {
+            let (changes, has_unknowns) =
+                since::changes_since(command, connection, &request, &document, file)?;
+            if flags.fail_on == Some(FailOn::New) {
+                exit = match (changes.new.is_empty(), has_unknowns) {
                     (false, _) => 1,
                     (true, true) => 3,
                     (true, false) => 0,
                 };
             }
-            output::print(&DocumentWithDiff::new(&document, &changes), given.output)?;
+            output::print(&DocumentWithDiff::new(&document, &changes), flags.output)?;
         }
-        None => output::print(&document, given.output)?,
+        None => output::print(&document, flags.output)?,
     }
-    output::warn_unmatched_accepts(given.accept, &document);
+    output::warn_unmatched_accepts(flags.accept, &document);
     Ok(exit)
 }
 
 /// Builds the request for the checks, including the connection flags for suggested commands.
-pub fn view_options<Q: ReadOnlyCommand>(question: &Q, connection: &ConnectionFlags) -> ViewOptions {
+pub fn view_options<C: ReadOnlyCommand>(command: &C, connection: &ConnectionFlags) -> ViewOptions {
     let kubectl = CommandBuilder::new(connection.to_shell_args());
     ViewOptions {
-        accept: question.common_flags().accept.to_vec(),
+        accept: command.common_flags().accept.to_vec(),
         kubectl: kubectl
-            .with_invocation(std::iter::once(Q::NAME.to_owned()).chain(question.repeat_args())),
-        whole_cluster: !question.needs_install(),
+            .with_invocation(std::iter::once(C::NAME.to_owned()).chain(command.repeat_args())),
+        whole_cluster: !command.needs_install(),
         namespace: connection.namespace.clone(),
         only: None,
     }
@@ -202,21 +202,21 @@ pub fn view_options<Q: ReadOnlyCommand>(question: &Q, connection: &ConnectionFla
 ///
 /// # Errors
 /// Same as [`run`].
-pub async fn run_to_page<Q: ReadOnlyCommand>(
-    question: &Q,
+pub async fn run_to_page<C: ReadOnlyCommand>(
+    command: &C,
     connection: &ConnectionFlags,
 ) -> Result<Page, Failure> {
-    question.validate(connection).await?;
-    let request = view_options(question, connection);
-    let (document, _) = read_and_assess(question, connection, &request, &mut None).await?;
+    command.validate(connection).await?;
+    let request = view_options(command, connection);
+    let (document, _) = read_and_assess(command, connection, &request, &mut None).await?;
     Ok(document.page(false))
 }
 
 /// Returns the exit code of a command's result, without regard to `--since`.
-pub fn exit_code<Q: ReadOnlyCommand>(question: &Q, document: &Q::Document, verdict: Verdict) -> u8 {
-    match question.common_flags().fail_on {
+pub fn exit_code<C: ReadOnlyCommand>(command: &C, document: &C::Document, verdict: Verdict) -> u8 {
+    match command.common_flags().fail_on {
         Some(FailOn::Blocked) => {
-            blocked_exit_code(Q::is_blocked(document), verdict, document.findings())
+            blocked_exit_code(C::is_blocked(document), verdict, document.findings())
         }
         fail_on => exit(verdict, fail_on),
     }
@@ -255,48 +255,48 @@ pub type ChosenInstall = Option<(String, String)>;
 ///
 /// # Errors
 /// Same as [`run`].
-pub async fn read_and_assess<Q: ReadOnlyCommand>(
-    question: &Q,
+pub async fn read_and_assess<C: ReadOnlyCommand>(
+    command: &C,
     connection: &ConnectionFlags,
     request: &ViewOptions,
     chosen: &mut ChosenInstall,
-) -> Result<(Q::Document, Verdict), Failure> {
-    let CommonFlags { source, with, .. } = question.common_flags();
+) -> Result<(C::Document, Verdict), Failure> {
+    let CommonFlags { source, with, .. } = command.common_flags();
     with::check_stdin(source, with)?;
     let snapshot = match (source.filename.is_empty(), with.is_empty()) {
-        (true, true) => question.read_cluster(connection).await?,
+        (true, true) => command.read_cluster(connection).await?,
         // Which objects matter after the changes is not known in advance, so read everything.
         (true, false) => reading::all_kinds::read(connection).await?,
         (false, _) => reading::from_incomplete_files(source)?,
     };
-    assess_with_changes(question, snapshot, with, connection, request, chosen)
+    assess_with_changes(command, snapshot, with, connection, request, chosen)
 }
 
 /// Assesses a snapshot after applying the changes in `with`.
 ///
 /// # Errors
 /// Same as [`run`].
-pub fn assess_with_changes<Q: ReadOnlyCommand>(
-    question: &Q,
+pub fn assess_with_changes<C: ReadOnlyCommand>(
+    command: &C,
     mut snapshot: Snapshot,
     with: &[String],
     connection: &ConnectionFlags,
     request: &ViewOptions,
     chosen: &mut ChosenInstall,
-) -> Result<(Q::Document, Verdict), Failure> {
+) -> Result<(C::Document, Verdict), Failure> {
     let contradiction = snapshot.contradiction.take();
-    if let Some(error) = contradiction.as_ref().filter(|_| !Q::PREDICTS_DRAIN) {
+    if let Some(error) = contradiction.as_ref().filter(|_| !C::PREDICTS_DRAIN) {
         return Err(error.clone().into());
     }
-    if Q::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
+    if C::PREDICTS_DRAIN || !snapshot.has_forbidden_lists() {
         inference::infer_unread_kinds(&mut snapshot);
     }
-    let mut judge =
-        |snapshot: &Snapshot| assess_install(question, snapshot, connection, request, chosen);
-    let (document, verdict) = match with.is_empty() || Q::APPLIES_CHANGES {
-        true => judge(&snapshot)?,
+    let mut evaluate =
+        |snapshot: &Snapshot| assess_install(command, snapshot, connection, request, chosen);
+    let (document, verdict) = match with.is_empty() || C::APPLIES_CHANGES {
+        true => evaluate(&snapshot)?,
         false => {
-            with::evaluate_with_changes(&snapshot, with, connection, Q::PREDICTS_DRAIN, judge)?
+            with::evaluate_with_changes(&snapshot, with, connection, C::PREDICTS_DRAIN, evaluate)?
         }
     };
     check_completeness(contradiction, verdict)?;
@@ -304,32 +304,32 @@ pub fn assess_with_changes<Q: ReadOnlyCommand>(
 }
 
 /// Selects the GPUStack installation and runs the command's assessment.
-fn assess_install<Q: ReadOnlyCommand>(
-    question: &Q,
+fn assess_install<C: ReadOnlyCommand>(
+    command: &C,
     snapshot: &Snapshot,
     connection: &ConnectionFlags,
     request: &ViewOptions,
     chosen: &mut ChosenInstall,
-) -> Result<(Q::Document, Verdict), Failure> {
+) -> Result<(C::Document, Verdict), Failure> {
     let (release, namespace) = match chosen {
         Some((release, namespace)) => (Some(release.as_str()), Some(namespace.clone())),
-        None => (question.common_flags().release, question.namespace(snapshot, connection)),
+        None => (command.common_flags().release, command.namespace(snapshot, connection)),
     };
-    let mut found = match Q::USES_INSTALL {
+    let mut installations = match C::USES_INSTALL {
         true => install::find(snapshot, release, namespace.as_deref()),
         false => Installations::None,
     };
     let accept = acceptance::with_annotations(&request.accept, snapshot);
     let mut request = ViewOptions { accept, ..request.clone() };
-    if let Installations::Several(installs) = found {
+    if let Installations::Several(installs) = installations {
         let install = installs::prompt_for_install(installs)?;
         *chosen = Some((install.release.to_owned(), install.namespace.to_owned()));
-        found = Installations::One(install);
-    } else if question.needs_install() {
-        let may_fall_back = Q::FALLS_BACK && release.is_none() && namespace == request.namespace;
-        match &found {
+        installations = Installations::One(install);
+    } else if command.needs_install() {
+        let may_fall_back = C::FALLS_BACK && release.is_none() && namespace == request.namespace;
+        match &installations {
             Installations::None
-                if may_fall_back && namespace.iter().all(|it| exists(snapshot, it)) =>
+                if may_fall_back && namespace.iter().all(|it| namespace_exists(snapshot, it)) =>
             {
                 (request.whole_cluster, request.only) = (true, namespace);
             }
@@ -338,12 +338,12 @@ fn assess_install<Q: ReadOnlyCommand>(
             Installations::One(_) | Installations::Several(_) => {}
         }
     }
-    let _working = ProgressLine::new("checking the cluster", Instant::now());
-    question.assess_in_context(snapshot, &found, &request, connection)
+    let _progress = ProgressLine::new("checking the cluster", Instant::now());
+    command.assess_in_context(snapshot, &installations, &request, connection)
 }
 
 /// Returns whether anything shows that the namespace exists. A mistyped one must not pass a gate.
-fn exists(snapshot: &Snapshot, namespace: &str) -> bool {
+fn namespace_exists(snapshot: &Snapshot, namespace: &str) -> bool {
     snapshot.namespaces.find("", namespace).is_some()
         || snapshot.pods.loaded_in_namespace(namespace).next().is_some()
         || !snapshot.deployments.loaded_in_namespace(namespace).is_empty()

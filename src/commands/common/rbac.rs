@@ -67,9 +67,9 @@ fn list_rules(kinds: impl Iterator<Item = Kind>) -> Vec<Rule> {
 }
 
 /// Builds one rule per verb used in dry-run requests.
-fn dry_run_rules(rights: &Permissions) -> Vec<Rule> {
+fn dry_run_rules(permissions: &Permissions) -> Vec<Rule> {
     let mut verbs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for (verb, resource) in rights.dry_runs {
+    for (verb, resource) in permissions.dry_runs {
         verbs.entry(verb).or_default().push(resource);
     }
     verbs.into_iter().map(|(verb, resources)| Rule::new("", resources, verb)).collect()
@@ -82,11 +82,18 @@ fn dry_run_rules(rights: &Permissions) -> Vec<Rule> {
 /// Fails if stdout cannot be written.
 pub fn print_roles(
     command: &str,
-    rights: &Permissions,
+    permissions: &Permissions,
     namespace: Option<&str>,
     kubectl: &CommandBuilder,
 ) -> Result<u8, Failure> {
-    written(write_roles(command, rights, &[], namespace, kubectl, &mut io::stdout().lock()))
+    exit_code_after_write(write_roles(
+        command,
+        permissions,
+        &[],
+        namespace,
+        kubectl,
+        &mut io::stdout().lock(),
+    ))
 }
 
 /// A permission that a command needs to change the cluster: the API group, resources and verbs.
@@ -131,13 +138,20 @@ pub fn print_for_drain(
 ) -> Result<u8, Failure> {
     let removal = if flags.disable_eviction { DELETE } else { EVICT };
     let grants = DRAIN.into_iter().chain([removal]).chain(RESTORE.into_iter().filter(|_| restores));
-    let (rights, kubectl) =
+    let (permissions, kubectl) =
         (reading::drain::permissions(), CommandBuilder::new(connection.to_shell_args()));
     let out = &mut io::stdout().lock();
-    written(write_roles(command, &rights, &Vec::from_iter(grants), None, &kubectl, out))
+    exit_code_after_write(write_roles(
+        command,
+        &permissions,
+        &Vec::from_iter(grants),
+        None,
+        &kubectl,
+        out,
+    ))
 }
 
-fn written(result: io::Result<()>) -> Result<u8, Failure> {
+fn exit_code_after_write(result: io::Result<()>) -> Result<u8, Failure> {
     match result {
         Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
             Err(Failure::unreadable(format!("cannot write the answer: {error}"), None))
@@ -160,23 +174,23 @@ fn binding_command(
 
 fn write_roles(
     command: &str,
-    rights: &Permissions,
+    permissions: &Permissions,
     grants: &[Grant],
     namespace: Option<&str>,
     kubectl: &CommandBuilder,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let name = format!("gpustack-ha-{command}");
-    let cluster = |kind: &Kind| {
-        namespace.is_none() || !kind.info().namespaced || rights.cluster_wide.contains(kind)
+    let in_cluster_role = |kind: &Kind| {
+        namespace.is_none() || !kind.info().namespaced || permissions.cluster_wide.contains(kind)
     };
     let mut roles = vec![Role {
         api_version: "rbac.authorization.k8s.io/v1",
         kind: "ClusterRole",
         metadata: BTreeMap::from([("name", name.clone())]),
-        rules: list_rules(rights.kinds.iter().copied().filter(cluster)),
+        rules: list_rules(permissions.kinds.iter().copied().filter(in_cluster_role)),
     }];
-    if rights.kubeadm {
+    if permissions.kubeadm {
         roles[0].rules.push(Rule {
             api_groups: [""],
             resources: vec!["configmaps"],
@@ -184,10 +198,10 @@ fn write_roles(
             verbs: vec!["list"],
         });
     }
-    let narrow = namespace.is_some();
+    let has_namespace = namespace.is_some();
     // Evicting and creating pods are namespaced, so with `-n` those rules go in the Role instead.
-    if !narrow {
-        roles[0].rules.extend(dry_run_rules(rights));
+    if !has_namespace {
+        roles[0].rules.extend(dry_run_rules(permissions));
     }
     roles[0].rules.extend(grants.iter().map(|(group, resources, verbs)| Rule {
         api_groups: [group],
@@ -195,27 +209,28 @@ fn write_roles(
         resource_names: Vec::new(),
         verbs: verbs.to_vec(),
     }));
-    let does = if grants.is_empty() { "reads" } else { "reads and changes" };
-    writeln!(out, "# All that {command} {does}. Apply it, and grant it to USER:")?;
+    let access = if grants.is_empty() { "reads" } else { "reads and changes" };
+    writeln!(out, "# All that {command} {access}. Apply it, and grant it to USER:")?;
     writeln!(out, "#   {}", escape(&binding_command(kubectl, &name, "clusterrole", &[]), false))?;
     // Never grant cluster-wide access to Secrets.
-    if let Some(namespace) = namespace.or(rights.secrets.then_some(DEFAULT_NAMESPACE)) {
+    if let Some(namespace) = namespace.or(permissions.secrets.then_some(DEFAULT_NAMESPACE)) {
         writeln!(
             out,
             "#   {}",
             escape(&binding_command(kubectl, &name, "role", &["-n", namespace]), false)
         )?;
-        if rights.kinds.iter().any(|kind| !cluster(kind)) {
+        if permissions.kinds.iter().any(|kind| !in_cluster_role(kind)) {
             writeln!(
                 out,
                 "# What lies in other namespaces is then unknown where it could matter."
             )?;
         }
-        let mut rules = list_rules(rights.kinds.iter().copied().filter(|kind| !cluster(kind)));
-        if narrow {
-            rules.extend(dry_run_rules(rights));
+        let mut rules =
+            list_rules(permissions.kinds.iter().copied().filter(|kind| !in_cluster_role(kind)));
+        if has_namespace {
+            rules.extend(dry_run_rules(permissions));
         }
-        if rights.secrets {
+        if permissions.secrets {
             rules.push(Rule {
                 api_groups: [""],
                 resources: vec!["secrets"],
@@ -236,7 +251,7 @@ fn write_roles(
             "# Pods are created with dryRun=All alone. The permission itself allows more."
         )?;
     }
-    if !rights.dry_runs.is_empty() {
+    if !permissions.dry_runs.is_empty() {
         writeln!(
             out,
             "# What is not a list is sent with dryRun=All alone, and not stored. The \

@@ -21,26 +21,26 @@ use crate::commands::reading;
 ///
 /// # Errors
 /// Fails if the file cannot be read, or is the output of another command or other drain flags.
-pub fn changes_since<Q: ReadOnlyCommand>(
-    question: &Q,
+pub fn changes_since<C: ReadOnlyCommand>(
+    command: &C,
     connection: &ConnectionFlags,
     request: &ViewOptions,
-    document: &Q::Document,
+    document: &C::Document,
     file: &Path,
 ) -> Result<(ResultDiff, bool), Failure> {
     let name = escape(&file.to_string_lossy(), false).into_owned();
-    let now = to_comparable(document)?;
-    let before = match parse_earlier_output(file, &name)? {
-        Some(before) => before,
+    let current = to_comparable(document)?;
+    let previous = match parse_earlier_output(file, &name)? {
+        Some(previous) => previous,
         None => {
             let source = SourceFlags {
                 filename: vec![PathBuf::from(file)],
-                complete: question.common_flags().source.complete,
+                complete: command.common_flags().source.complete,
                 explain_rbac: false,
             };
             let snapshot = reading::from_incomplete_files(&source)?;
             let earlier =
-                assess_with_changes(question, snapshot, &[], connection, request, &mut None);
+                assess_with_changes(command, snapshot, &[], connection, request, &mut None);
             let (document, _) = earlier.map_err(|failure| Failure {
                 message: format!("{name}: {}", failure.message),
                 ..failure
@@ -48,26 +48,26 @@ pub fn changes_since<Q: ReadOnlyCommand>(
             to_comparable(&document)?
         }
     };
-    let again = Some(format!("give what the same `{} -o json` printed, or a snapshot", Q::NAME));
-    if before.kind != now.kind {
-        let text = format!("{name} answers another command ({})", escape(&before.kind, false));
-        return Err(Failure::usage(text, again));
+    let hint = Some(format!("give what the same `{} -o json` printed, or a snapshot", C::NAME));
+    if previous.kind != current.kind {
+        let text = format!("{name} answers another command ({})", escape(&previous.kind, false));
+        return Err(Failure::usage(text, hint));
     }
-    if before.flags != now.flags {
-        let flags = escape(&before.flags.join(" "), false).into_owned();
+    if previous.flags != current.flags {
+        let flags = escape(&previous.flags.join(" "), false).into_owned();
         return Err(Failure::usage(
             format!("{name} holds for a drain with other flags: {flags}"),
-            again,
+            hint,
         ));
     }
-    Ok((ResultDiff::between(&before, &now), now.has_unknowns()))
+    Ok((ResultDiff::between(&previous, &current), current.has_unknowns()))
 }
 
 /// Parses the file as earlier JSON output. Returns `None` if it is not, since it may be a snapshot.
 fn parse_earlier_output(file: &Path, name: &str) -> Result<Option<ComparableResult>, Failure> {
-    let open = File::open(file)
+    let opened = File::open(file)
         .map_err(|error| Failure::unreadable(format!("cannot read {name}: {error}"), None))?;
-    Ok(serde_json::from_reader(BufReader::new(open)).ok())
+    Ok(serde_json::from_reader(BufReader::new(opened)).ok())
 }
 
 fn to_comparable(document: &impl Serialize) -> Result<ComparableResult, Failure> {

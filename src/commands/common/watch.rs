@@ -24,52 +24,53 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// # Errors
 /// Fails if the first assessment fails or stdout cannot be written.
 pub async fn run(
-    question: &impl ReadOnlyCommand,
+    command: &impl ReadOnlyCommand,
     connection: &ConnectionFlags,
     request: &ViewOptions,
 ) -> Result<u8, Failure> {
-    let given = question.common_flags();
-    if given.source.filename.iter().any(|file| file.as_os_str() == "-") {
+    let flags = command.common_flags();
+    if flags.source.filename.iter().any(|file| file.as_os_str() == "-") {
         return Err(Failure::usage(
             "standard input cannot be watched",
             Some("give a file, or read the cluster".to_owned()),
         ));
     }
     ProgressLine::disable();
-    let screen =
-        io::stdout().is_terminal() && matches!(given.output.output, Format::Table | Format::Wide);
-    let (mut shown, mut chosen, mut said): (Option<Vec<u8>>, _, _) = (None, None, String::new());
+    let redraws =
+        io::stdout().is_terminal() && matches!(flags.output.output, Format::Table | Format::Wide);
+    let (mut shown, mut chosen, mut last_error): (Option<Vec<u8>>, _, _) =
+        (None, None, String::new());
     // Reuse one listener: a new one per iteration would miss signals that arrive in between.
     let mut interrupt = pin!(tokio::signal::ctrl_c());
     loop {
-        let turn = async {
-            let (document, _) = read_and_assess(question, connection, request, &mut chosen).await?;
+        let poll = async {
+            let (document, _) = read_and_assess(command, connection, request, &mut chosen).await?;
             let mut text = Vec::new();
-            output::write(&document, given.output, &mut text)
+            output::write(&document, flags.output, &mut text)
                 .map_err(|error| output::write_error(&error))?;
             // A terminal is redrawn as ages advance. Other output repeats only on a real change.
-            let essence = if screen { text.clone() } else { fingerprint(&document)? };
-            Ok::<_, Failure>((text, essence))
+            let change_key = if redraws { text.clone() } else { fingerprint(&document)? };
+            Ok::<_, Failure>((text, change_key))
         };
         let text = tokio::select! {
-            text = turn => text,
+            text = poll => text,
             _ = &mut interrupt => return Ok(0),
         };
-        let (text, essence) = match (text, &shown) {
-            (Ok(found), _) => found,
+        let (text, change_key) = match (text, &shown) {
+            (Ok(rendered), _) => rendered,
             // After the first success, errors are not fatal: the API server may just be restarting.
             (Err(failure), Some(_)) => {
-                if said != failure.format_error() {
-                    said = failure.format_error();
-                    crate::tell!("{said}");
+                if last_error != failure.format_error() {
+                    last_error = failure.format_error();
+                    crate::tell!("{last_error}");
                 }
                 (Vec::new(), Vec::new())
             }
             (Err(failure), None) => return Err(failure),
         };
-        if !text.is_empty() && shown.as_ref() != Some(&essence) {
+        if !text.is_empty() && shown.as_ref() != Some(&change_key) {
             let mut out = io::stdout().lock();
-            let clear: &[u8] = if screen { b"\x1b[H\x1b[2J" } else { b"" };
+            let clear: &[u8] = if redraws { b"\x1b[H\x1b[2J" } else { b"" };
             let done =
                 out.write_all(clear).and_then(|()| out.write_all(&text)).and_then(|()| out.flush());
             match done {
@@ -80,7 +81,7 @@ pub async fn run(
                         None,
                     ));
                 }
-                Ok(()) => shown = Some(essence),
+                Ok(()) => shown = Some(change_key),
             }
         }
         tokio::select! {
@@ -92,8 +93,8 @@ pub async fn run(
 
 /// Serializes a document without its time-dependent fields, for change detection.
 fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
-    let unwritten = |error: serde_json::Error| output::write_error(&io::Error::other(error));
-    let mut value = serde_json::to_value(document).map_err(unwritten)?;
+    let to_failure = |error: serde_json::Error| output::write_error(&io::Error::other(error));
+    let mut value = serde_json::to_value(document).map_err(to_failure)?;
     if let Some(fields) = value.as_object_mut() {
         fields.remove("observedAt");
         for lease in fields.get_mut("leases").and_then(Value::as_array_mut).into_iter().flatten() {
@@ -102,5 +103,5 @@ fn fingerprint(document: &impl Report) -> Result<Vec<u8>, Failure> {
             }
         }
     }
-    serde_json::to_vec(&value).map_err(unwritten)
+    serde_json::to_vec(&value).map_err(to_failure)
 }

@@ -64,9 +64,9 @@ pub(super) fn evaluate_with_changes<D>(
             why: "follows from --with".to_owned(),
             given: true,
         });
-        let answer = evaluate(&other)?;
-        if answer.1 != Verdict::Safe {
-            return Ok(answer);
+        let result = evaluate(&other)?;
+        if result.1 != Verdict::Safe {
+            return Ok(result);
         }
     }
     Ok(first)

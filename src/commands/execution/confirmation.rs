@@ -48,12 +48,13 @@ pub fn print_summary(document: &DrainPreflight) -> Option<String> {
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.
 pub fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
-    let surely = unreplaced_pods(document, Certainty::Certain);
-    let maybe = unreplaced_pods(document, Certainty::Possible);
+    let certain = unreplaced_pods(document, Certainty::Certain);
+    let possible = unreplaced_pods(document, Certainty::Possible);
     let data = document.findings.iter().filter(|finding| finding.code == Code::LocalData).count();
     let lost = [
-        (!surely.is_empty()).then(|| describe_pods(&surely)),
-        (!maybe.is_empty()).then(|| format!("{}, unless it is recreated", describe_pods(&maybe))),
+        (!certain.is_empty()).then(|| describe_pods(&certain)),
+        (!possible.is_empty())
+            .then(|| format!("{}, unless it is recreated", describe_pods(&possible))),
         (data > 0).then(|| format!("the emptyDir data of {}", pluralize(data, "workload"))),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();

@@ -41,27 +41,29 @@ impl ExecutablePlan {
         let mut assumed = snapshot.clone();
         inference::infer_unread_kinds(&mut assumed);
         let (release, namespace) = (request.release.as_deref(), request.namespace.as_deref());
-        let found = install::find(&assumed, release, namespace);
+        let installations = install::find(&assumed, release, namespace);
 
         let mut document = document.clone();
-        let drain = remediation::attach_plans(&mut document, &assumed, &found, request)?;
-        let way =
-            document.ways.into_iter().next().filter(|way| {
-                !way.before.is_empty() || way.drain_command != document.drain_command
-            })?;
-        let finishes = way.outcome == DrainOutcome::Finishes && way.certainty == Certainty::Certain;
+        let drain = remediation::attach_plans(&mut document, &assumed, &installations, request)?;
+        let plan = document.ways.into_iter().next().filter(|plan| {
+            !plan.before.is_empty() || plan.drain_command != document.drain_command
+        })?;
+        let finishes =
+            plan.outcome == DrainOutcome::Finishes && plan.certainty == Certainty::Certain;
         // Manual steps, a second drain and other programs need a person.
-        let by_hand = way.before.iter().any(|command| command.action.argv().is_none());
+        let needs_manual_step = plan.before.iter().any(|command| command.action.argv().is_none());
         // Pods left in Terminating would need manual cleanup.
-        let leaves =
+        let leaves_terminating_pods =
             drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;
-        (finishes && !by_hand && !leaves && !drain.one_by_one).then(|| Self {
-            drain,
-            verdict: way.verdict,
-            downtime: way.downtime,
-            before: way.before.into_iter().map(|command| command.action).collect(),
-            after: way.after.into_iter().map(|command| command.action).collect(),
-        })
+        (finishes && !needs_manual_step && !leaves_terminating_pods && !drain.one_by_one).then(
+            || Self {
+                drain,
+                verdict: plan.verdict,
+                downtime: plan.downtime,
+                before: plan.before.into_iter().map(|command| command.action).collect(),
+                after: plan.after.into_iter().map(|command| command.action).collect(),
+            },
+        )
     }
 
     /// Returns a cordoned node that the remediation opens for new pods.
@@ -97,13 +99,13 @@ impl ExecutablePlan {
     /// Returns the message of the first command that fails.
     pub async fn run_preparation(
         &self,
-        changes: &RestoreGuard,
+        guard: &RestoreGuard,
         cordoned: &[String],
     ) -> Result<(), String> {
         let mut undo = self.undo_commands();
-        let ours = self.drain.nodes.iter().filter(|node| !cordoned.contains(node));
+        let newly_cordoned = self.drain.nodes.iter().filter(|node| !cordoned.contains(node));
         let uncordon: KubectlArgs =
-            ["uncordon".to_owned()].into_iter().chain(ours.cloned()).collect();
+            ["uncordon".to_owned()].into_iter().chain(newly_cordoned.cloned()).collect();
         if uncordon.len() > 1 {
             undo.insert(0, uncordon);
         }
@@ -111,11 +113,11 @@ impl ExecutablePlan {
             let Some(argv) = action.argv() else { continue };
             // A rollout is undone only while it is being waited for.
             let cleanup = action.on_failure().and_then(|cleanup| cleanup.argv());
-            changes.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
+            guard.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
             log_progress(&self.drain.kubectl.command_line(&argv));
-            changes.run(&argv).await.map_err(|failure| failure.message)?;
+            guard.run(&argv).await.map_err(|failure| failure.message)?;
         }
-        changes.set_undo(self.undo_commands());
+        guard.set_undo(self.undo_commands());
         Ok(())
     }
 }

@@ -38,8 +38,8 @@ pub fn check_report_format(output: &OutputFlags) -> Result<(), Failure> {
 /// Prints the report and returns the exit code. A write error never overrides a nonzero `exit`.
 pub fn print_report(report: &impl Report, output: &OutputFlags, exit: u8) -> Result<u8, Failure> {
     match print(report, output) {
-        Err(unwritten) if exit != 0 => {
-            crate::tell!("{}", unwritten.format_error());
+        Err(failure) if exit != 0 => {
+            crate::tell!("{}", failure.format_error());
             Ok(exit)
         }
         printed => printed.map(|()| exit),
@@ -48,6 +48,6 @@ pub fn print_report(report: &impl Report, output: &OutputFlags, exit: u8) -> Res
 
 /// Parses a nonzero Go duration.
 pub fn parse_timeout(text: &str) -> Result<Duration, String> {
-    let found = parse_go_duration(text).filter(|duration| !duration.is_zero());
-    found.ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
+    let parsed = parse_go_duration(text).filter(|duration| !duration.is_zero());
+    parsed.ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
 }

@@ -71,38 +71,32 @@ impl RestoreGuard {
     /// Creates an empty guard, and installs its signal handler and panic hook.
     pub fn install(
         kubectl: KubectlRunner,
-        pasted: kubectl::CommandBuilder,
-        afterwards: CordonPolicy,
+        display_kubectl: kubectl::CommandBuilder,
+        cordon_policy: CordonPolicy,
     ) -> Self {
         // Timestamped log lines replace the progress indicator from here on.
         ProgressLine::disable();
-        let (stop, stopped) = watch::channel(None);
+        let (stop, signal_receiver) = watch::channel(None);
         let state = Mutex::default();
-        let shared = Arc::new(GuardInner {
-            kubectl,
-            display_kubectl: pasted,
-            cordon_policy: afterwards,
-            state,
-            stop,
-        });
-        let told = Arc::clone(&shared);
-        signals::set_handler(move |signal| told.handle_signal(signal));
-        let told = Arc::clone(&shared);
-        let print = panic::take_hook();
+        let shared = Arc::new(GuardInner { kubectl, display_kubectl, cordon_policy, state, stop });
+        let for_signals = Arc::clone(&shared);
+        signals::set_handler(move |signal| for_signals.handle_signal(signal));
+        let for_panics = Arc::clone(&shared);
+        let previous_hook = panic::take_hook();
         // Release builds abort after the hook and others unwind. Exiting here makes both the same.
         panic::set_hook(Box::new(move |panic| {
-            print(panic);
-            let _ = told.restore();
-            told.exit_without_restoring(PANIC_EXIT_CODE)
+            previous_hook(panic);
+            let _ = for_panics.restore();
+            for_panics.exit_without_restoring(PANIC_EXIT_CODE)
         }));
-        Self { shared, signal_receiver: stopped }
+        Self { shared, signal_receiver }
     }
 
     /// Waits for a termination signal.
     pub async fn wait_for_signal(&self) -> Signal {
-        let mut stopped = self.signal_receiver.clone();
-        let asked = stopped.wait_for(Option::is_some).await.map(|signal| *signal);
-        match asked {
+        let mut signal_receiver = self.signal_receiver.clone();
+        let received = signal_receiver.wait_for(Option::is_some).await.map(|signal| *signal);
+        match received {
             Ok(Some(signal)) => signal,
             // The sender is gone, so no signal can arrive.
             _ => std::future::pending().await,
@@ -201,17 +195,17 @@ impl GuardInner {
     /// Runs the undo commands, with retries because a webhook that the drain evicted may still be
     /// restarting.
     fn undo(&self) -> Result<(), Failure> {
-        let mut left: Result<(), Failure> = Ok(());
+        let mut result: Result<(), Failure> = Ok(());
         for pause in RETRY_DELAYS {
             let undo = self.state().undo.clone();
             if undo.is_empty() {
                 return Ok(());
             }
-            if let Err(failure) = &left {
+            if let Err(failure) = &result {
                 log_progress(&format!("{}; trying again in {pause} s", failure.message));
                 thread::sleep(Duration::from_secs(pause));
             }
-            left = Ok(());
+            result = Ok(());
             for words in undo {
                 let line = self.display_kubectl.command_line(&words);
                 let output = self
@@ -222,11 +216,11 @@ impl GuardInner {
                     self.state().undo.retain(|other| *other != words);
                 } else {
                     let why = trimmed_output(&output.stderr);
-                    left = Err(Failure::unreadable(format!("{line}: {why}"), None));
+                    result = Err(Failure::unreadable(format!("{line}: {why}"), None));
                 }
             }
         }
-        left
+        result
     }
 
     fn uncordon(&self) -> Result<(), Failure> {
@@ -236,13 +230,13 @@ impl GuardInner {
         }
         let words =
             [&["uncordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes.as_slice()].concat();
-        let mut left: Result<(), Failure> = Ok(());
+        let mut result: Result<(), Failure> = Ok(());
         for pause in RETRY_DELAYS {
-            if let Err(failure) = &left {
+            if let Err(failure) = &result {
                 log_progress(&format!("{}; trying again in {pause} s", failure.message));
             }
             thread::sleep(Duration::from_secs(pause));
-            left = self.kubectl.output(&words).and_then(|output| {
+            result = self.kubectl.output(&words).and_then(|output| {
                 let cordoned = self.still_cordoned(&nodes)?;
                 self.state().cordoned.clone_from(&cordoned);
                 match cordoned.first() {
@@ -253,7 +247,7 @@ impl GuardInner {
                     None => Ok(()),
                 }
             });
-            match &left {
+            match &result {
                 Ok(()) => {
                     log_progress(&format!("uncordoned {}", nodes.join(", ")));
                     break;
@@ -262,7 +256,7 @@ impl GuardInner {
                 Err(_) => {}
             }
         }
-        left
+        result
     }
 
     /// Returns those of `nodes` that are currently cordoned.
@@ -384,12 +378,12 @@ mod tests {
         use std::os::unix::fs::PermissionsExt;
         if std::env::var_os(PANIC_CHILD_ENV_VAR).is_some() {
             let kubectl = KubectlRunner::new(&ConnectionFlags::default(), None);
-            let changes = RestoreGuard::install(
+            let guard = RestoreGuard::install(
                 kubectl,
                 kubectl::CommandBuilder::default(),
                 CordonPolicy::Uncordon,
             );
-            changes.cordon(&["n1".to_owned()]).unwrap();
+            guard.cordon(&["n1".to_owned()]).unwrap();
             panic!("as a defect does");
         }
         let folder = tempfile::tempdir().unwrap();
@@ -407,9 +401,12 @@ mod tests {
             .env("PATH", path)
             .output()
             .unwrap();
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert_eq!(output.status.code(), Some(PANIC_EXIT_CODE.into()), "{said}");
-        assert!(said.contains("as a defect does") && said.contains("uncordoned n1"), "{said}");
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        assert_eq!(output.status.code(), Some(PANIC_EXIT_CODE.into()), "{stderr}");
+        assert!(
+            stderr.contains("as a defect does") && stderr.contains("uncordoned n1"),
+            "{stderr}"
+        );
         let nodes = |folder: &Path| std::fs::read_to_string(folder.join("nodes")).unwrap();
         assert_eq!(nodes(folder.path()), "n1 <none>\n");
     }

@@ -20,7 +20,7 @@ const MAX_SEPARATE_NAMESPACES: usize = 8;
 /// The state tracked across polls of a running drain.
 pub struct DrainMonitor<'a> {
     reader: &'a ApiReader,
-    before: &'a Snapshot,
+    baseline: &'a Snapshot,
     nodes: &'a [String],
     flags: &'a DrainFlags,
     /// Services that had a ready endpoint before the drain, and whether an outage was predicted.
@@ -57,20 +57,21 @@ impl<'a> DrainMonitor<'a> {
         nodes: &'a [String],
         flags: &'a DrainFlags,
     ) -> Self {
-        let foretold = |service: &Service| {
+        let outage_predicted = |service: &Service| {
             let name = format!("{}/{}", service.metadata.namespace, service.metadata.name);
             document.unserved.iter().any(|row| row.service.as_deref() == Some(&name))
         };
-        let answered =
+        let serving =
             snapshot.services.loaded().iter().filter(|service| is_serving(service, snapshot));
-        let services: Vec<_> = answered.map(|service| (service, foretold(service))).collect();
+        let services: Vec<_> =
+            serving.map(|service| (service, outage_predicted(service))).collect();
         let rows = document.evictions.iter().map(|row| row.namespace.clone());
         let mut namespaces: BTreeSet<String> = rows.collect();
         namespaces
             .extend(services.iter().map(|(service, _)| service.metadata.namespace.to_string()));
-        let mut watch = Self {
+        let mut monitor = Self {
             reader,
-            before: snapshot,
+            baseline: snapshot,
             nodes,
             flags,
             services,
@@ -80,8 +81,8 @@ impl<'a> DrainMonitor<'a> {
             leaders: Vec::new(),
             last: None,
         };
-        watch.track_leases(snapshot);
-        watch
+        monitor.track_leases(snapshot);
+        monitor
     }
 
     /// Polls the cluster once.
@@ -100,12 +101,12 @@ impl<'a> DrainMonitor<'a> {
         }
         wanted.extend(scopes().map(|scope| (Kind::Lease, scope)));
         wanted.extend(scopes().map(|scope| (Kind::PodDisruptionBudget, scope)));
-        let mut now = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
-        self.reader.read(&wanted, &mut now).await?;
+        let mut current = Snapshot { source: SnapshotSource::Live, ..Snapshot::default() };
+        self.reader.read(&wanted, &mut current).await?;
         // A failed list must not be mistaken for deleted objects.
         for kind in [Kind::Node, Kind::Pod] {
             let failed =
-                now.objects.coverage(kind).filter_map(|(_, outcome)| outcome.as_ref().err());
+                current.objects.coverage(kind).filter_map(|(_, outcome)| outcome.as_ref().err());
             if let Some(missing) = failed
                 .into_iter()
                 .find(|missing| matches!(missing.reason, NotReadReason::Failed(_)))
@@ -113,37 +114,38 @@ impl<'a> DrainMonitor<'a> {
                 return Err(Failure::unreadable(missing.to_string(), None));
             }
         }
-        self.track_leases(&now);
-        let goes = |pod: &&Pod| {
-            drain::filter_pod(&now, pod, self.flags, now.observed_at) == FilterResult::Remove
+        self.track_leases(&current);
+        let is_removed = |pod: &&Pod| {
+            drain::filter_pod(&current, pod, self.flags, current.observed_at)
+                == FilterResult::Remove
         };
         let name = |pod: &Pod| format!("{}/{}", pod.metadata.namespace, pod.metadata.name);
-        let here = self.nodes.iter().flat_map(|node| now.pods.loaded_on_node(node));
-        let unanswered = self
-            .services
-            .iter()
-            .filter(|(service, foretold)| !foretold && !is_serving(service, &now));
-        let cordoned =
-            |node: &&String| now.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
-        let budgets = now.budgets.loaded().iter().map(|budget| {
+        let on_drained_nodes = self.nodes.iter().flat_map(|node| current.pods.loaded_on_node(node));
+        let outages = self.services.iter().filter(|(service, outage_predicted)| {
+            !outage_predicted && !is_serving(service, &current)
+        });
+        let cordoned = |node: &&String| {
+            current.nodes.find("", node).is_some_and(|node| node.spec.unschedulable)
+        };
+        let budgets = current.budgets.loaded().iter().map(|budget| {
             let name = format!(
                 "{}/{} {}",
                 budget.metadata.namespace, budget.metadata.name, budget.status.disruptions_allowed
             );
             (name, false, false)
         });
-        let pods = now
+        let pods = current
             .pods
             .loaded()
             .iter()
             .map(|pod| (name(pod), pod.is_ready(), pod.metadata.is_terminating()));
-        let look = PollResult {
-            remaining_pods: here
-                .filter(goes)
+        let result = PollResult {
+            remaining_pods: on_drained_nodes
+                .filter(is_removed)
                 .filter(|pod| !self.is_recreated(pod))
                 .map(name)
                 .collect(),
-            unpredicted_outages: unanswered
+            unpredicted_outages: outages
                 .map(|(service, _)| {
                     format!("{}/{}", service.metadata.namespace, service.metadata.name)
                 })
@@ -151,33 +153,33 @@ impl<'a> DrainMonitor<'a> {
             uncordoned: self.nodes.iter().filter(|node| !cordoned(node)).cloned().collect(),
             progress: budgets.chain(pods).collect(),
         };
-        self.last = Some(look.clone());
-        Ok(look)
+        self.last = Some(result.clone());
+        Ok(result)
     }
 
     /// Returns whether the pod replaced an earlier one with the same name, as StatefulSet pods do.
     fn is_recreated(&self, pod: &Pod) -> bool {
-        let old = self.before.pods.find(&pod.metadata.namespace, &pod.metadata.name);
+        let old = self.baseline.pods.find(&pod.metadata.namespace, &pod.metadata.name);
         let started = |pod: &Pod| pod.status.start_time.get();
         old.is_some_and(|old| started(old).is_some() && started(old) != started(pod))
     }
 
     /// Records changes of lease holders.
-    fn track_leases(&mut self, now: &Snapshot) {
-        for lease in now.leases.loaded() {
+    fn track_leases(&mut self, current: &Snapshot) {
+        for lease in current.leases.loaded() {
             let key = format!("{}/{}", lease.metadata.namespace, lease.metadata.name);
             let holder = lease.spec.holder_identity.clone();
-            let before = self.holders.insert(key.clone(), holder.clone());
-            let Some(before) = before.filter(|before| *before != holder) else {
+            let previous = self.holders.insert(key.clone(), holder.clone());
+            let Some(previous) = previous.filter(|previous| *previous != holder) else {
                 continue;
             };
             if holder.is_empty() {
-                self.released.insert(key, (before, Instant::now()));
+                self.released.insert(key, (previous, Instant::now()));
                 continue;
             }
             let (from, gap) = match self.released.remove(&key) {
                 Some((from, since)) => (from, since.elapsed().as_secs()),
-                None => (before, 0),
+                None => (previous, 0),
             };
             crate::commands::execution::log_progress(&format!("{key} is led by {holder}"));
             self.leaders.push(LeaderMove { lease: key, from, to: holder, gap_seconds: gap });

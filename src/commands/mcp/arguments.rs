@@ -27,12 +27,12 @@ pub(super) enum ParameterType {
 /// Returns the JSON schema of a tool's arguments.
 pub(super) fn input_schema(parameters: &[Parameter]) -> Value {
     let mut properties = Map::new();
-    for Parameter { name, description: about, form } in parameters {
+    for Parameter { name, description, form } in parameters {
         let property = match form {
             ParameterType::Names => {
-                json!({"type": "array", "items": {"type": "string"}, "description": about})
+                json!({"type": "array", "items": {"type": "string"}, "description": description})
             }
-            ParameterType::Name => json!({"type": "string", "description": about}),
+            ParameterType::Name => json!({"type": "string", "description": description}),
         };
         properties.insert((*name).to_owned(), property);
     }

@@ -47,23 +47,25 @@ pub async fn dry_run_drain(
         .filter(|pod| drain::filter_pod(snapshot, pod, flags, now) == FilterResult::Remove)
         .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
         .collect();
-    let mut answers = DryRunResults::default();
+    let mut results = DryRunResults::default();
 
     let evictions = removed.iter().map(|pod| (*pod, removal_request(pod, flags))).collect();
-    for (pod, tried) in send_dry_runs(reader, evictions, "evictions", &mut answers.skipped).await {
-        match tried {
+    for (pod, outcome) in send_dry_runs(reader, evictions, "evictions", &mut results.skipped).await
+    {
+        match outcome {
             DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => {
-                answers.record_eviction(pod, Ok(()))
+                results.record_eviction(pod, Ok(()))
             }
-            DryRunOutcome::Denied(denied) => answers.record_eviction(pod, Err(denied)),
+            DryRunOutcome::Denied(denied) => results.record_eviction(pod, Err(denied)),
             DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {}
         }
     }
 
-    let (creations, alike) = creation_requests(reader, snapshot, &removed).await;
-    for (pod, tried) in send_dry_runs(reader, creations, "replacements", &mut answers.skipped).await
+    let (creations, pods_by_replacement) = creation_requests(reader, snapshot, &removed).await;
+    for (pod, outcome) in
+        send_dry_runs(reader, creations, "replacements", &mut results.skipped).await
     {
-        let replacement = match tried {
+        let replacement = match outcome {
             DryRunOutcome::Admitted(stored) => {
                 match serde_json::from_str::<PodSpec>(&stored["spec"].to_string()) {
                     Ok(spec) => CreationResult::Admitted(Arc::new(spec)),
@@ -76,11 +78,11 @@ pub async fn dry_run_drain(
                 continue;
             }
         };
-        for other in alike.get(&replacement_key(pod)).into_iter().flatten() {
-            answers.record_replacement(other, replacement.clone());
+        for other in pods_by_replacement.get(&replacement_key(pod)).into_iter().flatten() {
+            results.record_replacement(other, replacement.clone());
         }
     }
-    snapshot.dry_runs = Arc::new(answers);
+    snapshot.dry_runs = Arc::new(results);
 }
 
 /// Builds the dry run of the request with which the drain removes the pod.
@@ -98,35 +100,36 @@ async fn send_dry_runs<'a>(
     reader: &ApiReader,
     requests: Vec<(&'a Pod, DryRun)>,
     what: &str,
-    unasked: &mut BTreeSet<SkippedDryRun>,
+    skipped: &mut BTreeSet<SkippedDryRun>,
 ) -> Vec<(&'a Pod, DryRunOutcome)> {
     let mut namespaces = BTreeSet::new();
     let (first, rest): (Vec<_>, Vec<_>) = requests
         .into_iter()
         .partition(|(pod, _)| namespaces.insert(pod.metadata.namespace.to_string()));
-    let (mut answered, mut closed) = (Vec::new(), BTreeSet::new());
+    let (mut outcomes, mut forbidden_namespaces) = (Vec::new(), BTreeSet::new());
     for round in [first, rest] {
-        let open: Vec<(&Pod, DryRun)> = round
+        let allowed: Vec<(&Pod, DryRun)> = round
             .into_iter()
-            .filter(|(pod, _)| !closed.contains(pod.metadata.namespace.as_str()))
+            .filter(|(pod, _)| !forbidden_namespaces.contains(pod.metadata.namespace.as_str()))
             .collect();
-        let asked =
-            open.iter().map(|(pod, request)| async move { (*pod, reader.dry_run(request).await) });
-        let asked: Vec<(&Pod, DryRunOutcome)> =
-            futures::stream::iter(asked).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
-        for (pod, tried) in asked {
+        let responses = allowed
+            .iter()
+            .map(|(pod, request)| async move { (*pod, reader.dry_run(request).await) });
+        let responses: Vec<(&Pod, DryRunOutcome)> =
+            futures::stream::iter(responses).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
+        for (pod, outcome) in responses {
             let namespace = pod.metadata.namespace.as_str();
-            if let DryRunOutcome::Forbidden(why) | DryRunOutcome::Skipped(why) = &tried {
+            if let DryRunOutcome::Forbidden(why) | DryRunOutcome::Skipped(why) = &outcome {
                 let what = format!("whether the API server admits {what} in namespace {namespace}");
-                unasked.insert(SkippedDryRun { what, why: why.clone() });
+                skipped.insert(SkippedDryRun { what, why: why.clone() });
             }
-            if matches!(tried, DryRunOutcome::Forbidden(_)) {
-                closed.insert(namespace.to_owned());
+            if matches!(outcome, DryRunOutcome::Forbidden(_)) {
+                forbidden_namespaces.insert(namespace.to_owned());
             }
-            answered.push((pod, tried));
+            outcomes.push((pod, outcome));
         }
     }
-    answered
+    outcomes
 }
 
 /// Returns a key shared by pods with identical replacements: the namespace, the controller's kind
@@ -146,24 +149,24 @@ async fn creation_requests<'a>(
     snapshot: &Snapshot,
     removed: &[&'a Pod],
 ) -> (Vec<(&'a Pod, DryRun)>, BTreeMap<(String, String, String, String), Vec<&'a Pod>>) {
-    let mut alike: BTreeMap<_, Vec<&'a Pod>> = BTreeMap::new();
+    let mut pods_by_replacement: BTreeMap<_, Vec<&'a Pod>> = BTreeMap::new();
     for pod in removed {
-        let made = match workloads::resolve_owner(snapshot, pod) {
+        let is_predictable = match workloads::resolve_owner(snapshot, pod) {
             Owner::ReplicaSet { .. } | Owner::Job(_) => true,
             Owner::StatefulSet(set) => {
                 stateful_set::replacement_revision(snapshot, set, pod) == Revision::Update
             }
             _ => false,
         };
-        if made {
-            alike.entry(replacement_key(pod)).or_default().push(pod);
+        if is_predictable {
+            pods_by_replacement.entry(replacement_key(pod)).or_default().push(pod);
         }
     }
-    let firsts = alike.values().filter_map(|pods| {
+    let representatives = pods_by_replacement.values().filter_map(|pods| {
         let pod = *pods.first()?;
         Some((pod, pod.metadata.controller()?))
     });
-    let created = firsts.map(|(pod, owner)| async move {
+    let created = representatives.map(|(pod, owner)| async move {
         let namespace = pod.metadata.namespace.as_str();
         let set = reader.get_full_object(controller_kind(owner), namespace, &owner.name).await?;
         Some((
@@ -173,7 +176,7 @@ async fn creation_requests<'a>(
     });
     let created: Vec<Option<(&Pod, DryRun)>> =
         futures::stream::iter(created).buffered(MAX_CONCURRENT_REQUESTS).collect().await;
-    (created.into_iter().flatten().collect(), alike)
+    (created.into_iter().flatten().collect(), pods_by_replacement)
 }
 
 fn controller_kind(owner: &OwnerReference) -> Kind {

@@ -30,9 +30,9 @@ pub fn permissions() -> Permissions {
 /// Fails if the connection fails.
 pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
     // These kinds are rare, so they are listed only if the cluster shows signs of having them.
-    let few = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
-    let every = Kind::ALL.iter().filter(|kind| !few.contains(kind));
-    let all: Vec<_> = every.map(|kind| (*kind, Scope::Cluster)).collect();
+    let rare = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
+    let common = Kind::ALL.iter().filter(|kind| !rare.contains(kind));
+    let all: Vec<_> = common.map(|kind| (*kind, Scope::Cluster)).collect();
     let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
     let forbidden: Vec<Kind> = Kind::ALL
         .iter()
@@ -48,13 +48,13 @@ pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
     let mut namespaces: BTreeSet<String> = extension_namespaces(&snapshot);
     namespaces.insert(fallback_namespace(connection));
     namespaces.extend(snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.to_string()));
-    let each: Vec<_> = forbidden
+    let per_namespace: Vec<_> = forbidden
         .iter()
         .flat_map(|kind| {
             namespaces.iter().map(|namespace| (*kind, Scope::Namespace(namespace.clone())))
         })
         .collect();
-    reader.read(&each, &mut snapshot).await?;
+    reader.read(&per_namespace, &mut snapshot).await?;
     control_plane::read_installer_data(&reader, &mut snapshot).await?;
     let nodes: Vec<String> =
         snapshot.nodes.loaded().iter().map(|node| node.metadata.name.clone()).collect();

@@ -95,10 +95,10 @@ pub struct DrainQuery<'a> {
 /// Fails if the connection or `choose` fails.
 pub async fn read(
     connection: &ConnectionFlags,
-    question: &DrainQuery<'_>,
+    query: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
 ) -> Result<(Snapshot, Vec<String>), Failure> {
-    let (_, snapshot, nodes) = read_with_reader(connection, question, choose).await?;
+    let (_, snapshot, nodes) = read_with_reader(connection, query, choose).await?;
     Ok((snapshot, nodes))
 }
 
@@ -108,7 +108,7 @@ pub async fn read(
 /// Fails if the connection or `choose` fails.
 pub async fn read_with_reader(
     connection: &ConnectionFlags,
-    question: &DrainQuery<'_>,
+    query: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
 ) -> Result<(ApiReader, Snapshot, Vec<String>), Failure> {
     let mut first = vec![
@@ -124,25 +124,25 @@ pub async fn read_with_reader(
         // A pod without a priority class may get the global default.
         (Kind::PriorityClass, Scope::Cluster),
     ];
-    first.extend(pod_lists(question.names));
+    first.extend(pod_lists(query.names));
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
     let nodes = choose(&snapshot)?;
-    if question.names.is_empty() {
+    if query.names.is_empty() {
         reader.read(&pod_lists(&nodes), &mut snapshot).await?;
     }
     // A remediation may add flags, so also cover the pods that those flags would remove.
-    let flags = match question.each {
-        true => question.flags.clone(),
+    let flags = match query.each {
+        true => query.flags.clone(),
         false => DrainFlags {
             force: true,
             ignore_daemonsets: true,
             delete_emptydir_data: true,
-            ..question.flags.clone()
+            ..query.flags.clone()
         },
     };
-    let question = &DrainQuery { flags: &flags, ..*question };
+    let query = &DrainQuery { flags: &flags, ..*query };
     reader.read(&drainers::required_lists(&snapshot, &nodes), &mut snapshot).await?;
-    let removed = namespaces_of_removed_pods(&snapshot, &nodes, &flags);
+    let evicted_namespaces = namespaces_of_removed_pods(&snapshot, &nodes, &flags);
     if snapshot.deployments.all().is_err() {
         let namespace = fallback_namespace(connection);
         crate::tell!(
@@ -150,8 +150,8 @@ pub async fn read_with_reader(
         );
         reader.read(&[(Kind::Deployment, Scope::Namespace(namespace))], &mut snapshot).await?;
     }
-    read_namespaced(&reader, &mut snapshot, &nodes, question, removed).await?;
-    if !question.each
+    read_namespaced(&reader, &mut snapshot, &nodes, query, evicted_namespaces).await?;
+    if !query.each
         && nodes.iter().any(|node| control_plane::looks_like_control_plane(&snapshot, node))
     {
         // If listing a node's pods was refused, ask cluster-wide so that the error names the
@@ -202,12 +202,12 @@ async fn read_namespaced(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
-    question: &DrainQuery<'_>,
-    removed: BTreeSet<String>,
+    query: &DrainQuery<'_>,
+    evicted_namespaces: BTreeSet<String>,
 ) -> Result<(), Failure> {
-    let flags = question.flags;
-    let removed: BTreeSet<String> = if snapshot.daemon_sets.all().is_ok() {
-        removed
+    let flags = query.flags;
+    let evicted_namespaces: BTreeSet<String> = if snapshot.daemon_sets.all().is_ok() {
+        evicted_namespaces
     } else {
         let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
         let daemons = pods
@@ -216,7 +216,7 @@ async fn read_namespaced(
         read_lists(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
         namespaces_of_removed_pods(snapshot, nodes, flags)
     };
-    if removed.is_empty() {
+    if evicted_namespaces.is_empty() {
         // Pods on other nodes show whether another replica of the model is serving.
         let serves = |node: &String| {
             snapshot.pods.loaded_on_node(node).any(|pod| models::parse_model_pod(pod).is_some())
@@ -226,11 +226,11 @@ async fn read_namespaced(
         }
         return Ok(());
     }
-    let mut release = extension_namespaces(snapshot);
-    release.extend(removed.iter().cloned());
+    let mut service_namespaces = extension_namespaces(snapshot);
+    service_namespaces.extend(evicted_namespaces.iter().cloned());
     // Scheduling a replacement depends on the pods of every node.
-    let mut whole = vec![Kind::Pod];
-    whole.extend(pod_admission::served_policy_kinds(snapshot));
+    let mut cluster_wide = vec![Kind::Pod];
+    cluster_wide.extend(pod_admission::served_policy_kinds(snapshot));
     let owners = [
         Kind::ReplicaSet,
         Kind::ReplicationController,
@@ -244,13 +244,19 @@ async fn read_namespaced(
         Kind::Lease,
     ];
     let serving = [Kind::Service, Kind::EndpointSlice];
-    read_lists(reader, snapshot, &whole, &[(&owners, &removed), (&serving, &release)]).await?;
+    read_lists(
+        reader,
+        snapshot,
+        &cluster_wide,
+        &[(&owners, &evicted_namespaces), (&serving, &service_namespaces)],
+    )
+    .await?;
     if snapshot.pods.all().is_err() {
-        read_lists(reader, snapshot, &[], &[(&[Kind::Pod], &release)]).await?;
+        read_lists(reader, snapshot, &[], &[(&[Kind::Pod], &service_namespaces)]).await?;
     }
-    read_for_creation(reader, snapshot, nodes, &removed).await?;
+    read_for_creation(reader, snapshot, nodes, &evicted_namespaces).await?;
     read_storage(reader, snapshot, nodes, flags).await?;
-    if question.each {
+    if query.each {
         // Preemption victims differ per drained node, so cover every possible victim.
         let mut priorities =
             snapshot.pods.loaded().iter().map(|pod| preemption::pod_priority(&pod.spec));
@@ -298,8 +304,8 @@ async fn read_owners(
     snapshot: &mut Snapshot,
     namespaces: &BTreeSet<String>,
 ) -> Result<(), Failure> {
-    let mut whole = vec![Kind::PodDisruptionBudget, Kind::RuntimeClass];
-    whole.extend(pod_admission::served_policy_kinds(snapshot));
+    let mut cluster_wide = vec![Kind::PodDisruptionBudget, Kind::RuntimeClass];
+    cluster_wide.extend(pod_admission::served_policy_kinds(snapshot));
     let kinds = [
         Kind::ReplicaSet,
         Kind::ReplicationController,
@@ -312,7 +318,7 @@ async fn read_owners(
         Kind::Service,
         Kind::EndpointSlice,
     ];
-    read_lists(reader, snapshot, &whole, &[(&kinds, namespaces)]).await
+    read_lists(reader, snapshot, &cluster_wide, &[(&kinds, namespaces)]).await
 }
 
 /// Returns whether a pod requests an extended resource that no node advertises. A DeviceClass may
@@ -322,8 +328,8 @@ fn requests_unadvertised_resource(snapshot: &Snapshot, spec: &PodSpec) -> bool {
         let mut nodes = snapshot.nodes.loaded().iter();
         nodes.any(|node| node.status.allocatable.iter().any(|(listed, _)| listed.as_str() == name))
     };
-    let asked = scheduling::requests(spec);
-    asked.iter().any(|(name, count)| *count > 0 && name.contains('/') && !listed(name))
+    let requests = scheduling::requests(spec);
+    requests.iter().any(|(name, count)| *count > 0 && name.contains('/') && !listed(name))
 }
 
 /// Reads the objects behind the evicted pods' volumes and resource claims, if they have any.
@@ -333,7 +339,7 @@ async fn read_storage(
     nodes: &[String],
     flags: &DrainFlags,
 ) -> Result<(), Failure> {
-    let (mut claims, mut devices, mut disks, mut made) =
+    let (mut claims, mut devices, mut disks, mut needs_provisioning) =
         (BTreeSet::new(), BTreeSet::new(), false, false);
     for pod in nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten()) {
         if matches!(
@@ -354,7 +360,7 @@ async fn read_storage(
                 if volume.persistent_volume_claim.is_some() || volume.ephemeral.is_some() {
                     claims.insert(namespace.clone());
                 }
-                made |= volume.ephemeral.is_some();
+                needs_provisioning |= volume.ephemeral.is_some();
                 disks |= volume.aws_elastic_block_store.is_some()
                     || volume.gce_persistent_disk.is_some()
                     || volume.azure_disk.is_some()
@@ -374,10 +380,11 @@ async fn read_storage(
     if !claims.is_empty() {
         let claimed = [(&[Kind::PersistentVolumeClaim][..], &claims)];
         read_lists(reader, snapshot, &[Kind::PersistentVolume], &claimed).await?;
-        made |= claims.iter().any(|namespace| match snapshot.claims.in_namespace(namespace) {
-            Ok(claims) => claims.iter().any(|claim| claim.spec.volume_name.is_empty()),
-            Err(_) => true,
-        });
+        needs_provisioning |=
+            claims.iter().any(|namespace| match snapshot.claims.in_namespace(namespace) {
+                Ok(claims) => claims.iter().any(|claim| claim.spec.volume_name.is_empty()),
+                Err(_) => true,
+            });
         disks |= snapshot.volumes.all().map_or(true, |volumes| {
             volumes.iter().any(|volume| scheduling::csi_driver(volume).is_some())
         });
@@ -386,15 +393,15 @@ async fn read_storage(
         return Ok(());
     }
     // A StatefulSet recreates a missing claim, and the new claim needs its StorageClass.
-    let statefully = claims.iter().any(|namespace| {
+    let has_claim_templates = claims.iter().any(|namespace| {
         let sets = snapshot.stateful_sets.in_namespace(namespace);
         sets.is_ok_and(|sets| sets.iter().any(|set| !set.spec.volume_claim_templates.is_empty()))
     });
     let mut wanted = Vec::new();
-    if made || statefully {
+    if needs_provisioning || has_claim_templates {
         wanted.push((Kind::StorageClass, Scope::Cluster));
     }
-    if made || statefully || disks {
+    if needs_provisioning || has_claim_templates || disks {
         wanted.extend([
             (Kind::CsiNode, Scope::Cluster),
             (Kind::CsiDriver, Scope::Cluster),
@@ -421,12 +428,12 @@ async fn read_for_creation(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],
-    removed: &BTreeSet<String>,
+    evicted_namespaces: &BTreeSet<String>,
 ) -> Result<(), Failure> {
     let named = |name: &Option<String>| name.as_deref().is_some_and(|name| !name.is_empty());
     let (mut accounts, mut runtimes) = (BTreeSet::new(), false);
     let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
-    for pod in pods.filter(|pod| removed.contains(pod.metadata.namespace.as_str())) {
+    for pod in pods.filter(|pod| evicted_namespaces.contains(pod.metadata.namespace.as_str())) {
         // The template can name a different account or class than the pod, as during a rollout.
         let owner = workloads::resolve_owner(snapshot, pod);
         for spec in
@@ -439,6 +446,6 @@ async fn read_for_creation(
             runtimes |= named(&spec.runtime_class_name);
         }
     }
-    let whole: &[Kind] = if runtimes { &[Kind::RuntimeClass] } else { &[] };
-    read_lists(reader, snapshot, whole, &[(&[Kind::ServiceAccount], &accounts)]).await
+    let cluster_wide: &[Kind] = if runtimes { &[Kind::RuntimeClass] } else { &[] };
+    read_lists(reader, snapshot, cluster_wide, &[(&[Kind::ServiceAccount], &accounts)]).await
 }

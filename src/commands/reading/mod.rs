@@ -57,16 +57,16 @@ pub fn print_request_stats(reader: &ApiReader) {
     if reader.verbosity() == 0 {
         return;
     }
-    let asked = reader.request_stats();
+    let all_stats = reader.request_stats();
     let mut table = Table::new(&["REQUEST", "PAGES", "OBJECTS", "BYTES", "TIME"], 5);
     let total = RequestStats {
         path: "in all".to_owned(),
-        requests: asked.iter().map(|stats| stats.requests).sum(),
-        objects: asked.iter().map(|stats| stats.objects).sum(),
-        bytes: asked.iter().map(|stats| stats.bytes).sum(),
-        time: asked.iter().map(|stats| stats.time).sum(),
+        requests: all_stats.iter().map(|stats| stats.requests).sum(),
+        objects: all_stats.iter().map(|stats| stats.objects).sum(),
+        bytes: all_stats.iter().map(|stats| stats.bytes).sum(),
+        time: all_stats.iter().map(|stats| stats.time).sum(),
     };
-    for stats in asked.iter().chain([&total]) {
+    for stats in all_stats.iter().chain([&total]) {
         table.push(stats_row(stats), Vec::new());
     }
     let style = Style { color: false, width: usize::MAX, ascii: false, headers: true };
@@ -119,8 +119,8 @@ pub fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Failure> 
         crate::tell!("note: objects may also be missing from {more}");
     }
     if snapshot.skipped_inputs > 0 {
-        let passed = pluralize(snapshot.skipped_inputs, "file");
-        crate::tell!("note: skipped {passed} without Kubernetes objects");
+        let skipped = pluralize(snapshot.skipped_inputs, "file");
+        crate::tell!("note: skipped {skipped} without Kubernetes objects");
     }
     Ok(snapshot)
 }
@@ -152,7 +152,7 @@ fn expand_scopes((kinds, namespaces): &NamespacedLists<'_>) -> Vec<(Kind, Scope)
     kinds.iter().flat_map(|kind| scopes().map(|scope| (*kind, scope))).collect()
 }
 
-/// Lists the `whole` kinds cluster-wide and `parts` per namespace, concurrently. A part is listed
+/// Lists `cluster_wide` in all namespaces and `parts` per namespace, concurrently. A part is listed
 /// cluster-wide instead if that takes fewer requests and is allowed.
 ///
 /// # Errors
@@ -160,23 +160,24 @@ fn expand_scopes((kinds, namespaces): &NamespacedLists<'_>) -> Vec<(Kind, Scope)
 pub async fn read_lists(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
-    whole: &[Kind],
+    cluster_wide: &[Kind],
     parts: &[NamespacedLists<'_>],
 ) -> Result<(), Failure> {
     // A cluster-wide list takes one request per page. The number of Deployments is a fair estimate
     // of the size of most kinds.
     let pages = snapshot.deployments.loaded().len() / live::PAGE_SIZE;
-    let mut wanted: Vec<(Kind, Scope)> = whole.iter().map(|kind| (*kind, Scope::Cluster)).collect();
-    let mut refused = Vec::new();
+    let mut wanted: Vec<(Kind, Scope)> =
+        cluster_wide.iter().map(|kind| (*kind, Scope::Cluster)).collect();
+    let mut fallback = Vec::new();
     for part in parts {
         if part.1.len() > pages.max(MIN_SEPARATE_NAMESPACES) {
             wanted.extend(part.0.iter().map(|kind| (*kind, Scope::Cluster)));
-            refused.extend(expand_scopes(part));
+            fallback.extend(expand_scopes(part));
         } else {
             wanted.extend(expand_scopes(part));
         }
     }
     reader.read(&wanted, snapshot).await?;
-    reader.read(&refused, snapshot).await?;
+    reader.read(&fallback, snapshot).await?;
     Ok(())
 }

@@ -38,7 +38,7 @@ pub struct ReadSpec {
 
 impl ReadSpec {
     /// Returns the kinds to list cluster-wide if all workloads are checked.
-    fn of_all_workloads(&self) -> impl Iterator<Item = Kind> {
+    fn all_workload_kinds(&self) -> impl Iterator<Item = Kind> {
         let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
         self.namespaced.iter().copied().chain(limits)
     }
@@ -50,7 +50,7 @@ impl ReadSpec {
             kinds: kinds
                 .chain([Kind::Deployment])
                 .chain(
-                    self.of_all_workloads()
+                    self.all_workload_kinds()
                         .filter(|_| self.all_namespaces || self.include_control_plane),
                 )
                 .chain(
@@ -75,19 +75,19 @@ impl ReadSpec {
 pub async fn read(
     connection: &ConnectionFlags,
     release: Option<&str>,
-    wanted: &ReadSpec,
+    spec: &ReadSpec,
 ) -> Result<Snapshot, Failure> {
     let mut first: Vec<(Kind, Scope)> =
-        wanted.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
+        spec.cluster.iter().map(|kind| (*kind, Scope::Cluster)).collect();
     first.push((Kind::Deployment, Scope::Cluster));
-    if wanted.all_namespaces {
-        first.extend(wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)));
+    if spec.all_namespaces {
+        first.extend(spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)));
     }
-    if wanted.include_control_plane {
+    if spec.include_control_plane {
         first.extend(control_plane::initial_lists());
     }
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;
-    if wanted.include_control_plane {
+    if spec.include_control_plane {
         control_plane::read_remaining(&reader, &mut snapshot).await?;
     }
     let namespace = fallback_namespace(connection);
@@ -98,22 +98,22 @@ pub async fn read(
                     {namespace}"
             );
         }
-        let here = Scope::Namespace(namespace.clone());
-        reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
+        let scope = Scope::Namespace(namespace.clone());
+        reader.read(&[(Kind::Deployment, scope)], &mut snapshot).await?;
     }
-    let found =
+    let installations =
         install::find(&snapshot, release, search_namespace(&snapshot, connection).as_deref());
     // Without GPUStack, the answer is about all workloads.
-    if !wanted.all_namespaces
-        && matches!(found, Installations::None)
+    if !spec.all_namespaces
+        && matches!(installations, Installations::None)
         && connection.namespace.is_none()
     {
-        let all: Vec<_> = wanted.of_all_workloads().map(|kind| (kind, Scope::Cluster)).collect();
+        let all: Vec<_> = spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
         print_request_stats(&reader);
         return Ok(snapshot);
     }
-    let mut namespaces: BTreeSet<String> = match found {
+    let mut namespaces: BTreeSet<String> = match installations {
         Installations::One(install) => vec![install],
         Installations::Several(installs) => installs,
         Installations::None | Installations::Unknown(_) => Vec::new(),
@@ -132,8 +132,8 @@ pub async fn read(
     if namespaces.is_empty() {
         namespaces.insert(namespace);
     }
-    read_lists(&reader, &mut snapshot, &[], &[(wanted.namespaced, &namespaces)]).await?;
-    if wanted.ports {
+    read_lists(&reader, &mut snapshot, &[], &[(spec.namespaced, &namespaces)]).await?;
+    if spec.ports {
         let kinds = port_conflict_lists(&snapshot, &namespaces);
         reader.read(&kinds, &mut snapshot).await?;
     }

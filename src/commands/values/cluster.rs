@@ -36,8 +36,8 @@ pub async fn read(
     let (reader, mut snapshot) =
         reading::connect_and_read(connection, &KINDS.map(|kind| (kind, Scope::Cluster))).await?;
     if snapshot.deployments.all().is_err() {
-        let here = Scope::Namespace(reading::fallback_namespace(connection));
-        reader.read(&[(Kind::Deployment, here)], &mut snapshot).await?;
+        let scope = Scope::Namespace(reading::fallback_namespace(connection));
+        reader.read(&[(Kind::Deployment, scope)], &mut snapshot).await?;
     }
     Ok((Some(reader), snapshot))
 }
@@ -54,7 +54,7 @@ pub fn find_install<'a>(
     let namespace = reading::views::search_namespace(snapshot, connection);
     match install::find(snapshot, release, namespace.as_deref()) {
         Installations::One(install) => Ok(Some(install)),
-        Installations::Several(found) => installs::prompt_for_install(found).map(Some),
+        Installations::Several(candidates) => installs::prompt_for_install(candidates).map(Some),
         Installations::None | Installations::Unknown(_) => Ok(None),
     }
 }
@@ -81,13 +81,13 @@ pub async fn installed_values(
         (None, Some(install)) => release_namespace(install).to_owned(),
         (None, None) => reading::fallback_namespace(connection),
     };
-    let by_hand =
+    let helm_command =
         format!("helm get values {release} -n {namespace} | kubectl gpustack-ha values lint -");
     let values = reader.release_values(&namespace, release).await.map_err(|error| match error {
         ReleaseError::Connect(error) => error.into(),
         error => Failure::unreadable(
             format!("cannot read the values of release {release}: {error}"),
-            Some(format!("whoever may can ask: {by_hand}")),
+            Some(format!("whoever may can ask: {helm_command}")),
         ),
     })?;
     let mut text = Vec::new();

@@ -59,11 +59,11 @@ pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8
             &kubectl,
         );
     }
-    let site = match args.nodes {
+    let target = match args.nodes {
         Some(nodes) => TargetCluster::with_nodes(nodes),
-        None => read_site(args, connection).await?,
+        None => read_target_cluster(args, connection).await?,
     };
-    let text = generate(&site);
+    let text = generate(&target);
     match &args.output_file {
         None => crate::commands::common::output::check_write(
             io::stdout().lock().write_all(text.as_bytes()),
@@ -76,7 +76,7 @@ pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8
     Ok(0)
 }
 
-async fn read_site(
+async fn read_target_cluster(
     args: &GenerateArgs,
     connection: &ConnectionFlags,
 ) -> Result<TargetCluster, Failure> {
@@ -91,17 +91,17 @@ async fn read_site(
             Some(why.to_owned()),
         ));
     }
-    let site = TargetCluster::from_snapshot(&snapshot, install.as_ref()).map_err(|missing| {
+    let target = TargetCluster::from_snapshot(&snapshot, install.as_ref()).map_err(|missing| {
         let hint = "say how many take replicas with --nodes N".to_owned();
         Failure::unreadable(format!("cannot count the nodes: {missing}"), Some(hint))
     })?;
-    if site.nodes == 0 {
+    if target.nodes == 0 {
         let hint = "a node has to be Ready, and to have no taint but the control plane's; \
             --nodes N assumes some"
             .to_owned();
         return Err(Failure::unreadable("no node of this cluster takes replicas", Some(hint)));
     }
-    Ok(site)
+    Ok(target)
 }
 
 /// Returns the reason why Helm values cannot configure the installation, if any.

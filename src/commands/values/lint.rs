@@ -137,8 +137,9 @@ pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Fa
         .iter()
         .map(|file| files::read_source(file))
         .collect::<Result<Vec<_>, ReadError>>()?;
-    let asked = args.installed || args.cluster.is_some() || !args.source.filename.is_empty();
-    let (reader, snapshot) = match asked {
+    let reads_cluster =
+        args.installed || args.cluster.is_some() || !args.source.filename.is_empty();
+    let (reader, snapshot) = match reads_cluster {
         true => cluster::read(&args.source, connection)
             .await
             .map(|(reader, snapshot)| (reader, Some(snapshot)))?,
