@@ -94,13 +94,13 @@ pub struct DrainPlanArgs {
     pub output: OutputFlags,
 }
 
-/// A plan for kubectl, or what another drainer does.
+/// The result of `drain-plan`: a plan for kubectl, or a prediction for another drainer.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
 pub enum DrainPlanOutput {
-    /// Steps to take.
+    /// The order of drains with kubectl.
     Plan(Box<DrainPlan>),
-    /// `--by`.
+    /// The prediction for the drainer that `--by` names.
     Run(Box<DrainerRun>),
 }
 

@@ -117,7 +117,7 @@ pub struct DrainPreflightArgs {
     pub output: OutputFlags,
 }
 
-/// One drain, or a row for each node.
+/// The result of `drain-preflight`, whose form depends on the flags.
 #[derive(Debug, Serialize)]
 #[serde(untagged)]
 pub enum PreflightOutput {

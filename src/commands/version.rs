@@ -46,7 +46,7 @@ struct VersionReport {
     api_version: &'static str,
     kind: &'static str,
     client: ClientInfo,
-    /// `null` where it was not asked, or did not answer.
+    /// `null` with `--client`, or if the server did not respond.
     server: Option<ServerInfo>,
 }
 
@@ -65,7 +65,7 @@ struct ClientInfo {
 struct ServerInfo {
     context: Option<String>,
     server: String,
-    /// `null` where it may not be asked for.
+    /// `null` if the user is not allowed to read the version.
     version: Option<String>,
 }
 

@@ -93,7 +93,7 @@ impl<'a> OwningResource<'a> {
         }
     }
 
-    /// Builds the generic step that edits this resource.
+    /// Builds the fallback step, which edits this resource with `kubectl edit`.
     pub fn generic_edit_step(&self) -> RemedyStep {
         self.edit_step(format!("change it in {self}, which writes it back"))
     }

@@ -27,7 +27,7 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
     }
 }
 
-/// Returns what kubectl would take from the user's shell.
+/// Returns the namespace defaults that kubectl would apply to the `--with` changes.
 pub fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
     let namespace = context_namespace(snapshot, connection, &Environment::from_process());
     Invocation::new(namespace, connection.namespace.clone())

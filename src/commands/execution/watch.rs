@@ -49,7 +49,7 @@ pub struct PollResult {
 }
 
 impl<'a> DrainMonitor<'a> {
-    /// Creates a watch whose baseline is a snapshot read just before the drain.
+    /// Creates a monitor whose baseline is a snapshot read just before the drain.
     pub fn new(
         reader: &'a ApiReader,
         snapshot: &'a Snapshot,

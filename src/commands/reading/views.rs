@@ -68,7 +68,7 @@ impl ReadSpec {
     }
 }
 
-/// Reads the wanted objects for the installation named by `release`, or for all installations.
+/// Reads the objects in `spec` for the installation named by `release`, or for all installations.
 ///
 /// # Errors
 /// Fails if the server is unreachable or rejects the credentials.

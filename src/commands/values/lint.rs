@@ -316,7 +316,7 @@ fn build_document(
     })
 }
 
-/// Says that the parent chart's own keys are not checked, and why it was taken to be the chart.
+/// Builds the note that the parent chart's own keys are not checked, with the reason.
 fn unchecked_keys(release: &ReleaseInfo) -> NotAssessed {
     let why = match release.evidence {
         ChartEvidence::Suggests(key) => format!(
