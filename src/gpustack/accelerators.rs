@@ -39,11 +39,11 @@ const THIRD_PARTY_PREFIXES: [&str; 12] = [
 
 /// Returns whether a resource counts whole or partial accelerators.
 pub fn is_accelerator(resource: &str) -> bool {
-    let of_operator = WHOLE_DEVICE_RESOURCES.iter().any(|name| {
+    let known_to_operator = WHOLE_DEVICE_RESOURCES.iter().any(|name| {
         let rest = resource.strip_prefix(name);
         rest.is_some_and(|rest| rest.is_empty() || PARTIAL_DEVICE_SUFFIXES.contains(&rest))
     });
-    of_operator || THIRD_PARTY_PREFIXES.iter().any(|name| resource.starts_with(name))
+    known_to_operator || THIRD_PARTY_PREFIXES.iter().any(|name| resource.starts_with(name))
 }
 
 #[cfg(test)]

@@ -85,6 +85,34 @@ pub struct Election {
     pub lock: &'static str,
 }
 
+impl Election {
+    /// Builds an election with the default durations, and the namespace and lock kind that the
+    /// Deployment's arguments select.
+    fn new(
+        deployment: &Deployment,
+        elector: &'static str,
+        lease: String,
+        retry_seconds: i64,
+        released_on_exit: bool,
+        holder: HolderFormat,
+    ) -> Self {
+        Self {
+            elector,
+            lease,
+            namespace: flag_value(deployment, None, "leader-election-namespace")
+                .filter(|text| !text.is_empty())
+                .unwrap_or(deployment.metadata.namespace.as_str())
+                .to_owned(),
+            duration_seconds: 15,
+            renew_seconds: 10,
+            retry_seconds,
+            released_on_exit,
+            holder,
+            lock: election_lock_kind(deployment, elector),
+        }
+    }
+}
+
 impl ComponentId {
     /// Every component.
     pub const ALL: &[Self] = &[
@@ -191,20 +219,21 @@ impl ComponentId {
     /// Identifies the component that a Deployment runs from its pod labels, which the subcharts set
     /// regardless of the release name. A match does not imply that it belongs to GPUStack.
     pub fn from_deployment(deployment: &Deployment) -> Option<Self> {
-        let pods = &deployment.spec.template.metadata.labels;
-        let is = |key: &str, value: &str| pods.get_str(key) == Some(value);
-        if is(PART_OF_LABEL, "gpustack-operator")
-            && matches!(pods.get_str(COMPONENT_LABEL), Some("operator" | "worker"))
+        let labels = &deployment.spec.template.metadata.labels;
+        let has_label = |key: &str, value: &str| labels.get_str(key) == Some(value);
+        if has_label(PART_OF_LABEL, "gpustack-operator")
+            && matches!(labels.get_str(COMPONENT_LABEL), Some("operator" | "worker"))
         {
             return Some(Self::Worker);
         }
-        if is("control-plane", "controller-manager")
-            && (is(NAME_LABEL, "kueue") || deployment.metadata.name == "kueue-controller-manager")
+        if has_label("control-plane", "controller-manager")
+            && (has_label(NAME_LABEL, "kueue")
+                || deployment.metadata.name == "kueue-controller-manager")
         {
             return Some(Self::Kueue);
         }
-        if is(NAME_LABEL, "node-feature-discovery") {
-            return match pods.get_str("role") {
+        if has_label(NAME_LABEL, "node-feature-discovery") {
+            return match labels.get_str("role") {
                 Some("master") => Some(Self::NfdMaster),
                 Some("gc") => Some(Self::NfdGc),
                 _ => None,
@@ -212,7 +241,7 @@ impl ComponentId {
         }
         // Match the snapshot controller first: it ships in the NFS driver's chart and may carry
         // that chart's name label.
-        match (pods.get_str("app"), pods.get_str(NAME_LABEL)) {
+        match (labels.get_str("app"), labels.get_str(NAME_LABEL)) {
             (Some("snapshot-controller"), _) => Some(Self::SnapshotController),
             (Some("csi-nfs-controller"), _) | (_, Some("csi-driver-nfs")) => {
                 Some(Self::NfsController)
@@ -229,25 +258,12 @@ impl ComponentId {
     /// configuration file, which could disable its election, is not read. Durations are the
     /// programs' defaults; the Lease object records its actual duration.
     pub fn elections(self, deployment: &Deployment) -> Vec<Election> {
-        let namespace = deployment.metadata.namespace.as_str();
-        let on_host = deployment.spec.template.spec.host_network;
-        let election = |of, lease: String, retry_seconds, released_on_exit, holder| Election {
-            elector: of,
-            lease,
-            namespace: flag_value(deployment, None, "leader-election-namespace")
-                .filter(|text| !text.is_empty())
-                .unwrap_or(namespace)
-                .to_owned(),
-            duration_seconds: 15,
-            renew_seconds: 10,
-            retry_seconds,
-            released_on_exit,
-            holder,
-            lock: election_lock_kind(deployment, of),
-        };
+        let host_network = deployment.spec.template.spec.host_network;
         // Holder identities use the hostname, which is the node's name under `hostNetwork`.
-        let named = if on_host { HolderFormat::NodeAndUuid } else { HolderFormat::PodAndUuid };
-        let bare = if on_host { HolderFormat::SanitizedNode } else { HolderFormat::Pod };
+        let with_uuid =
+            if host_network { HolderFormat::NodeAndUuid } else { HolderFormat::PodAndUuid };
+        let without_uuid =
+            if host_network { HolderFormat::SanitizedNode } else { HolderFormat::Pod };
         let elects = |container| {
             flag_value(deployment, container, "leader-election")
                 .is_some_and(|value| value != "false")
@@ -262,16 +278,24 @@ impl ComponentId {
                 let lease = flag_value(deployment, None, "kube-leader-election-id")
                     .filter(|id| !id.is_empty())
                     .unwrap_or("worker.gpustack.ai");
-                vec![election("controllers", lease.to_owned(), 2, true, named)]
+                vec![Election::new(deployment, "controllers", lease.to_owned(), 2, true, with_uuid)]
             }
             Self::Kueue => {
-                vec![election("controllers", "c1f6bfd2.kueue.x-k8s.io".to_owned(), 2, true, named)]
+                vec![Election::new(
+                    deployment,
+                    "controllers",
+                    "c1f6bfd2.kueue.x-k8s.io".to_owned(),
+                    2,
+                    true,
+                    with_uuid,
+                )]
             }
             Self::NfdMaster
                 if flag_value(deployment, None, "enable-leader-election")
                     .is_some_and(|value| value != "false") =>
             {
-                vec![election(
+                vec![Election::new(
+                    deployment,
                     "nfd-master",
                     "nfd-master.nfd.kubernetes.io".to_owned(),
                     2,
@@ -299,16 +323,24 @@ impl ComponentId {
                 .into_iter()
                 .filter(|(container, _)| elects(Some(*container)))
                 .map(|(container, prefix)| {
-                    election(container, format!("{prefix}{driver}"), 5, false, bare)
+                    Election::new(
+                        deployment,
+                        container,
+                        format!("{prefix}{driver}"),
+                        5,
+                        false,
+                        without_uuid,
+                    )
                 })
                 .collect()
             }
-            Self::SnapshotController if elects(None) => vec![election(
+            Self::SnapshotController if elects(None) => vec![Election::new(
+                deployment,
                 "snapshot-controller",
                 "snapshot-controller-leader".to_owned(),
                 5,
                 false,
-                bare,
+                without_uuid,
             )],
             Self::SnapshotController => Vec::new(),
         }
@@ -321,10 +353,12 @@ impl ComponentId {
 /// Combined locks (`configmapsleases`) also hold a Lease, so they are reported as `Lease`.
 fn election_lock_kind(deployment: &Deployment, container: &str) -> &'static str {
     let flags = ["leader-elect-resource-lock", "leader-election-type"];
-    let names = |container| flags.iter().find_map(|flag| flag_value(deployment, container, flag));
+    let lock_flag =
+        |container| flags.iter().find_map(|flag| flag_value(deployment, container, flag));
     let spec = &deployment.spec.template.spec;
-    let named = spec.containers.iter().any(|found| found.name == container).then_some(container);
-    match names(named) {
+    let existing =
+        spec.containers.iter().any(|candidate| candidate.name == container).then_some(container);
+    match lock_flag(existing) {
         Some("configmaps") => "ConfigMap",
         Some("endpoints") => "Endpoints",
         _ => "Lease",
@@ -379,21 +413,22 @@ mod tests {
         )))
     }
 
-    #[test]
-    fn detects_locks_other_than_leases() {
-        let locks = |arguments: &str| {
-            let deployment = deployment(&format!(
-                "{{metadata: {{name: d}}, spec: {{template: {{spec: {{containers: [{{name: \
+    fn lock_kinds(arguments: &str) -> Vec<&'static str> {
+        let deployment = deployment(&format!(
+            "{{metadata: {{name: d}}, spec: {{template: {{spec: {{containers: [{{name: \
                     csi-provisioner, args: [--leader-election, {arguments}]}}, {{name: \
                     csi-resizer, args: [--leader-election]}}]}}}}}}}}"
-            ));
-            let elections = ComponentId::NfsController.elections(&deployment);
-            elections.iter().map(|election| election.lock).collect::<Vec<_>>()
-        };
-        assert_eq!(locks("-v=5"), ["Lease", "Lease"]);
-        assert_eq!(locks("--leader-election-type=endpoints"), ["Endpoints", "Lease"]);
-        assert_eq!(locks("--leader-election-type=leases"), ["Lease", "Lease"]);
-        assert_eq!(locks("--leader-elect-resource-lock=configmaps"), ["ConfigMap", "Lease"]);
+        ));
+        let elections = ComponentId::NfsController.elections(&deployment);
+        elections.iter().map(|election| election.lock).collect::<Vec<_>>()
+    }
+
+    #[test]
+    fn detects_locks_other_than_leases() {
+        assert_eq!(lock_kinds("-v=5"), ["Lease", "Lease"]);
+        assert_eq!(lock_kinds("--leader-election-type=endpoints"), ["Endpoints", "Lease"]);
+        assert_eq!(lock_kinds("--leader-election-type=leases"), ["Lease", "Lease"]);
+        assert_eq!(lock_kinds("--leader-elect-resource-lock=configmaps"), ["ConfigMap", "Lease"]);
     }
 
     fn lease_names(id: ComponentId, spec: &str) -> Vec<String> {
@@ -411,7 +446,7 @@ mod tests {
 
     #[test]
     fn identifies_components_by_labels() {
-        let told = [
+        let cases = [
             (
                 "app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator",
                 Some(ComponentId::Worker),
@@ -448,24 +483,26 @@ mod tests {
                 Some(ComponentId::SnapshotController),
             ),
         ];
-        for (labels, expected) in told {
+        for (labels, expected) in cases {
             assert_eq!(component_with_labels(labels), expected, "{labels}");
         }
     }
 
+    fn worker_leases(arguments: &str) -> Vec<String> {
+        lease_names(
+            ComponentId::Worker,
+            &format!("containers: [{{name: main, args: [gpustack-operator, worker{arguments}]}}]"),
+        )
+    }
+
     #[test]
     fn elections_of_the_worker_and_kueue() {
-        let worker = |arguments: &str| {
-            lease_names(
-                ComponentId::Worker,
-                &format!(
-                    "containers: [{{name: main, args: [gpustack-operator, worker{arguments}]}}]"
-                ),
-            )
-        };
-        assert_eq!(worker(""), ["gpustack-system/worker.gpustack.ai PodAndUuid"]);
-        assert_eq!(worker(", --kube-leader-election-id=x"), ["gpustack-system/x PodAndUuid"]);
-        assert!(worker(", --kube-leader-election=false").is_empty());
+        assert_eq!(worker_leases(""), ["gpustack-system/worker.gpustack.ai PodAndUuid"]);
+        assert_eq!(
+            worker_leases(", --kube-leader-election-id=x"),
+            ["gpustack-system/x PodAndUuid"]
+        );
+        assert!(worker_leases(", --kube-leader-election=false").is_empty());
         assert_eq!(
             lease_names(ComponentId::Kueue, ""),
             ["gpustack-system/c1f6bfd2.kueue.x-k8s.io PodAndUuid"]

@@ -133,7 +133,7 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
         .iter()
         .filter_map(|deployment| Some((ComponentId::from_deployment(deployment)?, deployment)))
         .collect();
-    let outside = is_called_by_url(snapshot)
+    let runs_outside = is_called_by_url(snapshot)
         || snapshot.services.loaded().iter().any(|service| is_fake_routing(&service.metadata));
 
     // The namespace and release of each installation that there is evidence for.
@@ -141,7 +141,7 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
     for (_, deployment) in deployments.iter().filter(|(id, _)| *id == ComponentId::Worker) {
         anchors.insert((&deployment.metadata.namespace, release_of_worker(deployment)));
     }
-    let own = deployments
+    let worker_managed = deployments
         .iter()
         .filter(|(_, deployment)| release_label(deployment) == Some(WORKER_MANAGED_RELEASE))
         .map(|(_, deployment)| &deployment.metadata);
@@ -152,7 +152,7 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
                 Some("device-manager" | "model-manager")
             )
     });
-    let rest: Vec<(&str, &str)> = own
+    let other_anchors: Vec<(&str, &str)> = worker_managed
         .chain(daemons)
         .map(|meta| {
             (
@@ -161,7 +161,7 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
             )
         })
         .collect();
-    for (namespace, release) in rest {
+    for (namespace, release) in other_anchors {
         // Before the chart had subcharts, the worker installed the components as a second release
         // in its namespace. That is not a separate installation.
         if !anchors.iter().any(|anchor| anchor.1 == release || anchor.0 == namespace) {
@@ -169,21 +169,22 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
         }
     }
     if anchors.is_empty() {
-        let fakes = snapshot
+        let routing_services = snapshot
             .services
             .loaded()
             .iter()
             .map(|service| &service.metadata)
             .filter(|meta| is_fake_routing(meta));
-        anchors.extend(fakes.map(|meta| (meta.namespace.as_str(), WORKER_MANAGED_RELEASE)));
-        if anchors.is_empty() && outside {
+        anchors
+            .extend(routing_services.map(|meta| (meta.namespace.as_str(), WORKER_MANAGED_RELEASE)));
+        if anchors.is_empty() && runs_outside {
             anchors.insert((DEFAULT_NAMESPACE, WORKER_MANAGED_RELEASE));
         }
     }
 
     let mut installs: Vec<Install<'_>> = anchors
         .iter()
-        .map(|anchor| assemble_install(*anchor, &anchors, &deployments, outside))
+        .map(|anchor| assemble_install(*anchor, &anchors, &deployments, runs_outside))
         .collect();
     for install in &mut installs {
         install.is_subchart = install.is_subchart || has_gpustack_chart_objects(snapshot, install);
@@ -210,23 +211,28 @@ fn assemble_install<'a>(
     (namespace, release): (&'a str, &'a str),
     anchors: &BTreeSet<(&str, &str)>,
     deployments: &[(ComponentId, &'a Deployment)],
-    outside: bool,
+    runs_outside: bool,
 ) -> Install<'a> {
-    let alone = anchors.iter().filter(|anchor| anchor.1 == release).count() == 1;
+    let release_is_unique = anchors.iter().filter(|anchor| anchor.1 == release).count() == 1;
     let mut components: Vec<(ComponentId, &Deployment)> = deployments
         .iter()
         .copied()
         .filter(|(id, deployment)| {
-            let here = deployment.metadata.namespace == namespace;
-            let elsewhere = anchors.iter().any(|anchor| anchor.0 == deployment.metadata.namespace);
+            let same_namespace = deployment.metadata.namespace == namespace;
+            let in_install_namespace =
+                anchors.iter().any(|anchor| anchor.0 == deployment.metadata.namespace);
             match (id, release_label(deployment)) {
-                (ComponentId::Worker, _) => here && release_of_worker(deployment) == release,
-                (_, Some(instance)) if here => {
+                (ComponentId::Worker, _) => {
+                    same_namespace && release_of_worker(deployment) == release
+                }
+                (_, Some(instance)) if same_namespace => {
                     instance == release || instance == WORKER_MANAGED_RELEASE
                 }
-                (_, Some(instance)) => instance == release && alone && !elsewhere,
+                (_, Some(instance)) => {
+                    instance == release && release_is_unique && !in_install_namespace
+                }
                 // Some templates do not set the release label.
-                (_, None) => here,
+                (_, None) => same_namespace,
             }
         })
         .collect();
@@ -238,7 +244,7 @@ fn assemble_install<'a>(
         .find(|(id, _)| *id == ComponentId::Worker)
         .map(|(_, deployment)| *deployment);
     let mode = match worker {
-        _ if outside => InstallMode::Outside,
+        _ if runs_outside => InstallMode::Outside,
         Some(worker) if is_rendered_by_gpustack(worker) => InstallMode::Image,
         None if release == WORKER_MANAGED_RELEASE => InstallMode::Image,
         _ => InstallMode::Chart,
@@ -247,8 +253,8 @@ fn assemble_install<'a>(
         .and_then(|worker| worker.metadata.labels.get_str(CHART_LABEL))
         .and_then(|chart| chart.strip_prefix("gpustack-operator-"))
         .map(str::to_owned);
-    let carried = worker.is_some_and(|worker| is_subchart_worker(worker, release));
-    Install { release, namespace, chart_version, mode, is_subchart: carried, components }
+    let is_subchart = worker.is_some_and(|worker| is_subchart_worker(worker, release));
+    Install { release, namespace, chart_version, mode, is_subchart, components }
 }
 
 /// Returns whether the worker's name shows that the operator chart was installed as a subchart of
@@ -257,23 +263,23 @@ fn assemble_install<'a>(
 /// As a subchart it is named `operator`. In both cases the release name is prepended to the chart
 /// name unless it already contains it (`gpustack-operator.fullname` in the chart's `_helpers.tpl`).
 fn is_subchart_worker(worker: &Deployment, release: &str) -> bool {
-    let named = |chart: &str| match release.contains(chart) {
+    let worker_name = |chart: &str| match release.contains(chart) {
         true => format!("{release}-worker"),
         false => format!("{release}-{chart}-worker"),
     };
     let name = &worker.metadata.name;
-    *name == named("operator") && *name != named("gpustack-operator")
+    *name == worker_name("operator") && *name != worker_name("gpustack-operator")
 }
 
 /// Returns whether GPUStack's server, or a Job of its chart, rendered the worker. The evidence is
 /// the component label, or the absence of any Helm metadata.
 fn is_rendered_by_gpustack(worker: &Deployment) -> bool {
-    let (own, pods) = (&worker.metadata, &worker.spec.template.metadata);
-    let chart = own.labels.get_str(CHART_LABEL).or_else(|| pods.labels.get_str(CHART_LABEL));
-    pods.labels.get_str(COMPONENT_LABEL) == Some("worker")
+    let (meta, pod_meta) = (&worker.metadata, &worker.spec.template.metadata);
+    let chart = meta.labels.get_str(CHART_LABEL).or_else(|| pod_meta.labels.get_str(CHART_LABEL));
+    pod_meta.labels.get_str(COMPONENT_LABEL) == Some("worker")
         || release_label(worker).is_none()
             && chart.is_none()
-            && own.annotations.get_str("meta.helm.sh/release-name").is_none()
+            && meta.annotations.get_str("meta.helm.sh/release-name").is_none()
 }
 
 /// Returns the release that contains the worker's components.
@@ -319,9 +325,9 @@ pub fn is_called_by_url(snapshot: &Snapshot) -> bool {
 impl<'a> Install<'a> {
     /// Returns where this installation's Helm values are set, or `None` if values do not apply.
     pub fn values_location(&self) -> Option<ValuesLocation> {
-        let below = if self.is_subchart { SUBCHART_PREFIX } else { "" };
+        let prefix = if self.is_subchart { SUBCHART_PREFIX } else { "" };
         let version = self.chart_version.as_deref().and_then(parse_chart_version);
-        (self.mode == InstallMode::Chart).then_some(ValuesLocation { prefix: below, version })
+        (self.mode == InstallMode::Chart).then_some(ValuesLocation { prefix, version })
     }
 
     /// Returns whether a GPUStack server in another cluster installed the chart here
@@ -332,7 +338,10 @@ impl<'a> Install<'a> {
 
     /// Returns the Deployment of a component, if the installation has it.
     pub fn component(&self, id: ComponentId) -> Option<&'a Deployment> {
-        self.components.iter().find(|(found, _)| *found == id).map(|(_, deployment)| *deployment)
+        self.components
+            .iter()
+            .find(|(component, _)| *component == id)
+            .map(|(_, deployment)| *deployment)
     }
 
     /// Returns the component of this installation that the named Deployment runs.
@@ -363,16 +372,12 @@ pub fn is_kueue_or_worker_service(
     namespace: &str,
     name: &str,
 ) -> bool {
-    let place = |id| {
-        install
-            .component(id)
-            .map_or(install.namespace, |deployment| deployment.metadata.namespace.as_str())
-    };
     let worker = install
         .component(ComponentId::Worker)
         .map_or("gpustack-operator-worker", |deployment| deployment.metadata.name.as_str());
-    if name == "kueue-webhook-service" && namespace == place(ComponentId::Kueue)
-        || name == worker && namespace == place(ComponentId::Worker)
+    if name == "kueue-webhook-service"
+        && namespace == component_namespace(install, ComponentId::Kueue)
+        || name == worker && namespace == component_namespace(install, ComponentId::Worker)
     {
         return true;
     }
@@ -394,6 +399,13 @@ pub fn is_kueue_or_worker_service(
                         deployment.spec.template.metadata.labels.get_str(key) == Some(value)
                     })
             })
+}
+
+/// Returns the namespace of a component, or that of the installation if the component is absent.
+fn component_namespace<'a>(install: &Install<'a>, id: ComponentId) -> &'a str {
+    install
+        .component(id)
+        .map_or(install.namespace, |deployment| deployment.metadata.namespace.as_str())
 }
 
 /// Returns whether the named webhook configuration belongs to the worker.
@@ -445,26 +457,27 @@ mod tests {
         release: Option<&str>,
         namespace: Option<&str>,
     ) -> Vec<String> {
-        let tell = |install: &Install<'_>| {
-            let components: Vec<String> = install
-                .components
-                .iter()
-                .map(|(id, deployment)| format!("{id:?}@{}", deployment.metadata.namespace))
-                .collect();
-            format!(
-                "{}/{} {:?} {}",
-                install.namespace,
-                install.release,
-                install.mode,
-                components.join(" ")
-            )
-        };
         match find(snapshot, release, namespace) {
             Installations::None => vec!["none".to_owned()],
-            Installations::One(install) => vec![tell(&install)],
-            Installations::Several(installs) => installs.iter().map(tell).collect(),
+            Installations::One(install) => vec![describe_install(&install)],
+            Installations::Several(installs) => installs.iter().map(describe_install).collect(),
             Installations::Unknown(missing) => vec![format!("unknown {}", missing.kind)],
         }
+    }
+
+    fn describe_install(install: &Install<'_>) -> String {
+        let components: Vec<String> = install
+            .components
+            .iter()
+            .map(|(id, deployment)| format!("{id:?}@{}", deployment.metadata.namespace))
+            .collect();
+        format!(
+            "{}/{} {:?} {}",
+            install.namespace,
+            install.release,
+            install.mode,
+            components.join(" ")
+        )
     }
 
     #[test]
@@ -493,22 +506,26 @@ mod tests {
         }
     }
 
+    fn values_prefix(release: &str, name: &str) -> Option<&'static str> {
+        let text = worker("ai", release, "operator").replace("gpustack-operator-worker", name);
+        let cluster = snapshot(&text);
+        let Installations::One(install) = find(&cluster, None, None) else { panic!("{name}") };
+        install.values_location().map(|location| location.prefix)
+    }
+
     #[test]
     fn finds_the_operator_as_a_subchart() {
-        let below = |release: &str, name: &str| {
-            let text = worker("ai", release, "operator").replace("gpustack-operator-worker", name);
-            let cluster = snapshot(&text);
-            let Installations::One(install) = find(&cluster, None, None) else { panic!("{name}") };
-            install.values_location().map(|home| home.prefix)
-        };
-        assert_eq!(below("gpustack", "gpustack-operator-worker"), Some("gpustack-operator."));
-        assert_eq!(below("my-operator", "my-operator-worker"), Some("gpustack-operator."));
+        assert_eq!(
+            values_prefix("gpustack", "gpustack-operator-worker"),
+            Some("gpustack-operator.")
+        );
+        assert_eq!(values_prefix("my-operator", "my-operator-worker"), Some("gpustack-operator."));
         for (release, name) in [
             ("gpustack", "gpustack-gpustack-operator-worker"),
             ("gpustack-operator", "gpustack-operator-worker"),
             ("ai", "renamed-worker"),
         ] {
-            assert_eq!(below(release, name), Some(""), "{release} {name}");
+            assert_eq!(values_prefix(release, name), Some(""), "{release} {name}");
         }
         let server = "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: s, namespace: ai, \
             labels: {helm.sh/chart: gpustack-chart-2.3.1, app.kubernetes.io/instance: \
@@ -536,18 +553,18 @@ mod tests {
             describe_installs(&snapshot(&kueue("kueue-system", "kueue")), None, None),
             ["none"]
         );
-        let beside = snapshot(
+        let with_worker = snapshot(
             &(kueue("kueue-system", "kueue")
                 + &worker("gpustack-system", "gpustack-operator", "operator")),
         );
         assert_eq!(
-            describe_installs(&beside, None, None),
+            describe_installs(&with_worker, None, None),
             ["gpustack-system/gpustack-operator Chart Worker@gpustack-system"]
         );
     }
 
     #[test]
-    fn a_namespace_override_moves_the_worker_alone() {
+    fn namespace_override_moves_only_the_worker() {
         let cluster = snapshot(&(worker("other", "r", "operator") + &kueue("ai", "r")));
         assert_eq!(
             describe_installs(&cluster, None, None),
@@ -612,7 +629,7 @@ mod tests {
     }
 
     #[test]
-    fn a_worker_that_is_gone_is_still_an_install() {
+    fn finds_an_install_without_its_worker() {
         let daemons = "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: m, namespace: ai, \
             labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: \
             device-manager, app.kubernetes.io/instance: r}}}";
@@ -629,32 +646,34 @@ mod tests {
         assert_eq!(describe_installs(&unread, None, Some("ai")), ["unknown deployments"]);
     }
 
+    fn kueue_service(name: &str) -> String {
+        let selector = "{app.kubernetes.io/name: kueue, control-plane: controller-manager}";
+        format!(
+            "{{apiVersion: v1, kind: Service, metadata: {{name: {name}, namespace: ai}}, \
+                    spec: {{selector: {selector}}}}}\n---\n"
+        )
+    }
+
     #[test]
     fn services_of_kueue_and_the_worker() {
-        let selector = "{app.kubernetes.io/name: kueue, control-plane: controller-manager}";
-        let service = |name: &str| {
-            format!(
-                "{{apiVersion: v1, kind: Service, metadata: {{name: {name}, namespace: ai}}, \
-                    spec: {{selector: {selector}}}}}\n---\n"
-            )
-        };
         let cluster = snapshot(
             &(worker("ai", "r", "operator")
                 + &kueue("ai", "r")
-                + &service("renamed")
-                + &service("kueue-visibility-server")),
+                + &kueue_service("renamed")
+                + &kueue_service("kueue-visibility-server")),
         );
         let Installations::One(install) = find(&cluster, None, None) else { panic!() };
-        let is = |namespace, name| is_kueue_or_worker_service(&cluster, &install, namespace, name);
+        let matches =
+            |namespace, name| is_kueue_or_worker_service(&cluster, &install, namespace, name);
         assert!(
-            is("ai", "kueue-webhook-service")
-                && is("ai", "gpustack-operator-worker")
-                && is("ai", "renamed")
+            matches("ai", "kueue-webhook-service")
+                && matches("ai", "gpustack-operator-worker")
+                && matches("ai", "renamed")
         );
         assert!(
-            !is("ai", "kueue-visibility-server")
-                && !is("kueue-system", "kueue-webhook-service")
-                && !is("ai", "other")
+            !matches("ai", "kueue-visibility-server")
+                && !matches("kueue-system", "kueue-webhook-service")
+                && !matches("ai", "other")
         );
     }
 }

@@ -32,18 +32,18 @@ pub fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
     if pod.metadata.labels.contains_key("type") {
         return None;
     }
-    let follows = |(instance, number): (&'_ str, &'_ str)| {
+    let instance_len = |(instance, number): (&'_ str, &'_ str)| {
         let digits = !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit());
         digits.then_some(instance.len())
     };
-    let end = name.rsplit_once("-f").and_then(follows);
+    let end = name.rsplit_once("-f").and_then(instance_len);
     let instance = &name[..end.unwrap_or(name.len())];
-    let random = |suffix: &str| {
+    let is_random_suffix = |suffix: &str| {
         suffix.len() == 5
             && suffix.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
     };
     let model = match instance.rsplit_once('-') {
-        Some((model, suffix)) if random(suffix) && !model.is_empty() => model,
+        Some((model, suffix)) if is_random_suffix(suffix) && !model.is_empty() => model,
         _ => instance,
     };
     Some(ModelPod { model, instance, follower: end.is_some() })
@@ -69,10 +69,11 @@ fn gpustack_workload_name(pod: &Pod) -> Option<&str> {
 /// controller is also called "worker", but no DaemonSet owns it.
 pub fn is_worker(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
-    let named = labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
-        || labels.contains_key("gpustack.io/runtime")
-        || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
-    named && pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+    let looks_like_worker =
+        labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
+            || labels.contains_key("gpustack.io/runtime")
+            || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
+    looks_like_worker && pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
 }
 
 /// Returns the running GPUStack worker on a node, if any.
@@ -118,35 +119,45 @@ pub fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
 }
 
 /// Returns the nodes that run another instance of the pod's model, counting only instances with no
-/// pod on a node in `without`. No object shows whether an instance has finished loading the model.
+/// pod on `excluded_nodes`. No object shows whether an instance has finished loading the model.
 ///
 /// # Errors
 /// The namespace's pods were not read.
 pub fn nodes_with_other_instances(
     snapshot: &Snapshot,
     pod: &Pod,
-    without: &[&str],
+    excluded_nodes: &[&str],
 ) -> Result<Vec<String>, NotRead> {
     let Some(own) = parse_model_pod(pod) else { return Ok(Vec::new()) };
     let pods = snapshot.pods.in_namespace(&pod.metadata.namespace)?;
-    let stays = |pod: &Pod| {
-        let node = pod.node().unwrap_or_default();
-        pod.status.phase == "Running"
-            && !pod.metadata.is_terminating()
-            && !node.is_empty()
-            && !without.contains(&node)
-    };
-    let other = |pod: &&Pod| {
-        parse_model_pod(pod).is_some_and(|other| {
-            other.model == own.model && other.instance != own.instance && !other.follower
-        }) && stays(pod)
-            && instance_peers(snapshot, pod).into_iter().all(stays)
-    };
+    let primaries = pods.iter().filter(|pod| is_primary_of_other_instance(pod, own));
+    let unaffected = primaries.filter(|pod| {
+        runs_outside(pod, excluded_nodes)
+            && instance_peers(snapshot, pod)
+                .into_iter()
+                .all(|peer| runs_outside(peer, excluded_nodes))
+    });
     let mut nodes: Vec<String> =
-        pods.iter().filter(other).filter_map(|pod| pod.node()).map(str::to_owned).collect();
+        unaffected.filter_map(|pod| pod.node()).map(str::to_owned).collect();
     nodes.sort();
     nodes.dedup();
     Ok(nodes)
+}
+
+/// Returns whether the pod is the primary pod of another instance of the same model as `own`.
+fn is_primary_of_other_instance(pod: &Pod, own: ModelPod<'_>) -> bool {
+    parse_model_pod(pod).is_some_and(|other| {
+        other.model == own.model && other.instance != own.instance && !other.follower
+    })
+}
+
+/// Returns whether the pod is running, and not terminating, on a node that is not excluded.
+fn runs_outside(pod: &Pod, excluded_nodes: &[&str]) -> bool {
+    let node = pod.node().unwrap_or_default();
+    pod.status.phase == "Running"
+        && !pod.metadata.is_terminating()
+        && !node.is_empty()
+        && !excluded_nodes.contains(&node)
 }
 
 #[cfg(test)]
@@ -171,14 +182,14 @@ mod tests {
         )
     }
 
+    fn describe_model_pod(instance: &str, more: &str) -> Option<String> {
+        let cluster = snapshot(&model("p", instance, "n", more));
+        let pod = cluster.pods.find("gpustack-system", "p").unwrap();
+        parse_model_pod(pod).map(|pod| format!("{} {} {}", pod.model, pod.instance, pod.follower))
+    }
+
     #[test]
     fn identifies_model_pods_by_label() {
-        let told = |instance: &str, more: &str| {
-            let cluster = snapshot(&model("p", instance, "n", more));
-            let pod = cluster.pods.find("gpustack-system", "p").unwrap();
-            parse_model_pod(pod)
-                .map(|pod| format!("{} {} {}", pod.model, pod.instance, pod.follower))
-        };
         for (instance, expected) in [
             ("qwen3-32b-x7k2p", "qwen3-32b qwen3-32b-x7k2p false"),
             ("Qwen3.5-9B-t6w1z", "Qwen3.5-9B Qwen3.5-9B-t6w1z false"),
@@ -186,9 +197,9 @@ mod tests {
             ("deepseek-r1-k3m9q-f12", "deepseek-r1 deepseek-r1-k3m9q true"),
             ("made-by-hand", "made-by-hand made-by-hand false"),
         ] {
-            assert_eq!(told(instance, "").as_deref(), Some(expected));
+            assert_eq!(describe_model_pod(instance, "").as_deref(), Some(expected));
         }
-        assert_eq!(told("bench-x7k2p", ", type: benchmark"), None);
+        assert_eq!(describe_model_pod("bench-x7k2p", ", type: benchmark"), None);
     }
 
     #[test]
@@ -197,10 +208,10 @@ mod tests {
         for labels in ["app: gpustack-worker", "app: ai-worker-nvidia, gpustack.io/runtime: nvidia"]
         {
             let cluster = snapshot(&(pods.clone() + &worker_on("gpu-1", labels)));
-            let returns = |name: &str| {
+            let is_recreated = |name: &str| {
                 is_recreated_in_place(&cluster, cluster.pods.find("gpustack-system", name).unwrap())
             };
-            assert!(returns("a") && !returns("b"), "{labels}");
+            assert!(is_recreated("a") && !is_recreated("b"), "{labels}");
         }
         let other = "app.kubernetes.io/component: worker";
         let cluster = snapshot(&(pods + &worker_on("gpu-1", other)));
@@ -216,14 +227,14 @@ mod tests {
                 + &model("c-f0", "qwen-ccccc-f0", "gpu-1", "")
                 + &model("d", "llama-ddddd", "gpu-4", "")),
         );
-        let of = |name: &str, without: &[&str]| {
+        let other_nodes = |name: &str, excluded: &[&str]| {
             let pod = cluster.pods.find("gpustack-system", name).unwrap();
-            nodes_with_other_instances(&cluster, pod, without).unwrap()
+            nodes_with_other_instances(&cluster, pod, excluded).unwrap()
         };
-        assert_eq!(of("a", &["gpu-1"]), ["gpu-2"]);
-        assert_eq!(of("a", &["gpu-1", "gpu-2"]), [""; 0]);
-        assert_eq!(of("b", &["gpu-2"]), ["gpu-1", "gpu-3"]);
-        assert_eq!(of("c-f0", &["gpu-1"]), ["gpu-2"]);
-        assert_eq!(of("d", &["gpu-4"]), [""; 0]);
+        assert_eq!(other_nodes("a", &["gpu-1"]), ["gpu-2"]);
+        assert_eq!(other_nodes("a", &["gpu-1", "gpu-2"]), [""; 0]);
+        assert_eq!(other_nodes("b", &["gpu-2"]), ["gpu-1", "gpu-3"]);
+        assert_eq!(other_nodes("c-f0", &["gpu-1"]), ["gpu-2"]);
+        assert_eq!(other_nodes("d", &["gpu-4"]), [""; 0]);
     }
 }

@@ -71,13 +71,15 @@ pub fn identify_component(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Serv
             if is_plugin_server(&deployment.metadata, &deployment.spec.template) {
                 return Some(ServingComponent::PluginServer);
             }
-            let part = match deployment.spec.template.metadata.labels.get_str("app") {
+            let component = match deployment.spec.template.metadata.labels.get_str("app") {
                 Some("higress-gateway") => ServingComponent::Gateway,
                 Some("higress-controller") => ServingComponent::Controller,
                 _ => return None,
             };
             // Higress is also used without GPUStack, so require GPUStack in the same namespace.
-            chart_only_workloads(snapshot).any(|meta| meta.namespace == namespace).then_some(part)
+            chart_only_workloads(snapshot)
+                .any(|meta| meta.namespace == namespace)
+                .then_some(component)
         }
         _ => None,
     }
@@ -87,8 +89,8 @@ fn is_from_chart(meta: &Meta) -> bool {
     meta.labels.get_str("helm.sh/chart").is_some_and(|chart| chart.starts_with("gpustack-chart-"))
 }
 
-fn has_container(template: &PodTemplate, container: &str) -> bool {
-    template.spec.containers.iter().any(|found| found.name == container)
+fn has_container(template: &PodTemplate, name: &str) -> bool {
+    template.spec.containers.iter().any(|container| container.name == name)
 }
 
 fn is_server(meta: &Meta, template: &PodTemplate) -> bool {
@@ -121,8 +123,8 @@ fn chart_only_workloads(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
 /// Returns the release and namespace of GPUStack's own chart, if it is installed.
 pub fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
     let first = chart_only_workloads(snapshot).next()?;
-    let named = first.labels.get_str(INSTANCE_LABEL);
-    let release = named
+    let instance = first.labels.get_str(INSTANCE_LABEL);
+    let release = instance
         .or_else(|| first.annotations.get_str("meta.helm.sh/release-name"))
         .unwrap_or("gpustack");
     Some((release, first.namespace.as_str()))
@@ -130,8 +132,10 @@ pub fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
 
 /// Returns whether any part of GPUStack runs in the cluster, even just a worker of a remote server.
 pub fn is_gpustack_present(snapshot: &Snapshot) -> bool {
-    let made = |pod: &Pod| models::parse_model_pod(pod).is_some() || models::is_worker(pod);
-    chart_only_workloads(snapshot).next().is_some() || snapshot.pods.loaded().iter().any(made)
+    let is_gpustack_pod =
+        |pod: &Pod| models::parse_model_pod(pod).is_some() || models::is_worker(pod);
+    chart_only_workloads(snapshot).next().is_some()
+        || snapshot.pods.loaded().iter().any(is_gpustack_pod)
 }
 
 #[cfg(test)]
@@ -158,15 +162,13 @@ mod tests {
                 + &deployment("mine-higress-plugins", "ai", "higress-plugins")
                 + server),
         );
-        let part = |kind: &str, namespace: &str, name: &str| {
-            let key = WorkloadKey {
-                kind: kind.to_owned(),
-                namespace: namespace.to_owned(),
-                name: name.to_owned(),
-            };
-            identify_component(&cluster, &key)
+        let identify = |kind: &str, namespace: &str, name: &str| {
+            identify_component(&cluster, &WorkloadKey::new(kind, namespace, name))
         };
-        assert_eq!(part("StatefulSet", "ai", "s"), Some(ServingComponent::Server { routes: None }));
+        assert_eq!(
+            identify("StatefulSet", "ai", "s"),
+            Some(ServingComponent::Server { routes: None })
+        );
         for (tag, routes) in [
             (":v2.2.3", Some(true)),
             (":2.0.0rc1", Some(true)),
@@ -181,10 +183,13 @@ mod tests {
             template.spec.containers = vec![server].into();
             assert_eq!(super::server_routes_requests(&template), routes, "{tag}");
         }
-        assert_eq!(part("Deployment", "ai", "higress-gateway"), Some(ServingComponent::Gateway));
-        assert_eq!(part("Deployment", "web", "higress-gateway"), None);
         assert_eq!(
-            part("Deployment", "ai", "mine-higress-plugins"),
+            identify("Deployment", "ai", "higress-gateway"),
+            Some(ServingComponent::Gateway)
+        );
+        assert_eq!(identify("Deployment", "web", "higress-gateway"), None);
+        assert_eq!(
+            identify("Deployment", "ai", "mine-higress-plugins"),
             Some(ServingComponent::PluginServer)
         );
         assert_eq!(find_release(&cluster), Some(("mine", "ai")));

@@ -200,10 +200,10 @@ mod tests {
 
     #[test]
     fn keys_require_a_minimum_chart_version() {
-        let told = ["0.11.2", "v0.9.0", "~0.10", "^0.12.1", "0.11.x", "0.13.0-rc1"]
+        let parsed = ["0.11.2", "v0.9.0", "~0.10", "^0.12.1", "0.11.x", "0.13.0-rc1"]
             .map(parse_chart_version);
-        let known = [(11, 2), (9, 0), (10, u32::MAX), (12, 1), (11, u32::MAX), (13, 0)];
-        assert_eq!(told, known.map(Some));
+        let expected = [(11, 2), (9, 0), (10, u32::MAX), (12, 1), (11, u32::MAX), (13, 0)];
+        assert_eq!(parsed, expected.map(Some));
         assert_eq!(
             [">=0.9 <0.12", "*", "0.0.0", "2.3.1", "main", ""].map(parse_chart_version),
             [None; 6]
@@ -235,8 +235,8 @@ mod tests {
             "worker.podDisruptionBudget: {enabled: true, minAvailable: 2, text: 'on', list: \
                 ['it''s', a/b]}"
         );
-        let read: serde_json::Value = serde_yaml::from_str(&setting.to_string()).unwrap();
-        assert_eq!(read[setting.path], serde_json::to_value(&setting.value).unwrap());
+        let parsed: serde_json::Value = serde_yaml::from_str(&setting.to_string()).unwrap();
+        assert_eq!(parsed[setting.path], serde_json::to_value(&setting.value).unwrap());
         assert_eq!(quote_if_needed("a\u{1b}\n"), r#""a\u001b\n""#);
     }
 }

@@ -104,7 +104,7 @@ pub struct Tenant<'a> {
 /// Classifies a pod as a tenant, if it is one. Pods of a Deployment or DaemonSet that a custom
 /// resource created (a router, or a cache's leader and members) are ordinary pods.
 pub fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
-    let found = pod
+    let tenant_reference = pod
         .metadata
         .owner_references
         .iter()
@@ -112,7 +112,7 @@ pub fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
     let (reference, owner) = match pod.metadata.controller() {
         Some(controller) => (controller, TenantOwner::from_reference(controller)?),
         // A cache's cleanup pods have an owner reference but no controller.
-        None => found?,
+        None => tenant_reference?,
     };
     let recreation = match owner {
         _ if !reference.controller => TenantRecreation::NotKnown,
@@ -305,7 +305,7 @@ mod tests {
 
     #[test]
     fn infers_workload_cleanup_from_the_pod() {
-        let sweep = |name: &str, labels: &str| {
+        let release_of = |name: &str, labels: &str| {
             classify_tenant(&pod(&owned(name, "ModelDeployment", labels, "")))
                 .map(|tenant| tenant.release)
         };
@@ -313,23 +313,23 @@ mod tests {
         let both = "modeldeployment.gpustack.ai/pod-ordinal: '0', \
             modeldeployment.gpustack.ai/member-index: '0'";
         assert_eq!(
-            sweep("llama-x7k2p", ""),
+            release_of("llama-x7k2p", ""),
             Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Absent))
         );
         assert_eq!(
-            sweep("llama-x7k2p", ordinal),
+            release_of("llama-x7k2p", ordinal),
             Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Unsure))
         );
         assert_eq!(
-            sweep("llama-x7k2p", both),
+            release_of("llama-x7k2p", both),
             Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Present))
         );
         assert_eq!(
-            sweep("llama-worker-r0-m1", both),
+            release_of("llama-worker-r0-m1", both),
             Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Unsure))
         );
         assert_eq!(
-            sweep("llama-r-m1", both),
+            release_of("llama-r-m1", both),
             Some(FinalizerRelease::WorkerAndKueue(WorkloadCleanup::Present))
         );
     }
@@ -338,9 +338,9 @@ mod tests {
     fn classifies_other_owner_kinds() {
         let mut prefetch = pod(&owned("warm", "ModelPrefetch", "", ""));
         prefetch.metadata.finalizers = vec!["example.org/hold".to_owned()].into();
-        let told = classify_tenant(&prefetch).unwrap();
+        let tenant = classify_tenant(&prefetch).unwrap();
         assert_eq!(
-            (told.recreation, told.gated, told.release, told.other_finalizers),
+            (tenant.recreation, tenant.gated, tenant.release, tenant.other_finalizers),
             (TenantRecreation::SameNode, false, FinalizerRelease::Free, vec!["example.org/hold"])
         );
 
@@ -368,12 +368,14 @@ mod tests {
             + "\n---\n"
             + &owned("llama-worker-r0-m2", "Instance", "", "");
         let cluster = snapshot(&yaml);
-        let of = |name: &str| {
-            let found = replica_peers(&cluster, cluster.pods.find("team", name).unwrap()).unwrap();
-            found.iter().map(|pod| pod.metadata.name.as_str()).collect::<Vec<_>>()
+        let peer_names = |name: &str| {
+            let peers = replica_peers(&cluster, cluster.pods.find("team", name).unwrap()).unwrap();
+            peers.iter().map(|pod| pod.metadata.name.as_str()).collect::<Vec<_>>()
         };
-        assert_eq!(of("llama-worker-r0-m0"), ["llama-worker-r0-m1"]);
-        assert!(of("llama-worker-r1-m0").is_empty() && of("llama-x7k2p").is_empty());
+        assert_eq!(peer_names("llama-worker-r0-m0"), ["llama-worker-r0-m1"]);
+        assert!(
+            peer_names("llama-worker-r1-m0").is_empty() && peer_names("llama-x7k2p").is_empty()
+        );
         let unread = snapshot_without(&[Kind::Pod], &yaml);
         assert!(
             replica_peers(&unread, cluster.pods.find("team", "llama-worker-r0-m0").unwrap())

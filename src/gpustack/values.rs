@@ -21,9 +21,9 @@ pub const CONTROL_PLANE_TAINTS: [&str; 4] = [
 
 /// Sets the replica count, such as `kueue.controllerManager.replicas: 3`. NFD's garbage collector
 /// has no leader election, so it is never scaled above one.
-pub fn replicas_advice(home: ValuesLocation, id: ComponentId, replicas: u32) -> Option<String> {
-    let sensible = id != ComponentId::NfdGc || replicas < 2;
-    format_setting(home, sensible.then(|| replicas_setting(id, replicas)))
+pub fn replicas_advice(location: ValuesLocation, id: ComponentId, replicas: u32) -> Option<String> {
+    let supported = id != ComponentId::NfdGc || replicas < 2;
+    format_setting(location, supported.then(|| replicas_setting(id, replicas)))
 }
 
 /// Adds standby replicas to a component.
@@ -31,54 +31,60 @@ pub fn replicas_advice(home: ValuesLocation, id: ComponentId, replicas: u32) -> 
 /// NFS controllers bind a host port, so they also need a spread constraint. Without a spare node,
 /// an upgrade must stop the old pods first.
 pub fn standbys_advice(
-    home: ValuesLocation,
+    location: ValuesLocation,
     id: ComponentId,
     deployment: &Deployment,
-    wanted: u32,
+    replicas: u32,
     nodes: usize,
 ) -> Option<String> {
     let info = id.info();
     let (Some(_), Some(spread)) = (info.health_port_key, info.spread_key) else {
-        return replicas_advice(home, id, wanted);
+        return replicas_advice(location, id, replicas);
     };
     // Older charts cannot keep the replicas on different nodes.
-    let (above, _) =
-        home.required_version(spread).is_none().then(|| info.replicas_key.rsplit_once('.'))??;
+    let (parent_key, _) = location
+        .required_version(spread)
+        .is_none()
+        .then(|| info.replicas_key.rsplit_once('.'))??;
     let constraint =
         spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", Some(own_selector(deployment)?));
-    let strategy = if nodes > wanted as usize { "RollingUpdate" } else { "Recreate" };
-    let together = ordered_map([
-        ("replicas", wanted.into()),
+    let strategy = if nodes > replicas as usize { "RollingUpdate" } else { "Recreate" };
+    let settings = ordered_map([
+        ("replicas", replicas.into()),
         ("strategyType", strategy.into()),
         ("topologySpreadConstraints", vec![constraint].into()),
     ]);
-    format_setting(home, Some(HelmSetting::new(above, together)))
+    format_setting(location, Some(HelmSetting::new(parent_key, settings)))
 }
 
 /// Enables the PDB, such as `worker.podDisruptionBudget: {enabled: true, minAvailable: 2}`.
-pub fn budget_advice(home: ValuesLocation, id: ComponentId, min_available: u32) -> Option<String> {
-    format_setting(home, budget_setting(id, min_available))
+pub fn budget_advice(
+    location: ValuesLocation,
+    id: ComponentId,
+    min_available: u32,
+) -> Option<String> {
+    format_setting(location, budget_setting(id, min_available))
 }
 
 /// Spreads replicas across nodes, with a spread constraint if the chart renders one and a preferred
 /// anti-affinity otherwise. Uses the Deployment's own selector, because the chart adds a selector
 /// only to the worker's constraint.
 pub fn spread_advice(
-    home: ValuesLocation,
+    location: ValuesLocation,
     id: ComponentId,
     deployment: &Deployment,
 ) -> Option<String> {
-    format_setting(home, spread_setting(id, own_selector(deployment)?))
+    format_setting(location, spread_setting(id, own_selector(deployment)?))
 }
 
 /// Sets a component's spread constraints.
 pub fn spread_constraints(
-    home: ValuesLocation,
+    location: ValuesLocation,
     id: ComponentId,
     constraints: &[TopologySpreadConstraint],
 ) -> Option<String> {
     let value = from_json_value(&from_json(&constraints).ok()?)?;
-    format_setting(home, Some(HelmSetting::new(id.info().spread_key?, value)))
+    format_setting(location, Some(HelmSetting::new(id.info().spread_key?, value)))
 }
 
 fn from_json_value(json: &serde_json::Value) -> Option<HelmValue> {
@@ -101,31 +107,31 @@ fn from_json_value(json: &serde_json::Value) -> Option<HelmValue> {
 /// Builds a label selector from the Deployment's `matchLabels`, if it has any.
 fn own_selector(deployment: &Deployment) -> Option<HelmValue> {
     let labels = &deployment.spec.selector.match_labels;
-    let own = labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
-    (!labels.is_empty()).then(|| match_labels_selector(own))
+    let pairs = labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
+    (!labels.is_empty()).then(|| match_labels_selector(pairs))
 }
 
 /// Sets the type of the rollout strategy, such as `worker.strategyType: RollingUpdate`.
-pub fn strategy_advice(home: ValuesLocation, id: ComponentId, kind: &str) -> Option<String> {
-    format_setting(home, id.info().strategy_key.map(|key| HelmSetting::new(key, kind)))
+pub fn strategy_advice(location: ValuesLocation, id: ComponentId, kind: &str) -> Option<String> {
+    format_setting(location, id.info().strategy_key.map(|key| HelmSetting::new(key, kind)))
 }
 
 /// Restores the chart's default tolerations, which cover only control-plane nodes.
-pub fn tolerations_advice(home: ValuesLocation, id: ComponentId) -> Option<String> {
-    format_setting(home, Some(tolerations_setting(id)))
+pub fn tolerations_advice(location: ValuesLocation, id: ComponentId) -> Option<String> {
+    format_setting(location, Some(tolerations_setting(id)))
 }
 
 /// Changes the host port that the liveness probe binds.
-pub fn health_port_advice(home: ValuesLocation, id: ComponentId, port: u16) -> Option<String> {
+pub fn health_port_advice(location: ValuesLocation, id: ComponentId, port: u16) -> Option<String> {
     format_setting(
-        home,
+        location,
         id.info().health_port_key.map(|key| HelmSetting::new(key, u32::from(port))),
     )
 }
 
 /// Formats a setting as one line of a remedy.
-fn format_setting(home: ValuesLocation, setting: Option<HelmSetting>) -> Option<String> {
-    home.format_setting(&setting?)
+fn format_setting(location: ValuesLocation, setting: Option<HelmSetting>) -> Option<String> {
+    location.format_setting(&setting?)
 }
 
 /// Builds the setting for the replica count.
@@ -158,15 +164,15 @@ pub fn spread_setting(id: ComponentId, selector: HelmValue) -> Option<HelmSettin
 
 /// Builds an anti-affinity setting in the form that the component's template requires.
 pub fn affinity_setting(id: ComponentId, anti_affinity: HelmValue) -> Option<HelmSetting> {
-    let apart = ("podAntiAffinity", anti_affinity);
+    let pod_anti_affinity = ("podAntiAffinity", anti_affinity);
     // The CSI drivers' templates drop the whole affinity unless it has `nodeSelectorTerms`.
     let value = match id {
         ComponentId::NfsController
         | ComponentId::S3Controller
         | ComponentId::SnapshotController => {
-            ordered_map([("nodeAffinity", linux_node_affinity()), apart])
+            ordered_map([("nodeAffinity", linux_node_affinity()), pod_anti_affinity])
         }
-        _ => ordered_map([apart]),
+        _ => ordered_map([pod_anti_affinity]),
     };
     id.info().affinity_key.map(|key| HelmSetting::new(key, value))
 }
@@ -220,7 +226,7 @@ pub fn tolerations_setting(id: ComponentId) -> HelmSetting {
 
 /// Builds the list of default tolerations, plus one for the `dedicated` taint if given.
 pub fn tolerations_value(dedicated: Option<&Taint>) -> HelmValue {
-    let own = dedicated.map(|taint| {
+    let dedicated_toleration = dedicated.map(|taint| {
         let operator = if taint.value.is_empty() { "Exists" } else { "Equal" };
         let value = Some(("value", taint.value.as_str())).filter(|(_, value)| !value.is_empty());
         let fields = [
@@ -231,7 +237,11 @@ pub fn tolerations_value(dedicated: Option<&Taint>) -> HelmValue {
         ordered_map(fields.into_iter().chain(value).map(|(key, value)| (key, value.into())))
     });
     HelmValue::List(
-        CONTROL_PLANE_TAINTS.into_iter().map(no_schedule_toleration).chain(own).collect(),
+        CONTROL_PLANE_TAINTS
+            .into_iter()
+            .map(no_schedule_toleration)
+            .chain(dedicated_toleration)
+            .collect(),
     )
 }
 
@@ -280,9 +290,9 @@ mod tests {
             strategy_advice(ValuesLocation::default(), ComponentId::Kueue, "RollingUpdate"),
             None
         );
-        let carried = ValuesLocation { prefix: SUBCHART_PREFIX, version: None };
+        let subchart = ValuesLocation { prefix: SUBCHART_PREFIX, version: None };
         assert_eq!(
-            replicas_advice(carried, ComponentId::Kueue, 3).as_deref(),
+            replicas_advice(subchart, ComponentId::Kueue, 3).as_deref(),
             Some("gpustack-operator.kueue.controllerManager.replicas: 3")
         );
     }

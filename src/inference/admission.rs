@@ -42,7 +42,7 @@ pub(super) fn has_some_service_accounts(snapshot: &Snapshot) -> bool {
 /// Infers the service accounts that pods use, in namespaces whose accounts were not all read.
 fn infer_service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
     let known = &snapshot.service_accounts;
-    let mut found: BTreeMap<(&str, &str), ServiceAccount> = BTreeMap::new();
+    let mut accounts: BTreeMap<(&str, &str), ServiceAccount> = BTreeMap::new();
     for pod in snapshot.pods.loaded() {
         let (namespace, _) = pod.key();
         let name =
@@ -51,7 +51,7 @@ fn infer_service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
             || known.loaded_in_namespace(namespace).is_empty()
             || lacks_accounts(snapshot, namespace);
         if let Some(name) = name.filter(|name| unread && known.find(namespace, name).is_none()) {
-            found.entry((namespace, name)).or_insert_with(|| ServiceAccount {
+            accounts.entry((namespace, name)).or_insert_with(|| ServiceAccount {
                 metadata: Meta::from(ObjectMeta {
                     name: name.to_owned(),
                     namespace: pod.metadata.namespace.clone(),
@@ -60,11 +60,11 @@ fn infer_service_accounts(snapshot: &Snapshot) -> Vec<ServiceAccount> {
             });
         }
     }
-    found.into_values().collect()
+    accounts.into_values().collect()
 }
 
 fn infer_priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
-    let mut found: BTreeMap<&str, PriorityClass> = BTreeMap::new();
+    let mut classes: BTreeMap<&str, PriorityClass> = BTreeMap::new();
     for pod in snapshot.pods.loaded() {
         let Some(name) = pod.spec.priority_class_name.as_deref().filter(|name| !name.is_empty())
         else {
@@ -73,35 +73,35 @@ fn infer_priority_classes(snapshot: &Snapshot) -> Vec<PriorityClass> {
         if snapshot.priority_classes.find("", name).is_some() {
             continue;
         }
-        found.entry(name).or_insert_with(|| {
+        classes.entry(name).or_insert_with(|| {
             // If the template names no class but the pod has one, it is the global default.
             let owner = workloads::resolve_owner(snapshot, pod);
-            let unnamed = |template: &crate::cluster::objects::PodTemplate| {
+            let names_no_class = |template: &crate::cluster::objects::PodTemplate| {
                 template.spec.priority_class_name.as_deref().unwrap_or("").is_empty()
             };
             PriorityClass {
                 metadata: meta_with_name(name),
                 value: pod.spec.priority.unwrap_or(0),
                 preemption_policy: pod.spec.preemption_policy.clone(),
-                global_default: owner.template().is_some_and(unnamed),
+                global_default: owner.template().is_some_and(names_no_class),
             }
         });
     }
-    found.into_values().collect()
+    classes.into_values().collect()
 }
 
 fn infer_runtime_classes(snapshot: &Snapshot) -> Vec<RuntimeClass> {
-    let mut found: BTreeMap<&str, RuntimeClass> = BTreeMap::new();
+    let mut classes: BTreeMap<&str, RuntimeClass> = BTreeMap::new();
     for pod in snapshot.pods.loaded() {
         if let Some(name) = pod.spec.runtime_class_name.as_deref().filter(|name| !name.is_empty()) {
-            found.entry(name).or_insert_with(|| RuntimeClass {
+            classes.entry(name).or_insert_with(|| RuntimeClass {
                 metadata: meta_with_name(name),
                 overhead: RuntimeOverhead { pod_fixed: (*pod.spec.overhead).clone() },
                 ..RuntimeClass::default()
             });
         }
     }
-    found.into_values().collect()
+    classes.into_values().collect()
 }
 
 fn meta_with_name(name: &str) -> Meta {

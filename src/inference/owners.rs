@@ -30,54 +30,59 @@ const PER_POD_LABELS: [&str; 5] = [
 
 /// Adds the controllers that pods refer to, for the kinds in `unread`.
 pub(super) fn infer_from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
-    let mut owned: BTreeMap<(Kind, String, String), Vec<&Pod>> = BTreeMap::new();
+    let mut pods_by_owner: BTreeMap<(Kind, String, String), Vec<&Pod>> = BTreeMap::new();
     for pod in snapshot.pods.loaded().iter().filter(|pod| !pod.is_finished()) {
         let Some(reference) = pod.metadata.controller() else { continue };
-        let known = |kind: Kind| {
+        let is_read = |kind: Kind| {
             snapshot.objects.covered(kind, &Scope::Namespace(pod.metadata.namespace.to_string()))
         };
         let kind = Kind::from_type_meta(&reference.api_version, &reference.kind)
-            .filter(|kind| unread.contains(kind) && !known(*kind));
+            .filter(|kind| unread.contains(kind) && !is_read(*kind));
         if let Some(kind) = kind {
             let key = (kind, pod.metadata.namespace.to_string(), reference.name.clone());
-            owned.entry(key).or_default().push(pod);
+            pods_by_owner.entry(key).or_default().push(pod);
         }
     }
     // Files may hold some controllers of a kind that does not count as read.
-    owned.retain(|(kind, namespace, name), _| {
+    pods_by_owner.retain(|(kind, namespace, name), _| {
         snapshot.objects.to_json(*kind, namespace, name).is_none()
     });
-    let mut made = InferredControllers::default();
-    for ((kind, _, name), pods) in &owned {
-        made.add(snapshot, *kind, name, pods);
+    let mut controllers = InferredControllers::default();
+    for ((kind, _, name), pods) in &pods_by_owner {
+        controllers.add(snapshot, *kind, name, pods);
     }
-    let inferred =
-        owned.into_keys().filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet));
-    let inferred = Vec::from_iter(inferred);
-    let sets = made.replica_sets.iter().chain(snapshot.replica_sets.loaded());
+    let inferred_keys = pods_by_owner
+        .into_keys()
+        .filter(|(kind, ..)| matches!(kind, Kind::Job | Kind::StatefulSet));
+    let inferred_keys = Vec::from_iter(inferred_keys);
+    let sets = controllers.replica_sets.iter().chain(snapshot.replica_sets.loaded());
     let deployments = match unread.contains(&Kind::Deployment) {
         true => infer_deployments(sets, snapshot),
         false => Vec::new(),
     };
-    let known = |namespace: &str| snapshot.deployments.in_namespace(namespace).is_ok();
+    let is_read = |namespace: &str| snapshot.deployments.in_namespace(namespace).is_ok();
     let deployments: Vec<Deployment> = deployments
         .into_iter()
         .filter(|Deployment { metadata, .. }| {
-            !known(&metadata.namespace)
+            !is_read(&metadata.namespace)
                 && snapshot.deployments.find(&metadata.namespace, &metadata.name).is_none()
         })
         .collect();
-    snapshot.inferred.extend(inferred);
+    snapshot.inferred.extend(inferred_keys);
     snapshot.inferred.extend(deployments.iter().map(|Deployment { metadata, .. }| {
         (Kind::Deployment, metadata.namespace.to_string(), metadata.name.clone())
     }));
-    made.replica_sets.into_iter().for_each(|set| snapshot.objects.replica_sets.insert(set));
-    made.controllers
+    controllers.replica_sets.into_iter().for_each(|set| snapshot.objects.replica_sets.insert(set));
+    controllers
+        .replication_controllers
         .into_iter()
         .for_each(|set| snapshot.objects.replication_controllers.insert(set));
-    made.stateful_sets.into_iter().for_each(|set| snapshot.objects.stateful_sets.insert(set));
-    made.daemon_sets.into_iter().for_each(|set| snapshot.objects.daemon_sets.insert(set));
-    made.jobs.into_iter().for_each(|job| snapshot.objects.jobs.insert(job));
+    controllers
+        .stateful_sets
+        .into_iter()
+        .for_each(|set| snapshot.objects.stateful_sets.insert(set));
+    controllers.daemon_sets.into_iter().for_each(|set| snapshot.objects.daemon_sets.insert(set));
+    controllers.jobs.into_iter().for_each(|job| snapshot.objects.jobs.insert(job));
     deployments.into_iter().for_each(|deployment| snapshot.objects.deployments.insert(deployment));
     snapshot.objects.sort_and_dedup();
 }
@@ -85,7 +90,7 @@ pub(super) fn infer_from_pods(snapshot: &mut Snapshot, unread: &[Kind]) {
 #[derive(Default)]
 struct InferredControllers {
     replica_sets: Vec<ReplicaSet>,
-    controllers: Vec<ReplicaSet>,
+    replication_controllers: Vec<ReplicaSet>,
     stateful_sets: Vec<StatefulSet>,
     daemon_sets: Vec<DaemonSet>,
     jobs: Vec<Job>,
@@ -117,7 +122,7 @@ impl InferredControllers {
                 };
                 match kind {
                     Kind::ReplicaSet => self.replica_sets.push(set),
-                    _ => self.controllers.push(set),
+                    _ => self.replication_controllers.push(set),
                 }
             }
             Kind::StatefulSet => {
@@ -147,14 +152,14 @@ fn infer_deployments<'a>(
     sets: impl Iterator<Item = &'a ReplicaSet>,
     snapshot: &Snapshot,
 ) -> Vec<Deployment> {
-    let mut found: BTreeMap<(String, String), Vec<&ReplicaSet>> = BTreeMap::new();
+    let mut sets_by_deployment: BTreeMap<(String, String), Vec<&ReplicaSet>> = BTreeMap::new();
     for set in sets.filter(|set| set.spec.replicas.unwrap_or(1) > 0) {
         if let Some(owner) = set.metadata.controller().filter(|owner| owner.kind == "Deployment") {
             let key = (set.metadata.namespace.to_string(), owner.name.clone());
-            found.entry(key).or_default().push(set);
+            sets_by_deployment.entry(key).or_default().push(set);
         }
     }
-    found
+    sets_by_deployment
         .into_iter()
         .map(|((namespace, name), sets)| infer_deployment(snapshot, namespace, name, &sets))
         .collect()
@@ -168,18 +173,14 @@ fn infer_deployment(
     sets: &[&ReplicaSet],
 ) -> Deployment {
     let pods = snapshot.pods.loaded_in_namespace(&namespace);
-    let all = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
-    let wanted = if sets.len() > 1 {
-        replicas_from_pdb(snapshot, &namespace, sets).unwrap_or(all)
+    let total = sets.iter().map(|set| set.spec.replicas.unwrap_or(1)).sum();
+    let desired = if sets.len() > 1 {
+        replicas_from_pdb(snapshot, &namespace, sets).unwrap_or(total)
     } else {
-        all
+        total
     };
     let labels = without_labels(&sets[0].spec.template.metadata.labels, &[TEMPLATE_HASH_LABEL]);
-    let own = |pod: &&Pod| {
-        let owner = pod.metadata.controller();
-        pod.is_ready()
-            && owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
-    };
+    let ready = pods.iter().filter(|pod| pod.is_ready() && is_owned_by_any(pod, sets)).count();
     Deployment {
         metadata: Meta::from(ObjectMeta {
             name,
@@ -188,7 +189,7 @@ fn infer_deployment(
             ..ObjectMeta::default()
         }),
         spec: DeploymentSpec {
-            replicas: Some(wanted),
+            replicas: Some(desired),
             selector: LabelSelector { match_labels: labels.clone(), ..LabelSelector::default() },
             template: PodTemplate {
                 metadata: TemplateMeta { labels: labels.into(), ..TemplateMeta::default() },
@@ -197,8 +198,8 @@ fn infer_deployment(
             ..DeploymentSpec::default()
         },
         status: WorkloadStatus {
-            replicas: all,
-            ready_replicas: i64::try_from(pods.iter().filter(own).count()).unwrap_or(i64::MAX),
+            replicas: total,
+            ready_replicas: i64::try_from(ready).unwrap_or(i64::MAX),
             ..WorkloadStatus::default()
         },
     }
@@ -208,20 +209,21 @@ fn infer_deployment(
 /// PDB that selects only its pods has that number in `status.expectedPods`, unless `minAvailable`
 /// is an integer (`pkg/controller/disruption/disruption.go`, getExpectedPodCount).
 fn replicas_from_pdb(snapshot: &Snapshot, namespace: &str, sets: &[&ReplicaSet]) -> Option<i64> {
-    let own = |pod: &Pod| {
-        let owner = pod.metadata.controller();
-        owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
-    };
     let budget = snapshot.budgets.loaded_in_namespace(namespace).iter().find(|budget| {
         let pods = snapshot.pods.loaded_in_namespace(namespace);
-        let mut under = pods
+        let mut selected = pods
             .filter(|pod| replica_set::is_active(pod) && eviction::selects(budget, pod))
             .peekable();
         !matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)))
-            && under.peek().is_some()
-            && under.all(own)
+            && selected.peek().is_some()
+            && selected.all(|pod| is_owned_by_any(pod, sets))
     })?;
     Some(budget.status.expected_pods).filter(|expected| *expected > 0)
+}
+
+fn is_owned_by_any(pod: &Pod, sets: &[&ReplicaSet]) -> bool {
+    let owner = pod.metadata.controller();
+    owner.is_some_and(|owner| sets.iter().any(|set| set.metadata.name == owner.name))
 }
 
 /// Derives the owning Argo Rollout from a ReplicaSet's name (argoproj/argo-rollouts:
@@ -287,7 +289,7 @@ fn infer_stateful_set(
         current_replicas: 0,
     });
     // A claim from a volume claim template is named `<volume>-<pod>`.
-    let own = |volume: &str, claim: &str| {
+    let is_template_claim = |volume: &str, claim: &str| {
         claim.strip_prefix(volume).and_then(|rest| rest.strip_prefix('-'))
             == Some(&first.metadata.name)
     };
@@ -295,8 +297,8 @@ fn infer_stateful_set(
     template.spec.volumes.retain(|volume| {
         let claim =
             volume.persistent_volume_claim.as_ref().map(|source| source.claim_name.as_str());
-        let made = claim.is_some_and(|claim| own(&volume.name, claim));
-        if made {
+        let from_template = claim.is_some_and(|claim| is_template_claim(&volume.name, claim));
+        if from_template {
             claims.push(VolumeClaimTemplate {
                 metadata: Meta::from(ObjectMeta {
                     name: volume.name.clone(),
@@ -305,7 +307,7 @@ fn infer_stateful_set(
                 ..VolumeClaimTemplate::default()
             });
         }
-        !made
+        !from_template
     });
     StatefulSet {
         metadata: controller_meta(first, name, None),

@@ -73,11 +73,15 @@ fn leaves_read_and_uninferable_kinds_unchanged() {
     infer_unread_kinds(&mut snapshot);
     assert!(snapshot.deployments.loaded().is_empty());
     assert!(snapshot.claims.all().is_err() && snapshot.namespaces.all().is_err());
-    let named = |kind: Kind| {
+    let is_assumed = |kind: Kind| {
         snapshot.assumptions.iter().any(|assumed| assumed.why.contains(&kind.resource()))
     };
-    assert!(named(Kind::ReplicaSet) && !named(Kind::Deployment) && !named(Kind::Namespace));
-    let mut whole = crate::kubernetes::testing::snapshot(PODS);
-    infer_unread_kinds(&mut whole);
-    assert!(whole.assumptions.is_empty() && whole.replica_sets.loaded().is_empty());
+    assert!(
+        is_assumed(Kind::ReplicaSet)
+            && !is_assumed(Kind::Deployment)
+            && !is_assumed(Kind::Namespace)
+    );
+    let mut complete = crate::kubernetes::testing::snapshot(PODS);
+    infer_unread_kinds(&mut complete);
+    assert!(complete.assumptions.is_empty() && complete.replica_sets.loaded().is_empty());
 }

@@ -38,21 +38,21 @@ impl ConfiguredWebhook<'_> {
 /// Returns all webhooks in the snapshot, and the configuration lists that could not be read. An
 /// unread configuration could reject any request.
 pub fn all_webhooks(snapshot: &Snapshot) -> (Vec<ConfiguredWebhook<'_>>, Vec<NotRead>) {
-    let mut found = Vec::new();
+    let mut webhooks = Vec::new();
     let mut missing = Vec::new();
     for (mutating, listing) in
         [(true, &snapshot.mutating_webhooks), (false, &snapshot.validating_webhooks)]
     {
         missing.extend(listing.all().err());
         for configuration in listing.loaded() {
-            found.extend(configuration.webhooks.iter().map(|webhook| ConfiguredWebhook {
+            webhooks.extend(configuration.webhooks.iter().map(|webhook| ConfiguredWebhook {
                 mutating,
                 configuration,
                 webhook,
             }));
         }
     }
-    (found, missing)
+    (webhooks, missing)
 }
 
 /// An operation in a webhook rule.
@@ -265,14 +265,14 @@ fn selects_namespace(
         },
         Err(missing) => missing,
     };
-    let known = StringMap::from([(NAMESPACE_NAME_LABEL, name)]);
+    let known_labels = StringMap::from([(NAMESPACE_NAME_LABEL, name)]);
     let mut decided = true;
-    let mut hold = |part: &LabelSelector, key: &str| {
+    let mut may_match = |part: &LabelSelector, key: &str| {
         decided &= key == NAMESPACE_NAME_LABEL;
-        key != NAMESPACE_NAME_LABEL || matches(part, &known)
+        key != NAMESPACE_NAME_LABEL || matches(part, &known_labels)
     };
-    let labels_hold = selector.match_labels.iter().all(|(key, value)| {
-        hold(
+    let labels_match = selector.match_labels.iter().all(|(key, value)| {
+        may_match(
             &LabelSelector {
                 match_labels: StringMap::from([(key.clone(), value.clone())]),
                 ..LabelSelector::default()
@@ -280,9 +280,9 @@ fn selects_namespace(
             key,
         )
     });
-    let all_hold = labels_hold
+    let all_match = labels_match
         && selector.match_expressions.iter().all(|requirement| {
-            hold(
+            may_match(
                 &LabelSelector {
                     match_expressions: vec![requirement.clone()],
                     ..LabelSelector::default()
@@ -290,7 +290,7 @@ fn selects_namespace(
                 &requirement.key,
             )
         });
-    match (all_hold, decided) {
+    match (all_match, decided) {
         (false, _) => Ok(false),
         (true, true) => Ok(true),
         (true, false) => Err(missing),
@@ -327,23 +327,13 @@ pub fn affects_drains(webhook: &Webhook) -> bool {
 /// least one namespace. That requires failing closed, with no object selector and no match
 /// conditions. If Namespaces were not read, the namespace selector is assumed to match one.
 pub fn blocks_all_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
-    let pods = |operation| AdmissionRequest {
-        operation,
-        group: "",
-        version: "v1",
-        resource: "pods",
-        subresource: "",
-        namespace: Some("any"),
-        labels: const { &StringMap::new() },
-    };
     fails_closed(webhook)
         && webhook.match_conditions.is_empty()
         && webhook.object_selector.as_ref().is_none_or(is_empty_selector)
         && [Operation::Create, Operation::Update].into_iter().any(|operation| {
-            webhook
-                .rules
-                .iter()
-                .any(|rule| rule_matches(rule, &pods(operation), requires_exact_version(webhook)))
+            webhook.rules.iter().any(|rule| {
+                rule_matches(rule, &any_pod_request(operation), requires_exact_version(webhook))
+            })
         })
         && webhook.namespace_selector.as_ref().is_none_or(|selector| {
             snapshot.namespaces.all().map_or(true, |all| {
@@ -351,6 +341,19 @@ pub fn blocks_all_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
                     || all.iter().any(|namespace| matches(selector, &namespace_labels(namespace)))
             })
         })
+}
+
+/// Builds a request for an unlabelled pod in an arbitrary namespace.
+fn any_pod_request(operation: Operation) -> AdmissionRequest<'static> {
+    AdmissionRequest {
+        operation,
+        group: "",
+        version: "v1",
+        resource: "pods",
+        subresource: "",
+        namespace: Some("any"),
+        labels: const { &StringMap::new() },
+    }
 }
 
 /// Maximum number of lines that [`affected_requests`] returns.
@@ -364,7 +367,7 @@ const MAX_NAMES_PER_LINE: usize = 4;
 /// are rejected in the same scope. Webhooks that fail open are ignored.
 pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<String> {
     // Keyed by scope description and resource, to merge the operations of all rules and webhooks.
-    let mut refused: BTreeMap<(String, String), BTreeSet<Operation>> = BTreeMap::new();
+    let mut rejected: BTreeMap<(String, String), BTreeSet<Operation>> = BTreeMap::new();
     for webhook in webhooks.iter().filter(|webhook| fails_closed(webhook)) {
         for rule in &webhook.rules {
             let Some(place) = describe_scope(snapshot, webhook, rule) else { continue };
@@ -374,7 +377,7 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
             let operations: BTreeSet<Operation> = operations.copied().collect();
             for group in &rule.api_groups {
                 for resource in &rule.resources {
-                    refused
+                    rejected
                         .entry((place.clone(), resource_name(group, resource)))
                         .or_default()
                         .extend(&operations);
@@ -383,7 +386,7 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
         }
     }
     let mut lines: BTreeMap<(bool, String, BTreeSet<Operation>), Vec<String>> = BTreeMap::new();
-    for ((place, resource), operations) in refused {
+    for ((place, resource), operations) in rejected {
         lines.entry((resource != "pods", place, operations)).or_default().push(resource);
     }
     let mut lines: Vec<String> = lines
@@ -408,7 +411,7 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
 pub fn pod_creation_outage_scope(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String> {
     let all = snapshot.namespaces.all().ok()?;
     let unlabelled = StringMap::default();
-    let refused = all.iter().filter(|namespace| {
+    let rejected = all.iter().filter(|namespace| {
         let create =
             AdmissionRequest::for_pod(Operation::Create, "", &namespace.metadata.name, &unlabelled);
         webhooks.iter().any(|webhook| {
@@ -417,8 +420,8 @@ pub fn pod_creation_outage_scope(snapshot: &Snapshot, webhooks: &[&Webhook]) -> 
                 && matches_request(snapshot, webhook, &create) == WebhookMatch::Yes
         })
     });
-    let refused: Vec<&str> = refused.map(|namespace| namespace.metadata.name.as_str()).collect();
-    match refused.as_slice() {
+    let rejected: Vec<&str> = rejected.map(|namespace| namespace.metadata.name.as_str()).collect();
+    match rejected.as_slice() {
         [] => None,
         every if every.len() == all.len() => Some(String::new()),
         [only] => Some(format!(" in namespace {only}")),
@@ -478,14 +481,6 @@ fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) ->
                 let (inside, outside): (Vec<_>, Vec<_>) = all
                     .iter()
                     .partition(|namespace| matches(selector, &namespace_labels(namespace)));
-                let names = |namespaces: &[&Namespace]| {
-                    abbreviated_list(
-                        &namespaces
-                            .iter()
-                            .map(|namespace| namespace.metadata.name.as_str())
-                            .collect::<Vec<_>>(),
-                    )
-                };
                 let count = if inside.len() == 1 {
                     "1 namespace".to_owned()
                 } else {
@@ -496,9 +491,9 @@ fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) ->
                     (0, _) => " of no namespace".to_owned(),
                     (_, 0) => " in every namespace".to_owned(),
                     (inside_count, outside_count) if inside_count < outside_count => {
-                        format!(" in {count} ({})", names(&inside))
+                        format!(" in {count} ({})", namespace_list(&inside))
                     }
-                    _ => format!(" in {count} (not in {})", names(&outside)),
+                    _ => format!(" in {count} (not in {})", namespace_list(&outside)),
                 });
             }
             _ => text.push_str(&format!(" in namespaces that match {}", selector_text(selector))),
@@ -508,6 +503,12 @@ fn describe_scope(snapshot: &Snapshot, webhook: &Webhook, rule: &WebhookRule) ->
         text.push_str(", if its matchConditions hold");
     }
     Some(text)
+}
+
+fn namespace_list(namespaces: &[&Namespace]) -> String {
+    abbreviated_list(
+        &namespaces.iter().map(|namespace| namespace.metadata.name.as_str()).collect::<Vec<_>>(),
+    )
 }
 
 /// Formats a selector in kubectl notation.
@@ -641,47 +642,54 @@ mod tests {
     #[test]
     fn matches_operations_groups_and_versions() {
         let labels = StringMap::new();
-        let ask = |webhook: &Webhook, request: AdmissionRequest<'_>| {
+        let intercepts = |webhook: &Webhook, request: AdmissionRequest<'_>| {
             matches_request(&Snapshot::default(), webhook, &request) == WebhookMatch::Yes
         };
         let create = request(Operation::Create, "pods", "", &labels);
-        assert!(!ask(&hook("UPDATE", "", "pods", ""), create));
-        assert!(ask(&hook("'*'", "", "pods", ""), create));
-        assert!(!ask(&hook("CREATE", "apps", "pods", ""), create));
-        assert!(ask(&hook("CREATE", "*", "pods", ""), create));
+        assert!(!intercepts(&hook("UPDATE", "", "pods", ""), create));
+        assert!(intercepts(&hook("'*'", "", "pods", ""), create));
+        assert!(!intercepts(&hook("CREATE", "apps", "pods", ""), create));
+        assert!(intercepts(&hook("CREATE", "*", "pods", ""), create));
         let newer = AdmissionRequest { version: "v2", ..create };
-        assert!(ask(&hook("CREATE", "", "pods", ""), newer));
-        assert!(!ask(&hook("CREATE", "", "pods", "matchPolicy: Exact"), newer));
-        let own = AdmissionRequest {
+        assert!(intercepts(&hook("CREATE", "", "pods", ""), newer));
+        assert!(!intercepts(&hook("CREATE", "", "pods", "matchPolicy: Exact"), newer));
+        let exempt = AdmissionRequest {
             group: "admissionregistration.k8s.io",
             resource: "mutatingwebhookconfigurations",
             namespace: None,
             ..create
         };
-        assert!(!ask(&hook("CREATE", "*", "'*'", ""), own));
+        assert!(!intercepts(&hook("CREATE", "*", "'*'", ""), exempt));
+    }
+
+    fn matches_with_scope(scope: &str, request: &AdmissionRequest<'_>) -> bool {
+        let mut webhook = hook("CREATE", "", "'*'", "");
+        webhook.rules[0].scope = Some(scope.to_owned());
+        matches_request(&Snapshot::default(), &webhook, request) == WebhookMatch::Yes
     }
 
     #[test]
     fn matches_scope() {
         let labels = StringMap::new();
-        let scoped = |scope: &str, request: &AdmissionRequest<'_>| {
-            let mut webhook = hook("CREATE", "", "'*'", "");
-            webhook.rules[0].scope = Some(scope.to_owned());
-            matches_request(&Snapshot::default(), &webhook, request) == WebhookMatch::Yes
-        };
         let pod = request(Operation::Create, "pods", "", &labels);
         let node = AdmissionRequest { namespace: None, resource: "nodes", ..pod };
         let namespace =
             AdmissionRequest { namespace: Some("default"), resource: "namespaces", ..pod };
         assert!(
-            scoped("Namespaced", &pod)
-                && !scoped("Namespaced", &node)
-                && !scoped("Namespaced", &namespace)
+            matches_with_scope("Namespaced", &pod)
+                && !matches_with_scope("Namespaced", &node)
+                && !matches_with_scope("Namespaced", &namespace)
         );
         assert!(
-            !scoped("Cluster", &pod) && scoped("Cluster", &node) && scoped("Cluster", &namespace)
+            !matches_with_scope("Cluster", &pod)
+                && matches_with_scope("Cluster", &node)
+                && matches_with_scope("Cluster", &namespace)
         );
-        assert!(scoped("*", &pod) && scoped("*", &node) && !scoped("Other", &pod));
+        assert!(
+            matches_with_scope("*", &pod)
+                && matches_with_scope("*", &node)
+                && !matches_with_scope("Other", &pod)
+        );
     }
 
     #[test]
@@ -727,8 +735,9 @@ mod tests {
             matches_request(&unread, &by_label, &in_namespace("team")),
             WebhookMatch::Unknown(_)
         ));
-        let asks = |webhook: &Webhook| needs_labels(webhook.namespace_selector.as_ref().unwrap());
-        assert!(!asks(&webhook) && asks(&by_label));
+        let uses_labels =
+            |webhook: &Webhook| needs_labels(webhook.namespace_selector.as_ref().unwrap());
+        assert!(!uses_labels(&webhook) && uses_labels(&by_label));
         assert!(matches!(
             matches_request(&cluster, &by_label, &in_namespace("absent")),
             WebhookMatch::Unknown(_)
@@ -769,7 +778,7 @@ mod tests {
     }
 
     #[test]
-    fn a_namespace_is_selected_by_the_labels_sent() {
+    fn namespace_is_matched_by_the_labels_in_the_request() {
         let cluster = snapshot(NAMESPACES);
         let webhook = hook(
             "CREATE, DELETE",
@@ -889,20 +898,22 @@ mod tests {
         }
     }
 
+    fn affected_lines(cluster: &Snapshot, more: &str, scope: Option<&str>) -> Vec<String> {
+        let mut webhook = hook("CREATE", "g", "things", more);
+        webhook.rules[0].scope = scope.map(str::to_owned);
+        affected_requests(cluster, &[&webhook])
+    }
+
     #[test]
     fn affected_requests_with_selectors_matching_nothing_or_everything() {
         let cluster = snapshot(NAMESPACES);
-        let lines = |more: &str, scope: Option<&str>| {
-            let mut webhook = hook("CREATE", "g", "things", more);
-            webhook.rules[0].scope = scope.map(str::to_owned);
-            affected_requests(&cluster, &[&webhook])
-        };
         let nothing = "namespaceSelector: {matchLabels: {queued: 'no'}}";
-        assert_eq!(lines(nothing, None), ["create things.g of no namespace"]);
-        assert!(lines(nothing, Some("Namespaced")).is_empty());
-        assert_eq!(lines(nothing, Some("Cluster")), ["create things.g"]);
+        assert_eq!(affected_lines(&cluster, nothing, None), ["create things.g of no namespace"]);
+        assert!(affected_lines(&cluster, nothing, Some("Namespaced")).is_empty());
+        assert_eq!(affected_lines(&cluster, nothing, Some("Cluster")), ["create things.g"]);
         assert_eq!(
-            lines(
+            affected_lines(
+                &cluster,
                 "namespaceSelector: {matchExpressions: [{key: queued, operator: NotIn, values: \
                     ['no']}]}",
                 None
@@ -910,11 +921,11 @@ mod tests {
             ["create things.g in every namespace"]
         );
         assert_eq!(
-            lines("namespaceSelector: {matchLabels: {queued: 'yes'}}", None),
+            affected_lines(&cluster, "namespaceSelector: {matchLabels: {queued: 'yes'}}", None),
             ["create things.g in 1 namespace (team)"]
         );
         assert_eq!(
-            lines("matchConditions: [{name: a}]", None),
+            affected_lines(&cluster, "matchConditions: [{name: a}]", None),
             ["create things.g, if its matchConditions hold"]
         );
     }
@@ -976,9 +987,9 @@ mod tests {
             "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, \
                 metadata: {name: m}, webhooks: [{name: a}, {name: b}]}",
         );
-        let (found, missing) = all_webhooks(&cluster);
-        assert_eq!(found.len(), 2);
-        assert!(found.iter().all(|configured| configured.mutating));
+        let (webhooks, missing) = all_webhooks(&cluster);
+        assert_eq!(webhooks.len(), 2);
+        assert!(webhooks.iter().all(|configured| configured.mutating));
         assert_eq!(missing.len(), 1);
     }
 
@@ -995,12 +1006,12 @@ mod tests {
                 namespace: None,
                 ..request(Operation::Create, resource, "", &none)
             };
-            let exempt = super::matches_request(
+            let result = super::matches_request(
                 &Snapshot::default(),
                 &hook("'*'", "*", "'*/*'", ""),
                 &request,
             );
-            assert_eq!(exempt == WebhookMatch::Yes, called, "{group} {resource}");
+            assert_eq!(result == WebhookMatch::Yes, called, "{group} {resource}");
         }
     }
 

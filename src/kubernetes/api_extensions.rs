@@ -53,42 +53,47 @@ pub fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
         kind: ExtensionKind,
         name: &'a str,
         service: &'a ServiceReference,
-        closed: bool,
+        fails_closed: bool,
     ) -> Extension<'a> {
         Extension {
             kind,
             name,
             service: (&service.namespace, &service.name),
             port: service.port,
-            fails_closed: closed,
+            fails_closed,
         }
     }
-    let mut found = Vec::new();
+    let mut extensions = Vec::new();
     for configuration in
         snapshot.mutating_webhooks.loaded().iter().chain(snapshot.validating_webhooks.loaded())
     {
         for webhook in &configuration.webhooks {
             if let Some(service) = &webhook.client_config.service {
-                let closed = admission::fails_closed(webhook);
-                found.push(new_extension(
+                let fails_closed = admission::fails_closed(webhook);
+                extensions.push(new_extension(
                     ExtensionKind::Webhook,
                     &configuration.metadata.name,
                     service,
-                    closed,
+                    fails_closed,
                 ));
             }
         }
     }
     for api in snapshot.api_services.loaded() {
         if let Some(service) = &api.spec.service {
-            found.push(new_extension(ExtensionKind::ApiService, &api.metadata.name, service, true));
+            extensions.push(new_extension(
+                ExtensionKind::ApiService,
+                &api.metadata.name,
+                service,
+                true,
+            ));
         }
     }
     for definition in snapshot.custom_resources.loaded() {
         let conversion = &definition.spec.conversion;
         let webhook = conversion.webhook.as_ref().filter(|_| conversion.strategy == "Webhook");
         if let Some(service) = webhook.and_then(|webhook| webhook.client_config.service.as_ref()) {
-            found.push(new_extension(
+            extensions.push(new_extension(
                 ExtensionKind::Conversion,
                 &definition.metadata.name,
                 service,
@@ -97,7 +102,7 @@ pub fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
         }
     }
     // Sort fail-closed webhooks first, so that they are the ones that deduplication keeps.
-    found.sort_by(|a, b| {
+    extensions.sort_by(|a, b| {
         (a.kind, a.name, a.service, a.port, b.fails_closed).cmp(&(
             b.kind,
             b.name,
@@ -106,10 +111,10 @@ pub fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
             a.fails_closed,
         ))
     });
-    found.dedup_by(|a, b| {
+    extensions.dedup_by(|a, b| {
         (a.kind, a.name, a.service, a.port) == (b.kind, b.name, b.service, b.port)
     });
-    found
+    extensions
 }
 
 /// The backends that currently serve an extension.
@@ -126,10 +131,10 @@ pub enum ExtensionBackends<'a> {
 /// Returns the pods that currently serve an extension.
 pub fn resolve_backends<'a>(
     snapshot: &'a Snapshot,
-    called: &Extension<'_>,
+    extension: &Extension<'_>,
 ) -> ExtensionBackends<'a> {
-    let (namespace, name) = called.service;
-    match endpoints::resolve_route(snapshot, namespace, name, called.port) {
+    let (namespace, name) = extension.service;
+    match endpoints::resolve_route(snapshot, namespace, name, extension.port) {
         Route::Pods(route) => match snapshot.pods.in_namespace(&route.service().metadata.namespace)
         {
             // A pod on an unreachable node stays Ready until the node controller updates it.
@@ -174,8 +179,8 @@ mod tests {
     fn describe_backends(snapshot: &Snapshot) -> Vec<String> {
         all_extensions(snapshot)
             .iter()
-            .map(|called| {
-                let who = match resolve_backends(snapshot, called) {
+            .map(|extension| {
+                let who = match resolve_backends(snapshot, extension) {
                     ExtensionBackends::Pods(_, pods) => pods
                         .iter()
                         .map(|pod| pod.metadata.name.as_str())
@@ -184,7 +189,7 @@ mod tests {
                     ExtensionBackends::NotPods => "elsewhere".to_owned(),
                     ExtensionBackends::Unknown(missing) => format!("unknown {}", missing.kind),
                 };
-                format!("{:?} {} {} {who}", called.kind, called.name, called.fails_closed)
+                format!("{:?} {} {} {who}", extension.kind, extension.name, extension.fails_closed)
             })
             .collect()
     }

@@ -53,24 +53,32 @@ mod tests {
     use super::*;
     use crate::kubernetes::testing::snapshot;
 
+    fn detect_from_deployment(meta: &str, replicas: i64, spec: &str) -> Option<String> {
+        let text = format!(
+            "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{namespace: kube-system, \
+                    {meta}}}\nspec: {{replicas: {replicas}, template: {spec}}}"
+        );
+        detect_autoscaler(&snapshot(&text))
+    }
+
+    fn detect_from_crd(name: &str) -> Option<String> {
+        detect_autoscaler(&snapshot(&format!(
+            "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: \
+                    {{name: {name}}}"
+        )))
+    }
+
     #[test]
     fn detects_by_name_label_image_or_custom_resource() {
-        let deployment = |meta: &str, replicas: i64, spec: &str| {
-            let text = format!(
-                "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{namespace: kube-system, \
-                    {meta}}}\nspec: {{replicas: {replicas}, template: {spec}}}"
-            );
-            detect_autoscaler(&snapshot(&text))
-        };
         let image =
             |image: &str| format!("{{spec: {{containers: [{{name: c, image: '{image}'}}]}}}}");
         assert_eq!(
-            deployment("name: cluster-autoscaler", 1, "{}").as_deref(),
+            detect_from_deployment("name: cluster-autoscaler", 1, "{}").as_deref(),
             Some("Deployment kube-system/cluster-autoscaler")
         );
-        assert_eq!(deployment("name: cluster-autoscaler", 0, "{}"), None);
+        assert_eq!(detect_from_deployment("name: cluster-autoscaler", 0, "{}"), None);
         assert!(
-            deployment(
+            detect_from_deployment(
                 "name: x, labels: {app.kubernetes.io/name: aws-cluster-autoscaler}",
                 1,
                 "{}"
@@ -78,28 +86,29 @@ mod tests {
             .is_some()
         );
         assert!(
-            deployment("name: x", 1, "{metadata: {labels: {k8s-app: cluster-autoscaler}}}")
-                .is_some()
+            detect_from_deployment(
+                "name: x",
+                1,
+                "{metadata: {labels: {k8s-app: cluster-autoscaler}}}"
+            )
+            .is_some()
         );
         assert!(
-            deployment(
+            detect_from_deployment(
                 "name: x",
                 2,
                 &image("registry.example:5000/a/cluster-autoscaler-amd64:v1.33.0@sha256:0")
             )
             .is_some()
         );
-        assert_eq!(deployment("name: x", 1, &image("example/vertical-pod-autoscaler:1")), None);
-        let resource = |name: &str| {
-            detect_autoscaler(&snapshot(&format!(
-                "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: \
-                    {{name: {name}}}"
-            )))
-        };
         assert_eq!(
-            resource("nodepools.karpenter.sh").as_deref(),
+            detect_from_deployment("name: x", 1, &image("example/vertical-pod-autoscaler:1")),
+            None
+        );
+        assert_eq!(
+            detect_from_crd("nodepools.karpenter.sh").as_deref(),
             Some("Karpenter (custom resource nodepools.karpenter.sh)")
         );
-        assert_eq!(resource("nodepools.example.com"), None);
+        assert_eq!(detect_from_crd("nodepools.example.com"), None);
     }
 }

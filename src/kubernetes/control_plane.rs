@@ -104,7 +104,7 @@ impl<'a> ControlPlane<'a> {
     pub fn server_on(&self, node: &str) -> Option<&ApiServer<'a>> {
         self.servers
             .iter()
-            .find(|server| server.node.is_some_and(|found| found.metadata.name == node))
+            .find(|server| server.node.is_some_and(|host| host.metadata.name == node))
     }
 }
 
@@ -137,19 +137,19 @@ fn has_role_label(node: &Node) -> bool {
 /// Returns whether a node appears to run a control plane component. This is the fallback when there
 /// is too little data for [`ControlPlane::find`].
 pub fn looks_like_control_plane(snapshot: &Snapshot, node: &str) -> bool {
-    let part =
+    let is_control_plane_pod =
         |pod: &Pod| ["etcd", "kube-apiserver"].iter().any(|component| is_component(pod, component));
     snapshot.nodes.find("", node).is_some_and(has_role_label)
-        || snapshot.pods.loaded_on_node(node).any(part)
+        || snapshot.pods.loaded_on_node(node).any(is_control_plane_pod)
 }
 
 /// Returns the node with the given address or name.
 pub fn node_by_address<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
-    let at = |node: &&Node| {
+    let matches_host = |node: &&Node| {
         let mut addresses = node.status.addresses.iter();
         node.metadata.name == host || addresses.any(|address| address.address == host)
     };
-    snapshot.nodes.loaded().iter().find(at).filter(|_| !host.is_empty())
+    snapshot.nodes.loaded().iter().find(matches_host).filter(|_| !host.is_empty())
 }
 
 /// Extracts the host from a URL or from `host:port`.
@@ -185,25 +185,23 @@ fn is_static(meta: &Meta) -> bool {
 /// and then to the labels of nodes.
 fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &PodRange<'a>) -> Vec<ApiServer<'a>> {
     let slices = snapshot.endpoint_slices.loaded_in_namespace("default").iter();
-    let ours = slices.filter(|slice| {
+    let api_slices = slices.filter(|slice| {
         slice.metadata.labels.get_str("kubernetes.io/service-name") == Some("kubernetes")
             || slice.metadata.name == "kubernetes"
     });
-    let addresses: Vec<&String> =
-        ours.flat_map(|slice| &slice.endpoints).flat_map(|endpoint| &endpoint.addresses).collect();
+    let addresses: Vec<&String> = api_slices
+        .flat_map(|slice| &slice.endpoints)
+        .flat_map(|endpoint| &endpoint.addresses)
+        .collect();
     if !addresses.is_empty() {
-        let server = |address: &String| {
-            let node = node_by_address(snapshot, address);
-            ApiServer {
-                address: address.clone(),
-                node,
-                healthy: node.is_none_or(|node| api_server_is_up(node, pods)),
-            }
-        };
-        return addresses.into_iter().map(server).collect();
+        return addresses
+            .into_iter()
+            .map(|address| api_server_at(snapshot, pods, address))
+            .collect();
     }
-    let found = pods.iter().filter(|pod| is_component(pod, "kube-apiserver"));
-    let mut nodes = Vec::from_iter(found.filter_map(|pod| snapshot.nodes.find("", pod.node()?)));
+    let server_pods = pods.iter().filter(|pod| is_component(pod, "kube-apiserver"));
+    let mut nodes =
+        Vec::from_iter(server_pods.filter_map(|pod| snapshot.nodes.find("", pod.node()?)));
     if nodes.is_empty() {
         nodes.extend(snapshot.nodes.loaded().iter().filter(|node| embeds_api_server(node)));
     }
@@ -215,6 +213,16 @@ fn find_api_servers<'a>(snapshot: &'a Snapshot, pods: &PodRange<'a>) -> Vec<ApiS
             healthy: api_server_is_up(node, pods),
         })
         .collect()
+}
+
+/// Returns the API server that publishes this endpoint address.
+fn api_server_at<'a>(snapshot: &'a Snapshot, pods: &PodRange<'_>, address: &str) -> ApiServer<'a> {
+    let node = node_by_address(snapshot, address);
+    ApiServer {
+        address: address.to_owned(),
+        node,
+        healthy: node.is_none_or(|node| api_server_is_up(node, pods)),
+    }
 }
 
 /// Returns whether the node runs an API server that has no pod, as the servers of k3s and the
@@ -233,9 +241,9 @@ fn runs_k3s(node: &Node) -> bool {
 
 /// Returns whether the node is reachable and its API server pod, if it has one, is Ready.
 fn api_server_is_up(node: &Node, pods: &PodRange<'_>) -> bool {
-    let here =
+    let is_server_pod =
         |pod: &&Pod| is_component(pod, "kube-apiserver") && pod.node() == Some(&node.metadata.name);
-    node.is_reachable() && pods.iter().find(here).is_none_or(Pod::is_ready)
+    node.is_reachable() && pods.iter().find(is_server_pod).is_none_or(Pod::is_ready)
 }
 
 /// Detects the storage backend and the nodes that run its voting members.
@@ -246,46 +254,46 @@ fn find_store_and_voters<'a>(
 ) -> Result<(Datastore, Vec<EtcdVoter<'a>>), NotRead> {
     let nodes = snapshot.nodes.loaded();
     // Look for etcd pods as labeled by kubeadm (and its derivatives and RKE2), kOps and OpenShift.
-    let kops = |pod: &&Pod| {
+    let is_kops_etcd = |pod: &&Pod| {
         is_static(&pod.metadata)
             && pod.metadata.labels.get_str("k8s-app") == Some("etcd-manager-main")
     };
     let openshift = snapshot.pods.loaded_in_namespace("openshift-etcd").iter();
-    let pods_of = [
+    let pods_by_distribution = [
         pods.iter().filter(|pod| is_component(pod, "etcd")).collect::<Vec<_>>(),
-        pods.iter().filter(kops).collect(),
+        pods.iter().filter(is_kops_etcd).collect(),
         openshift.filter(|pod| pod.metadata.labels.get_str("app") == Some("etcd")).collect(),
     ];
-    if let Some(found) = pods_of.into_iter().find(|found| !found.is_empty()) {
-        let voters = found
+    if let Some(etcd_pods) =
+        pods_by_distribution.into_iter().find(|etcd_pods| !etcd_pods.is_empty())
+    {
+        let voters = etcd_pods
             .into_iter()
             .filter_map(|pod| as_voter(snapshot.nodes.find("", pod.node()?)?, Some(pod)));
         return Ok((Datastore::Etcd, voters.collect()));
     }
-    let embedded = |node: &&Node| {
-        EMBEDDED_ETCD_ANNOTATIONS
-            .iter()
-            .any(|annotation| node.metadata.annotations.contains_key(*annotation))
-    };
-    let found: Vec<EtcdVoter<'a>> =
-        nodes.iter().filter(embedded).filter_map(|node| as_voter(node, None)).collect();
-    if !found.is_empty() {
-        return Ok((Datastore::Etcd, found));
+    let voters: Vec<EtcdVoter<'a>> = nodes
+        .iter()
+        .filter(|node| has_embedded_etcd(node))
+        .filter_map(|node| as_voter(node, None))
+        .collect();
+    if !voters.is_empty() {
+        return Ok((Datastore::Etcd, voters));
     }
     let hosts = etcd_hosts(pods);
     if !hosts.is_empty() {
         if hosts.iter().all(|host| is_loopback(host)) {
             // Each API server uses the member on its own host.
-            let here = servers.iter().filter_map(|server| as_voter(server.node?, None));
-            return Ok((Datastore::Etcd, here.collect()));
+            let voters = servers.iter().filter_map(|server| as_voter(server.node?, None));
+            return Ok((Datastore::Etcd, voters.collect()));
         }
-        let here: Vec<EtcdVoter<'a>> = hosts
+        let voters: Vec<EtcdVoter<'a>> = hosts
             .iter()
             .filter_map(|host| as_voter(node_by_address(snapshot, host)?, None))
             .collect();
-        return Ok(match here.is_empty() {
-            true => (Datastore::External(hosts), here),
-            false => (Datastore::Etcd, here),
+        return Ok(match voters.is_empty() {
+            true => (Datastore::External(hosts), voters),
+            false => (Datastore::Etcd, voters),
         });
     }
     if is_k0s(snapshot) && servers.iter().any(|server| server.node.is_some()) {
@@ -318,6 +326,12 @@ fn find_store_and_voters<'a>(
     Ok((store, Vec::new()))
 }
 
+fn has_embedded_etcd(node: &Node) -> bool {
+    EMBEDDED_ETCD_ANNOTATIONS
+        .iter()
+        .any(|annotation| node.metadata.annotations.contains_key(*annotation))
+}
+
 /// Returns whether any node runs k0s, which adds `+k0s` to the kubelet version.
 pub fn is_k0s(snapshot: &Snapshot) -> bool {
     let mut nodes = snapshot.nodes.loaded().iter();
@@ -327,15 +341,16 @@ pub fn is_k0s(snapshot: &Snapshot) -> bool {
 /// Reads the members from k0s's EtcdMember objects. A k0s controller is only a node if it is also
 /// configured as a worker.
 fn k0s_members(snapshot: &Snapshot) -> Result<(Datastore, Vec<EtcdVoter<'_>>), NotRead> {
-    let gone = |condition: &Condition| *condition.kind == "Joined" && *condition.status == "False";
+    let has_left =
+        |condition: &Condition| *condition.kind == "Joined" && *condition.status == "False";
     let members = snapshot.etcd_members.all()?.iter();
     let members: Vec<&EtcdMember> =
-        members.filter(|member| !member.status.conditions.iter().any(gone)).collect();
-    let of_node = |member: &&EtcdMember| {
+        members.filter(|member| !member.status.conditions.iter().any(has_left)).collect();
+    let to_voter = |member: &&EtcdMember| {
         as_voter(node_by_address(snapshot, &member.status.peer_address)?, None)
     };
-    let here: Vec<EtcdVoter<'_>> = members.iter().filter_map(of_node).collect();
-    let store = match (members.len(), here.len()) {
+    let voters: Vec<EtcdVoter<'_>> = members.iter().filter_map(to_voter).collect();
+    let store = match (members.len(), voters.len()) {
         (0, _) => Datastore::Other("SQLite or a database"),
         (all, known) if all == known => Datastore::Etcd,
         _ => {
@@ -347,21 +362,21 @@ fn k0s_members(snapshot: &Snapshot) -> Result<(Datastore, Vec<EtcdVoter<'_>>), N
             ));
         }
     };
-    Ok((store, here))
+    Ok((store, voters))
 }
 
 /// Returns the node as a voter, or `None` if k3s or RKE2 reports that its member has no vote yet
 /// (`pkg/etcd/etcd.go`).
 fn as_voter<'a>(node: &'a Node, pod: Option<&Pod>) -> Option<EtcdVoter<'a>> {
-    let votes = node
+    let not_voting = node
         .status
         .conditions
         .iter()
         .find(|condition| *condition.kind == "EtcdIsVoter" && *condition.status == "False");
-    let reason = votes.map(|condition| condition.reason.as_str());
-    let up = node.is_reachable() && reason.is_none() && pod.is_none_or(Pod::is_ready);
+    let reason = not_voting.map(|condition| condition.reason.as_str());
+    let healthy = node.is_reachable() && reason.is_none() && pod.is_none_or(Pod::is_ready);
     (!matches!(reason, Some("MemberIsLearner" | "NotAMember")))
-        .then_some(EtcdVoter { node, healthy: up })
+        .then_some(EtcdVoter { node, healthy })
 }
 
 /// Returns the hosts in the `--etcd-servers` flag of the API server pods.
@@ -400,10 +415,8 @@ mod tests {
         assert_eq!(ControlPlane::find(&snapshot).unwrap().store, Datastore::Provider);
     }
 
-    #[test]
-    fn k0s_members_outside_the_cluster_give_unknown() {
-        let controllers = |elsewhere: &str| {
-            let text = format!(
+    fn k0s_store_with_second_member_at(elsewhere: &str) -> Datastore {
+        let text = format!(
                 "{{apiVersion: v1, kind: Node, metadata: {{name: c-1}}, status: {{addresses: [{{address: 10.0.0.1}}], nodeInfo: {{kubeletVersion: v1.36.2+k0s}}}}}}
 ---
 {{apiVersion: etcd.k0sproject.io/v1beta1, kind: EtcdMember, metadata: {{name: c-1}}, status: {{peerAddress: 10.0.0.1}}}}
@@ -412,10 +425,13 @@ mod tests {
 ---
 {{apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {{name: kubernetes, namespace: default}}, endpoints: [{{addresses: [10.0.0.1]}}]}}"
             );
-            ControlPlane::find(&testing::snapshot(&text)).unwrap().store
-        };
-        assert!(matches!(controllers("10.0.0.2"), Datastore::Unknown(_)));
-        assert_eq!(controllers("10.0.0.1"), Datastore::Etcd);
+        ControlPlane::find(&testing::snapshot(&text)).unwrap().store
+    }
+
+    #[test]
+    fn k0s_members_outside_the_cluster_give_unknown() {
+        assert!(matches!(k0s_store_with_second_member_at("10.0.0.2"), Datastore::Unknown(_)));
+        assert_eq!(k0s_store_with_second_member_at("10.0.0.1"), Datastore::Etcd);
     }
 
     #[test]

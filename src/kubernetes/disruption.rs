@@ -69,7 +69,7 @@ pub fn compute_status(
 ) -> Result<BudgetStatus, NotRead> {
     let healthy = saturating_i64(pods.iter().filter(|pod| pod.healthy).count());
     let spec = &budget.spec;
-    let (share, at_least) = match (&spec.max_unavailable, &spec.min_available) {
+    let (share, is_min_available) = match (&spec.max_unavailable, &spec.min_available) {
         (Some(share), _) => (share, false),
         (None, Some(IntOrPercent::Int(number))) => {
             // An integer `minAvailable` is the only threshold that needs no controller scale.
@@ -86,13 +86,13 @@ pub fn compute_status(
     };
     let expected = match expected_pods(snapshot, pods) {
         Ok(Ok(expected)) => expected,
-        Ok(Err(why)) => return Ok(BudgetStatus::Failed(why)),
+        Ok(Err(reason)) => return Ok(BudgetStatus::Failed(reason)),
         Err(missing) => reported_expected_pods(budget).ok_or(missing)?,
     };
     let Some(number) = resolve_int_or_percent(share, expected) else {
         return Ok(BudgetStatus::Failed(format!("{share} is neither a number nor a percentage")));
     };
-    let desired = if at_least { number } else { (expected - number).max(0) };
+    let desired = if is_min_available { number } else { (expected - number).max(0) };
     Ok(BudgetStatus::Computed { healthy, desired, expected })
 }
 
@@ -138,9 +138,9 @@ fn controller_scale(
     namespace: &str,
     owner: &OwnerReference,
 ) -> Result<ScaleLookup, NotRead> {
-    let same = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
+    let uid_matches = |uid: &str| uid.is_empty() || owner.uid.is_empty() || uid == owner.uid;
     let gone = || ScaleLookup::None(format!("{} {} no longer exists", owner.kind, owner.name));
-    let wanted = |kind: &str, replicas: Option<i64>| {
+    let scale_of = |kind: &str, replicas: Option<i64>| {
         ScaleLookup::Found(format!("{kind}/{}", owner.name), replicas.unwrap_or(1))
     };
     match (owner.group(), owner.kind.as_str()) {
@@ -148,12 +148,12 @@ fn controller_scale(
             let Some(set) = snapshot
                 .replica_sets
                 .get(namespace, &owner.name)?
-                .filter(|set| same(&set.metadata.uid))
+                .filter(|set| uid_matches(&set.metadata.uid))
             else {
                 return Ok(gone());
             };
             match set.metadata.controller().filter(|parent| parent.kind == "Deployment") {
-                None => Ok(wanted("ReplicaSet", set.spec.replicas)),
+                None => Ok(scale_of("ReplicaSet", set.spec.replicas)),
                 Some(parent) => Ok(snapshot.deployments.get(namespace, &parent.name)?.map_or_else(
                     gone,
                     |deployment| {
@@ -166,19 +166,21 @@ fn controller_scale(
             }
         }
         ("", "ReplicationController") => {
-            let found = snapshot
+            let controller = snapshot
                 .replication_controllers
                 .get(namespace, &owner.name)?
-                .filter(|found| same(&found.metadata.uid));
-            Ok(found
-                .map_or_else(gone, |found| wanted("ReplicationController", found.spec.replicas)))
+                .filter(|controller| uid_matches(&controller.metadata.uid));
+            Ok(controller.map_or_else(gone, |controller| {
+                scale_of("ReplicationController", controller.spec.replicas)
+            }))
         }
         ("apps", "StatefulSet") => {
-            let found = snapshot
+            let controller = snapshot
                 .stateful_sets
                 .get(namespace, &owner.name)?
-                .filter(|found| same(&found.metadata.uid));
-            Ok(found.map_or_else(gone, |found| wanted("StatefulSet", found.spec.replicas)))
+                .filter(|controller| uid_matches(&controller.metadata.uid));
+            Ok(controller
+                .map_or_else(gone, |controller| scale_of("StatefulSet", controller.spec.replicas)))
         }
         ("batch", "Job") | ("apps", "DaemonSet") => {
             Ok(ScaleLookup::None(format!("{} {} has no scale subresource", owner.kind, owner.name)))
@@ -186,7 +188,7 @@ fn controller_scale(
         (group, kind) => {
             let definitions = snapshot.custom_resources.all()?;
             let version = owner.api_version.rsplit('/').next().unwrap_or_default();
-            let scales = definitions
+            let has_scale = definitions
                 .iter()
                 .filter(|definition| {
                     definition.spec.group == group && definition.spec.names.kind == kind
@@ -195,7 +197,7 @@ fn controller_scale(
                 .any(|candidate| {
                     candidate.name == version && candidate.subresources.scale.is_some()
                 });
-            if scales {
+            if has_scale {
                 // The replica count is in the custom resource, which is not in the snapshot.
                 Err(NotRead {
                     kind: crate::cluster::kinds::Kind::CustomResourceDefinition,
@@ -214,8 +216,8 @@ fn controller_scale(
 
 /// Resolves an integer, or a percentage of `total` rounded up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
-pub fn resolve_int_or_percent(share: &IntOrPercent, total: i64) -> Option<i64> {
-    match share {
+pub fn resolve_int_or_percent(value: &IntOrPercent, total: i64) -> Option<i64> {
+    match value {
         IntOrPercent::Int(number) => Some(*number),
         IntOrPercent::Text(text) => {
             let percent: i64 = text.strip_suffix('%')?.parse().ok()?;
@@ -276,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn without_either_number_nothing_is_allowed() {
+    fn pdb_without_threshold_allows_nothing() {
         assert_eq!(
             compute_status(
                 &Snapshot::default(),
@@ -360,32 +362,33 @@ mod tests {
             .map(|status| matches!(status, BudgetStatus::Computed { .. }))
     }
 
+    fn crd_spec(group: &str, kind: &str, version: &str, subresources: &str) -> String {
+        format!(
+            "{{group: {group}, names: {{kind: {kind}}}, versions: [{{name: {version}, \
+                    subresources: {subresources}}}]}}"
+        )
+    }
+
     #[test]
     fn a_custom_owner_has_a_scale_if_its_own_version_has_the_subresource() {
-        let definition = |group: &str, kind: &str, version: &str, subresources: &str| {
-            format!(
-                "{{group: {group}, names: {{kind: {kind}}}, versions: [{{name: {version}, \
-                    subresources: {subresources}}}]}}"
-            )
-        };
         assert_eq!(
-            custom_owner_has_scale(&definition("example.com", "Rollout", "v1", "{scale: {}}")),
+            custom_owner_has_scale(&crd_spec("example.com", "Rollout", "v1", "{scale: {}}")),
             None
         );
         assert_eq!(
-            custom_owner_has_scale(&definition("example.com", "Rollout", "v1", "{}")),
+            custom_owner_has_scale(&crd_spec("example.com", "Rollout", "v1", "{}")),
             Some(false)
         );
         assert_eq!(
-            custom_owner_has_scale(&definition("example.com", "Rollout", "v2", "{scale: {}}")),
+            custom_owner_has_scale(&crd_spec("example.com", "Rollout", "v2", "{scale: {}}")),
             Some(false)
         );
         assert_eq!(
-            custom_owner_has_scale(&definition("example.com", "Canary", "v1", "{scale: {}}")),
+            custom_owner_has_scale(&crd_spec("example.com", "Canary", "v1", "{scale: {}}")),
             Some(false)
         );
         assert_eq!(
-            custom_owner_has_scale(&definition("example.org", "Rollout", "v1", "{scale: {}}")),
+            custom_owner_has_scale(&crd_spec("example.org", "Rollout", "v1", "{scale: {}}")),
             Some(false)
         );
     }

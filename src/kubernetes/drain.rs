@@ -47,12 +47,12 @@ pub struct DrainFlags {
 impl DrainFlags {
     /// Returns whether the drainer does not evict the pod, but deletes the machine under it.
     pub fn ends_with_machine(&self, pod: &Pod) -> bool {
-        self.drainer_rule.is_some_and(|exception| exception.ends_with_machine(pod))
+        self.drainer_rule.is_some_and(|rule| rule.ends_with_machine(pod))
     }
 
     /// Returns whether the drainer deletes the node without waiting for its pods to terminate.
     pub fn abandons_pods(&self, node: &Node) -> bool {
-        self.drainer_rule.is_some_and(|exception| exception.abandons_pods(node))
+        self.drainer_rule.is_some_and(|rule| rule.abandons_pods(node))
     }
 
     /// Returns the pod's effective grace period: `--grace-period` if set, otherwise its own.
@@ -174,10 +174,8 @@ pub fn filter_pod(
     if is_skipped(pod, flags, now) {
         return FilterResult::Keep(KeepReason::Skipped);
     }
-    if let Some(kept) =
-        flags.drainer_rule.and_then(|exception| exception.exemption_for(snapshot, pod))
-    {
-        return FilterResult::Keep(kept);
+    if let Some(reason) = flags.drainer_rule.and_then(|rule| rule.exemption_for(snapshot, pod)) {
+        return FilterResult::Keep(reason);
     }
     let controller = pod.metadata.controller();
     if let Some(owner) = controller
@@ -250,19 +248,23 @@ mod tests {
         assert_eq!(grace(&pod, 0), 0);
     }
 
+    fn owner_references(kind: &str, name: &str) -> String {
+        format!(
+            "ownerReferences: [{{apiVersion: apps/v1, kind: {kind}, name: {name}, controller: \
+                    true}}]"
+        )
+    }
+
     #[test]
     fn filters_apply_in_upstream_order() {
         let cluster = testing::snapshot(
             "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: here, namespace: n}}",
         );
-        let owner = |kind: &str, name: &str| {
-            format!(
-                "ownerReferences: [{{apiVersion: apps/v1, kind: {kind}, name: {name}, controller: \
-                    true}}]"
-            )
-        };
-        let (here, gone, set) =
-            (owner("DaemonSet", "here"), owner("DaemonSet", "gone"), owner("ReplicaSet", "set"));
+        let (existing, orphaned, set) = (
+            owner_references("DaemonSet", "here"),
+            owner_references("DaemonSet", "gone"),
+            owner_references("ReplicaSet", "set"),
+        );
         let default = DrainFlags::default;
         let force = DrainFlags { force: true, ..default() };
         let refusing =
@@ -273,17 +275,17 @@ mod tests {
             (&set, "", "Running", &default(), FilterResult::Remove),
             (&set, "", "Running", &labelled, FilterResult::Keep(KeepReason::NotSelected)),
             (&format!("labels: {{a: b}}, {set}"), "", "Running", &labelled, FilterResult::Remove),
-            (&here, "", "Running", &default(), FilterResult::Keep(KeepReason::DaemonSet)),
-            (&here, "", "Running", &refusing, FilterResult::Refuse(DrainRefusal::DaemonSet)),
-            (&here, "", "Failed", &default(), FilterResult::Remove),
+            (&existing, "", "Running", &default(), FilterResult::Keep(KeepReason::DaemonSet)),
+            (&existing, "", "Running", &refusing, FilterResult::Refuse(DrainRefusal::DaemonSet)),
+            (&existing, "", "Failed", &default(), FilterResult::Remove),
             (
-                &gone,
+                &orphaned,
                 "",
                 "Running",
                 &default(),
                 FilterResult::Refuse(DrainRefusal::OrphanedDaemonSet),
             ),
-            (&gone, "", "Running", &force, FilterResult::Remove),
+            (&orphaned, "", "Running", &force, FilterResult::Remove),
             (
                 &"annotations: {kubernetes.io/config.mirror: x}".to_owned(),
                 "",
@@ -315,9 +317,19 @@ mod tests {
                 "{{metadata: {{namespace: n, {metadata}}}, spec: {{{spec}}}, status: {{phase: \
                     {phase}}}}}"
             );
-            let read: Pod = serde_saphyr::from_str(&pod).unwrap();
-            assert_eq!(filter_pod(&cluster, &read, flags, None), expected, "{pod} {flags:?}");
+            let parsed: Pod = serde_saphyr::from_str(&pod).unwrap();
+            assert_eq!(filter_pod(&cluster, &parsed, flags, None), expected, "{pod} {flags:?}");
         }
+    }
+
+    fn is_kept_as_skipped(pod: &Pod, now: &str, seconds: i64) -> bool {
+        let flags = DrainFlags {
+            force: true,
+            skip_wait_for_delete_timeout: seconds,
+            ..DrainFlags::default()
+        };
+        filter_pod(&Snapshot::default(), pod, &flags, now.parse().ok())
+            == FilterResult::Keep(KeepReason::Skipped)
     }
 
     #[test]
@@ -325,20 +337,11 @@ mod tests {
         let mut pod = Pod::default();
         pod.metadata.deletion_timestamp =
             "2026-01-01T00:00:00Z".parse::<Timestamp>().unwrap().into();
-        let kept = |now: &str, seconds: i64| {
-            let flags = DrainFlags {
-                force: true,
-                skip_wait_for_delete_timeout: seconds,
-                ..DrainFlags::default()
-            };
-            filter_pod(&Snapshot::default(), &pod, &flags, now.parse().ok())
-                == FilterResult::Keep(KeepReason::Skipped)
-        };
-        assert!(kept("2026-01-01T00:00:11Z", 10));
-        assert!(!kept("2026-01-01T00:00:10Z", 10));
-        assert!(!kept("2026-01-01T00:00:09Z", 10));
-        assert!(!kept("2026-01-01T00:00:11Z", 0), "0 means never");
-        assert!(!kept("unknown", 10));
+        assert!(is_kept_as_skipped(&pod, "2026-01-01T00:00:11Z", 10));
+        assert!(!is_kept_as_skipped(&pod, "2026-01-01T00:00:10Z", 10));
+        assert!(!is_kept_as_skipped(&pod, "2026-01-01T00:00:09Z", 10));
+        assert!(!is_kept_as_skipped(&pod, "2026-01-01T00:00:11Z", 0), "0 means never");
+        assert!(!is_kept_as_skipped(&pod, "unknown", 10));
     }
 
     #[test]

@@ -181,22 +181,22 @@ fn routes_to_endpoints(snapshot: &Snapshot) -> Option<bool> {
         pod.metadata.labels.get("component").is_some_and(|value| value == "kube-apiserver")
     })
     .map(|pod| {
-        let words = pod
+        let arguments = pod
             .spec
             .containers
             .iter()
             .flat_map(|container| container.command.iter().chain(&container.args));
-        let mut values = words.filter_map(|word| word.strip_prefix(AGGREGATOR_ROUTING_FLAG));
+        let mut values = arguments.filter_map(|word| word.strip_prefix(AGGREGATOR_ROUTING_FLAG));
         values.next_back().is_some_and(|value| matches!(value, "" | "=true" | "=1"))
     })
     .reduce(|one, other| one || other)
 }
 
-fn unknown_route(namespace: &str, why: String) -> Route<'static> {
+fn unknown_route(namespace: &str, reason: String) -> Route<'static> {
     Route::Unknown(NotRead {
         kind: Kind::Service,
         scope: Scope::Namespace(namespace.to_owned()),
-        reason: NotReadReason::Failed(why),
+        reason: NotReadReason::Failed(reason),
     })
 }
 
@@ -215,16 +215,16 @@ fn route_from_slices<'a>(
     // by address if there is none.
     let mut ready = BTreeMap::new();
     for slice in slices {
-        let ours = slice
+        let belongs_to_service = slice
             .metadata
             .labels
             .get("kubernetes.io/service-name")
             .is_some_and(|name| *name == service.metadata.name);
-        let reached = slice
+        let has_port = slice
             .ports
             .iter()
             .any(|candidate| candidate.name == port.name && candidate.port.is_some());
-        if !ours || !reached {
+        if !belongs_to_service || !has_port {
             continue;
         }
         for endpoint in
@@ -248,8 +248,11 @@ fn route_from_slices<'a>(
 pub fn endpoint_is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
     match &endpoint.target_ref {
         Some(target) => {
-            let of = if target.namespace.is_empty() { namespace } else { &target.namespace };
-            target.kind == "Pod" && target.name == pod.metadata.name && of == pod.metadata.namespace
+            let target_namespace =
+                if target.namespace.is_empty() { namespace } else { &target.namespace };
+            target.kind == "Pod"
+                && target.name == pod.metadata.name
+                && target_namespace == pod.metadata.namespace
         }
         None => {
             // A `hostNetwork` pod shares its node's IP, so the address does not identify it.
@@ -343,7 +346,7 @@ status: {status}"
     }
 
     #[test]
-    fn a_ready_pod_at_the_named_port_answers() {
+    fn ready_pod_with_the_named_port_serves() {
         let snapshot = snapshot(SERVICES);
         let route = pod_route(&snapshot, "gpustack-operator-worker", None);
         assert_eq!(
@@ -400,19 +403,20 @@ status: {status}"
         assert!(route.is_serving(&kueue));
     }
 
+    fn unready_pod(ip: &str) -> Pod {
+        pod(&format!(
+            "{{metadata: {{namespace: gpustack-system, labels: {{a: b}}}}, spec: {{nodeName: \
+                    a}}, status: {{podIP: '{ip}'}}}}"
+        ))
+    }
+
     #[test]
-    fn an_unready_pod_answers_where_it_is_published() {
+    fn unready_pod_serves_if_the_service_publishes_it() {
         let snapshot = snapshot(SERVICES);
         let route = pod_route(&snapshot, "unready", None);
         assert!(route.publishes_not_ready());
-        let unready = |ip: &str| {
-            pod(&format!(
-                "{{metadata: {{namespace: gpustack-system, labels: {{a: b}}}}, spec: {{nodeName: \
-                    a}}, status: {{podIP: '{ip}'}}}}"
-            ))
-        };
-        assert!(route.is_serving(&unready("10.1.1.1")));
-        assert!(!route.is_serving(&unready("")));
+        assert!(route.is_serving(&unready_pod("10.1.1.1")));
+        assert!(!route.is_serving(&unready_pod("")));
     }
 
     #[test]
@@ -427,41 +431,53 @@ status: {status}"
         assert_eq!(why("gone", None), "Service gpustack-system/gone does not exist");
     }
 
-    #[test]
-    fn headless_and_external_name_depend_on_aggregator_routing() {
-        let server = |name: &str, words: &str| {
-            format!(
-                "{SERVICES}\n---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: \
+    fn services_with_api_server(name: &str, words: &str) -> String {
+        format!(
+            "{SERVICES}\n---\napiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: \
                     kube-system, labels: {{component: kube-apiserver}}}}\nspec: {{containers: \
                     [{{name: c, command: [kube-apiserver, {words}]}}]}}\n"
-            )
-        };
-        let said = |yaml: &str, name: &str| match resolve_route(
-            &snapshot(yaml),
-            "gpustack-system",
-            name,
-            None,
-        ) {
+        )
+    }
+
+    fn describe_route(yaml: &str, name: &str) -> String {
+        match resolve_route(&snapshot(yaml), "gpustack-system", name, None) {
             Route::External(name) => format!("external {name}"),
             Route::Pods(_) => "pods".to_owned(),
             Route::Broken(why) => why,
             Route::Unknown(missing) => format!("? {missing}"),
             Route::Slices(_) => "slices".to_owned(),
-        };
-        let default = server("a", "--enable-aggregator-routing=false");
-        let routing = server("a", "--enable-aggregator-routing=true");
-        assert!(said(SERVICES, "headless").starts_with("? "), "{}", said(SERVICES, "headless"));
-        assert!(said(&default, "headless").contains("is headless"));
-        assert_eq!(said(&routing, "headless"), "pods");
-        assert!(said(SERVICES, "elsewhere").starts_with("? "));
-        assert_eq!(said(&default, "elsewhere"), "external example.com");
-        assert!(said(&routing, "elsewhere").contains("is an ExternalName"));
-        assert_eq!(said(&server("b", "--enable-aggregator-routing"), "headless"), "pods");
-        assert!(said(&server("b", "--v=2"), "headless").contains("is headless"));
+        }
+    }
+
+    #[test]
+    fn headless_and_external_name_depend_on_aggregator_routing() {
+        let default = services_with_api_server("a", "--enable-aggregator-routing=false");
+        let routing = services_with_api_server("a", "--enable-aggregator-routing=true");
+        assert!(
+            describe_route(SERVICES, "headless").starts_with("? "),
+            "{}",
+            describe_route(SERVICES, "headless")
+        );
+        assert!(describe_route(&default, "headless").contains("is headless"));
+        assert_eq!(describe_route(&routing, "headless"), "pods");
+        assert!(describe_route(SERVICES, "elsewhere").starts_with("? "));
+        assert_eq!(describe_route(&default, "elsewhere"), "external example.com");
+        assert!(describe_route(&routing, "elsewhere").contains("is an ExternalName"));
+        assert_eq!(
+            describe_route(
+                &services_with_api_server("b", "--enable-aggregator-routing"),
+                "headless"
+            ),
+            "pods"
+        );
+        assert!(
+            describe_route(&services_with_api_server("b", "--v=2"), "headless")
+                .contains("is headless")
+        );
         // During a rollout, only some API servers have the flag.
-        let first = server("a", "--enable-aggregator-routing");
-        let both = first + server("b", "--v=2").trim_start_matches(SERVICES);
-        assert_eq!(said(&both, "headless"), "pods");
+        let first = services_with_api_server("a", "--enable-aggregator-routing");
+        let both = first + services_with_api_server("b", "--v=2").trim_start_matches(SERVICES);
+        assert_eq!(describe_route(&both, "headless"), "pods");
     }
 
     #[test]
@@ -516,8 +532,12 @@ status: {status}"
             ),
             ("addresses: ['']", &format!("{{{metadata}}}"), false),
         ] {
-            let read: Endpoint = serde_saphyr::from_str(&format!("{{{endpoint}}}")).unwrap();
-            assert_eq!(endpoint_is_pod(&read, "n", &pod(pod_yaml)), same, "{endpoint} {pod_yaml}");
+            let parsed: Endpoint = serde_saphyr::from_str(&format!("{{{endpoint}}}")).unwrap();
+            assert_eq!(
+                endpoint_is_pod(&parsed, "n", &pod(pod_yaml)),
+                same,
+                "{endpoint} {pod_yaml}"
+            );
         }
     }
 }

@@ -57,7 +57,7 @@ pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
 /// Returns the response for a pod that is subject to PDBs, given those that select it and their
 /// current status.
 pub fn respond(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> EvictionResponse {
-    let (budget, now) = match budgets {
+    let (budget, status) = match budgets {
         [] => return EvictionResponse::Accepted,
         [only] => only,
         _ => return EvictionResponse::Overlap,
@@ -66,15 +66,15 @@ pub fn respond(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> Ev
         // Under the default policy, `IfHealthyBudget`, an unready pod is evicted without using the
         // budget only while the PDB is satisfied.
         let always = budget.spec.unhealthy_pod_eviction_policy.as_deref() == Some("AlwaysAllow");
-        if always || (now.healthy >= now.desired && now.desired > 0) {
+        if always || (status.healthy >= status.desired && status.desired > 0) {
             return EvictionResponse::Accepted;
         }
     }
-    if now.stale {
+    if status.stale {
         EvictionResponse::TooManyRequests
-    } else if now.allowed < 0 || now.too_many_disrupted {
+    } else if status.allowed < 0 || status.too_many_disrupted {
         EvictionResponse::Forbidden
-    } else if now.allowed == 0 {
+    } else if status.allowed == 0 {
         EvictionResponse::TooManyRequests
     } else {
         EvictionResponse::AcceptedUsingBudget
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stale_status_refuses_before_anything_is_counted() {
+    fn stale_or_invalid_status_refuses_eviction() {
         let budget = budget(None);
         let stale = Allowance { stale: true, ..allowance(1, 3, 2) };
         assert_eq!(respond(true, &[(&budget, stale)]), EvictionResponse::TooManyRequests);

@@ -36,7 +36,7 @@ pub fn data_directory(spec: &PodSpec) -> Option<&str> {
     let directories =
         sources.filter(|it| matches!(it.kind.as_str(), "" | "Directory" | "DirectoryOrCreate"));
     directories.map(|source| source.path.as_str()).find(|path| {
-        let below = |system: &&str| Path::new(path).starts_with(system);
-        !matches!(*path, "" | "/") && !SYSTEM_DIRECTORIES.iter().any(below)
+        let is_under = |system: &&str| Path::new(path).starts_with(system);
+        !matches!(*path, "" | "/") && !SYSTEM_DIRECTORIES.iter().any(is_under)
     })
 }

@@ -27,7 +27,7 @@ pub struct BoundPort {
 pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
     let mut bound: Vec<BoundPort> = Vec::new();
     for port in declared_ports(spec) {
-        let known = BoundPort {
+        let binding = BoundPort {
             port: u16::try_from(port.port).unwrap_or(0),
             protocol: port.protocol.to_owned(),
             address: normalize_address(port.address).to_owned(),
@@ -35,13 +35,13 @@ pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
             declared: true,
         };
         // The same port on two addresses counts as two bindings.
-        if known.port > 0
+        if binding.port > 0
             && !bound.iter().any(|other| {
                 (other.port, &other.protocol, &other.address)
-                    == (known.port, &known.protocol, &known.address)
+                    == (binding.port, &binding.protocol, &binding.address)
             })
         {
-            bound.push(known);
+            bound.push(binding);
         }
     }
     if !spec.host_network {
@@ -68,13 +68,13 @@ pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
             Some((address, port, format!("{kind} probe of container {}", container.name)))
         })
     });
-    for (address, port, from) in arguments.chain(probes) {
-        if !bound.iter().any(|known| known.port == port && known.protocol == "TCP") {
+    for (address, port, source) in arguments.chain(probes) {
+        if !bound.iter().any(|binding| binding.port == port && binding.protocol == "TCP") {
             bound.push(BoundPort {
                 port,
                 protocol: "TCP".to_owned(),
                 address,
-                source: from,
+                source,
                 declared: false,
             });
         }
@@ -193,11 +193,11 @@ fn listen_address(flag: &str, value: &str) -> Option<(String, u16)> {
             let (host, port) = value.strip_prefix("tcp://").unwrap_or(value).rsplit_once(':')?;
             let bracketed = host.starts_with('[') && host.ends_with(']');
             let host = normalize_address(host);
-            let ours =
+            let is_local =
                 host.is_empty() || is_loopback(host) || host.parse::<std::net::IpAddr>().is_ok();
             // An IPv6 address without brackets has no port.
-            let readable = !host.contains(':') || bracketed;
-            (ours && readable).then_some(())?;
+            let has_port = !host.contains(':') || bracketed;
+            (is_local && has_port).then_some(())?;
             Some((host.to_owned(), number(port)?))
         }
         _ => None,
@@ -273,7 +273,7 @@ containers:
 "#;
 
     #[test]
-    fn a_host_network_pod_binds_what_it_names() {
+    fn host_network_pod_binds_every_mentioned_port() {
         assert_eq!(
             describe_ports(&spec(STORAGE)),
             [
@@ -290,7 +290,7 @@ containers:
     }
 
     #[test]
-    fn any_other_pod_binds_its_host_ports() {
+    fn pod_without_host_network_binds_only_host_ports() {
         let pod = spec(&STORAGE.replace("hostNetwork: true", "").replace(
             "containerPort: 9000",
             "containerPort: 9000, hostPort: 80, hostIP: 127.0.0.1",
@@ -324,7 +324,7 @@ containers:
 
     proptest! {
         #[test]
-        fn collisions_are_mutual(a in port(), b in port()) {
+        fn conflicts_are_symmetric(a in port(), b in port()) {
             prop_assert_eq!(ports_conflict(&a, &b), ports_conflict(&b, &a));
             prop_assert!(ports_conflict(&a, &a));
             let everywhere = BoundPort { address: String::new(), ..a.clone() };

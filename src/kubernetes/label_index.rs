@@ -19,22 +19,22 @@ pub struct LabelIndex {
 
 impl LabelIndex {
     /// Builds the index from the labels of each object.
-    pub fn new<'l>(all: impl Iterator<Item = &'l StringMap>) -> Self {
-        let mut known = Self::default();
+    pub fn new<'l>(object_labels: impl Iterator<Item = &'l StringMap>) -> Self {
+        let mut index = Self::default();
         let mut label_sets: HashMap<&StringMap, usize> = HashMap::default();
-        for (position, labels) in all.enumerate() {
+        for (position, labels) in object_labels.enumerate() {
             let set = *label_sets.entry(labels).or_insert_with(|| {
                 for (key, value) in labels {
                     let sets_with_label =
-                        known.sets_with_label.entry((key.clone(), value.clone())).or_default();
-                    sets_with_label.push(known.label_sets.len());
+                        index.sets_with_label.entry((key.clone(), value.clone())).or_default();
+                    sets_with_label.push(index.label_sets.len());
                 }
-                known.label_sets.push((labels.clone(), Vec::new()));
-                known.label_sets.len() - 1
+                index.label_sets.push((labels.clone(), Vec::new()));
+                index.label_sets.len() - 1
             });
-            known.label_sets[set].1.push(position);
+            index.label_sets[set].1.push(position);
         }
-        known
+        index
     }
 
     /// Returns the sorted positions of the objects that match the selector.

@@ -65,13 +65,13 @@ impl<'a> Holder<'a> {
 
 /// Resolves the Lease's holder among the nodes and the pods in the Lease's namespace.
 ///
-/// `candidate` selects the pods that take part in the election. It is only used to find the pod
+/// `is_candidate` selects the pods that take part in the election. It is only used to find the pod
 /// when the identity names a node.
 pub fn resolve_holder<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
-    form: HolderFormat,
-    candidate: &dyn Fn(&Pod) -> bool,
+    format: HolderFormat,
+    is_candidate: &dyn Fn(&Pod) -> bool,
 ) -> Holder<'a> {
     let identity = lease.spec.holder_identity.as_str();
     let namespace = lease.metadata.namespace.as_str();
@@ -79,22 +79,22 @@ pub fn resolve_holder<'a>(
         return Holder::Released;
     }
     let before_uuid = strip_uuid_suffix(identity);
-    let found = match form {
+    let matches = match format {
         HolderFormat::PodAndUuid => pods_named(snapshot, namespace, before_uuid),
         HolderFormat::Pod => pods_named(snapshot, namespace, Some(identity)),
         HolderFormat::NodeAndUuid => {
             nodes_named(snapshot, before_uuid, |name, wanted| name.eq_ignore_ascii_case(wanted))
         }
         HolderFormat::SanitizedNode => nodes_named(snapshot, Some(identity), sanitizes_to),
-        HolderFormat::Unknown => match_any_form(snapshot, namespace, identity, before_uuid),
+        HolderFormat::Unknown => match_any_format(snapshot, namespace, identity, before_uuid),
     };
-    match found {
+    match matches {
         Err(missing) => Holder::Unknown(missing),
-        Ok(found) => match found.as_slice() {
+        Ok(matches) => match matches.as_slice() {
             [] => Holder::Unmatched(format!("no pod or node fits the holder {identity:?}")),
             [HolderMatch::Pod(pod)] => Holder::Pod(pod),
             [HolderMatch::Node(node)] => {
-                Holder::Node(node, only_candidate(snapshot, lease, node, candidate))
+                Holder::Node(node, only_candidate(snapshot, lease, node, is_candidate))
             }
             _ => {
                 Holder::Unmatched(format!("more than one pod or node fits the holder {identity:?}"))
@@ -106,10 +106,10 @@ pub fn resolve_holder<'a>(
 /// Like [`resolve_holder`] for an identity of unknown format, but falls back to the pods of other
 /// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
 pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
-    let found = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
+    let holder = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
     // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
-    if !matches!(found, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
-        return found;
+    if !matches!(holder, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
+        return holder;
     }
     let identity = lease.spec.holder_identity.as_str();
     let name = strip_uuid_suffix(identity).or(identity.strip_suffix(CERT_MANAGER_SUFFIX));
@@ -118,7 +118,7 @@ pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Hol
     let mut pods = pods.filter(|pod| host_name(&pod.metadata.name) == name && !pod.is_finished());
     match (pods.next(), pods.next()) {
         (Some(pod), None) => Holder::Pod(pod),
-        _ => found,
+        _ => holder,
     }
 }
 
@@ -149,11 +149,7 @@ pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> 
 /// Infers a workload with replicas from a pod name: `<StatefulSet>-<ordinal>` or
 /// `<Deployment>-<hash>-<suffix>`.
 fn workload_of_pod_name(snapshot: &Snapshot, namespace: &str, pod: &str) -> Option<WorkloadKey> {
-    let key = |kind: &str, name: &str| WorkloadKey {
-        kind: kind.to_owned(),
-        namespace: namespace.to_owned(),
-        name: name.to_owned(),
-    };
+    let key = |kind: &str, name: &str| WorkloadKey::new(kind, namespace, name);
     let (rest, last) = pod.rsplit_once('-')?;
     if let Some(set) = snapshot.stateful_sets.find(namespace, rest)
         && last.bytes().all(|byte| byte.is_ascii_digit())
@@ -198,31 +194,31 @@ fn host_name(name: &str) -> &str {
 fn nodes_named<'a>(
     snapshot: &'a Snapshot,
     wanted: Option<&str>,
-    same: impl Fn(&str, &str) -> bool,
+    name_matches: impl Fn(&str, &str) -> bool,
 ) -> Result<Vec<HolderMatch<'a>>, NotRead> {
     let Some(wanted) = wanted else { return Ok(Vec::new()) };
     match snapshot.nodes.all() {
         Ok(nodes) => Ok(nodes
             .iter()
-            .filter(|node| node_identities(node).any(|name| same(name, wanted)))
+            .filter(|node| node_identities(node).any(|name| name_matches(name, wanted)))
             .map(|node| HolderMatch::Node(&node.metadata.name))
             .collect()),
         // Fall back to the node names in pod specs. That list is incomplete, so finding no match
         // proves nothing.
         Err(missing) => {
-            let mut found: Vec<&str> = snapshot
+            let mut names: Vec<&str> = snapshot
                 .pods
                 .loaded()
                 .iter()
                 .filter_map(Pod::node)
-                .filter(|name| same(name, wanted))
+                .filter(|name| name_matches(name, wanted))
                 .collect();
-            found.sort_unstable();
-            found.dedup();
-            if found.is_empty() {
+            names.sort_unstable();
+            names.dedup();
+            if names.is_empty() {
                 Err(missing)
             } else {
-                Ok(found.into_iter().map(HolderMatch::Node).collect())
+                Ok(names.into_iter().map(HolderMatch::Node).collect())
             }
         }
     }
@@ -256,16 +252,16 @@ pub fn sanitize_name(name: &str) -> String {
 /// Returns whether [`sanitize_name`] turns `name` into `text`, ignoring case and without
 /// allocating.
 fn sanitizes_to(name: &str, text: &str) -> bool {
-    let mut left = text.chars();
+    let mut expected = text.chars();
     let mut last = None;
     for character in name.chars() {
         let character = if character.is_ascii_alphanumeric() { character } else { '-' };
-        if !left.next().is_some_and(|other| other.eq_ignore_ascii_case(&character)) {
+        if !expected.next().is_some_and(|other| other.eq_ignore_ascii_case(&character)) {
             return false;
         }
         last = Some(character);
     }
-    let rest = left.as_str();
+    let rest = expected.as_str();
     rest.eq_ignore_ascii_case(if last == Some('-') { "X" } else { "" })
 }
 
@@ -285,16 +281,16 @@ pub struct HolderIndex(HashMap<String, Vec<usize>>);
 impl HolderIndex {
     /// Builds the index.
     pub fn new(leases: &[Lease]) -> Self {
-        let mut known: HashMap<String, Vec<usize>> = HashMap::new();
+        let mut positions: HashMap<String, Vec<usize>> = HashMap::new();
         for (index, lease) in leases.iter().enumerate() {
             let identity = lease.spec.holder_identity.to_ascii_lowercase();
             let parts =
                 [Some(identity.as_str()), strip_uuid_suffix(&identity), identity_host(&identity)];
             for part in parts.into_iter().flatten() {
-                known.entry(part.to_owned()).or_default().push(index);
+                positions.entry(part.to_owned()).or_default().push(index);
             }
         }
-        Self(known)
+        Self(positions)
     }
 
     /// Returns the Leases that one of the pods may hold. For any other Lease, [`resolve_holder`]
@@ -305,56 +301,57 @@ impl HolderIndex {
         pods: impl Iterator<Item = &'a Pod>,
     ) -> BTreeSet<usize> {
         let mut nodes = BTreeSet::new();
-        let mut found = BTreeSet::new();
-        let mut look_up =
-            |name: &str| found.extend(self.0.get(&name.to_ascii_lowercase()).into_iter().flatten());
+        let mut positions = BTreeSet::new();
+        let mut look_up = |name: &str| {
+            positions.extend(self.0.get(&name.to_ascii_lowercase()).into_iter().flatten())
+        };
         for pod in pods {
             let name = pod.metadata.name.as_str();
             [name, host_name(name), &pod.status.pod_ip].into_iter().for_each(&mut look_up);
             nodes.extend(pod.node());
         }
         for node in nodes {
-            let others = snapshot.nodes.find("", node).into_iter().flat_map(node_identities);
-            for name in std::iter::once(node).chain(others) {
+            let aliases = snapshot.nodes.find("", node).into_iter().flat_map(node_identities);
+            for name in std::iter::once(node).chain(aliases) {
                 look_up(name);
                 look_up(&sanitize_name(name));
             }
         }
-        found
+        positions
     }
 }
 
 /// Matches an identity of unknown format against pod names, pod IPs and node names.
-fn match_any_form<'a>(
+fn match_any_format<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     identity: &str,
     before_uuid: Option<&str>,
 ) -> Result<Vec<HolderMatch<'a>>, NotRead> {
-    let mut found: Vec<HolderMatch<'a>> = Vec::new();
+    let mut matches: Vec<HolderMatch<'a>> = Vec::new();
     for name in [Some(identity), before_uuid] {
-        found.extend(pods_named(snapshot, namespace, name)?);
+        matches.extend(pods_named(snapshot, namespace, name)?);
     }
     if let Some(address) = identity_host(identity) {
-        let here = |pod: &&Pod| {
+        let has_address = |pod: &&Pod| {
             pod.status.pod_ip == address && !pod.is_finished() && !pod.spec.host_network
         };
-        found.extend(
-            snapshot.pods.in_namespace(namespace)?.iter().filter(here).map(HolderMatch::Pod),
+        matches.extend(
+            snapshot.pods.in_namespace(namespace)?.iter().filter(has_address).map(HolderMatch::Pod),
         );
     }
     for name in [Some(identity), before_uuid] {
         match nodes_named(snapshot, name, |name, wanted| {
             name.eq_ignore_ascii_case(wanted) || sanitizes_to(name, wanted)
         }) {
-            Ok(nodes) => found.extend(nodes),
+            Ok(nodes) => matches.extend(nodes),
             // If the nodes were not read, accept a matching pod, but do not conclude that nothing
             // matches.
-            Err(missing) if found.is_empty() => return Err(missing),
+            Err(missing) if matches.is_empty() => return Err(missing),
             Err(_) => {}
         }
     }
-    Ok(found)
+    Ok(matches)
 }
 
 /// Returns the election candidates on a node. If the node's pods were not all read, only the
@@ -363,17 +360,18 @@ pub fn candidates_on_node<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
     node: &'a str,
-    candidate: &dyn Fn(&Pod) -> bool,
+    is_candidate: &dyn Fn(&Pod) -> bool,
 ) -> impl Iterator<Item = &'a Pod> {
     let namespace = lease.metadata.namespace.as_str();
-    let (all, own) =
+    let (node_read, namespace_read) =
         (snapshot.pods.on_node(node).is_ok(), snapshot.pods.in_namespace(namespace).is_ok());
-    let counts = move |pod: &&Pod| all || own && pod.metadata.namespace == namespace;
+    let in_read_scope =
+        move |pod: &&Pod| node_read || namespace_read && pod.metadata.namespace == namespace;
     snapshot
         .pods
         .loaded_on_node(node)
-        .filter(counts)
-        .filter(move |pod| !pod.is_finished() && candidate(pod))
+        .filter(in_read_scope)
+        .filter(move |pod| !pod.is_finished() && is_candidate(pod))
 }
 
 /// Returns the only candidate on the node, or `None` if there are several, there are none, or the
@@ -382,9 +380,9 @@ fn only_candidate<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
     node: &'a str,
-    candidate: &dyn Fn(&Pod) -> bool,
+    is_candidate: &dyn Fn(&Pod) -> bool,
 ) -> Option<&'a Pod> {
-    let mut pods = candidates_on_node(snapshot, lease, node, candidate);
+    let mut pods = candidates_on_node(snapshot, lease, node, is_candidate);
     pods.next().filter(|_| pods.next().is_none())
 }
 
@@ -432,7 +430,7 @@ mod tests {
         snapshot: &Snapshot,
         namespace: &str,
         identity: &str,
-        form: HolderFormat,
+        format: HolderFormat,
     ) -> String {
         let lease: Lease = serde_saphyr::from_str(&format!(
             "{{metadata: {{name: l, namespace: {namespace}}}, spec: {{holderIdentity: \
@@ -441,7 +439,7 @@ mod tests {
         .unwrap();
         let master =
             |pod: &Pod| pod.metadata.labels.get("role").is_some_and(|role| role == "master");
-        match resolve_holder(snapshot, &lease, form, &master) {
+        match resolve_holder(snapshot, &lease, format, &master) {
             Holder::Released => "released".to_owned(),
             Holder::Pod(pod) => format!("pod {}", pod.metadata.name),
             Holder::Node(node, pod) => {
@@ -504,7 +502,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_forms_are_never_guessed() {
+    fn unknown_format_needs_a_unique_match() {
         let cluster = snapshot(CLUSTER);
         let describe_holder = |namespace: &str, identity: &str| {
             describe_holder(&cluster, namespace, identity, HolderFormat::Unknown)
@@ -525,7 +523,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_pod_name_is_cut() {
+    fn long_pod_name_is_truncated() {
         let name = format!("{}-0", "s".repeat(70));
         let cluster = snapshot(&format!(
             "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: n}}, spec: \
@@ -579,7 +577,7 @@ mod tests {
     }
 
     #[test]
-    fn staleness_needs_a_clock() {
+    fn expiry_needs_the_snapshot_time() {
         let mut cluster = Snapshot::default();
         let lease: Lease = serde_saphyr::from_str(
             "{spec: {holderIdentity: a, leaseDurationSeconds: 15, \
@@ -612,24 +610,25 @@ mod tests {
         );
     }
 
+    fn candidate_names(lease: &Lease, read_namespaces: &[&str]) -> Vec<String> {
+        let mut cluster = snapshot_without(&[Kind::Pod], CLUSTER);
+        for namespace in read_namespaces {
+            cluster.objects.record_coverage(
+                Kind::Pod,
+                Scope::Namespace((*namespace).to_owned()),
+                Ok(()),
+            );
+        }
+        let pods = candidates_on_node(&cluster, lease, "cp-1.example.org", &|_| true);
+        pods.map(|pod| pod.metadata.name.clone()).collect()
+    }
+
     #[test]
     fn candidates_come_only_from_fully_read_scopes() {
         let lease: Lease =
             serde_saphyr::from_str("{metadata: {namespace: gpustack-system}}").unwrap();
-        let candidates = |read: &[&str]| -> Vec<String> {
-            let mut cluster = snapshot_without(&[Kind::Pod], CLUSTER);
-            for namespace in read {
-                cluster.objects.record_coverage(
-                    Kind::Pod,
-                    Scope::Namespace((*namespace).to_owned()),
-                    Ok(()),
-                );
-            }
-            let found = super::candidates_on_node(&cluster, &lease, "cp-1.example.org", &|_| true);
-            found.map(|pod| pod.metadata.name.clone()).collect()
-        };
-        assert_eq!(candidates(&["gpustack-system", "odd"]), ["master-a"]);
-        assert!(candidates(&["odd"]).is_empty());
+        assert_eq!(candidate_names(&lease, &["gpustack-system", "odd"]), ["master-a"]);
+        assert!(candidate_names(&lease, &["odd"]).is_empty());
     }
 
     #[test]

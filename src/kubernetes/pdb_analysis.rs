@@ -86,7 +86,7 @@ pub struct PdbAnalysis<'a> {
 impl<'a> PdbAnalysis<'a> {
     /// Returns the pods that the PDB selects.
     pub fn pods(&self) -> impl Iterator<Item = &'a Pod> {
-        self.covered.iter().flat_map(|guarded| guarded.pods.iter().copied())
+        self.covered.iter().flat_map(|workload| workload.pods.iter().copied())
     }
 
     /// Returns whether the PDB can ever allow an eviction, or `None` if data is missing.
@@ -105,16 +105,18 @@ pub fn analyze_all<'a>(
     snapshot: &'a Snapshot,
     budgets: &[&'a PodDisruptionBudget],
 ) -> (Vec<PdbAnalysis<'a>>, Vec<NotRead>) {
-    let (mut reviews, mut unread) = (Vec::new(), Vec::new());
-    for alike in budgets.chunk_by(|one, next| one.metadata.namespace == next.metadata.namespace) {
-        match SelectableIndex::new(snapshot, &alike[0].metadata.namespace) {
+    let (mut analyses, mut unread) = (Vec::new(), Vec::new());
+    for same_namespace in
+        budgets.chunk_by(|one, next| one.metadata.namespace == next.metadata.namespace)
+    {
+        match SelectableIndex::new(snapshot, &same_namespace[0].metadata.namespace) {
             Ok(selectable) => {
-                reviews.extend(alike.iter().map(|budget| analyze(&selectable, budget)))
+                analyses.extend(same_namespace.iter().map(|budget| analyze(&selectable, budget)))
             }
             Err(missing) => unread.push(missing),
         }
     }
-    (reviews, unread)
+    (analyses, unread)
 }
 
 fn analyze<'a>(
@@ -122,10 +124,10 @@ fn analyze<'a>(
     budget: &'a PodDisruptionBudget,
 ) -> PdbAnalysis<'a> {
     let snapshot = selectable.snapshot;
-    let guarded = selectable.covered_workloads(budget);
-    let counted: Vec<BudgetPod<'a>> = guarded
+    let covered = selectable.covered_workloads(budget);
+    let budget_pods: Vec<BudgetPod<'a>> = covered
         .iter()
-        .flat_map(|guarded| &guarded.pods)
+        .flat_map(|workload| &workload.pods)
         .map(|pod| BudgetPod {
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,
@@ -135,61 +137,63 @@ fn analyze<'a>(
                 && !budget.status.disrupted_pods.contains_key(&pod.metadata.name),
         })
         .collect();
-    let computed = disruption::compute_status(snapshot, budget, &counted);
+    let computed = disruption::compute_status(snapshot, budget, &budget_pods);
     let stale = budget.status.observed_generation < budget.metadata.generation;
     // A pod with an unread owner is counted as a separate workload, which may be wrong.
-    let unread = guarded.iter().flat_map(|guarded| &guarded.pods).find_map(|pod| {
+    let unread = covered.iter().flat_map(|workload| &workload.pods).find_map(|pod| {
         match workloads::resolve_owner(snapshot, pod) {
             Owner::Unknown(_, missing) => Some(missing),
             _ => None,
         }
     });
-    let (at_best, ever) = match unread {
+    let (best_case_status, best_case) = match unread {
         Some(missing) => (None, BestCase::Unknown(missing)),
-        None => best_case(budget, &guarded, &computed),
+        None => best_case(budget, &covered, &computed),
     };
     PdbAnalysis {
         budget,
-        covered: guarded,
+        covered,
         computed,
-        best_case_status: at_best,
+        best_case_status,
         allowed_now: if stale { 0 } else { budget.status.disruptions_allowed },
         stale,
-        best_case: ever,
+        best_case,
     }
 }
 
 /// Returns the PDB's best-case status and whether it can ever allow an eviction.
 fn best_case(
     budget: &PodDisruptionBudget,
-    guarded: &[CoveredWorkload<'_>],
+    covered: &[CoveredWorkload<'_>],
     computed: &Result<BudgetStatus, NotRead>,
 ) -> (Option<BudgetStatus>, BestCase) {
     match computed {
         Err(missing) => return (None, BestCase::Unknown(missing.clone())),
-        Ok(BudgetStatus::Failed(why)) => return (None, BestCase::Uncomputable(why.clone())),
+        Ok(BudgetStatus::Failed(reason)) => return (None, BestCase::Uncomputable(reason.clone())),
         Ok(BudgetStatus::Computed { .. }) => {}
     }
-    let most = |scaler: &HorizontalPodAutoscaler| scaler.spec.max_replicas;
-    let fewest = |scaler: &HorizontalPodAutoscaler| scaler.spec.min_replicas.unwrap_or(1);
-    let Some(best) = status_if_all_ready(budget, guarded, &most) else {
+    let max_replicas = |scaler: &HorizontalPodAutoscaler| scaler.spec.max_replicas;
+    let min_replicas = |scaler: &HorizontalPodAutoscaler| scaler.spec.min_replicas.unwrap_or(1);
+    let Some(best) = status_if_all_ready(budget, covered, &max_replicas) else {
         return (
             None,
             BestCase::Uncomputable("its share is neither a number nor a percentage".to_owned()),
         );
     };
-    let ever = match best.disruptions_allowed() {
-        _ if guarded.iter().all(|guarded| guarded.pods_at(&most) == 0) => BestCase::SelectsNothing,
+    let outcome = match best.disruptions_allowed() {
+        _ if covered.iter().all(|workload| workload.pods_at(&max_replicas) == 0) => {
+            BestCase::SelectsNothing
+        }
         0 => BestCase::Never,
         allowed
-            if status_if_all_ready(budget, guarded, &fewest)
+            if status_if_all_ready(budget, covered, &min_replicas)
                 .is_some_and(|worst| worst.disruptions_allowed() == 0) =>
         {
             BestCase::AboveMinReplicas(allowed)
         }
         allowed => BestCase::Allows(allowed),
     };
-    (Some(best), ever)
+    (Some(best), outcome)
 }
 
 /// Returns the status with every replica present and Ready, or `None` if the threshold is neither a
@@ -197,20 +201,22 @@ fn best_case(
 /// expected count when that is based on controller scale.
 fn status_if_all_ready(
     budget: &PodDisruptionBudget,
-    guarded: &[CoveredWorkload<'_>],
+    covered: &[CoveredWorkload<'_>],
     limit: &ReplicaLimit,
 ) -> Option<BudgetStatus> {
-    let healthy: i64 = guarded.iter().map(|guarded| guarded.pods_at(limit)).sum();
-    let controlled = guarded.iter().filter(|guarded| guarded.key.is_some());
+    let healthy: i64 = covered.iter().map(|workload| workload.pods_at(limit)).sum();
+    let controlled = covered.iter().filter(|workload| workload.key.is_some());
     let scale: Option<i64> =
-        controlled.map(|guarded| guarded.autoscaler.map(limit).or(guarded.scale)).sum();
+        controlled.map(|workload| workload.autoscaler.map(limit).or(workload.scale)).sum();
     let expected = scale.or_else(|| disruption::reported_expected_pods(budget)).unwrap_or(healthy);
     let (desired, expected) = match (&budget.spec.max_unavailable, &budget.spec.min_available) {
-        (Some(share), _) => {
-            ((expected - disruption::resolve_int_or_percent(share, expected)?).max(0), expected)
+        (Some(threshold), _) => {
+            ((expected - disruption::resolve_int_or_percent(threshold, expected)?).max(0), expected)
         }
         (None, Some(IntOrPercent::Int(number))) => (*number, healthy),
-        (None, Some(share)) => (disruption::resolve_int_or_percent(share, expected)?, expected),
+        (None, Some(threshold)) => {
+            (disruption::resolve_int_or_percent(threshold, expected)?, expected)
+        }
         (None, None) => (0, 0),
     };
     Some(BudgetStatus::Computed { healthy, desired, expected })
@@ -265,45 +271,45 @@ impl<'a> SelectableIndex<'a> {
         let Some(selector) = &budget.spec.selector else {
             return Vec::new();
         };
-        let mut found = CoveredByKey::new();
+        let mut covered = CoveredByKey::new();
         let templates = self.templates_by_label.matching(selector);
-        for template in templates.into_iter().map(|place| &self.templates[place]) {
+        for template in templates.into_iter().map(|position| &self.templates[position]) {
             let key = WorkloadKey {
                 kind: template.kind.to_owned(),
                 namespace: self.namespace.to_owned(),
                 name: template.name.to_owned(),
             };
-            let entry = self.entry(&mut found, Some(key));
+            let entry = self.entry(&mut covered, Some(key));
             entry.replicas = template.replicas.unwrap_or(1);
             entry.scale = Some(entry.replicas);
         }
         let pods = self.pods_by_label.matching(selector);
-        for pod in pods.into_iter().map(|place| self.pods.at(place)) {
+        for pod in pods.into_iter().map(|position| self.pods.at(position)) {
             let owner = workloads::resolve_owner(self.snapshot, pod);
-            let entry = self.entry(&mut found, owner.workload_key(self.namespace));
+            let entry = self.entry(&mut covered, owner.workload_key(self.namespace));
             entry.pods.push(pod);
-            let scaled = matches!(owner, Owner::ReplicaSet { .. } | Owner::StatefulSet(_));
-            entry.scale = owner.workload_desired_replicas().filter(|_| scaled);
-            let all = owner
+            let has_scale = matches!(owner, Owner::ReplicaSet { .. } | Owner::StatefulSet(_));
+            entry.scale = owner.workload_desired_replicas().filter(|_| has_scale);
+            let selects_template = owner
                 .template()
                 .is_some_and(|template| selectors::matches(selector, &template.metadata.labels));
-            match entry.scale.filter(|_| all) {
-                Some(wanted) => entry.replicas = wanted,
+            match entry.scale.filter(|_| selects_template) {
+                Some(replicas) => entry.replicas = replicas,
                 None => entry.replicas += 1,
             }
         }
-        found.into_values().collect()
+        covered.into_values().collect()
     }
 
     fn entry<'f>(
         &self,
-        found: &'f mut CoveredByKey<'a>,
+        covered: &'f mut CoveredByKey<'a>,
         key: Option<WorkloadKey>,
     ) -> &'f mut CoveredWorkload<'a> {
         let scaler = |key: &WorkloadKey| {
             self.autoscalers.get(&(key.kind.as_str(), key.name.as_str())).copied()
         };
-        found.entry((key.is_none(), key)).or_insert_with_key(|(_, key)| CoveredWorkload {
+        covered.entry((key.is_none(), key)).or_insert_with_key(|(_, key)| CoveredWorkload {
             autoscaler: key.as_ref().and_then(scaler),
             key: key.clone(),
             replicas: 0,
@@ -325,7 +331,7 @@ fn workload_templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Worklo
     }
     let deployments = snapshot.deployments.in_namespace(namespace).unwrap_or_default();
     let stateful_sets = snapshot.stateful_sets.in_namespace(namespace).unwrap_or_default();
-    let mut found: Vec<WorkloadTemplate<'a>> = deployments
+    let mut templates: Vec<WorkloadTemplate<'a>> = deployments
         .iter()
         .map(|deployment| {
             workload_template(
@@ -336,7 +342,7 @@ fn workload_templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Worklo
             )
         })
         .collect();
-    found.extend(stateful_sets.iter().map(|set| {
+    templates.extend(stateful_sets.iter().map(|set| {
         workload_template("StatefulSet", &set.metadata, set.spec.replicas, &set.spec.template)
     }));
     for (kind, sets) in [
@@ -344,12 +350,12 @@ fn workload_templates<'a>(snapshot: &'a Snapshot, namespace: &str) -> Vec<Worklo
         ("ReplicationController", &snapshot.replication_controllers),
     ] {
         let sets = sets.in_namespace(namespace).unwrap_or_default().iter();
-        let alone = sets.filter(|set| set.metadata.controller().is_none());
-        found.extend(alone.map(|set| {
+        let standalone = sets.filter(|set| set.metadata.controller().is_none());
+        templates.extend(standalone.map(|set| {
             workload_template(kind, &set.metadata, set.spec.replicas, &set.spec.template)
         }));
     }
-    found
+    templates
 }
 
 #[cfg(test)]
@@ -383,40 +389,36 @@ mod tests {
 
     fn describe_best_case(text: &str) -> String {
         let snapshot = testing::snapshot(text);
-        let review = analyze_first(&snapshot);
-        format!("{} {:?}", review.allowed_now, review.best_case)
+        let analysis = analyze_first(&snapshot);
+        format!("{} {:?}", analysis.allowed_now, analysis.best_case)
     }
 
     const WEB_SELECTOR: &str = "selector: {matchLabels: {app: web}}";
 
-    #[test]
-    fn distinguishes_permanent_from_temporary_blocks() {
-        let ask = |replicas, ready, number: &str| {
-            describe_best_case(&cluster(
-                replicas,
-                ready,
-                &format!("{{{WEB_SELECTOR}, {number}}}"),
-                "",
-            ))
-        };
-        assert_eq!(ask(2, 2, "minAvailable: 2"), "1 Never");
-        assert_eq!(ask(3, 2, "minAvailable: 2"), "1 Allows(1)");
-        assert_eq!(ask(3, 0, "minAvailable: 1"), "1 Allows(2)");
-        assert_eq!(ask(3, 3, "maxUnavailable: 0"), "1 Never");
-        assert_eq!(ask(1, 1, "maxUnavailable: 1"), "1 Allows(1)");
-        assert_eq!(ask(3, 3, "minAvailable: 100%"), "1 Never");
-        // Percentages round up: 50% of 3 is 2, and 10% of 3 is 1.
-        assert_eq!(ask(3, 3, "minAvailable: 50%"), "1 Allows(1)");
-        assert_eq!(ask(3, 3, "maxUnavailable: 10%"), "1 Allows(1)");
-        assert_eq!(
-            ask(3, 3, "maxUnavailable: some"),
-            "1 Uncomputable(\"some is neither a number nor a percentage\")"
-        );
-        assert_eq!(ask(0, 0, "minAvailable: 1"), "1 SelectsNothing");
+    fn best_case_with(replicas: u32, ready: u32, number: &str) -> String {
+        describe_best_case(&cluster(replicas, ready, &format!("{{{WEB_SELECTOR}, {number}}}"), ""))
     }
 
     #[test]
-    fn without_a_number_or_a_selector_it_allows_nothing() {
+    fn distinguishes_permanent_from_temporary_blocks() {
+        assert_eq!(best_case_with(2, 2, "minAvailable: 2"), "1 Never");
+        assert_eq!(best_case_with(3, 2, "minAvailable: 2"), "1 Allows(1)");
+        assert_eq!(best_case_with(3, 0, "minAvailable: 1"), "1 Allows(2)");
+        assert_eq!(best_case_with(3, 3, "maxUnavailable: 0"), "1 Never");
+        assert_eq!(best_case_with(1, 1, "maxUnavailable: 1"), "1 Allows(1)");
+        assert_eq!(best_case_with(3, 3, "minAvailable: 100%"), "1 Never");
+        // Percentages round up: 50% of 3 is 2, and 10% of 3 is 1.
+        assert_eq!(best_case_with(3, 3, "minAvailable: 50%"), "1 Allows(1)");
+        assert_eq!(best_case_with(3, 3, "maxUnavailable: 10%"), "1 Allows(1)");
+        assert_eq!(
+            best_case_with(3, 3, "maxUnavailable: some"),
+            "1 Uncomputable(\"some is neither a number nor a percentage\")"
+        );
+        assert_eq!(best_case_with(0, 0, "minAvailable: 1"), "1 SelectsNothing");
+    }
+
+    #[test]
+    fn pdb_without_threshold_or_selector_allows_nothing() {
         assert_eq!(
             describe_best_case(&cluster(3, 3, &format!("{{{WEB_SELECTOR}}}"), "")),
             "1 Never"
@@ -434,25 +436,25 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_selector_guards_the_whole_namespace() {
-        let alone = "---\n{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: app}, \
+    fn empty_selector_covers_the_whole_namespace() {
+        let bare_pod = "---\n{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: app}, \
             status: {conditions: [{type: Ready, status: 'True'}]}}";
-        let text = cluster(2, 2, "{selector: {}, minAvailable: 2}", alone);
+        let text = cluster(2, 2, "{selector: {}, minAvailable: 2}", bare_pod);
         let snapshot = testing::snapshot(&text);
-        let review = analyze_first(&snapshot);
-        let guarded: Vec<_> = review
+        let analysis = analyze_first(&snapshot);
+        let covered: Vec<_> = analysis
             .covered
             .iter()
-            .map(|guarded| {
+            .map(|workload| {
                 (
-                    guarded.key.as_ref().map(ToString::to_string),
-                    guarded.replicas,
-                    guarded.pods.len(),
+                    workload.key.as_ref().map(ToString::to_string),
+                    workload.replicas,
+                    workload.pods.len(),
                 )
             })
             .collect();
-        assert_eq!(guarded, [(Some("deployment/app/web".to_owned()), 2, 2), (None, 1, 1)]);
-        assert!(matches!(review.best_case, BestCase::Allows(1)), "{:?}", review.best_case);
+        assert_eq!(covered, [(Some("deployment/app/web".to_owned()), 2, 2), (None, 1, 1)]);
+        assert!(matches!(analysis.best_case, BestCase::Allows(1)), "{:?}", analysis.best_case);
     }
 
     #[test]
@@ -476,19 +478,23 @@ mod tests {
         }
     }
 
+    fn disruptions_allowed_with(metadata: &str, status: &str) -> i64 {
+        let text = cluster(2, 2, &format!("{{{WEB_SELECTOR}, minAvailable: 1}}"), "")
+            .replace("name: web-1-0, ", &format!("name: web-1-0, {metadata}"))
+            .replace("disruptionsAllowed: 1", &format!("disruptionsAllowed: 1{status}"));
+        let snapshot = testing::snapshot(&text);
+        let analysis = analyze_first(&snapshot);
+        analysis.computed.unwrap().disruptions_allowed()
+    }
+
     #[test]
     fn terminating_and_disrupted_pods_are_unhealthy() {
-        let pods = |metadata: &str, status: &str| {
-            let text = cluster(2, 2, &format!("{{{WEB_SELECTOR}, minAvailable: 1}}"), "")
-                .replace("name: web-1-0, ", &format!("name: web-1-0, {metadata}"))
-                .replace("disruptionsAllowed: 1", &format!("disruptionsAllowed: 1{status}"));
-            let snapshot = testing::snapshot(&text);
-            let review = analyze_first(&snapshot);
-            review.computed.unwrap().disruptions_allowed()
-        };
-        assert_eq!(pods("", ""), 1);
-        assert_eq!(pods("deletionTimestamp: '2026-01-01T00:00:00Z', ", ""), 0);
-        assert_eq!(pods("", ", disruptedPods: {web-1-0: '2026-01-01T00:00:00Z'}"), 0);
+        assert_eq!(disruptions_allowed_with("", ""), 1);
+        assert_eq!(disruptions_allowed_with("deletionTimestamp: '2026-01-01T00:00:00Z', ", ""), 0);
+        assert_eq!(
+            disruptions_allowed_with("", ", disruptedPods: {web-1-0: '2026-01-01T00:00:00Z'}"),
+            0
+        );
     }
 
     #[test]
@@ -518,21 +524,22 @@ mod tests {
         );
     }
 
-    #[test]
-    fn hpa_limits_bound_the_replica_count() {
-        let scaler = |most| {
-            format!(
-                "---\n{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: \
+    fn autoscaler_yaml(most: u32) -> String {
+        format!(
+            "---\n{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: \
                     {{name: web, namespace: app}}, spec: {{scaleTargetRef: {{kind: Deployment, \
                     name: web}}, minReplicas: 1, maxReplicas: {most}}}}}"
-            )
-        };
+        )
+    }
+
+    #[test]
+    fn hpa_limits_bound_the_replica_count() {
         let budget = format!("{{{WEB_SELECTOR}, minAvailable: 1}}");
         assert_eq!(
-            describe_best_case(&cluster(1, 1, &budget, &scaler(5))),
+            describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(5))),
             "1 AboveMinReplicas(4)"
         );
-        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &scaler(1))), "1 Never");
+        assert_eq!(describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(1))), "1 Never");
         assert_eq!(describe_best_case(&cluster(2, 2, &budget, "")), "1 Allows(1)");
     }
 
@@ -549,8 +556,8 @@ mod tests {
             let text = cluster(3, 3, &format!("{{{WEB_SELECTOR}, {share}}}"), "");
             let mut snapshot = testing::snapshot_without(&[Kind::ReplicaSet], &text);
             snapshot.objects.replica_sets = crate::cluster::listing::Listing::new(Kind::ReplicaSet);
-            let review = analyze_first(&snapshot);
-            assert!(review.can_ever_allow().is_none(), "{share}: {:?}", review.best_case);
+            let analysis = analyze_first(&snapshot);
+            assert!(analysis.can_ever_allow().is_none(), "{share}: {:?}", analysis.best_case);
         }
     }
 }

@@ -82,35 +82,36 @@ pub fn preemption_candidates(
 pub fn select_victims<'a>(
     placement: &Placement<'a>,
     pod: &IncomingPod<'a>,
-    rules: &PreemptionInputs<'_, 'a>,
+    inputs: &PreemptionInputs<'_, 'a>,
     node: NodeId,
     reversed: bool,
 ) -> Option<PreemptionOption<'a>> {
-    let mut without = placement.clone();
-    let mut potential: Vec<Occupant<'a>> = placement
+    let mut trial = placement.clone();
+    let mut potential_victims: Vec<Occupant<'a>> = placement
         .node(node)
         .occupants()
-        .filter(|occupant| pod_priority(occupant.spec) < rules.priority)
+        .filter(|occupant| pod_priority(occupant.spec) < inputs.priority)
         .collect();
-    for victim in &potential {
-        without.remove(node, victim.namespace, victim.name);
+    for victim in &potential_victims {
+        trial.remove(node, victim.namespace, victim.name);
     }
     let fits = |placement: &Placement<'a>| {
-        (rules.counts_as_fit)(&scheduling::decide_on_node(placement, pod, node))
+        (inputs.counts_as_fit)(&scheduling::decide_on_node(placement, pod, node))
     };
-    if !fits(&without) {
+    if !fits(&trial) {
         return None;
     }
     if reversed {
-        potential.reverse();
+        potential_victims.reverse();
     }
     // Sort by descending priority, then oldest first. A pod without a start time was just created.
-    potential.sort_by_key(|occupant| {
-        let since = (rules.start_time)(occupant);
-        (std::cmp::Reverse(pod_priority(occupant.spec)), since.is_none(), since)
+    potential_victims.sort_by_key(|occupant| {
+        let start_time = (inputs.start_time)(occupant);
+        (std::cmp::Reverse(pod_priority(occupant.spec)), start_time.is_none(), start_time)
     });
-    let empty_counts = PREEMPTION_MATCHES_EMPTY_PDB.is_enabled(placement.snapshot());
-    let (violating, others) = partition_by_pdb_violation(&potential, rules.budgets, empty_counts);
+    let empty_selector_matches = PREEMPTION_MATCHES_EMPTY_PDB.is_enabled(placement.snapshot());
+    let (violating, others) =
+        partition_by_pdb_violation(&potential_victims, inputs.budgets, empty_selector_matches);
     let mut victims = Vec::new();
     let mut violations = 0;
     // Upstream reprieves PDB-protected pods first, but still preempts them if it has to.
@@ -119,22 +120,24 @@ pub fn select_victims<'a>(
         .map(|occupant| (occupant, true))
         .chain(others.into_iter().map(|occupant| (occupant, false)))
     {
-        without.bind(node, occupant);
-        if !fits(&without) {
-            without.remove(node, occupant.namespace, occupant.name);
+        trial.bind(node, occupant);
+        if !fits(&trial) {
+            trial.remove(node, occupant.namespace, occupant.name);
             violations += usize::from(violates);
             victims.push(occupant);
         }
     }
     victims.sort_by_key(|occupant| std::cmp::Reverse(pod_priority(occupant.spec)));
     let highest = victims.first().map(|victim| pod_priority(victim.spec))?;
-    let ages = victims
+    let start_times = victims
         .iter()
         .filter(|victim| pod_priority(victim.spec) == highest)
-        .map(|victim| (rules.start_time)(victim));
+        .map(|victim| (inputs.start_time)(victim));
     Some(PreemptionOption {
         node,
-        earliest_start: ages.collect::<Option<Vec<_>>>().and_then(|ages| ages.into_iter().min()),
+        earliest_start: start_times
+            .collect::<Option<Vec<_>>>()
+            .and_then(|start_times| start_times.into_iter().min()),
         victims,
         violations,
     })
@@ -142,25 +145,26 @@ pub fn select_victims<'a>(
 
 /// Partitions pods by whether preempting them violates a PDB (filterVictimsWithPDBViolation).
 ///
-/// Unless `empty_counts` is set, an empty selector matches no pod, unlike in the eviction API, and
-/// a pod without labels matches no PDB.
+/// Unless `empty_selector_matches` is set, an empty selector matches no pod, unlike in the eviction
+/// API, and a pod without labels matches no PDB.
 fn partition_by_pdb_violation<'a>(
     pods: &[Occupant<'a>],
-    guards: &[PdbAllowance<'a>],
-    empty_counts: bool,
+    budgets: &[PdbAllowance<'a>],
+    empty_selector_matches: bool,
 ) -> (Vec<Occupant<'a>>, Vec<Occupant<'a>>) {
-    let mut left: Vec<i64> = guards.iter().map(|(_, allowed)| *allowed).collect();
+    let mut remaining: Vec<i64> = budgets.iter().map(|(_, allowed)| *allowed).collect();
     pods.iter().partition(|pod| {
         let mut violates = false;
-        for (index, (budget, _)) in guards.iter().enumerate() {
+        for (index, (budget, _)) in budgets.iter().enumerate() {
             let selects = budget.metadata.namespace == pod.namespace
                 && budget.spec.selector.as_ref().is_some_and(|selector| {
-                    let looked_at = !pod.labels.is_empty() && !selectors::is_empty(selector);
-                    (empty_counts || looked_at) && selectors::matches(selector, pod.labels)
+                    let non_empty = !pod.labels.is_empty() && !selectors::is_empty(selector);
+                    (empty_selector_matches || non_empty)
+                        && selectors::matches(selector, pod.labels)
                 });
             if selects && !violates && !budget.status.disrupted_pods.contains_key(pod.name) {
-                left[index] -= 1;
-                violates = left[index] < 0;
+                remaining[index] -= 1;
+                violates = remaining[index] < 0;
             }
         }
         violates
@@ -170,30 +174,30 @@ fn partition_by_pdb_violation<'a>(
 /// Returns the candidates that tie for the scheduler's choice (pickOneNodeForPreemption). In order,
 /// it prefers the fewest PDB violations, the lowest maximum victim priority, the lowest sum of
 /// priorities, the fewest victims, and the latest start of the highest-priority victims.
-pub fn best_options(ways: Vec<PreemptionOption<'_>>) -> Vec<PreemptionOption<'_>> {
-    let Some(least) = ways.iter().map(rank).min() else {
+pub fn best_options(options: Vec<PreemptionOption<'_>>) -> Vec<PreemptionOption<'_>> {
+    let Some(best_rank) = options.iter().map(rank).min() else {
         return Vec::new();
     };
     let mut best: Vec<PreemptionOption<'_>> =
-        ways.into_iter().filter(|way| rank(way) == least).collect();
+        options.into_iter().filter(|option| rank(option) == best_rank).collect();
     // A victim with an unknown start time could be the youngest, so the tie stands.
-    if best.iter().all(|way| way.earliest_start.is_some()) {
-        let youngest = best.iter().filter_map(|way| way.earliest_start).max();
-        best.retain(|way| way.earliest_start == youngest);
+    if best.iter().all(|option| option.earliest_start.is_some()) {
+        let youngest = best.iter().filter_map(|option| option.earliest_start).max();
+        best.retain(|option| option.earliest_start == youngest);
     }
     best
 }
 
 /// Returns the sort key of a preemption candidate. Lower is better.
-fn rank(way: &PreemptionOption<'_>) -> (usize, Option<i128>, i128, usize) {
-    let priorities = || way.victims.iter().map(|victim| i128::from(pod_priority(victim.spec)));
+fn rank(option: &PreemptionOption<'_>) -> (usize, Option<i128>, i128, usize) {
+    let priorities = || option.victims.iter().map(|victim| i128::from(pod_priority(victim.spec)));
     // Upstream adds 2^31 to each priority, so that extra victims with negative priorities do
     // not lower the sum.
     (
-        way.violations,
+        option.violations,
         priorities().max(),
         priorities().map(|priority| priority + (1 << 31)).sum::<i128>(),
-        way.victims.len(),
+        option.victims.len(),
     )
 }
 
@@ -244,27 +248,27 @@ mod tests {
         let incoming =
             IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
         let placement = Placement::new(snapshot);
-        let guards: Vec<PdbAllowance<'_>> = snapshot
+        let budgets: Vec<PdbAllowance<'_>> = snapshot
             .budgets
             .loaded()
             .iter()
             .map(|budget| (budget, budget.status.disruptions_allowed))
             .collect();
-        let rules = PreemptionInputs {
+        let inputs = PreemptionInputs {
             priority: 100,
-            budgets: &guards,
+            budgets: &budgets,
             start_time: &|occupant| snapshot.pods.find("d", occupant.name)?.status.start_time.get(),
             counts_as_fit: &|decision| *decision == Decision::Fits,
         };
         let decisions = scheduling::decide_per_node(&placement, &incoming);
-        let ways = preemption_candidates(&placement, &decisions, 100)
+        let options = preemption_candidates(&placement, &decisions, 100)
             .into_iter()
-            .filter_map(|node| select_victims(&placement, &incoming, &rules, node, false));
-        best_options(ways.collect())
+            .filter_map(|node| select_victims(&placement, &incoming, &inputs, node, false));
+        best_options(options.collect())
             .iter()
-            .map(|way| {
-                let names: Vec<&str> = way.victims.iter().map(|victim| victim.name).collect();
-                format!("{}: {}", placement.node(way.node).name(), names.join(" "))
+            .map(|option| {
+                let names: Vec<&str> = option.victims.iter().map(|victim| victim.name).collect();
+                format!("{}: {}", placement.node(option.node).name(), names.join(" "))
             })
             .collect()
     }
@@ -298,6 +302,23 @@ mod tests {
         );
     }
 
+    fn preemptions_with_pdb(
+        nodes: &[&str],
+        pods: &[&str],
+        namespace: &str,
+        allowed: i64,
+    ) -> Vec<String> {
+        let mut snapshot = cluster(nodes, pods, "");
+        let text = format!(
+            "{{metadata: {{name: b, namespace: {namespace}}}, spec: {{selector: \
+                    {{matchLabels: {{app: x}}}}}}, status: {{disruptionsAllowed: {allowed}}}}}"
+        );
+        let budget: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
+        snapshot.objects.insert(Kind::PodDisruptionBudget, budget).unwrap();
+        snapshot.objects.sort_and_dedup();
+        preemptions(&snapshot, 4)
+    }
+
     #[test]
     fn avoids_pdb_violations_when_possible() {
         let nodes = ["a", "b"];
@@ -309,58 +330,46 @@ mod tests {
             ["a: x"]
         );
         // A PDB that allows a disruption, or is in another namespace, protects nothing.
-        let guarded = |namespace: &str, allowed: i64| {
-            let mut read = cluster(&nodes, &pods, "");
-            let text = format!(
-                "{{metadata: {{name: b, namespace: {namespace}}}, spec: {{selector: \
-                    {{matchLabels: {{app: x}}}}}}, status: {{disruptionsAllowed: {allowed}}}}}"
-            );
-            let budget: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
-            read.objects.insert(Kind::PodDisruptionBudget, budget).unwrap();
-            read.objects.sort_and_dedup();
-            preemptions(&read, 4)
-        };
-        assert_eq!(guarded("d", 0), ["b: y"]);
-        assert_eq!(guarded("d", 1), ["a: x"]);
-        assert_eq!(guarded("e", 0), ["a: x"]);
+        assert_eq!(preemptions_with_pdb(&nodes, &pods, "d", 0), ["b: y"]);
+        assert_eq!(preemptions_with_pdb(&nodes, &pods, "d", 1), ["a: x"]);
+        assert_eq!(preemptions_with_pdb(&nodes, &pods, "e", 0), ["a: x"]);
         // On one node, a PDB-protected pod is reprieved before a higher-priority one.
-        let beside = cluster(&["a"], &["x@a 10 2 00", "y@a 50 2 00"], "{matchLabels: {app: x}}");
-        assert_eq!(preemptions(&beside, 2), ["a: y"]);
+        let same_node = cluster(&["a"], &["x@a 10 2 00", "y@a 50 2 00"], "{matchLabels: {app: x}}");
+        assert_eq!(preemptions(&same_node, 2), ["a: y"]);
+    }
+
+    fn candidates_with_node(node: &str) -> Vec<NodeId> {
+        let mut snapshot = cluster(&[], &["x@a 10 2 00"], "");
+        snapshot
+            .objects
+            .insert(Kind::Node, serde_yaml::from_str::<serde_yaml::Value>(node).unwrap())
+            .unwrap();
+        snapshot.objects.sort_and_dedup();
+        let pod: Pod = serde_yaml::from_str(
+            "{spec: {containers: [{name: c, resources: {requests: {cpu: 3}}}]}}",
+        )
+        .unwrap();
+        let incoming =
+            IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
+        let placement = Placement::new(&snapshot);
+        preemption_candidates(&placement, &scheduling::decide_per_node(&placement, &incoming), 100)
+    }
+
+    fn node_yaml(spec: &str, cpu: i64) -> String {
+        format!(
+            "{{metadata: {{name: a}}, spec: {spec}, status: {{allocatable: {{cpu: {cpu}, \
+                    pods: 10}}}}}}"
+        )
     }
 
     #[test]
     fn unresolvable_rejections_are_not_candidates() {
-        let preemption_candidates = |node: &str| {
-            let mut read = cluster(&[], &["x@a 10 2 00"], "");
-            read.objects
-                .insert(Kind::Node, serde_yaml::from_str::<serde_yaml::Value>(node).unwrap())
-                .unwrap();
-            read.objects.sort_and_dedup();
-            let pod: Pod = serde_yaml::from_str(
-                "{spec: {containers: [{name: c, resources: {requests: {cpu: 3}}}]}}",
-            )
-            .unwrap();
-            let incoming =
-                IncomingPod { namespace: "d", labels: &pod.metadata.labels, spec: &pod.spec };
-            let placement = Placement::new(&read);
-            super::preemption_candidates(
-                &placement,
-                &scheduling::decide_per_node(&placement, &incoming),
-                100,
-            )
-        };
-        let with = |spec: &str, cpu: i64| {
-            format!(
-                "{{metadata: {{name: a}}, spec: {spec}, status: {{allocatable: {{cpu: {cpu}, \
-                    pods: 10}}}}}}"
-            )
-        };
-        assert_eq!(preemption_candidates(&with("{}", 4)), [NodeId::from(0)]);
-        assert_eq!(preemption_candidates(&with("{}", 2)), []);
-        assert_eq!(preemption_candidates(&with("{unschedulable: true}", 4)), []);
+        assert_eq!(candidates_with_node(&node_yaml("{}", 4)), [NodeId::from(0)]);
+        assert_eq!(candidates_with_node(&node_yaml("{}", 2)), []);
+        assert_eq!(candidates_with_node(&node_yaml("{unschedulable: true}", 4)), []);
         // The wording of a taint must not affect the result.
         assert_eq!(
-            preemption_candidates(&with(
+            candidates_with_node(&node_yaml(
                 "{taints: [{key: team, value: reports, effect: NoSchedule}]}",
                 4
             )),

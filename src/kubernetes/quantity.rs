@@ -52,8 +52,8 @@ impl std::fmt::Display for Quantity {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         if self.0 % NANOS_PER_UNIT != 0 {
             let fractions = [(NANOS_PER_UNIT / 1000, "m"), (NANOS_PER_UNIT / 1_000_000, "u")];
-            let found = fractions.into_iter().find(|(unit, _)| self.0 % unit == 0);
-            let (unit, suffix) = found.unwrap_or((1, "n"));
+            let exact = fractions.into_iter().find(|(unit, _)| self.0 % unit == 0);
+            let (unit, suffix) = exact.unwrap_or((1, "n"));
             return write!(formatter, "{}{suffix}", self.0 / unit);
         }
         let whole = self.0 / NANOS_PER_UNIT;
@@ -145,23 +145,26 @@ fn parse(text: &str) -> Option<Quantity> {
 fn scale_digits(digits: &[i128], point: i64, unit: i128) -> i128 {
     // Beyond this many powers of ten, the result is already capped or fully rounded.
     const MAX_EXPONENT: usize = 64;
-    let before = usize::try_from(point).unwrap_or(0).min(digits.len().saturating_add(MAX_EXPONENT));
+    let whole_digits =
+        usize::try_from(point).unwrap_or(0).min(digits.len().saturating_add(MAX_EXPONENT));
     let mut whole: i128 = 0;
-    for index in 0..before {
+    for index in 0..whole_digits {
         whole = (whole * 10 + digits.get(index).unwrap_or(&0)).min(MAX_NANOS);
     }
     // Truncating at each digit from the right equals truncating once. Any remainder means that the
     // result is inexact and must be rounded up.
-    let gap =
+    let leading_zeros =
         usize::try_from(point.min(0).unsigned_abs()).unwrap_or(MAX_EXPONENT).min(MAX_EXPONENT);
-    let mut part: i128 = 0;
+    let mut fraction: i128 = 0;
     let mut inexact = false;
-    for digit in digits.iter().skip(before).rev().chain(std::iter::repeat_n(&0, gap)) {
-        let sum = part + digit * unit;
+    for digit in
+        digits.iter().skip(whole_digits).rev().chain(std::iter::repeat_n(&0, leading_zeros))
+    {
+        let sum = fraction + digit * unit;
         inexact |= sum % 10 != 0;
-        part = sum / 10;
+        fraction = sum / 10;
     }
-    whole.saturating_mul(unit).saturating_add(part + i128::from(inexact)).min(MAX_NANOS)
+    whole.saturating_mul(unit).saturating_add(fraction + i128::from(inexact)).min(MAX_NANOS)
 }
 
 #[cfg(test)]

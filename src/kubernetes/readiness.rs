@@ -33,9 +33,9 @@ pub struct NeverReady {
 /// existing pods Ready.
 pub fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
-        let setters = gate_controllers(snapshot, gate);
-        let first = &setters.first()?.metadata;
-        setters.iter().copied().all(is_down).then(|| NeverReady {
+        let controllers = gate_controllers(snapshot, gate);
+        let first = &controllers.first()?.metadata;
+        controllers.iter().copied().all(is_down).then(|| NeverReady {
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
             broken: first.name.clone(),
             namespace: first.namespace.to_string(),
@@ -62,10 +62,10 @@ pub fn gate_controllers<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec
 /// occurs on every node, and the running pods started before it arose
 /// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
 pub fn container_config_error<'p>(
-    mut of_template: impl Iterator<Item = &'p Pod>,
+    mut template_pods: impl Iterator<Item = &'p Pod>,
 ) -> Option<NeverReady> {
     const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
-    let pod = of_template.find(|pod| {
+    let pod = template_pods.find(|pod| {
         let statuses =
             pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
         let mut waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
@@ -92,33 +92,38 @@ mod tests {
     use crate::cluster::objects::PodTemplate;
     use crate::kubernetes::testing::snapshot;
 
-    #[test]
-    fn a_gate_needs_the_controller_that_sets_it() {
-        let setter = |name: &str, wanted: u8, there: u8, ready: u8| {
-            format!(
-                "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: \
+    fn controller_yaml(name: &str, wanted: u8, there: u8, ready: u8) -> String {
+        format!(
+            "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: \
                     kube-system, labels: {{app.kubernetes.io/name: aws-load-balancer-controller}}}}, \
                     spec: {{replicas: {wanted}}}, status: {{replicas: {there}, readyReplicas: \
                     {ready}}}}}\n---\n"
-            )
-        };
+        )
+    }
+
+    #[test]
+    fn a_gate_needs_the_controller_that_sets_it() {
         let gated = |condition: &str| -> PodTemplate {
             let text = format!("{{spec: {{readinessGates: [{{conditionType: {condition}}}]}}}}");
             serde_saphyr::from_str(&text).unwrap()
         };
         let target = gated("target-health.elbv2.k8s.aws/k8s-shop-web");
         for (setters, is_down) in [
-            (setter("alb", 1, 1, 0), true),
-            (setter("alb", 0, 0, 0), true),
-            (setter("alb", 2, 2, 1), false),
+            (controller_yaml("alb", 1, 1, 0), true),
+            (controller_yaml("alb", 0, 0, 0), true),
+            (controller_yaml("alb", 2, 2, 1), false),
             // A manifest may have no status.
-            (setter("alb", 1, 0, 0), false),
-            ([setter("alb", 1, 1, 0), setter("other", 1, 1, 1)].concat(), false),
+            (controller_yaml("alb", 1, 0, 0), false),
+            ([controller_yaml("alb", 1, 1, 0), controller_yaml("other", 1, 1, 1)].concat(), false),
             (String::new(), false),
         ] {
-            let read = snapshot(&setters);
-            assert_eq!(gate_controller_down(&read, &target.spec).is_some(), is_down, "{setters}");
-            assert_eq!(gate_controller_down(&read, &gated("example.org/own").spec), None);
+            let cluster = snapshot(&setters);
+            assert_eq!(
+                gate_controller_down(&cluster, &target.spec).is_some(),
+                is_down,
+                "{setters}"
+            );
+            assert_eq!(gate_controller_down(&cluster, &gated("example.org/own").spec), None);
         }
     }
 }

@@ -503,7 +503,7 @@ mod tests {
     }
 
     #[test]
-    fn the_prefix_of_a_key_is_no_longer_than_a_domain_name() {
+    fn key_prefix_is_limited_to_253_characters() {
         let key = |length: usize| format!("{}/b", "a".repeat(length));
         assert!(parse(&key(253)).is_ok());
         assert!(parse(&key(254)).is_err());

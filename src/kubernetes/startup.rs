@@ -176,19 +176,20 @@ mod tests {
         assert_eq!(range(&[unprobed]), normal);
     }
 
-    #[test]
-    fn a_startup_probe_bounds_the_believable_wait() {
-        let probed = |failures: i64, ready: i64| {
-            let mut pod = pod(0, ready, ready);
-            pod["spec"]["containers"][0]["startupProbe"] = json!({"failureThreshold": failures});
-            range(&[pod])
-        };
-        assert_eq!(probed(6, 900), None);
-        assert_eq!(probed(360, 3000), Some((2397, 3606)));
+    fn range_with_startup_probe(failures: i64, ready: i64) -> Option<(u32, u32)> {
+        let mut pod = pod(0, ready, ready);
+        pod["spec"]["containers"][0]["startupProbe"] = json!({"failureThreshold": failures});
+        range(&[pod])
     }
 
     #[test]
-    fn a_restarted_pod_is_no_evidence() {
+    fn startup_probe_bounds_the_plausible_wait() {
+        assert_eq!(range_with_startup_probe(6, 900), None);
+        assert_eq!(range_with_startup_probe(360, 3000), Some((2397, 3606)));
+    }
+
+    #[test]
+    fn restarted_pod_is_ignored() {
         let mut restarted = pod(600, 610, 610);
         restarted["status"]["containerStatuses"][0]["restartCount"] = json!(1);
         assert_eq!(range(&[restarted.clone()]), None);

@@ -9,39 +9,39 @@ pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
     if !matches!(strategy.kind.as_str(), "" | "RollingUpdate") {
         return None;
     }
-    let wanted = deployment.spec.replicas.unwrap_or(1);
+    let replicas = deployment.spec.replicas.unwrap_or(1);
     // `maxSurge` rounds up and `maxUnavailable` rounds down. If both come to zero, upstream allows
     // one unavailable pod so that the rollout can progress.
     match (
-        resolve_count(strategy.rolling_update.max_surge.as_ref(), wanted, 99)?,
-        resolve_count(strategy.rolling_update.max_unavailable.as_ref(), wanted, 0)?,
+        resolve_count(strategy.rolling_update.max_surge.as_ref(), replicas, 99)?,
+        resolve_count(strategy.rolling_update.max_unavailable.as_ref(), replicas, 0)?,
     ) {
         (0, 0) => Some((0, 1)),
-        posts => Some(posts),
+        limits => Some(limits),
     }
 }
 
-/// Resolves a count or a percentage of `wanted`, which defaults to 25%. `up` is 99 to round up, or
-/// 0 to round down.
-fn resolve_count(share: Option<&IntOrPercent>, wanted: i64, up: i64) -> Option<i64> {
-    match share {
-        None => Some(wanted.checked_mul(25)?.checked_add(up)?.div_euclid(100)),
+/// Resolves a count or a percentage of `total`. The default is 25%. `rounding` is 99 to round up,
+/// or 0 to round down.
+fn resolve_count(value: Option<&IntOrPercent>, total: i64, rounding: i64) -> Option<i64> {
+    match value {
+        None => Some(total.checked_mul(25)?.checked_add(rounding)?.div_euclid(100)),
         Some(IntOrPercent::Int(number)) => Some(*number),
         Some(IntOrPercent::Text(text)) => {
             let percent: i64 = text.strip_suffix('%')?.parse().ok()?;
-            Some(percent.checked_mul(wanted)?.checked_add(up)?.div_euclid(100))
+            Some(percent.checked_mul(total)?.checked_add(rounding)?.div_euclid(100))
         }
     }
 }
 
-/// Resolves a count or a percentage of `wanted`, rounding up.
-pub fn round_up(share: &IntOrPercent, wanted: i64) -> Option<i64> {
-    resolve_count(Some(share), wanted, 99)
+/// Resolves a count or a percentage of `total`, rounding up.
+pub fn round_up(value: &IntOrPercent, total: i64) -> Option<i64> {
+    resolve_count(Some(value), total, 99)
 }
 
-/// Resolves a count or a percentage of `wanted`, rounding down.
-pub fn round_down(share: &IntOrPercent, wanted: i64) -> Option<i64> {
-    resolve_count(Some(share), wanted, 0)
+/// Resolves a count or a percentage of `total`, rounding down.
+pub fn round_down(value: &IntOrPercent, total: i64) -> Option<i64> {
+    resolve_count(Some(value), total, 0)
 }
 
 #[cfg(test)]

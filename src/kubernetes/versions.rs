@@ -77,10 +77,10 @@ impl KubernetesVersion {
 /// Returns the highest minor version among the kubelets.
 fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
     let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
-    let alike = snapshot.nodes.loaded().chunk_by(|one, next| {
+    let same_version = snapshot.nodes.loaded().chunk_by(|one, next| {
         one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
     });
-    alike.filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor()).max()
+    same_version.filter_map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) }.minor()).max()
 }
 
 /// Returns the server version if it is newer than any tested version.
@@ -97,19 +97,20 @@ mod tests {
     use super::*;
     use crate::kubernetes::scheduling::testing::cluster;
 
+    fn assumed_minor(server: &str, kubelets: &[&str]) -> u32 {
+        let node = |(index, version): (usize, &&str)| {
+            format!("node n{index} {{status: {{nodeInfo: {{kubeletVersion: {version}}}}}}}\n")
+        };
+        let mut snapshot = cluster(&kubelets.iter().enumerate().map(node).collect::<String>());
+        snapshot.server_version = Some(ServerVersion { git_version: server.to_owned() });
+        KubernetesVersion::from_snapshot(&snapshot).0
+    }
+
     #[test]
     fn server_version_takes_precedence_over_kubelets() {
-        let of = |server: &str, kubelets: &[&str]| {
-            let node = |(index, version): (usize, &&str)| {
-                format!("node n{index} {{status: {{nodeInfo: {{kubeletVersion: {version}}}}}}}\n")
-            };
-            let mut read = cluster(&kubelets.iter().enumerate().map(node).collect::<String>());
-            read.server_version = Some(ServerVersion { git_version: server.to_owned() });
-            KubernetesVersion::from_snapshot(&read).0
-        };
-        assert_eq!(of("v1.37.2", &["v1.36.0", "v1.35.1"]), 37);
-        assert_eq!(of("", &["v1.35.1", "v1.36.0-gke.1"]), 36);
-        assert_eq!(of("", &[]), NEWEST_TESTED_MINOR);
+        assert_eq!(assumed_minor("v1.37.2", &["v1.36.0", "v1.35.1"]), 37);
+        assert_eq!(assumed_minor("", &["v1.35.1", "v1.36.0-gke.1"]), 36);
+        assert_eq!(assumed_minor("", &[]), NEWEST_TESTED_MINOR);
         assert!(
             KubernetesVersion(38).enables(EMPTY_SPREAD_COUNTS)
                 && !KubernetesVersion(37).enables(EMPTY_SPREAD_COUNTS)
@@ -118,11 +119,11 @@ mod tests {
 
     #[test]
     fn reports_a_server_newer_than_tested() {
-        let mut read = cluster("");
+        let mut snapshot = cluster("");
         for (minor, newer) in [(NEWEST_TESTED_MINOR, false), (NEWEST_TESTED_MINOR + 1, true)] {
             let git_version = format!("v1.{minor}.0");
-            read.server_version = Some(ServerVersion { git_version });
-            assert_eq!(newer_than_tested(&read).is_some(), newer);
+            snapshot.server_version = Some(ServerVersion { git_version });
+            assert_eq!(newer_than_tested(&snapshot).is_some(), newer);
         }
     }
 }

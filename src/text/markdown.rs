@@ -15,33 +15,33 @@ pub enum MarkdownBlock<'a> {
 
 /// Parses Markdown into blocks.
 pub fn parse_blocks(text: &str) -> Vec<MarkdownBlock<'_>> {
-    let mut parts: Vec<MarkdownBlock<'_>> = Vec::new();
-    let mut code = false;
-    let mut goes_on = false;
+    let mut blocks: Vec<MarkdownBlock<'_>> = Vec::new();
+    let mut in_code = false;
+    let mut in_paragraph = false;
     for line in text.lines() {
         if line.starts_with("```") {
-            code = !code;
-            goes_on = false;
-            if code {
-                parts.push(MarkdownBlock::Code(String::new()));
+            in_code = !in_code;
+            in_paragraph = false;
+            if in_code {
+                blocks.push(MarkdownBlock::Code(String::new()));
             }
             continue;
         }
-        match parts.last_mut() {
-            Some(MarkdownBlock::Code(text)) if code => {
+        match blocks.last_mut() {
+            Some(MarkdownBlock::Code(text)) if in_code => {
                 text.push_str(line);
                 text.push('\n');
             }
-            _ if line.is_empty() => goes_on = false,
+            _ if line.is_empty() => in_paragraph = false,
             Some(MarkdownBlock::Text(text) | MarkdownBlock::Item(text))
-                if goes_on && !line.starts_with("- ") =>
+                if in_paragraph && !line.starts_with("- ") =>
             {
                 text.push(' ');
                 text.push_str(line.trim());
             }
             _ => {
-                goes_on = true;
-                parts.push(if let Some(heading) = line.strip_prefix("## ") {
+                in_paragraph = true;
+                blocks.push(if let Some(heading) = line.strip_prefix("## ") {
                     MarkdownBlock::Heading(heading)
                 } else if let Some(item) = line.strip_prefix("- ") {
                     MarkdownBlock::Item(item.to_owned())
@@ -51,7 +51,7 @@ pub fn parse_blocks(text: &str) -> Vec<MarkdownBlock<'_>> {
             }
         }
     }
-    parts
+    blocks
 }
 
 #[cfg(test)]

@@ -70,15 +70,15 @@ pub fn escape(text: &str, ascii: bool) -> Cow<'_, str> {
     {
         return Cow::Borrowed(text);
     }
-    let mut shown = String::with_capacity(text.len() + 16);
+    let mut escaped = String::with_capacity(text.len() + 16);
     for (index, character) in text.char_indices() {
         if is_printable_at(text, index, character, ascii) {
-            shown.push(character);
+            escaped.push(character);
         } else {
-            shown.extend(character.escape_unicode());
+            escaped.extend(character.escape_unicode());
         }
     }
-    Cow::Owned(shown)
+    Cow::Owned(escaped)
 }
 
 /// Returns the display width of the text in terminal columns.
@@ -197,9 +197,9 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
     let mut after_flag = false;
     for argument in split_arguments(command) {
         let is_flag = argument.starts_with('-') && argument != "-";
-        let belongs = argument == "&&" || after_flag && !is_flag;
+        let joins_previous = argument == "&&" || after_flag && !is_flag;
         match parts.last_mut() {
-            Some(part) if belongs && width(part) + 1 + width(argument) <= columns => {
+            Some(part) if joins_previous && width(part) + 1 + width(argument) <= columns => {
                 part.push(' ');
                 part.push_str(argument);
             }
@@ -212,7 +212,7 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
 
 /// Splits a command into its arguments, keeping quotes and backslashes as written.
 pub fn split_arguments(command: &str) -> Vec<&str> {
-    let mut found = Vec::new();
+    let mut arguments = Vec::new();
     let mut start = 0;
     let mut quote = None;
     let mut escaped = false;
@@ -224,15 +224,15 @@ pub fn split_arguments(command: &str) -> Vec<&str> {
             (Some(_), _) => {}
             (None, '\'' | '"') => quote = Some(character),
             (None, ' ') => {
-                found.push(&command[start..index]);
+                arguments.push(&command[start..index]);
                 start = index + 1;
             }
             (None, _) => {}
         }
     }
-    found.push(&command[start..]);
-    found.retain(|argument| !argument.is_empty());
-    found
+    arguments.push(&command[start..]);
+    arguments.retain(|argument| !argument.is_empty());
+    arguments
 }
 
 #[cfg(test)]

@@ -86,12 +86,12 @@ mod tests {
                 escape_command(&line(name), ascii),
                 format!(r"kubectl delete pod {word} -n 'it'\''s'")
             );
-            if let Ok(read) = std::process::Command::new("bash")
+            if let Ok(output) = std::process::Command::new("bash")
                 .env("LC_ALL", "C.UTF-8")
                 .args(["-c", &format!("printf %s {word}")])
                 .output()
             {
-                assert_eq!(String::from_utf8(read.stdout).unwrap(), name);
+                assert_eq!(String::from_utf8(output.stdout).unwrap(), name);
             }
         }
     }

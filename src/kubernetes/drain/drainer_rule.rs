@@ -71,7 +71,7 @@ impl DrainerRule {
     /// Returns why the drainer does not evict the pod, or `None` if kubectl's filters decide.
     pub(super) fn exemption_for(self, snapshot: &Snapshot, pod: &Pod) -> Option<KeepReason> {
         let controller = pod.metadata.controller();
-        let of_daemon_set = controller.is_some_and(|owner| owner.kind == "DaemonSet");
+        let is_daemon_set_pod = controller.is_some_and(|owner| owner.kind == "DaemonSet");
         match self {
             Self::Accelerated => (!uses_gpu(pod)).then_some(KeepReason::NotSelected),
             _ if pod.is_finished() || pod.is_mirror() => None,
@@ -79,7 +79,7 @@ impl DrainerRule {
                 do_not_disrupt(pod, snapshot.observed_at).map(KeepReason::Awaited)
             }
             // The other rules do not apply to DaemonSet pods.
-            _ if of_daemon_set => None,
+            _ if is_daemon_set_pod => None,
             Self::DrainLabel => {
                 // On an unreachable node, the taint manager deletes the pod, which ends the wait.
                 let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
@@ -208,7 +208,7 @@ mod tests {
             |kind: &str| format!("ownerReferences: [{{kind: {kind}, name: o, controller: true}}]");
         let (set, agent, custom) = (owned("ReplicaSet"), owned("DaemonSet"), owned("Cluster"));
         let marked = |mark: &str, owner: &str| format!("annotations: {{{mark}}}, {owner}");
-        let resting = "karpenter.sh/do-not-disrupt: \"true\"";
+        let protected = "karpenter.sh/do-not-disrupt: \"true\"";
         let movable = "cluster-autoscaler.kubernetes.io/safe-to-evict: \"true\"";
         let scratch = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: \"a,v\"";
         let (disk, memory) = (
@@ -217,11 +217,11 @@ mod tests {
         );
         for (exception, metadata, spec, waits) in [
             (DrainerRule::DoNotDisrupt, set.clone(), "", false),
-            (DrainerRule::DoNotDisrupt, marked(resting, &set), "", true),
-            (DrainerRule::DoNotDisrupt, marked(resting, &agent), "", true),
+            (DrainerRule::DoNotDisrupt, marked(protected, &set), "", true),
+            (DrainerRule::DoNotDisrupt, marked(protected, &agent), "", true),
             (
                 DrainerRule::DoNotDisrupt,
-                marked(resting, &agent),
+                marked(protected, &agent),
                 "tolerations: [{operator: Exists}]",
                 false,
             ),

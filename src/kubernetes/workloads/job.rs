@@ -35,11 +35,12 @@ pub fn desired_pods(job: &Job) -> Option<i64> {
 }
 
 /// Returns when a pod is replaced: immediately by default, or only after it has failed
-/// (`onlyReplaceFailedPods`, `IsPodTerminating`). `may_wait` is whether the server supports
+/// (`onlyReplaceFailedPods`, `IsPodTerminating`). `supports_policy` is whether the server supports
 /// `podReplacementPolicy`.
-pub fn replacement_timing(job: &Job, may_wait: bool) -> ReplacementTiming {
-    let policy = may_wait && job.spec.pod_replacement_policy.as_deref() == Some("Failed");
-    if policy || job.spec.pod_failure_policy.is_some() {
+pub fn replacement_timing(job: &Job, supports_policy: bool) -> ReplacementTiming {
+    let waits_for_failure =
+        supports_policy && job.spec.pod_replacement_policy.as_deref() == Some("Failed");
+    if waits_for_failure || job.spec.pod_failure_policy.is_some() {
         ReplacementTiming::AfterStopped
     } else {
         ReplacementTiming::OnTerminating
@@ -144,13 +145,14 @@ fn matches_condition(rule: &PodFailurePolicyRule, evicted: bool) -> bool {
 /// Returns how many more pods can fail without failing the Job.
 pub fn failures_left(job: &Job) -> i64 {
     // `backoffLimit` defaults to 6, or to the maximum when `backoffLimitPerIndex` is set.
-    let without = if job.spec.backoff_limit_per_index.is_some() { i64::from(i32::MAX) } else { 6 };
-    job.spec.backoff_limit.unwrap_or(without) - job.status.failed
+    let default_limit =
+        if job.spec.backoff_limit_per_index.is_some() { i64::from(i32::MAX) } else { 6 };
+    job.spec.backoff_limit.unwrap_or(default_limit) - job.status.failed
 }
 
 /// Returns whether losing `lost` pods with this effect fails the Job.
-pub fn loss_fails_job(job: &Job, judgement: FailureEffect, lost: i64) -> bool {
-    match judgement {
+pub fn loss_fails_job(job: &Job, effect: FailureEffect, lost: i64) -> bool {
+    match effect {
         FailureEffect::Ignored => false,
         FailureEffect::FailsJob => lost > 0,
         FailureEffect::Counted | FailureEffect::FailsIndex => lost > failures_left(job),
@@ -159,12 +161,12 @@ pub fn loss_fails_job(job: &Job, judgement: FailureEffect, lost: i64) -> bool {
 
 /// Returns whether losing the pod fails its index. The pod is then not replaced, and the Job fails
 /// once the other indexes finish.
-pub fn loss_fails_index(job: &Job, pod: &Pod, judgement: FailureEffect) -> bool {
+pub fn loss_fails_index(job: &Job, pod: &Pod, effect: FailureEffect) -> bool {
     let Some(limit) = job.spec.backoff_limit_per_index else {
         return false;
     };
-    judgement == FailureEffect::FailsIndex
-        || judgement == FailureEffect::Counted && index_failures(pod) >= limit
+    effect == FailureEffect::FailsIndex
+        || effect == FailureEffect::Counted && index_failures(pod) >= limit
 }
 
 /// Returns the number of earlier failures of the pod's index.
@@ -200,18 +202,19 @@ mod tests {
         }
     }
 
+    fn inactive_reason_with_condition(kind: &str) -> Option<&'static str> {
+        inactive_reason(&job(
+            "completions: 1",
+            &format!("conditions: [{{type: {kind}, status: 'True'}}]"),
+        ))
+    }
+
     #[test]
     fn finished_or_suspended_job_creates_no_pods() {
-        let with = |kind: &str| {
-            inactive_reason(&job(
-                "completions: 1",
-                &format!("conditions: [{{type: {kind}, status: 'True'}}]"),
-            ))
-        };
         for kind in ["Complete", "SuccessCriteriaMet", "Failed", "FailureTarget"] {
-            assert!(with(kind).is_some(), "{kind}");
+            assert!(inactive_reason_with_condition(kind).is_some(), "{kind}");
         }
-        assert_eq!(with("Suspended"), None);
+        assert_eq!(inactive_reason_with_condition("Suspended"), None);
         assert!(inactive_reason(&job("suspend: true", "")).is_some());
     }
 
@@ -322,18 +325,19 @@ mod tests {
         assert!(!loss_fails_job(&job("backoffLimitPerIndex: 0", ""), FailureEffect::Counted, 99));
     }
 
+    fn pod_with_index_failures(count: &str) -> Pod {
+        serde_saphyr::from_str(&format!(
+            "{{metadata: {{annotations: {{{INDEX_FAILURES_ANNOTATION}: '{count}'}}}}}}"
+        ))
+        .unwrap()
+    }
+
     #[test]
     fn index_fails_at_its_backoff_limit() {
         let job = job("backoffLimitPerIndex: 1", "");
-        let pod = |count: &str| -> Pod {
-            serde_saphyr::from_str(&format!(
-                "{{metadata: {{annotations: {{{INDEX_FAILURES_ANNOTATION}: '{count}'}}}}}}"
-            ))
-            .unwrap()
-        };
-        assert!(!loss_fails_index(&job, &pod("0"), FailureEffect::Counted));
-        assert!(loss_fails_index(&job, &pod("1"), FailureEffect::Counted));
-        assert!(!loss_fails_index(&job, &pod("1"), FailureEffect::Ignored));
-        assert!(loss_fails_index(&job, &pod("0"), FailureEffect::FailsIndex));
+        assert!(!loss_fails_index(&job, &pod_with_index_failures("0"), FailureEffect::Counted));
+        assert!(loss_fails_index(&job, &pod_with_index_failures("1"), FailureEffect::Counted));
+        assert!(!loss_fails_index(&job, &pod_with_index_failures("1"), FailureEffect::Ignored));
+        assert!(loss_fails_index(&job, &pod_with_index_failures("0"), FailureEffect::FailsIndex));
     }
 }

@@ -60,6 +60,10 @@ pub struct WorkloadKey {
 }
 
 impl WorkloadKey {
+    pub(crate) fn new(kind: &str, namespace: &str, name: &str) -> Self {
+        Self { kind: kind.to_owned(), namespace: namespace.to_owned(), name: name.to_owned() }
+    }
+
     /// Returns the key of a Deployment.
     pub fn from_deployment(deployment: &Deployment) -> Self {
         Self {
@@ -140,7 +144,7 @@ pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
 pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     let namespace = pod.metadata.namespace.as_str();
     let owner = resolve_owner(snapshot, pod);
-    let above = match &owner {
+    let inferred_deployment = match &owner {
         Owner::Unknown(reference, _) if reference.kind == "ReplicaSet" => {
             snapshot.deployments.loaded_in_namespace(namespace).iter().find(|deployment| {
                 let rest = reference.name.strip_prefix(deployment.metadata.name.as_str());
@@ -150,7 +154,7 @@ pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
         }
         _ => None,
     };
-    match above {
+    match inferred_deployment {
         Some(deployment) => Some(WorkloadKey::from_deployment(deployment)),
         None => owner.workload_key(namespace),
     }
@@ -158,11 +162,11 @@ pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
 
 /// Converts a lookup by name into an owner. An object with a different UID is not the owner.
 fn owner_from_lookup<'a, T: Object>(
-    found: Result<Option<&'a T>, NotRead>,
+    lookup: Result<Option<&'a T>, NotRead>,
     reference: &'a OwnerReference,
     owner: impl FnOnce(&'a T) -> Owner<'a>,
 ) -> Owner<'a> {
-    match found {
+    match lookup {
         Err(missing) => Owner::Unknown(reference, missing),
         Ok(Some(object))
             if object.meta().uid.is_empty()
@@ -178,13 +182,7 @@ fn owner_from_lookup<'a, T: Object>(
 impl<'a> Owner<'a> {
     /// Returns the top-level workload, or `None` for a bare pod.
     pub fn workload_key(&self, namespace: &str) -> Option<WorkloadKey> {
-        let key = |kind: &str, name: &str| {
-            Some(WorkloadKey {
-                kind: kind.to_owned(),
-                namespace: namespace.to_owned(),
-                name: name.to_owned(),
-            })
-        };
+        let key = |kind: &str, name: &str| Some(WorkloadKey::new(kind, namespace, name));
         match self {
             Self::Bare => None,
             Self::ReplicaSet { deployment: Some(deployment), .. } => {
@@ -301,8 +299,8 @@ mod tests {
     #[test]
     fn resolves_every_owner_kind() {
         for (version, kind, spec) in OWNERS {
-            let (there, pod) = (cluster(version, kind, "", spec), pod(version, kind, "u"));
-            let owner = resolve_owner(&there, &pod);
+            let (snapshot, pod) = (cluster(version, kind, "", spec), pod(version, kind, "u"));
+            let owner = resolve_owner(&snapshot, &pod);
             assert_eq!(owner.workload_key("n").unwrap().kind, kind);
             assert!(owner.template().is_some() && !owner.is_terminating(), "{kind}");
             let wanted = (kind != "DaemonSet").then_some(3);
@@ -311,27 +309,27 @@ mod tests {
                 (wanted, wanted),
                 "{kind}"
             );
-            let ending =
+            let terminating =
                 cluster(version, kind, ", deletionTimestamp: '2026-01-01T00:00:00Z'", spec);
-            assert!(super::resolve_owner(&ending, &pod).is_terminating(), "{kind}");
+            assert!(super::resolve_owner(&terminating, &pod).is_terminating(), "{kind}");
         }
     }
 
     #[test]
     fn another_object_of_the_same_name_is_not_the_owner() {
-        let there = cluster("apps/v1", "StatefulSet", "", "spec: {}");
+        let snapshot = cluster("apps/v1", "StatefulSet", "", "spec: {}");
         for (uid, gone) in [("u", false), ("", false), ("other", true)] {
             let pod = pod("apps/v1", "StatefulSet", uid);
-            assert_eq!(matches!(resolve_owner(&there, &pod), Owner::Gone(_)), gone, "{uid}");
+            assert_eq!(matches!(resolve_owner(&snapshot, &pod), Owner::Gone(_)), gone, "{uid}");
         }
-        let unnamed = StatefulSet::default();
+        let without_uid = StatefulSet::default();
         let pod = pod("apps/v1", "StatefulSet", "other");
-        let found = owner_from_lookup(
-            Ok(Some(&unnamed)),
+        let owner = owner_from_lookup(
+            Ok(Some(&without_uid)),
             pod.metadata.controller().unwrap(),
             Owner::StatefulSet,
         );
-        assert!(matches!(found, Owner::StatefulSet(_)));
+        assert!(matches!(owner, Owner::StatefulSet(_)));
     }
 
     #[test]
@@ -345,11 +343,11 @@ mod tests {
             ("{apiVersion: example.com/v1, kind: Deployment, name: d, controller: true}", 1),
             ("{apiVersion: apps/v1, kind: Rollout, name: d, controller: true}", 1),
         ] {
-            let there = snapshot(&format!("{}\n---\n{deployment}", set.replace("OWNER", owner)));
+            let cluster = snapshot(&format!("{}\n---\n{deployment}", set.replace("OWNER", owner)));
             let pod = pod("apps/v1", "ReplicaSet", "");
-            let found = super::resolve_owner(&there, &pod);
+            let resolved = super::resolve_owner(&cluster, &pod);
             assert_eq!(
-                (found.desired_replicas(), found.workload_desired_replicas()),
+                (resolved.desired_replicas(), resolved.workload_desired_replicas()),
                 (Some(1), Some(wanted)),
                 "{owner}"
             );

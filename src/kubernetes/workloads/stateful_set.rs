@@ -97,12 +97,12 @@ fn old_revision_pods_on_node(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) 
 }
 
 /// Returns whether a pod was created from the given revision.
-pub fn has_revision(set: &StatefulSet, made: Revision, pod: &Pod) -> bool {
-    let revision = match made {
+pub fn has_revision(set: &StatefulSet, revision: Revision, pod: &Pod) -> bool {
+    let hash = match revision {
         Revision::Update => &set.status.update_revision,
         Revision::Current => &set.status.current_revision,
     };
-    revision.is_empty() || self::pod_revision(pod).is_none_or(|own| own == revision)
+    hash.is_empty() || self::pod_revision(pod).is_none_or(|own| own == hash)
 }
 
 /// Returns the revision from which a pod was created.
@@ -151,21 +151,22 @@ mod tests {
         assert!(!wants_pod(&from_five, "db-9223372036854775807"));
     }
 
+    fn rolling_update(partition: i64) -> String {
+        format!(
+            "updateStrategy: {{type: RollingUpdate, rollingUpdate: {{partition: {partition}}}}}"
+        )
+    }
+
     #[test]
     fn only_ordinals_below_the_partition_keep_the_old_revision() {
         let revisions = "currentRevision: a, updateRevision: b";
-        let rolls = |partition: i64| {
-            format!(
-                "updateStrategy: {{type: RollingUpdate, rollingUpdate: {{partition: {partition}}}}}"
-            )
-        };
-        for (spec, status, older) in [
-            (rolls(0), revisions, [false, false]),
-            (rolls(1), revisions, [true, false]),
-            (rolls(2), revisions, [true, true]),
-            (rolls(2), "currentRevision: b, updateRevision: b", [false, false]),
-            (rolls(2), "", [false, false]),
-            (format!("{}, ordinals: {{start: 1}}", rolls(1)), revisions, [true, true]),
+        for (spec, status, expected) in [
+            (rolling_update(0), revisions, [false, false]),
+            (rolling_update(1), revisions, [true, false]),
+            (rolling_update(2), revisions, [true, true]),
+            (rolling_update(2), "currentRevision: b, updateRevision: b", [false, false]),
+            (rolling_update(2), "", [false, false]),
+            (format!("{}, ordinals: {{start: 1}}", rolling_update(1)), revisions, [true, true]),
             ("updateStrategy: {type: OnDelete}".to_owned(), revisions, [false, false]),
             (
                 "updateStrategy: {type: RollingUpdate}".to_owned(),
@@ -174,12 +175,12 @@ mod tests {
             ),
         ] {
             let set = set(&spec, status);
-            let made = ["db-0", "db-1"].map(|name| {
+            let keeps_old = ["db-0", "db-1"].map(|name| {
                 let mut pod = Pod::default();
                 pod.metadata.name = name.to_owned();
                 replacement_revision(&Snapshot::default(), &set, &pod) == Revision::Current
             });
-            assert_eq!(made, older, "{spec} {status}");
+            assert_eq!(keeps_old, expected, "{spec} {status}");
         }
     }
 
