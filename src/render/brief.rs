@@ -105,23 +105,22 @@ fn finding_lines(item: &FindingItem) -> Option<String> {
 /// Returns one line per row, without empty cells. Skips rows whose first cell marks them as
 /// healthy.
 fn table_lines(table: &Table) -> Vec<String> {
-    let good = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
-    let row = |row: &Row| {
-        let cells = table.headers().iter().zip(&row.cells).enumerate();
-        let told = cells.filter(|(_, (_, cell))| cell.text != EMPTY_CELL && cell.text != "-");
-        let told = told.map(|(index, (header, cell))| match index {
-            0 if cell.text.parse::<usize>().is_err() => cell.text.clone(),
-            _ => format!("{} {}", header.to_lowercase(), cell.text),
-        });
-        let told: Vec<String> = told.collect();
-        let below = row
-            .notes
-            .iter()
-            .filter(|_| !row.shares_notes_with_next)
-            .map(|text| format!(" ({text})"));
-        format!("- {}{}", told.join(", "), below.collect::<String>())
-    };
-    table.rows().iter().filter(|row| !good(row)).map(row).collect()
+    let healthy = |row: &&Row| row.cells.first().is_some_and(|cell| cell.tint == Some(Tint::Good));
+    table.rows().iter().filter(|row| !healthy(row)).map(|row| format_row(table, row)).collect()
+}
+
+/// Formats a row as a list item, with each value after its header and the notes in parentheses.
+fn format_row(table: &Table, row: &Row) -> String {
+    let cells = table.headers().iter().zip(&row.cells).enumerate();
+    let filled = cells.filter(|(_, (_, cell))| cell.text != EMPTY_CELL && cell.text != "-");
+    let fields = filled.map(|(index, (header, cell))| match index {
+        0 if cell.text.parse::<usize>().is_err() => cell.text.clone(),
+        _ => format!("{} {}", header.to_lowercase(), cell.text),
+    });
+    let fields: Vec<String> = fields.collect();
+    let notes =
+        row.notes.iter().filter(|_| !row.shares_notes_with_next).map(|text| format!(" ({text})"));
+    format!("- {}{}", fields.join(", "), notes.collect::<String>())
 }
 
 #[cfg(test)]

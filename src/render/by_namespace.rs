@@ -92,13 +92,6 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
     let (paused, fewer): (Vec<&WorkloadLoss>, Vec<&WorkloadLoss>) =
         losses.partition(|loss| loss.lowest == 0);
     let mut text = Vec::new();
-    let mut add = |losses: Vec<&WorkloadLoss>, [one, several]: [String; 2]| {
-        let names: Vec<String> = losses.iter().map(|loss| name_with_duration(loss)).collect();
-        if !names.is_empty() {
-            let what = if names.len() == 1 { one } else { several };
-            text.push(format!("{} {what}.", abbreviated_list(&names, MAX_LISTED_WORKLOADS)));
-        }
-    };
     let (short, long): (Vec<_>, Vec<_>) = paused.into_iter().partition(|loss| loss.after.least > 0);
     let (certain, perhaps): (Vec<_>, Vec<_>) =
         long.into_iter().partition(|loss| loss.after.most == 0);
@@ -107,15 +100,15 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         .filter_map(|loss| Some(format!("{}: {}", loss.name, with_period(loss.stops?))))
         .collect();
     let long = |verb: &str| format!("{verb} no Ready pod, {}", uncordon_clause(doc));
-    add(certain, ["has", "have"].map(long));
-    add(perhaps, ["may have", "may have"].map(long));
-    add(
-        short,
+    text.extend(describe_losses(&certain, ["has", "have"].map(long)));
+    text.extend(describe_losses(&perhaps, ["may have", "may have"].map(long)));
+    text.extend(describe_losses(
+        &short,
         [
             "has no Ready pod from its eviction until its replacement is Ready".to_owned(),
             "have no Ready pod from their eviction until their replacements are Ready".to_owned(),
         ],
-    );
+    ));
     text.extend(stops);
     text.extend(fewer.into_iter().map(|loss| {
         let may = if loss.after.most >= loss.before { "may run" } else { "runs" };
@@ -140,6 +133,15 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         format!("Model {} is loaded again: {}.", model.model, pluralize(model.loads, "time"))
     }));
     text.join(" ")
+}
+
+/// Builds a sentence from the workloads' names and the singular or plural form of a predicate.
+/// Returns `None` if there is no workload.
+fn describe_losses(losses: &[&WorkloadLoss], [one, several]: [String; 2]) -> Option<String> {
+    let names: Vec<String> = losses.iter().map(|loss| name_with_duration(loss)).collect();
+    let predicate = if names.len() == 1 { one } else { several };
+    (!names.is_empty())
+        .then(|| format!("{} {predicate}.", abbreviated_list(&names, MAX_LISTED_WORKLOADS)))
 }
 
 fn name_with_duration(loss: &WorkloadLoss) -> String {

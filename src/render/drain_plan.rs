@@ -63,13 +63,8 @@ impl Report for DrainPlan {
         });
         let more = more.map(|more| Prose::labelled("Not together", more).into());
         page.add_section("Not together", apart.chain(more));
-        let bad = |finding: &&Finding| {
-            wide || !self.blocked.iter().any(|node| {
-                node.object.as_ref() == Some(&finding.object)
-                    || finding.node.as_ref() == Some(&node.node)
-            })
-        };
-        let mut findings = Vec::from_iter(self.findings.iter().filter(bad).cloned());
+        let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
+        let mut findings = Vec::from_iter(self.findings.iter().filter(listed).cloned());
         // Each step already ends with an uncordon, so show the alternative remedy instead.
         for remedy in findings.iter_mut().map(|finding| &mut finding.remedy) {
             if remedy.timing == RemedyTiming::After
@@ -103,6 +98,13 @@ impl Report for DrainPlan {
     fn script(&self) -> Option<String> {
         Some(crate::render::plan_script::script(self))
     }
+}
+
+/// Returns whether a finding is about a blocked node, or about the object that blocks one.
+fn concerns_blocked_node(doc: &DrainPlan, finding: &Finding) -> bool {
+    doc.blocked.iter().any(|node| {
+        node.object.as_ref() == Some(&finding.object) || finding.node.as_ref() == Some(&node.node)
+    })
 }
 
 /// Returns the commands of a step: up to the drain, and after the work.
@@ -324,13 +326,8 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
 
 /// Returns the notes shown below a step. Each note lists at most `named` names.
 fn step_notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
-    let those = |is: &dyn Fn(&NodeBaseline) -> bool| -> Vec<String> {
-        let is_one =
-            |node: &&String| doc.baseline.iter().any(|known| is(known) && known.node == **node);
-        step.nodes.iter().filter(is_one).cloned().collect()
-    };
-    let cordoned = those(&|known| known.cordoned);
-    let silent = those(&|known| known.unresponsive);
+    let cordoned = step_nodes_where(doc, step, |baseline| baseline.cordoned);
+    let silent = step_nodes_where(doc, step, |baseline| baseline.unresponsive);
     let away = step
         .api_away
         .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
@@ -358,6 +355,18 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
         .chain(describe_waits(step, named))
         .chain(loaded)
         .collect()
+}
+
+/// Returns the step's nodes whose baseline matches `predicate`.
+fn step_nodes_where(
+    doc: &DrainPlan,
+    step: &PlanStep,
+    predicate: impl Fn(&NodeBaseline) -> bool,
+) -> Vec<String> {
+    let is_match = |node: &&String| {
+        doc.baseline.iter().any(|baseline| predicate(baseline) && baseline.node == **node)
+    };
+    step.nodes.iter().filter(is_match).cloned().collect()
 }
 
 /// Describes the workloads that must be Ready before the next step.

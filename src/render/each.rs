@@ -75,17 +75,9 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
 
 /// Counts the drains by outcome and by impact. Each count matches its column in the table.
 fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
-    let all = doc.nodes.len();
     let count =
         |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
-    let mut parts = Vec::new();
-    let mut say = |some: usize, one: &str, several: &str| {
-        let of = if parts.is_empty() { pluralize(all, "drain") } else { all.to_string() };
-        parts.extend(
-            (some > 0)
-                .then(|| format!("{some} of {of} {}", singular_or_plural(some, one, several))),
-        );
-    };
+    let mut summary = DrainSummary { total: doc.nodes.len(), clauses: Vec::new() };
     for (one, several) in [
         ("hangs", "hang"),
         ("fails", "fail"),
@@ -95,33 +87,58 @@ fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
         ("is unknown", "are unknown"),
         ("finishes", "finish"),
     ] {
-        say(count(&|row| outcome_phrase(row) == one), one, several);
+        summary.add_count(count(&|row| outcome_phrase(row) == one), one, several);
     }
     let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
-    say(
+    summary.add_count(
         count(&|row| !known(row) && row.outcome != DrainOutcome::Unknown),
         "has unknown effects",
         "have unknown effects",
     );
     let surely =
         |row: &NodePreflight| row.outages.iter().any(|down| down.kind == OutageKind::NoReadyPod);
-    say(count(&|row| known(row) && surely(row)), "takes a workload down", "take a workload down");
-    say(
+    summary.add_count(
+        count(&|row| known(row) && surely(row)),
+        "takes a workload down",
+        "take a workload down",
+    );
+    summary.add_count(
         count(&|row| known(row) && !surely(row) && !row.outages.is_empty()),
         "may take a workload down",
         "may take a workload down",
     );
-    say(
+    summary.add_count(
         count(&|row| known(row) && row.pending_pods.least > 0),
         "leaves pods Pending",
         "leave pods Pending",
     );
-    say(
+    summary.add_count(
         count(&|row| known(row) && row.pending_pods.least == 0 && row.pending_pods.most > 0),
         "may leave pods Pending",
         "may leave pods Pending",
     );
-    parts
+    summary.clauses
+}
+
+/// The clauses of the headline, such as `2 of 5 drains hang`.
+struct DrainSummary {
+    total: usize,
+    clauses: Vec<String>,
+}
+
+impl DrainSummary {
+    /// Adds a clause, unless `count` is zero. Only the first clause names the unit.
+    fn add_count(&mut self, count: usize, one: &str, several: &str) {
+        if count == 0 {
+            return;
+        }
+        let total = match self.clauses.is_empty() {
+            true => pluralize(self.total, "drain"),
+            false => self.total.to_string(),
+        };
+        self.clauses
+            .push(format!("{count} of {total} {}", singular_or_plural(count, one, several)));
+    }
 }
 
 /// Returns the phrase for a drain's outcome, used in both the table and the headline.
@@ -182,15 +199,9 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         };
         let codes = Vec::from_iter(row.codes.iter().map(|code| code.as_str()));
         let known = row.verdict != Verdict::Unknown;
-        let cell = |shown: bool, text: String| {
-            Cell::new(if shown {
-                &text
-            } else if known {
-                "-"
-            } else {
-                "?"
-            })
-        };
+        let placeholder = if known { "-" } else { "?" };
+        let cell =
+            |shown: bool, text: String| Cell::new(if shown { text.as_str() } else { placeholder });
         let cells = vec![
             Cell::new(&row.node),
             Cell::new(verdict).tinted(Some(Tint::for_verdict(row.verdict, row.accepted))),

@@ -242,19 +242,17 @@ fn node_reason(reason: &NodeReason, wide: bool) -> String {
 
 /// Counts the pods that the drain skips, by kind.
 fn describe_skipped_pods(rows: &[EvictionRow]) -> Option<String> {
-    let count = |of: &dyn Fn(Option<&str>) -> bool| {
-        rows.iter()
-            .filter(|row| {
-                row.action == PodAction::Keep
-                    && of(row.owner.as_ref().map(|owner| owner.kind.as_str()))
-            })
-            .count()
-    };
-    let daemons = count(&|kind| kind == Some("DaemonSet"));
+    let daemons = count_skipped_pods(rows, |kind| kind == Some("DaemonSet"));
     // The mirror pod of a static pod is owned by its Node.
-    let statics = count(&|kind| kind == Some("Node"));
-    let others = count(&|kind| !matches!(kind, Some("DaemonSet" | "Node")));
+    let statics = count_skipped_pods(rows, |kind| kind == Some("Node"));
+    let others = count_skipped_pods(rows, |kind| !matches!(kind, Some("DaemonSet" | "Node")));
     let text =
         join_counts(&[(daemons, "DaemonSet pod"), (statics, "static pod"), (others, "other pod")])?;
     Some(format!("{text} {}", if daemons + statics + others == 1 { "stays" } else { "stay" }))
+}
+
+/// Counts the skipped pods whose owner's kind matches `predicate`.
+fn count_skipped_pods(rows: &[EvictionRow], predicate: impl Fn(Option<&str>) -> bool) -> usize {
+    let skipped = rows.iter().filter(|row| row.action == PodAction::Keep);
+    skipped.filter(|row| predicate(row.owner.as_ref().map(|owner| owner.kind.as_str()))).count()
 }

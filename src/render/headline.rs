@@ -245,13 +245,8 @@ fn also_note(doc: &DrainPreflight, way: Option<&Plan>, first: &str) -> Option<Pr
 
 /// Returns the side effects of a drain that has no finding against it.
 fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String> {
-    let waits = |finding: &&Finding| {
-        matches!(
-            finding.code,
-            Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned
-        )
-    };
-    let pending = match Vec::from_iter(doc.findings.iter().filter(waits)).as_slice() {
+    let waiting = doc.findings.iter().filter(|finding| is_about_pending_pods(finding));
+    let pending = match Vec::from_iter(waiting).as_slice() {
         [one] if !doc.losses.iter().any(|loss| loss.matches_finding(one) && loss.is_down()) => {
             Some(one.message.clone())
         }
@@ -272,6 +267,10 @@ fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String>
         format!("{} may be left with one replica", phrasing::abbreviated_sentence_list(&alone, 2))
     });
     pending.into_iter().chain(alone).chain(few).chain(open)
+}
+
+fn is_about_pending_pods(finding: &Finding) -> bool {
+    matches!(finding.code, Code::ReplacementPending | Code::GpuCapacityShort | Code::VolumePinned)
 }
 
 /// Returns a workload that is already short of replicas and drops to half or fewer during the

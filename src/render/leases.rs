@@ -78,20 +78,14 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
             Some(_) if wide => Cell::new(nodes.join(" ")),
             Some(_) => Cell::new(abbreviated_list(&nodes, MAX_LISTED_NAMES)),
         };
-        let gap = |gap: Option<[i64; 2]>| {
-            Cell::new(gap.map_or_else(
-                || "-".to_owned(),
-                |[shortest, longest]| format!("{shortest}-{longest}s"),
-            ))
-        };
         let mut cells = vec![
             Cell::new(&lease.name),
             Cell::new(node),
             age,
             Cell::new(lease.transitions.to_string()),
             standbys,
-            gap(lease.gap_after_exit),
-            gap(lease.gap_after_loss),
+            gap_cell(lease.gap_after_exit),
+            gap_cell(lease.gap_after_loss),
             Cell::new(holder).tinted(tint),
         ];
         if wide {
@@ -134,6 +128,13 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
         table.push(cells, vec![below]);
     }
     table
+}
+
+/// Formats the range of seconds without a leader.
+fn gap_cell(gap: Option<[i64; 2]>) -> Cell {
+    Cell::new(
+        gap.map_or_else(|| "-".to_owned(), |[shortest, longest]| format!("{shortest}-{longest}s")),
+    )
 }
 
 fn holder_cells(lease: &LeaseRow) -> (String, String, Option<Tint>) {

@@ -8,20 +8,27 @@ use crate::render::page::{Block, Prose};
 /// Describes the state after the drain: Pending pods, exhausted PDBs, and what to wait for.
 pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
     let after = &doc.after;
-    let list = |items: &[String]| match items {
-        [] if doc.not_assessed.is_empty() => "nothing".to_owned(),
-        [] => "nothing that was read".to_owned(),
-        _ => items.join(", "),
-    };
     let certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
     let pending =
         if certain { "Pending after the drain" } else { "May be Pending after the drain" };
     let blocks = [
-        Prose::labelled(pending, list(&after.pending)),
-        Prose::labelled("PDBs that allow no eviction", list(&after.exhausted_budgets)),
+        Prose::labelled(pending, list_or_nothing(doc, &after.pending)),
+        Prose::labelled(
+            "PDBs that allow no eviction",
+            list_or_nothing(doc, &after.exhausted_budgets),
+        ),
         Prose::labelled("Before the next node", with_period(&after.why)),
     ];
     blocks.map(Block::from).to_vec()
+}
+
+/// Joins the items. For an empty list, the wording depends on whether all data was read.
+fn list_or_nothing(doc: &DrainPreflight, items: &[String]) -> String {
+    match items {
+        [] if doc.not_assessed.is_empty() => "nothing".to_owned(),
+        [] => "nothing that was read".to_owned(),
+        _ => items.join(", "),
+    }
 }
 
 /// Returns the "Next node" note for a drain that finishes.

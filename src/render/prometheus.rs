@@ -169,19 +169,22 @@ fn cause_series(
         if !decides {
             continue;
         }
-        let first = || {
-            let object = &finding.object;
-            let node = finding.node.iter().map(|node| ("node", node.clone()));
-            let rest = [
-                ("code", finding.code.as_str().to_owned()),
-                ("namespace", object.namespace.clone().unwrap_or_default()),
-                ("object", format!("{}/{}", object.kind.to_lowercase(), object.name)),
-            ];
-            Series { labels: node.chain(rest).collect(), value: 0 }
-        };
-        series.entry((finding.node.as_deref(), finding.code)).or_insert_with(first).value += 1;
+        let key = (finding.node.as_deref(), finding.code);
+        series.entry(key).or_insert_with(|| empty_cause_series(finding)).value += 1;
     }
     series.into_values().collect()
+}
+
+/// Creates a series with the labels of a finding and a count of zero.
+fn empty_cause_series(finding: &Finding) -> Series {
+    let object = &finding.object;
+    let node = finding.node.iter().map(|node| ("node", node.clone()));
+    let rest = [
+        ("code", finding.code.as_str().to_owned()),
+        ("namespace", object.namespace.clone().unwrap_or_default()),
+        ("object", format!("{}/{}", object.kind.to_lowercase(), object.name)),
+    ];
+    Series { labels: node.chain(rest).collect(), value: 0 }
 }
 
 /// Returns the time at which the cluster was read, so that alerts can detect stale data. The
@@ -239,22 +242,23 @@ mod tests {
         String::from_utf8(out).unwrap()
     }
 
+    fn finding_on(node: &str, name: &str, severity: Severity) -> Finding {
+        let object = object_ref("Deployment", "shop", name);
+        let mut finding =
+            new_finding(Code::SingleReplica, severity, Certainty::Certain, object, "it goes");
+        finding.node = Some(node.to_owned());
+        finding
+    }
+
     #[test]
     fn there_is_one_series_for_each_node_and_code() {
-        let of = |node: &str, name: &str, severity| {
-            let about = object_ref("Deployment", "shop", name);
-            let mut item =
-                new_finding(Code::SingleReplica, severity, Certainty::Certain, about, "it goes");
-            item.node = Some(node.to_owned());
-            item
-        };
-        let mut accepted = of("n2", "c", Severity::AtRisk);
+        let mut accepted = finding_on("n2", "c", Severity::AtRisk);
         accepted.accepted = true;
         let findings = [
-            of("n1", "a", Severity::AtRisk),
-            of("n1", "b", Severity::AtRisk),
-            of("n2", "a", Severity::AtRisk),
-            of("n2", "d", Severity::Unsafe),
+            finding_on("n1", "a", Severity::AtRisk),
+            finding_on("n1", "b", Severity::AtRisk),
+            finding_on("n2", "a", Severity::AtRisk),
+            finding_on("n2", "d", Severity::Unsafe),
             accepted,
         ];
         let verdict = |finding: &Finding| match finding.node.as_deref() {

@@ -76,12 +76,6 @@ impl RolloutPreflight {
     fn headline(&self, wide: bool) -> Headline {
         let worst = self.worst(|_| true);
         let known = self.worst(|it| it.severity != Severity::Unknown);
-        let is_about_outcome = |it: &Finding| {
-            matches!(
-                it.code,
-                Code::RolloutStalls | Code::RolloutRejected | Code::ReplacementNotCreated
-            )
-        };
         let mut text = match known {
             Some(it) if self.unfinished() > 0 || is_about_outcome(it) => it.message.clone(),
             Some(it) if self.rollouts.len() == 1 => {
@@ -157,6 +151,14 @@ impl RolloutPreflight {
         let rest = (!rest.is_empty()).then(|| Prose::text(rest.join(" ")).into());
         std::iter::once(table.into()).chain(rest).collect()
     }
+}
+
+/// Returns whether a finding's message already says how the rollout ends.
+fn is_about_outcome(finding: &Finding) -> bool {
+    matches!(
+        finding.code,
+        Code::RolloutStalls | Code::RolloutRejected | Code::ReplacementNotCreated
+    )
 }
 
 fn outcome(row: &RolloutRow) -> Cell {

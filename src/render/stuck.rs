@@ -94,11 +94,6 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
             abbreviated_list(&stuck, MAX_LISTED_NAMES)
         )),
     }
-    let mut more = |nodes: &[String], one: &str, many: &str| match nodes {
-        [] => {}
-        [only] => said.push(format!("{only} {one}")),
-        several => said.push(format!("{} {many}", abbreviated_list(several, MAX_LISTED_NAMES))),
-    };
     let goes_on = doc
         .header
         .provided
@@ -107,14 +102,25 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     match goes_on {
         Some(provided) => {
             let can = format!("can be drained, provided that {}", provided.describe_conditions());
-            more(&unknown, &can, &can);
+            push_node_sentence(&mut said, &unknown, &can, &can);
         }
-        None => more(&unknown, "may be stuck", "may be stuck"),
+        None => push_node_sentence(&mut said, &unknown, "may be stuck", "may be stuck"),
     }
-    more(&forgotten, "is drained and still cordoned", "are drained and still cordoned");
-    more(&broken, "is cordoned, but no pod leaves it", "are cordoned, but no pod leaves them");
+    push_node_sentence(
+        &mut said,
+        &forgotten,
+        "is drained and still cordoned",
+        "are drained and still cordoned",
+    );
+    push_node_sentence(
+        &mut said,
+        &broken,
+        "is cordoned, but no pod leaves it",
+        "are cordoned, but no pod leaves them",
+    );
     let failed = Vec::from_iter(doc.failed_nodes.iter().map(|node| node.node.clone()));
-    more(
+    push_node_sentence(
+        &mut said,
         &failed,
         "does not respond, and has pods to replace",
         "do not respond, and have pods to replace",
@@ -140,6 +146,18 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
         accepted: accepted_findings(&doc.findings).next().is_some(),
         text: with_period(&text),
         notes,
+    }
+}
+
+/// Appends a sentence about the nodes, with the singular or plural form of its predicate. Appends
+/// nothing if there is no node.
+fn push_node_sentence(sentences: &mut Vec<String>, nodes: &[String], one: &str, many: &str) {
+    match nodes {
+        [] => {}
+        [only] => sentences.push(format!("{only} {one}")),
+        several => {
+            sentences.push(format!("{} {many}", abbreviated_list(several, MAX_LISTED_NAMES)))
+        }
     }
 }
 

@@ -256,22 +256,24 @@ impl Layout {
 mod tests {
     use super::*;
 
+    fn push_row(table: &mut Table, pod: &str, budget: &str, replacement: &str, notes: &[&str]) {
+        table.push(
+            vec![Cell::new("1"), Cell::new(pod), Cell::new(budget), Cell::new(replacement)],
+            notes.iter().map(|text| (*text).to_owned()).collect(),
+        );
+    }
+
     fn table() -> Table {
         let mut table = Table::new(&["ROUND", "POD", "BUDGET", "REPLACEMENT"], 2);
-        let mut row = |pod: &str, budget: &str, replacement: &str, below: &[&str]| {
-            table.push(
-                vec![Cell::new("1"), Cell::new(pod), Cell::new(budget), Cell::new(replacement)],
-                below.iter().map(|text| (*text).to_owned()).collect(),
-            );
-        };
-        row(
+        push_row(
+            &mut table,
             "gpustack-operator-worker-645ff7d7c5-dv2rt",
             "gpustack-operator-worker",
             "Pending",
             &["cp-1: cordoned; 2 nodes: spread on hostname"],
         );
-        row("csi-s3-controller-65d776b67f-vxst2", "", "on cp-2 or cp-3", &[]);
-        row("web-0", "web", "on one of the many nodes that are left", &[]);
+        push_row(&mut table, "csi-s3-controller-65d776b67f-vxst2", "", "on cp-2 or cp-3", &[]);
+        push_row(&mut table, "web-0", "web", "on one of the many nodes that are left", &[]);
         table
     }
 

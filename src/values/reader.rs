@@ -203,6 +203,10 @@ impl YamlNode {
 }
 
 impl MapEntry {
+    fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
+        Self { span: place(self.span), value: self.value.map_spans(place), key: self.key }
+    }
+
     fn relocated(&self, at: Span) -> Self {
         Self { key: self.key.clone(), span: at, value: self.value.relocated(at) }
     }
@@ -215,17 +219,12 @@ impl YamlMap {
     }
 
     pub(super) fn map_spans(self, place: &impl Fn(Span) -> Span) -> Self {
-        let entry = |entry: MapEntry| MapEntry {
-            span: place(entry.span),
-            value: entry.value.map_spans(place),
-            key: entry.key,
-        };
         Self {
-            entries: self.entries.into_iter().map(entry).collect(),
+            entries: self.entries.into_iter().map(|entry| entry.map_spans(place)).collect(),
             overridden: self
                 .overridden
                 .into_iter()
-                .map(|(lost, by)| (entry(lost), place(by)))
+                .map(|(lost, by)| (lost.map_spans(place), place(by)))
                 .collect(),
         }
     }

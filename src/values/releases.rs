@@ -49,22 +49,23 @@ pub fn read_releases(
     let mut seen = std::collections::HashSet::new();
     names.retain(|name| seen.insert(*name));
     let names = if names.is_empty() { vec![None] } else { names.into_iter().map(Some).collect() };
-    let one = |name| {
-        let mut values = Values {
-            sources: sources.clone(),
-            anchors: anchors.clone(),
-            release: known.clone(),
-            ..Values::default()
-        };
-        for layer in &layers {
-            values.merge_release(layer, name);
-        }
-        let root = std::mem::take(&mut values.root);
-        values.root = extract_operator_values(root, &mut values.release);
-        unrendered::check_no_placeholders(&values)?;
-        Ok(values)
-    };
-    names.into_iter().map(one).collect()
+    let base = Values { sources, anchors, release: known.clone(), ..Values::default() };
+    names.into_iter().map(|name| build_release(base.clone(), &layers, name)).collect()
+}
+
+/// Merges all files into `values` for the release `name`, and extracts the operator's values.
+fn build_release(
+    mut values: Values,
+    layers: &[FileContents],
+    name: Option<&str>,
+) -> Result<Values, ReadError> {
+    for layer in layers {
+        values.merge_release(layer, name);
+    }
+    let root = std::mem::take(&mut values.root);
+    values.root = extract_operator_values(root, &mut values.release);
+    unrendered::check_no_placeholders(&values)?;
+    Ok(values)
 }
 
 fn classify_file(source: &SourceFile, read: Documents) -> Result<FileContents, ReadError> {

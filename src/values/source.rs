@@ -86,15 +86,8 @@ impl SourceFile {
     }
 
     fn new(name: &str, text: String, encoding: Encoding) -> Self {
-        let bytes = text.as_bytes();
-        // A lone carriage return also ends a line (YAML 1.2, 5.4).
-        let ends = |(index, byte): (usize, &u8)| match byte {
-            b'\n' => Some(index + 1),
-            b'\r' if bytes.get(index + 1) != Some(&b'\n') => Some(index + 1),
-            _ => None,
-        };
-        let lines = std::iter::once(0).chain(bytes.iter().enumerate().filter_map(ends)).collect();
-        Self { name: name.to_owned(), text, encoding, line_starts: lines }
+        let line_starts = find_line_starts(text.as_bytes());
+        Self { name: name.to_owned(), text, encoding, line_starts }
     }
 
     /// Returns a source with the same name and encoding, but different text.
@@ -137,6 +130,17 @@ impl SourceFile {
             hint: None,
         }
     }
+}
+
+/// Returns the byte offset at which each line starts.
+fn find_line_starts(bytes: &[u8]) -> Vec<usize> {
+    let after_breaks = bytes.iter().enumerate().filter_map(|(index, byte)| match byte {
+        b'\n' => Some(index + 1),
+        // A lone carriage return also ends a line (YAML 1.2, 5.4).
+        b'\r' if bytes.get(index + 1) != Some(&b'\n') => Some(index + 1),
+        _ => None,
+    });
+    std::iter::once(0).chain(after_breaks).collect()
 }
 
 fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadError> {

@@ -248,19 +248,14 @@ impl Grid {
     fn text(&self, unit: ColumnUnit, ascii: bool) -> TextGrid {
         let columns = self.columns(unit);
         let with_ready = self.lacks_replicas();
-        let header = |first: &str, ready: &str, names: Vec<&str>, last: &str| {
-            let texts = [first].into_iter().chain(with_ready.then_some(ready));
-            let texts = texts.chain(names).chain([last]);
-            Vec::from_iter(texts.map(|text| Cell { text: text.to_owned(), tint: None }))
-        };
         let mut headers = Vec::new();
         if columns.iter().any(|column| column.zone.is_some()) {
             let zones = columns.iter().map(|column| column.zone.unwrap_or_default());
-            headers.push(header("ZONE", "", zones.collect(), ""));
+            headers.push(header_row("ZONE", with_ready.then_some(""), zones.collect(), ""));
         }
         let titles = Vec::from_iter(columns.iter().map(|column| column.title(unit)));
         let titles = titles.iter().map(String::as_str).collect();
-        headers.push(header("COMPONENT", "READY", titles, EFFECT_HEADER));
+        headers.push(header_row("COMPONENT", with_ready.then_some("READY"), titles, EFFECT_HEADER));
         let rows = self.rows.iter().map(|row| {
             let mut cells = vec![Cell::new(&row.name)];
             cells.extend(with_ready.then(|| row.ready.clone()));
@@ -358,6 +353,12 @@ impl Grid {
         let title = if unit == ColumnUnit::Zone { "Replicas by zone" } else { "Replicas by node" };
         figure("grid", title, &html, &legend)
     }
+}
+
+/// Builds a header row of the text grid. Unlike [`Cell::new`], keeps empty text empty.
+fn header_row(first: &str, ready: Option<&str>, names: Vec<&str>, last: &str) -> Vec<Cell> {
+    let texts = [first].into_iter().chain(ready).chain(names).chain([last]);
+    Vec::from_iter(texts.map(|text| Cell { text: text.to_owned(), tint: None }))
 }
 
 /// Returns a sort key that puts the worst tint first.

@@ -329,6 +329,16 @@ mod tests {
         picture(doc).unwrap().html(Markup { ascii: false })
     }
 
+    fn cpu_load(node: &str, least: i64, most: i64) -> NodeLoad {
+        NodeLoad {
+            node: node.to_owned(),
+            resource: "cpu",
+            before: 50,
+            after: most,
+            after_range: CountRange { least, most },
+        }
+    }
+
     #[test]
     fn a_blocked_pod_comes_first() {
         let html = drawn(&documents::hanging_drain());
@@ -338,15 +348,8 @@ mod tests {
 
     #[test]
     fn only_nodes_that_can_change_have_a_bar() {
-        let load = |node: &str, least, most| NodeLoad {
-            node: node.to_owned(),
-            resource: "cpu",
-            before: 50,
-            after: most,
-            after_range: CountRange { least, most },
-        };
         let mut doc = documents::safe_drain();
-        doc.node_loads = vec![load("idle", 50, 50), load("target", 50, 80)];
+        doc.node_loads = vec![cpu_load("idle", 50, 50), cpu_load("target", 50, 80)];
         let html = drawn(&doc);
         assert!(html.contains("<b>50 to 80 %</b>") && !html.contains("idle"), "{html}");
     }

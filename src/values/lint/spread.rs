@@ -212,11 +212,6 @@ fn label_may_match(has: &str, value: &str) -> bool {
 /// Returns the labels of a component's pods, in the order of the chart's documentation. A value is
 /// `None` if it depends on the release.
 fn pod_labels(chart: &ConfiguredChart<'_>, id: ComponentId) -> Vec<(&'static str, Option<String>)> {
-    let text = |path: &str, default: &str| {
-        let value =
-            chart.get(path).and_then(|entry| entry.value.as_str()).filter(|text| !text.is_empty());
-        Some(value.unwrap_or(default).to_owned())
-    };
     let fixed = |value: &str| Some(value.to_owned());
     let instance = (INSTANCE_LABEL, chart.values.release.name.clone());
     let release = [
@@ -238,29 +233,50 @@ fn pod_labels(chart: &ConfiguredChart<'_>, id: ComponentId) -> Vec<(&'static str
             own.into_iter().chain(release).collect()
         }
         ComponentId::Kueue => vec![
-            (NAME_LABEL, text("kueue.nameOverride", "kueue")),
+            (NAME_LABEL, Some(string_or(chart, "kueue.nameOverride", "kueue"))),
             ("control-plane", fixed("controller-manager")),
             instance,
         ],
         ComponentId::NfdMaster | ComponentId::NfdGc => vec![
-            (NAME_LABEL, text("node-feature-discovery.nameOverride", "node-feature-discovery")),
+            (
+                NAME_LABEL,
+                Some(string_or(
+                    chart,
+                    "node-feature-discovery.nameOverride",
+                    "node-feature-discovery",
+                )),
+            ),
             ("role", fixed(if id == ComponentId::NfdGc { "gc" } else { "master" })),
             instance,
         ],
         ComponentId::NfsController => {
-            let app = text("csi-driver-nfs.controller.name", "csi-nfs-controller");
+            let app =
+                Some(string_or(chart, "csi-driver-nfs.controller.name", "csi-nfs-controller"));
             let own = [("app", app), (NAME_LABEL, fixed("csi-driver-nfs")), version];
             own.into_iter().chain(release).collect()
         }
         ComponentId::S3Controller => {
-            let app = text("csi-driver-s3.controller.name", "csi-s3-controller");
+            let app = Some(string_or(chart, "csi-driver-s3.controller.name", "csi-s3-controller"));
             let own = [("app", app), (NAME_LABEL, fixed("csi-driver-s3")), version];
             own.into_iter().chain(release).collect()
         }
         ComponentId::SnapshotController => {
-            vec![("app", text("csi-driver-nfs.externalSnapshotter.name", "snapshot-controller"))]
+            vec![(
+                "app",
+                Some(string_or(
+                    chart,
+                    "csi-driver-nfs.externalSnapshotter.name",
+                    "snapshot-controller",
+                )),
+            )]
         }
     }
+}
+
+/// Returns the string at `path`, or `default` if it is unset or empty.
+fn string_or(chart: &ConfiguredChart<'_>, path: &str, default: &str) -> String {
+    let value = chart.get(path).and_then(|entry| entry.value.as_str());
+    value.filter(|text| !text.is_empty()).unwrap_or(default).to_owned()
 }
 
 /// A span inside a selector, with its path relative to the selector.
