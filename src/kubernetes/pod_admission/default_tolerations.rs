@@ -44,8 +44,8 @@ mod tests {
         let added = spec.tolerations.iter();
         added
             .map(|toleration| {
-                let words = (toleration.operator.as_str(), toleration.effect.as_str());
-                assert_eq!(words, ("Exists", "NoExecute"));
+                let fields = (toleration.operator.as_str(), toleration.effect.as_str());
+                assert_eq!(fields, ("Exists", "NoExecute"));
                 toleration.key.clone()
             })
             .collect()

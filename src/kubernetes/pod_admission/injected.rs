@@ -13,15 +13,11 @@ use crate::kubernetes::quantity::Quantity;
 
 /// Adds to the template the containers and scheduling constraints that only the pod has.
 pub fn add_injected_fields(template: &mut PodSpec, pod: &PodSpec) {
-    let more = |made: &[Container], own: &[Container]| -> Vec<Container> {
-        let new = |container: &&Container| !own.iter().any(|other| other.name == container.name);
-        made.iter().filter(new).cloned().collect()
-    };
-    let containers = more(&pod.containers, &template.containers);
+    let containers = injected_containers(&pod.containers, &template.containers);
     if !containers.is_empty() {
         template.containers.extend(containers);
     }
-    let init_containers = more(&pod.init_containers, &template.init_containers);
+    let init_containers = injected_containers(&pod.init_containers, &template.init_containers);
     if !init_containers.is_empty() {
         template.init_containers.extend(init_containers);
     }
@@ -36,6 +32,12 @@ pub fn add_injected_fields(template: &mut PodSpec, pod: &PodSpec) {
     if template.topology_spread_constraints.is_empty() {
         template.topology_spread_constraints = pod.topology_spread_constraints.clone();
     }
+}
+
+/// Returns the admitted pod's containers that its template does not declare.
+fn injected_containers(admitted: &[Container], declared: &[Container]) -> Vec<Container> {
+    let new = |container: &&Container| !declared.iter().any(|other| other.name == container.name);
+    admitted.iter().filter(new).cloned().collect()
 }
 
 /// Where the differences between a pod's resources and its template's come from.
@@ -55,24 +57,27 @@ pub fn add_resources(
     pod: &PodSpec,
     origin: ResourceOrigin,
 ) {
-    let made = pod.containers.iter().chain(&pod.init_containers);
-    let stated = template.containers.iter().chain(&template.init_containers);
-    let stated: Vec<&Container> = stated.collect();
-    for made in made {
-        let Some(own) = stated.iter().find(|own| own.name == made.name) else { continue };
+    let admitted_containers = pod.containers.iter().chain(&pod.init_containers);
+    let declared = template.containers.iter().chain(&template.init_containers);
+    let declared: Vec<&Container> = declared.collect();
+    for admitted in admitted_containers {
+        let Some(original) = declared.iter().find(|original| original.name == admitted.name) else {
+            continue;
+        };
         let template_sets = |name: &str| {
-            own.resources.requests.contains_key(name) || own.resources.limits.contains_key(name)
+            original.resources.requests.contains_key(name)
+                || original.resources.limits.contains_key(name)
         };
-        let (requests, limits) = (&made.resources.requests, &made.resources.limits);
-        let named = |containers: &[Container]| {
-            containers.iter().position(|container| container.name == made.name)
+        let (requests, limits) = (&admitted.resources.requests, &admitted.resources.limits);
+        let position_in = |containers: &[Container]| {
+            containers.iter().position(|container| container.name == admitted.name)
         };
-        let container = match (named(&spec.containers), named(&spec.init_containers)) {
-            (Some(place), _) => &mut spec.containers[place],
-            (None, Some(place)) => &mut spec.init_containers[place],
+        let container = match (position_in(&spec.containers), position_in(&spec.init_containers)) {
+            (Some(index), _) => &mut spec.containers[index],
+            (None, Some(index)) => &mut spec.init_containers[index],
             (None, None) => continue,
         };
-        if container.resources == made.resources {
+        if container.resources == admitted.resources {
             continue;
         }
         let resources = &mut *container.resources;
@@ -140,7 +145,8 @@ mod tests {
     #[test]
     fn copies_requests_that_admission_gave_the_old_pod() {
         let requests = |text: &str| format!("resources: {{requests: {{{text}}}}}");
-        let of = |text: &str| spec(&format!("containers: [{{name: main, {}}}]", requests(text)));
+        let spec_with =
+            |text: &str| spec(&format!("containers: [{{name: main, {}}}]", requests(text)));
         for (template, admitted, pod, origin, expected) in [
             (
                 "memory: 1Gi",
@@ -170,9 +176,9 @@ mod tests {
             // The LimitRange has changed since the pod was created.
             ("", "cpu: 1", "cpu: 2", ResourceOrigin::Admission, "cpu: 1"),
         ] {
-            let mut next = of(admitted);
-            add_resources(&mut next, &of(template), &of(pod), origin);
-            assert_eq!(next, of(expected), "{template} | {pod}");
+            let mut next = spec_with(admitted);
+            add_resources(&mut next, &spec_with(template), &spec_with(pod), origin);
+            assert_eq!(next, spec_with(expected), "{template} | {pod}");
         }
     }
 }

@@ -29,7 +29,9 @@ pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstac
     // The condition carries only the API server's message, without a status code.
     let (message, meta) = (failed.message.as_str(), &set.metadata);
     // The controller backs off for minutes, so the cause may already be fixed.
-    if !snapshot.admission_assumed && SIMULATED_ERRORS.iter().any(|words| message.contains(words)) {
+    if !snapshot.admission_assumed
+        && SIMULATED_ERRORS.iter().any(|fragment| message.contains(fragment))
+    {
         return None;
     }
     if message.contains("exceeded quota") {

@@ -61,29 +61,35 @@ pub(super) fn obstacles(
             missing,
         }];
     }
-    let unknown = |why: String| AdmissionObstacle::Undecided {
+    let mut obstacles: Vec<AdmissionObstacle> = conflicting_defaults(snapshot, namespace)
+        .map(|why| undecided_obstacle(namespace, why))
+        .into_iter()
+        .collect();
+    for item in limit_range_items(snapshot, namespace) {
+        match violations(item, spec) {
+            Ok(refused) => obstacles.extend(refused.into_iter().map(AdmissionObstacle::Refused)),
+            Err(error) => obstacles.push(undecided_obstacle(namespace, error.to_string())),
+        }
+    }
+    obstacles
+}
+
+/// Builds the obstacle for LimitRanges that cannot be evaluated.
+fn undecided_obstacle(namespace: &str, why: String) -> AdmissionObstacle {
+    AdmissionObstacle::Undecided {
         what: format!("the limit ranges of namespace {namespace}"),
         why,
         dry_run_tells: false,
-    };
-    let mut found: Vec<AdmissionObstacle> =
-        conflicting_defaults(snapshot, namespace).map(unknown).into_iter().collect();
-    for item in limit_range_items(snapshot, namespace) {
-        match violations(item, spec) {
-            Ok(refused) => found.extend(refused.into_iter().map(AdmissionObstacle::Refused)),
-            Err(error) => found.push(unknown(error.to_string())),
-        }
     }
-    found
 }
 
 /// Detects LimitRanges with conflicting defaults. Which one applies is arbitrary.
 fn conflicting_defaults(snapshot: &Snapshot, namespace: &str) -> Option<String> {
     let mut all: [ResourceList; 2] = Default::default();
     for (limits, requests) in limit_range_items(snapshot, namespace).map(default_resources) {
-        for (known, defaults) in all.iter_mut().zip([limits, requests]) {
+        for (seen, defaults) in all.iter_mut().zip([limits, requests]) {
             for (name, amount) in defaults {
-                let first = known.entry(name.clone()).or_insert_with(|| amount.clone());
+                let first = seen.entry(name.clone()).or_insert_with(|| amount.clone());
                 if parse_quantity(first) != parse_quantity(&amount) {
                     return Some(format!("two of them give containers a different {name}"));
                 }
@@ -215,9 +221,9 @@ mod tests {
             ("max: {cpu: 3}", "3", "3"),
             ("min: {cpu: 1}", "1", ""),
         ] {
-            let read = snapshot(&range("a", &format!("{{type: Container, {item}}}")));
-            let made = apply_mutations(&read, "app", &spec(&container("")));
-            let own = &made.containers[0].resources;
+            let cluster = snapshot(&range("a", &format!("{{type: Container, {item}}}")));
+            let admitted = apply_mutations(&cluster, "app", &spec(&container("")));
+            let own = &admitted.containers[0].resources;
             let text = |list: &super::ResourceList| {
                 list.get("cpu").map_or(String::new(), |amount| amount.0.clone())
             };
@@ -231,15 +237,15 @@ mod tests {
 
     #[test]
     fn explicit_limit_takes_precedence_over_default_request() {
-        let read =
+        let cluster =
             snapshot(&range("a", "{type: Container, default: {cpu: 2}, defaultRequest: {cpu: 1}}"));
-        let made = apply_mutations(&read, "app", &spec(&container("limits: {cpu: 500m}")));
-        assert_eq!(made.containers[0].resources.requests.get("cpu").unwrap().0, "500m");
+        let admitted = apply_mutations(&cluster, "app", &spec(&container("limits: {cpu: 500m}")));
+        assert_eq!(admitted.containers[0].resources.requests.get("cpu").unwrap().0, "500m");
     }
 
     #[test]
     fn violations_use_api_server_messages() {
-        for (item, resources, words) in [
+        for (item, resources, message) in [
             (
                 "type: Container, min: {cpu: 100m}",
                 "requests: {cpu: 50m}",
@@ -276,8 +282,8 @@ mod tests {
                 "cpu max limit to request ratio per Container is 2, but provided ratio is 3.000000",
             ),
         ] {
-            let read = snapshot(&range("a", &format!("{{{item}}}")));
-            assert_eq!(obstacle_messages(&read, &container(resources)), [words]);
+            let cluster = snapshot(&range("a", &format!("{{{item}}}")));
+            assert_eq!(obstacle_messages(&cluster, &container(resources)), [message]);
         }
         let fine = snapshot(&range(
             "a",
@@ -295,19 +301,23 @@ mod tests {
         assert!(obstacle_messages(&claims, &container("")).is_empty());
     }
 
+    fn messages_with_second_default(amount: &str) -> Vec<String> {
+        let one = range("a", "{type: Container, default: {cpu: 1}}");
+        let other = range("b", &format!("{{type: Container, default: {{cpu: {amount}}}}}"));
+        obstacle_messages(&snapshot(&format!("{one}\n---\n{other}")), &container(""))
+    }
+
     #[test]
     fn unread_conflicting_or_invalid_ranges_are_undecided() {
         assert_eq!(
             obstacle_messages(&snapshot_without(&[Kind::LimitRange], ""), ""),
             ["limitranges"]
         );
-        let two = |amount: &str| {
-            let one = range("a", "{type: Container, default: {cpu: 1}}");
-            let other = range("b", &format!("{{type: Container, default: {{cpu: {amount}}}}}"));
-            obstacle_messages(&snapshot(&format!("{one}\n---\n{other}")), &container(""))
-        };
-        assert!(two("1000m").is_empty());
-        assert_eq!(two("2"), ["not known: two of them give containers a different cpu"]);
+        assert!(messages_with_second_default("1000m").is_empty());
+        assert_eq!(
+            messages_with_second_default("2"),
+            ["not known: two of them give containers a different cpu"]
+        );
         let odd = snapshot(&range("a", "{type: Pod, max: {cpu: lots}}"));
         assert_eq!(
             obstacle_messages(&odd, &container("limits: {cpu: 1}")),

@@ -75,16 +75,16 @@ pub fn obstacles(
     labels: &StringMap,
     spec: &PodSpec,
 ) -> Vec<AdmissionObstacle> {
-    let mut found: Vec<AdmissionObstacle> =
+    let mut obstacles: Vec<AdmissionObstacle> =
         terminating_namespace_obstacle(snapshot, namespace).into_iter().collect();
-    found.extend(service_account::obstacle(snapshot, namespace, spec));
-    found.extend(priority::obstacle(snapshot, spec));
-    found.extend(priority::unread_default_class_quota(snapshot, namespace, spec));
-    found.extend(runtime_class::obstacles(snapshot, spec));
-    found.extend(limit_range::obstacles(snapshot, namespace, spec));
-    found.extend(pod_security::obstacle(snapshot, namespace, spec));
-    found.extend(policies::obstacles(snapshot, namespace, labels));
-    found
+    obstacles.extend(service_account::obstacle(snapshot, namespace, spec));
+    obstacles.extend(priority::obstacle(snapshot, spec));
+    obstacles.extend(priority::unread_default_class_quota(snapshot, namespace, spec));
+    obstacles.extend(runtime_class::obstacles(snapshot, spec));
+    obstacles.extend(limit_range::obstacles(snapshot, namespace, spec));
+    obstacles.extend(pod_security::obstacle(snapshot, namespace, spec));
+    obstacles.extend(policies::obstacles(snapshot, namespace, labels));
+    obstacles
 }
 
 /// Rejects pods in a namespace that is being deleted
@@ -96,7 +96,7 @@ fn terminating_namespace_obstacle(
     snapshot
         .namespaces
         .find("", namespace)
-        .filter(|found| found.status.phase == "Terminating" || found.metadata.is_terminating())
+        .filter(|object| object.status.phase == "Terminating" || object.metadata.is_terminating())
         .map(|_| {
             AdmissionObstacle::Refused(format!(
                 "unable to create new content in namespace {namespace} because it is being \
@@ -137,9 +137,9 @@ mod tests {
         let active =
             "{apiVersion: v1, kind: Namespace, metadata: {name: app}, status: {phase: Active}}";
         assert!(obstacle_messages(&snapshot(active), "").is_empty());
-        let ending = obstacle_messages(&snapshot(&active.replace("Active", "Terminating")), "");
+        let messages = obstacle_messages(&snapshot(&active.replace("Active", "Terminating")), "");
         assert_eq!(
-            ending,
+            messages,
             ["unable to create new content in namespace app because it is being terminated"]
         );
     }
@@ -182,38 +182,51 @@ mod tests {
 
     #[test]
     fn a_priority_class_must_exist() {
-        let read = snapshot(PRIORITY);
-        let of = |name: &str| obstacle_messages(&read, &format!("priorityClassName: {name}"));
-        assert_eq!(of("low"), ["no PriorityClass with name low was found"]);
+        let cluster = snapshot(PRIORITY);
+        let messages =
+            |name: &str| obstacle_messages(&cluster, &format!("priorityClassName: {name}"));
+        assert_eq!(messages("low"), ["no PriorityClass with name low was found"]);
         assert!(
-            of("high").is_empty() && of("system-node-critical").is_empty() && of("''").is_empty()
+            messages("high").is_empty()
+                && messages("system-node-critical").is_empty()
+                && messages("''").is_empty()
         );
         let unread = snapshot_without(&[Kind::PriorityClass], "");
         assert_eq!(obstacle_messages(&unread, "priorityClassName: low"), ["priorityclasses"]);
-        let made = apply_mutations(&read, "app", &spec("priorityClassName: high"));
-        assert_eq!((made.priority, made.preemption_policy.as_deref()), (Some(7), Some("Never")));
+        let admitted = apply_mutations(&cluster, "app", &spec("priorityClassName: high"));
+        assert_eq!(
+            (admitted.priority, admitted.preemption_policy.as_deref()),
+            (Some(7), Some("Never"))
+        );
+    }
+
+    fn priority_class(name: &str, value: i64, more: &str) -> String {
+        format!(
+            "{{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {{name: \
+                {name}}}, value: {value}{more}}}\n---\n"
+        )
     }
 
     #[test]
     fn a_pod_without_a_class_gets_the_default_one() {
-        let class = |name: &str, value: i64, more: &str| {
-            format!(
-                "{{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {{name: \
-                    {name}}}, value: {value}{more}}}\n---\n"
-            )
-        };
         let (default, never) =
             (", globalDefault: true", ", globalDefault: true, preemptionPolicy: Never");
-        let read =
-            snapshot(&[class("a", 9, default), class("b", 7, never), class("c", 5, "")].concat());
-        let of = |template: &str| {
-            let made = apply_mutations(&read, "app", &spec(template));
-            (made.priority_class_name, made.priority, made.preemption_policy)
+        let cluster = snapshot(
+            &[
+                priority_class("a", 9, default),
+                priority_class("b", 7, never),
+                priority_class("c", 5, ""),
+            ]
+            .concat(),
+        );
+        let resolved = |template: &str| {
+            let admitted = apply_mutations(&cluster, "app", &spec(template));
+            (admitted.priority_class_name, admitted.priority, admitted.preemption_policy)
         };
         let lowest = (Some("b".to_owned()), Some(7), Some("Never".to_owned()));
-        assert_eq!(of(""), lowest);
-        assert_eq!(of("priorityClassName: ''"), lowest);
-        assert_eq!(of("priorityClassName: c"), (Some("c".to_owned()), Some(5), None));
+        assert_eq!(resolved(""), lowest);
+        assert_eq!(resolved("priorityClassName: ''"), lowest);
+        assert_eq!(resolved("priorityClassName: c"), (Some("c".to_owned()), Some(5), None));
         let none = apply_mutations(&snapshot(PRIORITY), "app", &spec(""));
         assert_eq!((none.priority_class_name, none.priority), (None, None));
     }
@@ -237,25 +250,25 @@ mod tests {
 
     #[test]
     fn a_runtime_class_adds_overhead_and_nodes() {
-        let read = snapshot(&format!("{PRIORITY}\n---\n{RUNTIME}"));
-        let made = apply_mutations(
-            &read,
+        let cluster = snapshot(&format!("{PRIORITY}\n---\n{RUNTIME}"));
+        let admitted = apply_mutations(
+            &cluster,
             "app",
             &spec("runtimeClassName: kata, nodeSelector: {disk: ssd}, tolerations: [{key: a}]"),
         );
-        assert_eq!(made.overhead.get("cpu").unwrap().0, "250m");
-        assert_eq!(made.node_selector.keys().collect::<Vec<_>>(), ["disk", "kata"]);
+        assert_eq!(admitted.overhead.get("cpu").unwrap().0, "250m");
+        assert_eq!(admitted.node_selector.keys().collect::<Vec<_>>(), ["disk", "kata"]);
         let keys: Vec<&str> =
-            made.tolerations.iter().map(|toleration| toleration.key.as_str()).collect();
+            admitted.tolerations.iter().map(|toleration| toleration.key.as_str()).collect();
         assert_eq!(keys[..2], ["a", "kata"]);
-        assert!(obstacle_messages(&read, "runtimeClassName: kata").is_empty());
+        assert!(obstacle_messages(&cluster, "runtimeClassName: kata").is_empty());
         assert_eq!(
-            obstacle_messages(&read, "runtimeClassName: kata, nodeSelector: {kata: 'no'}"),
+            obstacle_messages(&cluster, "runtimeClassName: kata, nodeSelector: {kata: 'no'}"),
             ["conflict: runtimeClass.scheduling.nodeSelector[kata] = yes; \
                     pod.spec.nodeSelector[kata] = no"]
         );
         assert_eq!(
-            obstacle_messages(&read, "runtimeClassName: gvisor"),
+            obstacle_messages(&cluster, "runtimeClassName: gvisor"),
             ["pod rejected: RuntimeClass \"gvisor\" not found"]
         );
         assert_eq!(
@@ -304,36 +317,38 @@ mod tests {
             [CREATE], resources: [pods]}]}}}";
         let binding = "{apiVersion: admissionregistration.k8s.io/v1, kind: \
             MutatingAdmissionPolicyBinding, metadata: {name: m}, spec: {policyName: m}}";
-        let found = |policy: &str, binding: &str| {
+        let count = |policy: &str, binding: &str| {
             obstacle_messages(&snapshot(&format!("{policy}\n---\n{binding}")), "").len()
         };
-        assert_eq!(found(policy, binding), 1);
-        assert_eq!(found(&policy.replace("Policy: Fail", "Policy: Ignore"), binding), 0);
-        assert_eq!(found(&policy.replace("pods]", "nodes]"), binding), 0);
-        assert_eq!(found(policy, &binding.replace("policyName: m", "policyName: other")), 0);
-        assert_eq!(found(policy, ""), 0);
+        assert_eq!(count(policy, binding), 1);
+        assert_eq!(count(&policy.replace("Policy: Fail", "Policy: Ignore"), binding), 0);
+        assert_eq!(count(&policy.replace("pods]", "nodes]"), binding), 0);
+        assert_eq!(count(policy, &binding.replace("policyName: m", "policyName: other")), 0);
+        assert_eq!(count(policy, ""), 0);
     }
 
-    #[test]
-    fn matching_deny_policy_gives_undecided() {
-        let policy = |constraints: &str, narrowed: &str| {
-            let read = snapshot(&format!(
-                "{{apiVersion: v1, kind: Namespace, metadata: {{name: app, labels: {{team: a}}}}}}
+    fn count_policy_obstacles(constraints: &str, narrowed: &str) -> usize {
+        let cluster = snapshot(&format!(
+            "{{apiVersion: v1, kind: Namespace, metadata: {{name: app, labels: {{team: a}}}}}}
 ---
 {{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {{name: p}}, spec: {{matchConstraints: {{{constraints}}}}}}}
 ---
 {{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {{name: b}}, spec: {{policyName: p, validationActions: [Deny]{narrowed}}}}}"
-            ));
-            obstacle_messages(&read, "").len()
-        };
-        let rules = |version: &str| {
-            format!(
-                "resourceRules: [{{operations: [CREATE], apiGroups: [''], apiVersions: \
-                    [{version}], resources: [pods]}}]"
-            )
-        };
-        let pods = rules("v1");
-        for (constraints, narrowed, found) in [
+        ));
+        obstacle_messages(&cluster, "").len()
+    }
+
+    fn pod_creation_rules(version: &str) -> String {
+        format!(
+            "resourceRules: [{{operations: [CREATE], apiGroups: [''], apiVersions: \
+                [{version}], resources: [pods]}}]"
+        )
+    }
+
+    #[test]
+    fn matching_deny_policy_gives_undecided() {
+        let pods = pod_creation_rules("v1");
+        for (constraints, narrowed, expected) in [
             (pods.clone(), "", 1),
             // A policy without rules matches nothing. A binding without rules inherits its
             // policy's.
@@ -342,8 +357,8 @@ mod tests {
             (pods.clone(), ", matchResources: {objectSelector: {matchLabels: {app: other}}}", 0),
             (format!("{pods}, namespaceSelector: {{matchLabels: {{team: a}}}}"), "", 1),
             (format!("{pods}, namespaceSelector: {{matchLabels: {{team: b}}}}"), "", 0),
-            (rules("v2"), "", 1),
-            (format!("{}, matchPolicy: Exact", rules("v2")), "", 0),
+            (pod_creation_rules("v2"), "", 1),
+            (format!("{}, matchPolicy: Exact", pod_creation_rules("v2")), "", 0),
             (
                 format!(
                     "{pods}, excludeResourceRules: [{{operations: ['*'], apiGroups: ['*'], \
@@ -353,7 +368,11 @@ mod tests {
                 0,
             ),
         ] {
-            assert_eq!(policy(&constraints, narrowed), found, "{constraints} {narrowed}");
+            assert_eq!(
+                count_policy_obstacles(&constraints, narrowed),
+                expected,
+                "{constraints} {narrowed}"
+            );
         }
     }
 }

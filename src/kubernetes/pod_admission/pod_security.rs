@@ -138,7 +138,7 @@ fn baseline_violation(spec: &PodSpec) -> Option<&'static str> {
         ),
         ("hostProcess", any(&|context| context.windows_options.host_process)),
     ];
-    rules.iter().find(|(_, forbidden)| *forbidden).map(|(what, _)| *what)
+    rules.iter().find(|(_, forbidden)| *forbidden).map(|(violation, _)| *violation)
 }
 
 fn has_probe_with_host(container: &Container) -> bool {
@@ -188,7 +188,7 @@ fn restricted_violation(spec: &PodSpec) -> Option<&'static str> {
             }),
         ),
     ];
-    rules.iter().find(|(_, forbidden)| *forbidden).map(|(what, _)| *what)
+    rules.iter().find(|(_, forbidden)| *forbidden).map(|(violation, _)| *violation)
 }
 
 /// Returns whether `restricted` allows the volume's type. Only the types that the snapshot records
@@ -218,8 +218,8 @@ mod tests {
         match obstacle(&snapshot, "d", &serde_yaml::from_str(spec).unwrap()) {
             None => "fine".to_owned(),
             Some(AdmissionObstacle::Undecided { why, .. }) => {
-                let (_, found) = why.split_once("template has ").unwrap();
-                found.trim_end_matches(", unless it is exempt").to_owned()
+                let (_, rest) = why.split_once("template has ").unwrap();
+                rest.trim_end_matches(", unless it is exempt").to_owned()
             }
             Some(other) => panic!("{other:?}"),
         }
@@ -231,7 +231,7 @@ mod tests {
             first_violation("baseline", "{containers: [{name: c, ports: [{containerPort: 80}]}]}"),
             "fine"
         );
-        for (spec, what) in [
+        for (spec, violation) in [
             ("hostNetwork: true", "host namespaces"),
             ("hostPID: true", "host namespaces"),
             ("hostIPC: true", "host namespaces"),
@@ -255,8 +255,8 @@ mod tests {
             ("securityContext: {sysctls: [{name: kernel.msgmax}]}", "sysctls"),
             ("securityContext: {windowsOptions: {hostProcess: true}}", "hostProcess"),
         ] {
-            assert_eq!(first_violation("baseline", &format!("{{{spec}}}")), what, "{spec}");
-            assert_eq!(first_violation("restricted", &format!("{{{spec}}}")), what, "{spec}");
+            assert_eq!(first_violation("baseline", &format!("{{{spec}}}")), violation, "{spec}");
+            assert_eq!(first_violation("restricted", &format!("{{{spec}}}")), violation, "{spec}");
             assert_eq!(first_violation("privileged", &format!("{{{spec}}}")), "fine", "{spec}");
         }
         let allowed = "securityContext: {seccompProfile: {type: Localhost}, sysctls: [{name: \
@@ -264,31 +264,32 @@ mod tests {
         assert_eq!(first_violation("baseline", &format!("{{{allowed}}}")), "fine");
     }
 
+    fn pod_spec(pod: &str, container: &str, more: &str) -> String {
+        format!(
+            "{{securityContext: {{{pod}}}, {more}containers: [{{name: c, securityContext: \
+                {{{container}}}}}]}}"
+        )
+    }
+
     #[test]
     fn detects_restricted_violations() {
         let container =
             "allowPrivilegeEscalation: false, capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}";
         let pod = "runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}";
-        let spec = |pod: &str, container: &str, more: &str| {
-            format!(
-                "{{securityContext: {{{pod}}}, {more}containers: [{{name: c, securityContext: \
-                    {{{container}}}}}]}}"
-            )
-        };
-        assert_eq!(first_violation("restricted", &spec(pod, container, "")), "fine");
+        assert_eq!(first_violation("restricted", &pod_spec(pod, container, "")), "fine");
         assert_eq!(
-            first_violation("restricted", &spec("", &format!("{pod}, {container}"), "")),
+            first_violation("restricted", &pod_spec("", &format!("{pod}, {container}"), "")),
             "fine"
         );
         assert_eq!(
             first_violation(
                 "restricted",
-                &spec(pod, container, "volumes: [{name: v, emptyDir: {}}], ")
+                &pod_spec(pod, container, "volumes: [{name: v, emptyDir: {}}], ")
             ),
             "fine"
         );
-        assert_eq!(first_violation("baseline", &spec("", "", "")), "fine");
-        for (what, pod, container, more) in [
+        assert_eq!(first_violation("baseline", &pod_spec("", "", "")), "fine");
+        for (violation, pod, container, more) in [
             ("allowPrivilegeEscalation", pod, "capabilities: {drop: [ALL]}", ""),
             ("runAsNonRoot", "seccompProfile: {type: RuntimeDefault}", container, ""),
             ("runAsUser", &format!("{pod}, runAsUser: 0"), container, ""),
@@ -307,8 +308,8 @@ mod tests {
                 "volumes: [{name: v, nfs: {server: x, path: /}}], ",
             ),
         ] {
-            assert_eq!(first_violation("restricted", &spec(pod, container, more)), what);
-            assert_eq!(first_violation("unheard-of", &spec(pod, container, more)), what);
+            assert_eq!(first_violation("restricted", &pod_spec(pod, container, more)), violation);
+            assert_eq!(first_violation("unheard-of", &pod_spec(pod, container, more)), violation);
         }
     }
 }

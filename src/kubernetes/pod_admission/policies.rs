@@ -44,24 +44,24 @@ pub fn denying_policies(
     requested: &str,
 ) -> Vec<AdmissionObstacle> {
     let what = |name: &str| format!("whether {name} admits {requested}");
-    let mut found = mutating_obstacles(snapshot, request, &what);
+    let mut obstacles = mutating_obstacles(snapshot, request, &what);
     // Check for policies first: without a server version, the version check scans all nodes.
     if matches!(snapshot.admission_policies.all(), Ok([]))
         || !VALIDATING_POLICIES.is_enabled(snapshot)
     {
-        return found;
+        return obstacles;
     }
     let (policies, bindings) =
         match (snapshot.admission_policies.all(), snapshot.admission_policy_bindings.all()) {
             // A policy has no effect without a binding, and vice versa.
-            (Ok([]), _) | (_, Ok([])) => return found,
+            (Ok([]), _) | (_, Ok([])) => return obstacles,
             (Ok(policies), Ok(bindings)) => (policies, bindings),
             (Err(missing), _) | (_, Err(missing)) => {
-                found.push(AdmissionObstacle::Unread {
+                obstacles.push(AdmissionObstacle::Unread {
                     what: what("every validating admission policy"),
                     missing,
                 });
-                return found;
+                return obstacles;
             }
         };
     for policy in policies {
@@ -76,14 +76,14 @@ pub fn denying_policies(
             })
             .count();
         if denies > 0 && may_match(snapshot, &policy.spec.match_constraints, request, false) {
-            found.push(AdmissionObstacle::Undecided {
+            obstacles.push(AdmissionObstacle::Undecided {
                 what: what(&format!("the validating admission policy {name}")),
                 why: "its CEL expressions are not evaluated (try --dry-run=server)".to_owned(),
                 dry_run_tells: false,
             });
         }
     }
-    found
+    obstacles
 }
 
 /// Returns the mutating policies whose failure denies the request. The API is new and rarely used,
@@ -131,19 +131,9 @@ fn may_match(
     snapshot: &Snapshot,
     resources: &MatchResources,
     request: &AdmissionRequest<'_>,
-    of_binding: bool,
+    is_binding: bool,
 ) -> bool {
-    let match_rules = |rules: &[WebhookRule], selectors: bool| {
-        let webhook = Webhook {
-            rules: rules.to_vec(),
-            namespace_selector: resources.namespace_selector.clone().filter(|_| selectors),
-            object_selector: resources.object_selector.clone().filter(|_| selectors),
-            match_policy: resources.match_policy.clone(),
-            ..Webhook::default()
-        };
-        admission::matches_request(snapshot, &webhook, request)
-    };
-    let every = [WebhookRule {
+    let match_all = [WebhookRule {
         operations: vec!["*".to_owned()],
         api_groups: vec!["*".to_owned()],
         api_versions: vec!["*".to_owned()],
@@ -152,9 +142,29 @@ fn may_match(
         scope: None,
     }];
     let rules = match resources.resource_rules.as_slice() {
-        [] if of_binding => &every,
+        [] if is_binding => &match_all,
         rules => rules,
     };
-    match_rules(rules, true) != WebhookMatch::No
-        && match_rules(&resources.exclude_resource_rules, false) != WebhookMatch::Yes
+    match_rules(snapshot, resources, request, rules, true) != WebhookMatch::No
+        && match_rules(snapshot, resources, request, &resources.exclude_resource_rules, false)
+            != WebhookMatch::Yes
+}
+
+/// Matches a request against `rules` as a webhook would. The namespace and object selectors of
+/// `resources` apply only if `selectors` is set.
+fn match_rules(
+    snapshot: &Snapshot,
+    resources: &MatchResources,
+    request: &AdmissionRequest<'_>,
+    rules: &[WebhookRule],
+    selectors: bool,
+) -> WebhookMatch {
+    let webhook = Webhook {
+        rules: rules.to_vec(),
+        namespace_selector: resources.namespace_selector.clone().filter(|_| selectors),
+        object_selector: resources.object_selector.clone().filter(|_| selectors),
+        match_policy: resources.match_policy.clone(),
+        ..Webhook::default()
+    };
+    admission::matches_request(snapshot, &webhook, request)
 }

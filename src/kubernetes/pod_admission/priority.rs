@@ -21,11 +21,11 @@ fn default_class(snapshot: &Snapshot) -> Option<&PriorityClass> {
 
 /// Sets the pod's class name, priority and preemption policy.
 pub(super) fn resolve_priority(snapshot: &Snapshot, spec: &mut PodSpec) {
-    let found = match class_name(spec) {
+    let class = match class_name(spec) {
         Some(name) => snapshot.priority_classes.find("", name),
         None => default_class(snapshot),
     };
-    if let Some(class) = found {
+    if let Some(class) = class {
         spec.priority_class_name = Some(class.metadata.name.clone());
         spec.priority = Some(class.value);
         spec.preemption_policy = class.preemption_policy.clone();

@@ -127,10 +127,10 @@ impl<'a> Quota<'a> {
     /// # Errors
     /// Fails if a quantity is invalid, or the status lacks the usage for a limit.
     pub fn new(quota: &'a ResourceQuota) -> Result<Self, String> {
-        let read = |list| parse_amounts(list).map_err(|error| error.to_string());
-        let mut hard = read(hard_limits(quota))?;
+        let parse = |list| parse_amounts(list).map_err(|error| error.to_string());
+        let mut hard = parse(hard_limits(quota))?;
         hard.retain(|name, _| applies_to_pods(name));
-        let used = read(&quota.status.used)?;
+        let used = parse(&quota.status.used)?;
         match hard.keys().find(|name| !used.contains_key(*name)) {
             Some(name) => Err(format!("its status does not say how much of {name} is used")),
             None => Ok(Self { quota, hard, used }),
@@ -152,17 +152,17 @@ impl<'a> Quota<'a> {
             operator: SelectorOperator::Exists,
             values: Vec::new(),
         });
-        let mut told = Some(true);
+        let mut result = Some(true);
         for scope in
             spec_scopes.chain(self.quota.spec.scope_selector.match_expressions.iter().cloned())
         {
             match in_scope(&scope, spec) {
                 Some(false) => return Some(false),
                 Some(true) => {}
-                None => told = None,
+                None => result = None,
             }
         }
-        told
+        result
     }
 
     /// Returns the rejection message if a container omits a resource that the quota tracks. This
@@ -191,50 +191,47 @@ impl<'a> Quota<'a> {
     }
 
     /// Returns the limits that the pod would exceed, each with the value needed to admit it.
-    pub fn limits_needed(&self, since: &QuotaUsage, pod: &QuotaUsage) -> Vec<(String, Quantity)> {
-        let over = self.exceeded_limits(since, pod);
+    pub fn limits_needed(
+        &self,
+        usage_change: &QuotaUsage,
+        pod: &QuotaUsage,
+    ) -> Vec<(String, Quantity)> {
+        let over = self.exceeded_limits(usage_change, pod);
         over.into_iter().map(|(name, _, wanted)| (name.clone(), wanted)).collect()
     }
 
     /// Returns the name, limit and resulting usage of each limit that the pod would exceed.
     fn exceeded_limits(
         &self,
-        since: &QuotaUsage,
+        usage_change: &QuotaUsage,
         pod: &QuotaUsage,
     ) -> Vec<(&String, Quantity, Quantity)> {
-        let asked = |name: &str| pod.0.get(name).copied().unwrap_or_default();
-        let then = |name: &str| self.current_usage(since, name).plus(asked(name));
-        let bounds = self.hard.iter().map(|(name, hard)| (name, *hard, then(name)));
+        let requested = |name: &str| pod.0.get(name).copied().unwrap_or_default();
+        let total = |name: &str| self.current_usage(usage_change, name).plus(requested(name));
+        let bounds = self.hard.iter().map(|(name, hard)| (name, *hard, total(name)));
         bounds
-            .filter(|(name, hard, then)| asked(name) > Quantity::default() && then > hard)
+            .filter(|(name, hard, total)| requested(name) > Quantity::default() && total > hard)
             .collect()
     }
 
-    fn current_usage(&self, since: &QuotaUsage, name: &str) -> Quantity {
-        let of = |amounts: &Amounts| amounts.get(name).copied().unwrap_or_default();
-        of(&self.used).plus(of(&since.0)).max(Quantity::default())
+    fn current_usage(&self, usage_change: &QuotaUsage, name: &str) -> Quantity {
+        let amount_in = |amounts: &Amounts| amounts.get(name).copied().unwrap_or_default();
+        amount_in(&self.used).plus(amount_in(&usage_change.0)).max(Quantity::default())
     }
 
-    /// Returns the rejection message if the pod exceeds the quota. `since` is the net change in
-    /// usage since the quota was read.
-    pub fn rejection_message(&self, since: &QuotaUsage, pod: &QuotaUsage) -> Option<String> {
-        let over = self.exceeded_limits(since, pod);
+    /// Returns the rejection message if the pod exceeds the quota. `usage_change` is the net change
+    /// in usage since the quota was read.
+    pub fn rejection_message(&self, usage_change: &QuotaUsage, pod: &QuotaUsage) -> Option<String> {
+        let over = self.exceeded_limits(usage_change, pod);
         if over.is_empty() {
             return None;
         }
-        let words = |amount: &dyn Fn(&str, Quantity) -> Quantity| {
-            let parts: Vec<String> = over
-                .iter()
-                .map(|(name, hard, _)| format!("{name}={}", amount(name, *hard)))
-                .collect();
-            parts.join(",")
-        };
         Some(format!(
             "exceeded quota: {}, requested: {}, used: {}, limited: {}",
             self.name(),
-            words(&|name, _| pod.0.get(name).copied().unwrap_or_default()),
-            words(&|name, _| self.current_usage(since, name)),
-            words(&|_, hard| hard)
+            format_amounts(&over, |name, _| pod.0.get(name).copied().unwrap_or_default()),
+            format_amounts(&over, |name, _| self.current_usage(usage_change, name)),
+            format_amounts(&over, |_, hard| hard)
         ))
     }
 }
@@ -248,6 +245,16 @@ fn specifies(container: &Container, resource: &str) -> bool {
         }
     };
     part.contains_key(name)
+}
+
+/// Formats `name=amount` for each exceeded limit. `amount` gets the limit's name and hard value.
+fn format_amounts(
+    exceeded: &[(&String, Quantity, Quantity)],
+    amount: impl Fn(&str, Quantity) -> Quantity,
+) -> String {
+    let parts: Vec<String> =
+        exceeded.iter().map(|(name, hard, _)| format!("{name}={}", amount(name, *hard))).collect();
+    parts.join(",")
 }
 
 /// Returns whether a pod is in a quota scope (podMatchesScopeFunc).
@@ -332,20 +339,25 @@ mod tests {
         spec(&format!("containers: [{{name: main, resources: {{{resources}}}}}]"))
     }
 
-    fn exceeded(hard: &str, used: &str, pod: &PodSpec, since: &QuotaUsage) -> Option<String> {
+    fn exceeded(
+        hard: &str,
+        used: &str,
+        pod: &PodSpec,
+        usage_change: &QuotaUsage,
+    ) -> Option<String> {
         let quota = quota("", hard, used);
         Quota::new(&quota)
             .unwrap()
-            .rejection_message(since, &QuotaUsage::for_pod(pod, false).unwrap())
+            .rejection_message(usage_change, &QuotaUsage::for_pod(pod, false).unwrap())
     }
 
     #[test]
     fn a_full_quota_refuses_until_the_old_pod_is_gone() {
         let pod = container("");
-        let words = "exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2";
+        let message = "exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2";
         assert_eq!(
             exceeded("pods: 2", "pods: 2", &pod, &QuotaUsage::zero()).as_deref(),
-            Some(words)
+            Some(message)
         );
         let mut gone = QuotaUsage::zero();
         gone.subtract(&QuotaUsage::for_pod(&pod, false).unwrap());
@@ -384,22 +396,21 @@ mod tests {
         }
     }
 
+    /// Returns the CPU request and limit that are charged for a pod with overhead.
+    fn charged_millicores(limits: &str) -> (i128, Option<i128>) {
+        let pod = spec(&format!(
+            "overhead: {{cpu: 250m}}, containers: [{{name: main, resources: {{requests: \
+                {{cpu: 1}}, limits: {{{limits}}}}}}}]"
+        ));
+        let charge = QuotaUsage::for_pod(&pod, false).unwrap();
+        (charge.0["requests.cpu"].milli(), charge.0.get("limits.cpu").map(|amount| amount.milli()))
+    }
+
     #[test]
     fn overhead_is_added_only_to_limits_that_are_set() {
-        let charged = |limits: &str| {
-            let pod = spec(&format!(
-                "overhead: {{cpu: 250m}}, containers: [{{name: main, resources: {{requests: \
-                    {{cpu: 1}}, limits: {{{limits}}}}}}}]"
-            ));
-            let charge = QuotaUsage::for_pod(&pod, false).unwrap();
-            (
-                charge.0["requests.cpu"].milli(),
-                charge.0.get("limits.cpu").map(|amount| amount.milli()),
-            )
-        };
-        assert_eq!(charged(""), (1250, None));
-        assert_eq!(charged("cpu: 2"), (1250, Some(2250)));
-        assert_eq!(charged("cpu: 0"), (1250, Some(0)));
+        assert_eq!(charged_millicores(""), (1250, None));
+        assert_eq!(charged_millicores("cpu: 2"), (1250, Some(2250)));
+        assert_eq!(charged_millicores("cpu: 0"), (1250, Some(0)));
     }
 
     #[test]
@@ -423,8 +434,9 @@ mod tests {
             "requests.cpu: 0, limits.memory: 0, requests.nvidia.com/gpu: 0",
         );
         let quota = Quota::new(&quota).unwrap();
-        let words = "failed quota: q: must specify limits.memory for: main; requests.cpu for: main";
-        assert_eq!(quota.missing_resources(&container("")).as_deref(), Some(words));
+        let message =
+            "failed quota: q: must specify limits.memory for: main; requests.cpu for: main";
+        assert_eq!(quota.missing_resources(&container("")).as_deref(), Some(message));
         assert_eq!(
             quota.missing_resources(&container("requests: {cpu: 1}, limits: {memory: 1Mi}")),
             None
@@ -437,6 +449,13 @@ mod tests {
         );
     }
 
+    fn anti_affinity_pod(term: &str) -> PodSpec {
+        spec(&format!(
+            "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
+                [{{topologyKey: zone, {term}}}]}}}}"
+        ))
+    }
+
     #[test]
     fn matches_each_scope() {
         let counts = |scopes: &str, pod: &PodSpec| {
@@ -446,12 +465,6 @@ mod tests {
         let plain = container("");
         let busy = container("requests: {cpu: 1}");
         let high = spec("priorityClassName: high, activeDeadlineSeconds: 5");
-        let apart = |term: &str| {
-            spec(&format!(
-                "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
-                    [{{topologyKey: zone, {term}}}]}}}}"
-            ))
-        };
         for (scopes, pod, counted) in [
             ("", &plain, Some(true)),
             (", scopes: [BestEffort]", &plain, Some(true)),
@@ -492,9 +505,21 @@ mod tests {
                 &high,
                 Some(false),
             ),
-            (", scopes: [CrossNamespacePodAffinity]", &apart("namespaces: [other]"), Some(true)),
-            (", scopes: [CrossNamespacePodAffinity]", &apart("namespaceSelector: {}"), Some(true)),
-            (", scopes: [CrossNamespacePodAffinity]", &apart("labelSelector: {}"), None),
+            (
+                ", scopes: [CrossNamespacePodAffinity]",
+                &anti_affinity_pod("namespaces: [other]"),
+                Some(true),
+            ),
+            (
+                ", scopes: [CrossNamespacePodAffinity]",
+                &anti_affinity_pod("namespaceSelector: {}"),
+                Some(true),
+            ),
+            (
+                ", scopes: [CrossNamespacePodAffinity]",
+                &anti_affinity_pod("labelSelector: {}"),
+                None,
+            ),
             (", scopes: [CrossNamespacePodAffinity]", &plain, None),
             (", scopes: [CrossNamespacePodAffinity, Terminating]", &plain, Some(false)),
         ] {

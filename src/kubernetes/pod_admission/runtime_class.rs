@@ -31,8 +31,8 @@ pub(super) fn apply_class(snapshot: &Snapshot, spec: &mut PodSpec) {
 /// selector.
 pub(super) fn obstacles(snapshot: &Snapshot, spec: &PodSpec) -> Vec<AdmissionObstacle> {
     let Some(name) = class_name(spec) else { return Vec::new() };
-    let found = match snapshot.runtime_classes.get("", name) {
-        Ok(found) => found,
+    let class = match snapshot.runtime_classes.get("", name) {
+        Ok(class) => class,
         Err(missing) => {
             return vec![AdmissionObstacle::Unread {
                 what: format!("whether the runtime class {name} still exists, and what it adds"),
@@ -40,7 +40,7 @@ pub(super) fn obstacles(snapshot: &Snapshot, spec: &PodSpec) -> Vec<AdmissionObs
             }];
         }
     };
-    match found {
+    match class {
         Some(class) => class
             .scheduling
             .node_selector

@@ -22,14 +22,15 @@ pub(super) fn obstacles(
     incoming: &IncomingPod<'_>,
     ran_on: &Node,
 ) -> Vec<StartupObstacle> {
-    let Some(here) = placement.node_id(&ran_on.metadata.name) else {
+    let Some(old_node) = placement.node_id(&ran_on.metadata.name) else {
         return Vec::new();
     };
     let sources =
         incoming.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
-    let found = sources
-        .filter_map(|source| stuck_volume(placement, incoming, ran_on, here, &source.claim_name));
-    found.filter(|obstacle| !obstacle.nodes.is_empty()).collect()
+    let obstacles = sources.filter_map(|source| {
+        stuck_volume(placement, incoming, ran_on, old_node, &source.claim_name)
+    });
+    obstacles.filter(|obstacle| !obstacle.nodes.is_empty()).collect()
 }
 
 /// Returns an obstacle if the claim's volume is attached to `ran_on` and cannot be detached.
@@ -37,7 +38,7 @@ fn stuck_volume(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
     ran_on: &Node,
-    here: NodeId,
+    old_node: NodeId,
     claim: &str,
 ) -> Option<StartupObstacle> {
     let snapshot = placement.snapshot();
@@ -48,7 +49,7 @@ fn stuck_volume(
     })?;
     let away = stopped_attacher(snapshot, &attachment.spec.attacher)?;
     Some(StartupObstacle {
-        nodes: NodeSet::first_n(placement.node_count()).split(&NodeSet::from_iter([here])).0,
+        nodes: NodeSet::first_n(placement.node_count()).split(&NodeSet::from_iter([old_node])).0,
         certain: true,
         only_as_last_resort: false,
         why: format!(
@@ -64,30 +65,30 @@ fn stuck_volume(
 /// drivers must be down. An attacher outside the cluster is invisible and assumed to be running.
 fn stopped_attacher(snapshot: &Snapshot, driver: &str) -> Option<String> {
     let lease = format!("{ATTACHER_LEASE_PREFIX}{driver}");
-    let lease = snapshot.leases.loaded().iter().find(|found| found.metadata.name == lease);
+    let lease = snapshot.leases.loaded().iter().find(|object| object.metadata.name == lease);
     let of_driver =
         |meta: &Meta| lease.is_none_or(|lease| lease.metadata.namespace == meta.namespace);
     let deployments = snapshot
         .deployments
         .loaded()
         .iter()
-        .map(|found| ("Deployment", &found.metadata, &found.spec.template.spec));
+        .map(|object| ("Deployment", &object.metadata, &object.spec.template.spec));
     let sets = snapshot
         .stateful_sets
         .loaded()
         .iter()
-        .map(|found| ("StatefulSet", &found.metadata, &found.spec.template.spec));
-    let mut attaching = deployments
+        .map(|object| ("StatefulSet", &object.metadata, &object.spec.template.spec));
+    let mut attachers = deployments
         .chain(sets)
         .filter(|(_, meta, spec)| has_attacher_container(spec) && of_driver(meta))
         .peekable();
-    let (kind, meta, _) = *attaching.peek()?;
+    let (kind, meta, _) = *attachers.peek()?;
     let runs = |pod: &Pod| has_attacher_container(&pod.spec) && snapshot.is_pod_running(pod);
-    let away = attaching.all(|(_, meta, _)| {
+    let all_stopped = attachers.all(|(_, meta, _)| {
         let pods = snapshot.pods.in_namespace(&meta.namespace);
         pods.is_ok_and(|pods| !pods.iter().any(runs))
     });
-    away.then(|| format!("{kind} {}/{}", meta.namespace, meta.name))
+    all_stopped.then(|| format!("{kind} {}/{}", meta.namespace, meta.name))
 }
 
 fn has_attacher_container(spec: &PodSpec) -> bool {

@@ -17,27 +17,33 @@ pub(super) fn obstacles(
     incoming: &IncomingPod<'_>,
     ran_on: &Node,
 ) -> Vec<StartupObstacle> {
-    let Some(here) = placement.node_id(&ran_on.metadata.name) else {
+    let Some(old_node) = placement.node_id(&ran_on.metadata.name) else {
         return Vec::new();
     };
     let mut needed = pod_csi_drivers(placement.snapshot(), incoming);
-    let own = incoming.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
-    needed.extend(own.map(|volume| volume.driver.as_str()));
-    needed.into_iter().filter_map(|driver| nodes_without_driver(placement, here, driver)).collect()
+    let inline = incoming.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
+    needed.extend(inline.map(|volume| volume.driver.as_str()));
+    needed
+        .into_iter()
+        .filter_map(|driver| nodes_without_driver(placement, old_node, driver))
+        .collect()
 }
 
-/// Returns the nodes without a driver, provided that it is registered on the node `here`.
+/// Returns the nodes without a driver, provided that it is registered on `old_node`.
 fn nodes_without_driver(
     placement: &Placement<'_>,
-    here: NodeId,
+    old_node: NodeId,
     driver: &str,
 ) -> Option<StartupObstacle> {
-    let with = placement.nodes_with_driver(driver);
-    let obstacle = || StartupObstacle {
-        nodes: NodeSet::first_n(placement.node_count()).split(&with).0,
+    let registered = placement.nodes_with_driver(driver);
+    if !registered.contains(old_node) {
+        return None;
+    }
+    let obstacle = StartupObstacle {
+        nodes: NodeSet::first_n(placement.node_count()).split(&registered).0,
         certain: true,
         only_as_last_resort: false,
         why: format!("CSI driver {driver} is not registered there"),
     };
-    with.contains(here).then(obstacle).filter(|obstacle| !obstacle.nodes.is_empty())
+    (!obstacle.nodes.is_empty()).then_some(obstacle)
 }

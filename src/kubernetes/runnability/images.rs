@@ -20,29 +20,39 @@ pub(super) fn obstacles(
     incoming: &IncomingPod<'_>,
     ran_on: &Node,
 ) -> Vec<StartupObstacle> {
-    let obstacle = |label: &str, kind: &str| {
-        let own = ran_on.metadata.labels.get(label)?;
-        let obstacle = StartupObstacle {
-            nodes: without_proven_platforms(
-                placement,
-                incoming,
-                label,
-                nodes_with_other_value(placement, label, own),
-            ),
-            certain: false,
-            // Most images are multi-architecture, but few support several operating systems.
-            only_as_last_resort: label == ARCH_LABEL,
-            why: format!("its image runs on {own} now, and may not support another {kind}"),
-        };
-        (!obstacle.nodes.is_empty()).then_some(obstacle)
-    };
     // If the pod declares its OS, kubelet admission decides instead.
     let system = declared_os_names(incoming)
         .next()
         .is_none()
-        .then(|| obstacle(OS_LABEL, "operating system"));
-    let kinds = system.flatten().into_iter().chain(obstacle(ARCH_LABEL, "architecture"));
-    kinds.chain(missing_local_image(placement, incoming, ran_on)).collect()
+        .then(|| other_platform(placement, incoming, ran_on, OS_LABEL, "operating system"));
+    let architecture = other_platform(placement, incoming, ran_on, ARCH_LABEL, "architecture");
+    let platforms = system.flatten().into_iter().chain(architecture);
+    platforms.chain(missing_local_image(placement, incoming, ran_on)).collect()
+}
+
+/// Returns the nodes whose value of the platform `label` differs from that of `ran_on`, unless a
+/// replica proves that it works. `kind` names the label in the message.
+fn other_platform(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    ran_on: &Node,
+    label: &str,
+    kind: &str,
+) -> Option<StartupObstacle> {
+    let own = ran_on.metadata.labels.get(label)?;
+    let obstacle = StartupObstacle {
+        nodes: without_proven_platforms(
+            placement,
+            incoming,
+            label,
+            nodes_with_other_value(placement, label, own),
+        ),
+        certain: false,
+        // Most images are multi-architecture, but few support several operating systems.
+        only_as_last_resort: label == ARCH_LABEL,
+        why: format!("its image runs on {own} now, and may not support another {kind}"),
+    };
+    (!obstacle.nodes.is_empty()).then_some(obstacle)
 }
 
 /// Returns the nodes that lack, or may lack, an image with `imagePullPolicy: Never`. A node may
@@ -66,22 +76,27 @@ fn missing_local_image(
     let image = normalize_image_name(&container.image);
     // If the old pod's node does not list the image either, the lists prove nothing.
     let listed = has_image(ran_on, &image) == Some(true);
-    let tells = |node: &NodeId| has_image(placement.node(*node).node(), &image).filter(|_| listed);
-    let lacking: NodeSet = nodes.iter().filter(|node| tells(node) == Some(false)).collect();
-    let perhaps: NodeSet = nodes.iter().filter(|node| tells(node).is_none()).collect();
+    let image_on =
+        |node: &NodeId| has_image(placement.node(*node).node(), &image).filter(|_| listed);
+    let missing: NodeSet = nodes.iter().filter(|node| image_on(node) == Some(false)).collect();
+    let maybe_missing: NodeSet = nodes.iter().filter(|node| image_on(node).is_none()).collect();
     let (name, on) = (&container.name, &ran_on.metadata.name);
+    let obstacles = [
+        never_pulled(name, missing, true, "the node does not have"),
+        never_pulled(name, maybe_missing, false, &format!("may be on {on} alone")),
+    ];
+    obstacles.into_iter().filter(|obstacle| !obstacle.nodes.is_empty()).collect()
+}
+
+/// Builds the obstacle for the container `name`, whose image is never pulled.
+fn never_pulled(name: &str, nodes: NodeSet, certain: bool, why: &str) -> StartupObstacle {
     let never = format!("container {name} never pulls its image (imagePullPolicy: Never)");
-    let obstacle = |nodes, certain, why: &str| StartupObstacle {
+    StartupObstacle {
         nodes,
         certain,
         only_as_last_resort: false,
         why: format!("{never}, which {why}"),
-    };
-    let obstacles = [
-        obstacle(lacking, true, "the node does not have"),
-        obstacle(perhaps, false, &format!("may be on {on} alone")),
-    ];
-    obstacles.into_iter().filter(|obstacle| !obstacle.nodes.is_empty()).collect()
+    }
 }
 
 /// Default limit on the images that a kubelet reports (`nodeStatusMaxImages`).
@@ -128,7 +143,7 @@ fn without_proven_platforms(
         return nodes;
     }
     let domains = placement.domains(label);
-    let mut left = nodes;
+    let mut remaining = nodes;
     for pod in placement
         .snapshot()
         .pods
@@ -136,12 +151,14 @@ fn without_proven_platforms(
         .iter()
         .filter(|pod| is_replica(incoming, pod))
     {
-        let node =
-            pod.node().and_then(|node| placement.node_id(node)).filter(|node| left.contains(*node));
+        let node = pod
+            .node()
+            .and_then(|node| placement.node_id(node))
+            .filter(|node| remaining.contains(*node));
         let proven = node.and_then(|node| domains.values().find(|nodes| nodes.contains(node)));
         if let Some(proven) = proven {
-            left = left.split(proven).0;
+            remaining = remaining.split(proven).0;
         }
     }
-    left
+    remaining
 }

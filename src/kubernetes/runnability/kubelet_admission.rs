@@ -14,17 +14,21 @@ pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
 ) -> Vec<StartupObstacle> {
-    let rejected = |own: &str| StartupObstacle {
+    declared_os_names(incoming)
+        .map(|os| os_mismatch(placement, os))
+        .chain(strict_groups_unsupported(placement, incoming))
+        .filter(|obstacle| !obstacle.nodes.is_empty())
+        .collect()
+}
+
+/// Builds the obstacle for the nodes whose operating system is not the pod's, `own`.
+fn os_mismatch(placement: &Placement<'_>, own: &str) -> StartupObstacle {
+    StartupObstacle {
         nodes: nodes_with_other_value(placement, OS_LABEL, own),
         certain: true,
         only_as_last_resort: false,
         why: format!("the kubelet there rejects pods whose operating system is {own}"),
-    };
-    declared_os_names(incoming)
-        .map(rejected)
-        .chain(strict_groups_unsupported(placement, incoming))
-        .filter(|obstacle| !obstacle.nodes.is_empty())
-        .collect()
+    }
 }
 
 /// Returns the OS names in the pod's `spec.os` (rejectPodAdmissionBasedOnOSField) and its own label
@@ -40,7 +44,7 @@ pub(super) fn nodes_with_other_value(placement: &Placement<'_>, label: &str, own
     let mut nodes = NodeSet::default();
     let domains = placement.domains(label);
     let others = domains.iter().filter(|(value, _)| *value != own);
-    others.for_each(|(_, those)| nodes.union_with(those));
+    others.for_each(|(_, domain)| nodes.union_with(domain));
     nodes
 }
 

@@ -19,37 +19,59 @@ pub(super) fn obstacles(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
 ) -> Vec<StartupObstacle> {
-    let mut leaves: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
+    let mut evictions: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
     for node in placement.no_execute_nodes().iter() {
         let taints = placement.node(node).node().spec.taints.iter();
         let evicting = taints.filter(|taint| {
             taint.effect == "NoExecute" && !NODE_HEALTH_TAINTS.contains(&taint.key.as_str())
         });
-        let after = |taint: &Taint| {
-            placement
-                .first_matching_toleration(&incoming.spec.tolerations, taint)?
-                .toleration_seconds
-        };
         if let Some((seconds, taint)) = evicting
-            .filter_map(|taint| Some((after(taint)?.max(0), taint)))
+            .filter_map(|taint| {
+                Some((tolerated_seconds(placement, incoming, taint)?.max(0), taint))
+            })
             .min_by_key(|(seconds, _)| *seconds)
         {
-            leaves.entry((seconds, DisplayTaint(taint).to_string())).or_default().insert(node);
+            evictions.entry((seconds, DisplayTaint(taint).to_string())).or_default().insert(node);
         }
     }
-    let obstacle = |((seconds, taint), nodes)| StartupObstacle {
+    evictions
+        .into_iter()
+        .map(|((seconds, taint), nodes)| eviction_obstacle(nodes, &taint, seconds))
+        .collect()
+}
+
+/// Returns how long the pod tolerates a taint, or `None` if it does so forever or not at all.
+fn tolerated_seconds(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    taint: &Taint,
+) -> Option<i64> {
+    placement.first_matching_toleration(&incoming.spec.tolerations, taint)?.toleration_seconds
+}
+
+/// Builds the obstacle for nodes from which `taint` evicts the pod after `seconds`.
+fn eviction_obstacle(nodes: NodeSet, taint: &str, seconds: i64) -> StartupObstacle {
+    StartupObstacle {
         nodes,
         certain: seconds == 0,
         only_as_last_resort: false,
         why: format!("it tolerates the taint {taint} for {seconds} s, and is then deleted"),
-    };
-    leaves.into_iter().map(obstacle).collect()
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::kubernetes::scheduling::testing::{cluster, incoming, pod};
+
+    fn on_first_node(why: &str, certain: bool) -> StartupObstacle {
+        StartupObstacle {
+            nodes: NodeSet::from_iter([0.into()]),
+            certain,
+            only_as_last_resort: false,
+            why: why.to_owned(),
+        }
+    }
 
     #[test]
     fn uses_the_shortest_of_the_first_matching_tolerations() {
@@ -67,23 +89,23 @@ mod tests {
         assert_eq!(obstacles_with(forever), []);
         assert_eq!(obstacles_with(&format!("{forever}, {minute}")), []);
         assert_eq!(obstacles_with("{key: other, operator: Exists, tolerationSeconds: 60}"), []);
-        let found = obstacles_with(
+        let actual = obstacles_with(
             "{key: l, operator: Exists, tolerationSeconds: 9}, {operator: Exists, \
                 tolerationSeconds: 60}",
         );
-        let expected = |why: &str, certain| StartupObstacle {
-            nodes: NodeSet::from_iter([0.into()]),
-            certain,
-            only_as_last_resort: false,
-            why: why.to_owned(),
-        };
         assert_eq!(
-            found,
-            [expected("it tolerates the taint l:NoExecute for 9 s, and is then deleted", false)]
+            actual,
+            [on_first_node(
+                "it tolerates the taint l:NoExecute for 9 s, and is then deleted",
+                false
+            )]
         );
         assert_eq!(
             obstacles_with("{key: k, value: v, tolerationSeconds: 0}"),
-            [expected("it tolerates the taint k=v:NoExecute for 0 s, and is then deleted", true)]
+            [on_first_node(
+                "it tolerates the taint k=v:NoExecute for 0 s, and is then deleted",
+                true
+            )]
         );
     }
 }

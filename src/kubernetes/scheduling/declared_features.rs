@@ -23,9 +23,9 @@ pub(super) fn required_feature(spec: &PodSpec) -> Option<&'static str> {
 }
 
 /// Rejects a node that does not declare the feature that the pod needs.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
+pub(super) fn filter(node: &NodeState<'_>, constraints: &NodeConstraints) -> Decision {
     let declared = &node.node.status.declared_features;
-    match choice.feature {
+    match constraints.feature {
         Some(needed) if !declared.iter().any(|feature| feature == needed) => {
             // Some input files omit node status.
             if node.allocatable.is_empty() {
@@ -44,20 +44,25 @@ pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision
 mod tests {
     use super::super::testing::{cluster, filter_results};
 
+    fn pod_with_restart_rule(kind: &str, action: &str) -> String {
+        format!("{{spec: {{{kind}: [{{name: c, restartPolicyRules: [{{action: {action}}}]}}]}}}}")
+    }
+
     #[test]
     fn restart_all_containers_requires_the_declared_feature() {
         let nodes = "node a {status: {declaredFeatures: [RestartAllContainersOnContainerExits]}}\n\
             node b {status: {declaredFeatures: [Another]}}\nnode c";
-        let pod = |kind: &str, action: &str| {
-            format!(
-                "{{spec: {{{kind}: [{{name: c, restartPolicyRules: [{{action: {action}}}]}}]}}}}"
-            )
-        };
         let refused = "node(s) didn't match Pod's required features";
         for kind in ["containers", "initContainers"] {
-            let whole = filter_results(&cluster(nodes), &pod(kind, "RestartAllContainers"));
+            let whole = filter_results(
+                &cluster(nodes),
+                &pod_with_restart_rule(kind, "RestartAllContainers"),
+            );
             assert_eq!(whole, ["fits", refused, refused]);
-            assert_eq!(filter_results(&cluster(nodes), &pod(kind, "Restart")), ["fits"; 3]);
+            assert_eq!(
+                filter_results(&cluster(nodes), &pod_with_restart_rule(kind, "Restart")),
+                ["fits"; 3]
+            );
         }
     }
 }

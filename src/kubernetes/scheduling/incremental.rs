@@ -15,11 +15,11 @@ impl<'a> Placement<'a> {
     /// Resets the placement to that of a later snapshot, keeping the caches that are still valid.
     /// The snapshots must differ only in `pods`, as far as scheduling is concerned.
     pub fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
-        let before = self.snapshot;
+        let previous = self.snapshot;
         let mut left = NodeSet::default();
         let mut joined: BTreeMap<NodeId, Vec<&'a Pod>> = BTreeMap::new();
         for pod in pods {
-            let (old, new) = (before.pods.at(*pod), snapshot.pods.at(*pod));
+            let (old, new) = (previous.pods.at(*pod), snapshot.pods.at(*pod));
             if let Some(node) = old.node().and_then(|node| self.node_id(node)) {
                 left.insert(node);
             }
@@ -29,9 +29,9 @@ impl<'a> Placement<'a> {
         }
         let mut nodes: NodeSet = joined.keys().copied().collect();
         nodes.union_with(&left);
-        let first = Rc::make_mut(&mut self.initial);
-        let InitialState { nodes: states, usage_cache: known, .. } = first;
-        for (resource, nodes_by_free_capacity) in first.nodes_by_free_capacity.get_mut() {
+        let initial = Rc::make_mut(&mut self.initial);
+        let InitialState { nodes: states, usage_cache, .. } = initial;
+        for (resource, nodes_by_free_capacity) in initial.nodes_by_free_capacity.get_mut() {
             let nodes_by_free_capacity = Rc::make_mut(nodes_by_free_capacity);
             for node in nodes.iter() {
                 nodes_by_free_capacity
@@ -44,33 +44,33 @@ impl<'a> Placement<'a> {
             let has_anti_affinity = state.has_anti_affinity
                 || pods.iter().any(|pod| !required_anti_affinity(&pod.spec).is_empty());
             if !has_anti_affinity && !left.contains(node) {
-                state.extend_snapshot_pods(pods, known);
+                state.extend_snapshot_pods(pods, usage_cache);
                 continue;
             }
-            let new = known.node_state_with_pods(snapshot, state.node);
-            first.anti_affinity.replace_node(node, state, &new);
+            let new = usage_cache.node_state_with_pods(snapshot, state.node);
+            initial.anti_affinity.replace_node(node, state, &new);
             *state = new;
         }
-        for (resource, nodes_by_free_capacity) in first.nodes_by_free_capacity.get_mut() {
+        for (resource, nodes_by_free_capacity) in initial.nodes_by_free_capacity.get_mut() {
             let nodes_by_free_capacity = Rc::make_mut(nodes_by_free_capacity);
             nodes_by_free_capacity.extend(
                 nodes.iter().map(|node| (states[node].free_capacity(resource.as_deref()), node)),
             );
         }
         for pod in pods {
-            let (old, new) = (before.pods.at(*pod), snapshot.pods.at(*pod));
-            let home = first.node_of_pod(new);
-            let read = first.read.get_mut();
+            let (old, new) = (previous.pods.at(*pod), snapshot.pods.at(*pod));
+            let node_index = initial.node_of_pod(new);
+            let by_namespace = initial.read.get_mut();
             if old.metadata.labels != new.metadata.labels {
-                read.remove(&*new.metadata.namespace);
-            } else if let Some(read) = read.get_mut(&*new.metadata.namespace) {
-                read.nodes[usize::from(*pod) - read.first] = home;
+                by_namespace.remove(&*new.metadata.namespace);
+            } else if let Some(index) = by_namespace.get_mut(&*new.metadata.namespace) {
+                index.nodes[usize::from(*pod) - index.first] = node_index;
             }
         }
-        first.generations.push(nodes);
+        initial.generations.push(nodes);
         // A new identity invalidates the results that prepared pods have cached.
-        first.origin = Rc::default();
-        first.history.take();
+        initial.origin = Rc::default();
+        initial.history.take();
         *self = Self::from_initial_state(snapshot, self.initial.clone());
     }
 }
@@ -112,33 +112,33 @@ mod tests {
                 text.push_str(&format!("pod d/{index} @{} {{metadata: {{{labels}}}, spec: {}}}\n", names[*node], spec(*cpu, *has_anti_affinity)));
             }
             let first = cluster(&text);
-            let asked: Vec<Pod> = [(0, false), (1, false), (1, true), (3, false)]
+            let probes: Vec<Pod> = [(0, false), (1, false), (1, true), (3, false)]
                 .into_iter()
                 .map(|(cpu, has_anti_affinity)| pod(&format!("{{metadata: {{labels: {{a: b}}}}, spec: {}}}", spec(cpu, has_anti_affinity))))
                 .collect();
-            let asked: Vec<IncomingPod<'_>> = asked.iter().map(incoming).collect();
+            let probes: Vec<IncomingPod<'_>> = probes.iter().map(incoming).collect();
             let clusters = typed_arena::Arena::new();
             let mut snapshot: &Snapshot = clusters.alloc(first);
             let mut placement = Placement::new(snapshot);
             for (moved, to, relabelled) in moves {
-                for pod in &asked {
+                for pod in &probes {
                     decide_per_node(&placement, pod);
                 }
-                let place = moved % pods.len();
-                let place = PodId::from(place);
-                let old = snapshot.pods.at(place);
+                let id = moved % pods.len();
+                let id = PodId::from(id);
+                let old = snapshot.pods.at(id);
                 let mut new = old.clone();
                 new.node_name = names[to].to_owned().into();
                 if relabelled {
                     new.metadata.labels = Default::default();
                 }
                 let mut next = snapshot.clone();
-                let changed = next.objects.pods.replace_pods([], vec![(place, new)]).expect("a place of its own");
+                let changed = next.objects.pods.replace_pods([], vec![(id, new)]).expect("a place of its own");
                 snapshot = clusters.alloc(next);
                 placement.advance_to(snapshot, &changed);
-                let anew = Placement::new(snapshot);
-                for pod in &asked {
-                    prop_assert_eq!(decide_per_node(&placement, pod), decide_per_node(&anew, pod));
+                let fresh = Placement::new(snapshot);
+                for pod in &probes {
+                    prop_assert_eq!(decide_per_node(&placement, pod), decide_per_node(&fresh, pod));
                 }
             }
         }

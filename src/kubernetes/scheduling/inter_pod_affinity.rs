@@ -60,14 +60,14 @@ fn required_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
 /// in the same namespace. Anti-affinity has negative weights.
 pub(super) fn preferred_terms<'a>(pod: &IncomingPod<'a>) -> Vec<(&'a str, i64, LabelSelector)> {
     let affinity = &pod.spec.affinity;
-    let mut found = Vec::new();
+    let mut terms = Vec::new();
     for (group, sign) in [(&affinity.pod_affinity, 1), (&affinity.pod_anti_affinity, -1)] {
         for weighted in &group.preferred_during_scheduling_ignored_during_execution {
             let specs = std::slice::from_ref(&weighted.pod_affinity_term);
             let selectors = resolve_terms(specs, pod.namespace, pod.labels)
                 .into_iter()
                 .filter_map(|term| term.selector);
-            found.extend(selectors.map(|selector| {
+            terms.extend(selectors.map(|selector| {
                 (
                     weighted.pod_affinity_term.topology_key.as_str(),
                     sign * weighted.weight,
@@ -76,7 +76,7 @@ pub(super) fn preferred_terms<'a>(pod: &IncomingPod<'a>) -> Vec<(&'a str, i64, L
             }));
         }
     }
-    found
+    terms
 }
 
 /// Returns whether a pod has required pod affinity.
@@ -84,14 +84,15 @@ pub fn has_required_affinity(spec: &PodSpec) -> bool {
     !required_affinity(spec).is_empty()
 }
 
-/// Returns whether `placed` matches the required affinity of the Pending pod `waits`, in which case
-/// its arrival makes the scheduler retry that pod (`plugin.go`, isSchedulableAfterPodChange).
+/// Returns whether `placed` matches the required affinity of the unscheduled pod `pending`, in
+/// which case its arrival makes the scheduler retry that pod (`plugin.go`,
+/// isSchedulableAfterPodChange).
 pub fn satisfies_affinity_of(
     placement: &Placement<'_>,
-    waits: &Occupant<'_>,
+    pending: &Occupant<'_>,
     placed: &Occupant<'_>,
 ) -> bool {
-    let terms = resolve_terms(required_affinity(waits.spec), waits.namespace, waits.labels);
+    let terms = resolve_terms(required_affinity(pending.spec), pending.namespace, pending.labels);
     matches_all_terms(&terms, placement, placed.namespace, placed.labels) == TermMatch::Yes
 }
 
@@ -103,12 +104,12 @@ pub(super) fn required_anti_affinity(spec: &PodSpec) -> &[PodAffinityTerm] {
 impl<'a> AffinityTerm<'a> {
     fn new(spec: &'a PodAffinityTerm, namespace: &'a str, labels: &StringMap) -> Self {
         let selector = spec.label_selector.as_ref().map(|selector| {
-            let with =
+            let merged =
                 merge_label_keys(selector, &spec.match_label_keys, SelectorOperator::In, labels);
             match spec.mismatch_label_keys.as_slice() {
-                [] => with,
+                [] => merged,
                 keys => Cow::Owned(
-                    merge_label_keys(&with, keys, SelectorOperator::NotIn, labels).into_owned(),
+                    merge_label_keys(&merged, keys, SelectorOperator::NotIn, labels).into_owned(),
                 ),
             }
         });
@@ -134,8 +135,8 @@ impl<'a> AffinityTerm<'a> {
             None => TermMatch::No,
             Some(selector) if is_empty(selector) => TermMatch::Yes,
             Some(selector) => match placement.snapshot.namespaces.get("", namespace) {
-                Ok(Some(found)) => {
-                    let mut labels = Cow::Borrowed(&found.metadata.labels);
+                Ok(Some(object)) => {
+                    let mut labels = Cow::Borrowed(&object.metadata.labels);
                     if !labels.contains_key(NAMESPACE_NAME_LABEL) {
                         labels.to_mut().insert(NAMESPACE_NAME_LABEL.into(), namespace.into());
                     }
@@ -171,14 +172,19 @@ fn matches_all_terms(
     result
 }
 
+/// Returns whether a term of a pod in namespace `own` may select pods in namespace `other`.
+fn may_select_namespace(spec: &PodAffinityTerm, own: &str, other: &str) -> bool {
+    own == other || !spec.namespaces.is_empty() || spec.namespace_selector.is_some()
+}
+
 /// Topology domains (label key and value) that contain a matching pod. An uncertain match has the
 /// reason as its value.
 #[derive(Default)]
 struct MatchedDomains<'a>(BTreeMap<(&'a str, &'a str), Option<Undecided>>);
 
 impl<'a> MatchedDomains<'a> {
-    fn record(&mut self, node: &NodeState<'a>, key: &'a str, holds: &TermMatch) {
-        let reason = match holds {
+    fn record(&mut self, node: &NodeState<'a>, key: &'a str, matched: &TermMatch) {
+        let reason = match matched {
             TermMatch::No => return,
             TermMatch::Yes => None,
             TermMatch::Unknown(reason) => Some(reason.clone()),
@@ -200,13 +206,13 @@ impl<'a> MatchedDomains<'a> {
     }
 
     /// Rejects a node that is in one of the domains.
-    fn reject_if_inside(&self, node: &NodeState<'_>, words: &str) -> Decision {
+    fn reject_if_inside(&self, node: &NodeState<'_>, message: &str) -> Decision {
         if self.0.is_empty() {
             return Decision::Fits;
         }
         combine_decisions(node.node.metadata.labels.iter().map(|(key, value)| {
             match self.lookup(key, value) {
-                TermMatch::Yes => PLUGIN.reject_resolvable(words),
+                TermMatch::Yes => PLUGIN.reject_resolvable(message),
                 TermMatch::No => Decision::Fits,
                 TermMatch::Unknown(reason) => Decision::Unknown(reason),
             }
@@ -224,36 +230,36 @@ pub(super) struct AntiAffinityIndex<'a>(HashMap<Option<Label<'a>>, BTreeSet<(Nod
 
 impl<'a> AntiAffinityIndex<'a> {
     pub(super) fn new(nodes: &[NodeState<'a>]) -> Self {
-        let mut known = Self(HashMap::default());
+        let mut index = Self(HashMap::default());
         for (node, state) in NodeId::all(nodes.len()).zip(nodes) {
-            for (label, place) in Self::entries(state) {
-                known.0.entry(label).or_default().insert((node, place));
+            for (label, position) in Self::entries(state) {
+                index.0.entry(label).or_default().insert((node, position));
             }
         }
-        known
+        index
     }
 
     /// Replaces a node's entries with those of its new state.
     pub(super) fn replace_node(&mut self, node: NodeId, old: &NodeState<'a>, new: &NodeState<'a>) {
-        for (label, place) in Self::entries(old) {
-            if let Some(known) = self.0.get_mut(&label) {
-                known.remove(&(node, place));
+        for (label, position) in Self::entries(old) {
+            if let Some(pods) = self.0.get_mut(&label) {
+                pods.remove(&(node, position));
             }
         }
-        for (label, place) in Self::entries(new) {
-            self.0.entry(label).or_default().insert((node, place));
+        for (label, position) in Self::entries(new) {
+            self.0.entry(label).or_default().insert((node, position));
         }
     }
 
     /// Returns the index key and position for each anti-affinity term of the node's pods.
     fn entries(state: &NodeState<'a>) -> impl Iterator<Item = (Option<Label<'a>>, usize)> {
-        state.occupants().enumerate().flat_map(|(place, pod)| {
+        state.occupants().enumerate().flat_map(|(position, pod)| {
             let selectors = required_anti_affinity(pod.spec)
                 .iter()
                 .filter_map(|term| term.label_selector.as_ref());
             selectors.map(move |selector| {
                 let label = selector.match_labels.iter().next();
-                (label.map(|(key, value)| (key.as_str(), value.as_str())), place)
+                (label.map(|(key, value)| (key.as_str(), value.as_str())), position)
             })
         })
     }
@@ -261,8 +267,8 @@ impl<'a> AntiAffinityIndex<'a> {
     /// Returns the pods whose anti-affinity may match a pod with these labels.
     fn candidates(&self, labels: &StringMap) -> Vec<(NodeId, usize)> {
         let labels = labels.iter().map(|(key, value)| Some((key.as_str(), value.as_str())));
-        let known = labels.chain([None]).filter_map(|label| self.0.get(&label));
-        known.flatten().copied().collect()
+        let pods = labels.chain([None]).filter_map(|label| self.0.get(&label));
+        pods.flatten().copied().collect()
     }
 }
 
@@ -286,7 +292,7 @@ impl<'a> InterPodAffinity<'a> {
     /// Scans the pods that this pod's terms may match, and those whose terms may match it.
     pub(super) fn new(placement: &Placement<'a>, incoming: &IncomingPod<'a>) -> Self {
         let unread = placement.check_nodes_read().and_then(|()| placement.check_pods_read()).err();
-        let own: Vec<&PodAffinityTerm> = required_affinity(incoming.spec)
+        let own_terms: Vec<&PodAffinityTerm> = required_affinity(incoming.spec)
             .iter()
             .chain(required_anti_affinity(incoming.spec))
             .collect();
@@ -313,7 +319,7 @@ impl<'a> InterPodAffinity<'a> {
         };
         // A namespace selector can match pods in any namespace, so scan all pods. The first
         // uncertain match in a domain provides the reason.
-        if own.iter().any(|term| term.namespace_selector.is_some()) {
+        if own_terms.iter().any(|term| term.namespace_selector.is_some()) {
             for node in placement.nodes() {
                 for pod in node.occupants() {
                     this.record_matching_pod(placement, node, &pod);
@@ -325,25 +331,25 @@ impl<'a> InterPodAffinity<'a> {
         for (node, pod) in placement.newer_with_anti_affinity() {
             this.record_existing_anti_affinity(placement, node, &pod, incoming);
         }
-        let first = &placement.initial;
-        for (node, place) in first.anti_affinity.candidates(incoming.labels) {
-            let (pod, _) = &first.nodes[node].snapshot_pods[place];
+        let initial = &placement.initial;
+        for (node, position) in initial.anti_affinity.candidates(incoming.labels) {
+            let (pod, _) = &initial.nodes[node].snapshot_pods[position];
             if placement.is_unmodified(node, pod) {
                 this.record_existing_anti_affinity(
                     placement,
-                    &first.nodes[node],
+                    &initial.nodes[node],
                     &Occupant::from_pod(pod),
                     incoming,
                 );
             }
         }
         let mut namespaces: BTreeSet<&str> =
-            own.iter().flat_map(|term| &term.namespaces).map(String::as_str).collect();
-        if own.iter().any(|term| term.namespaces.is_empty()) {
+            own_terms.iter().flat_map(|term| &term.namespaces).map(String::as_str).collect();
+        if own_terms.iter().any(|term| term.namespaces.is_empty()) {
             namespaces.insert(incoming.namespace);
         }
         let selectors: Vec<&LabelSelector> =
-            own.iter().filter_map(|term| term.label_selector.as_ref()).collect();
+            own_terms.iter().filter_map(|term| term.label_selector.as_ref()).collect();
         for namespace in namespaces {
             for (node, pod) in placement.pods_in(namespace, &selectors) {
                 this.record_matching_pod(placement, placement.node(node), &pod);
@@ -378,12 +384,10 @@ impl<'a> InterPodAffinity<'a> {
         incoming: &IncomingPod<'_>,
     ) {
         // Most terms apply only to their own namespace, which is cheaper to compare than labels.
-        let reaches = |spec: &&PodAffinityTerm| {
-            pod.namespace == incoming.namespace
-                || !spec.namespaces.is_empty()
-                || spec.namespace_selector.is_some()
-        };
-        for spec in required_anti_affinity(pod.spec).iter().filter(reaches) {
+        let specs = required_anti_affinity(pod.spec).iter();
+        for spec in
+            specs.filter(|spec| may_select_namespace(spec, pod.namespace, incoming.namespace))
+        {
             let term = AffinityTerm::new(spec, pod.namespace, pod.labels);
             let matched = term.matches_pod(placement, incoming.namespace, incoming.labels);
             self.existing_anti_affinity.record(node, &spec.topology_key, &matched);
@@ -444,11 +448,11 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
     }
 
     fn equivalence_sets(&self, placement: &Placement<'_>) -> Option<Vec<NodeSet>> {
-        let closed = [&self.anti_affinity.0, &self.existing_anti_affinity.0];
-        let known = closed.iter().flat_map(|domains| domains.values()).all(Option::is_none);
+        let forbidden = [&self.anti_affinity.0, &self.existing_anti_affinity.0];
+        let certain = forbidden.iter().flat_map(|domains| domains.values()).all(Option::is_none);
         let nodes =
-            closed.iter().map(|domains| placement.nodes_in_domains(domains.keys().copied()));
-        (known && self.affinity.is_empty()).then(|| nodes.collect())
+            forbidden.iter().map(|domains| placement.nodes_in_domains(domains.keys().copied()));
+        (certain && self.affinity.is_empty()).then(|| nodes.collect())
     }
 
     /// Requires a pod that matches all affinity terms in each term's domain, and no anti-affinity
@@ -567,14 +571,15 @@ mod tests {
         }
     }
 
+    fn cluster_with_anti_affinity(place: &str, term: &str) -> crate::cluster::snapshot::Snapshot {
+        cluster_with_pods(&format!(
+            "pod {place} {}",
+            pod_with_terms("podAntiAffinity", &format!("{{{term}}}"))
+        ))
+    }
+
     #[test]
     fn existing_pods_have_anti_affinity_too() {
-        let existing_anti_affinity = |place: &str, term: &str| {
-            cluster_with_pods(&format!(
-                "pod {place} {}",
-                pod_with_terms("podAntiAffinity", &format!("{{{term}}}"))
-            ))
-        };
         let app = "labelSelector: {matchLabels: {app: x}}";
         let incoming = "{metadata: {labels: {app: x, rev: '1'}}}";
         for (place, term, expected) in [
@@ -614,7 +619,7 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                filter_results(&existing_anti_affinity(place, &term), incoming),
+                filter_results(&cluster_with_anti_affinity(place, &term), incoming),
                 expected,
                 "{place} {term}"
             );
@@ -624,7 +629,7 @@ mod tests {
             [{key: rev, operator: In, values: ['2']}]}";
         assert_eq!(
             filter_results(
-                &existing_anti_affinity("d/1 @a", merged),
+                &cluster_with_anti_affinity("d/1 @a", merged),
                 "{metadata: {labels: {rev: '2'}}}"
             )[0],
             EXISTING
@@ -701,6 +706,23 @@ mod tests {
         }
     }
 
+    fn pod_selecting_team(kind: &str, app: &str) -> String {
+        pod_with_terms(
+            kind,
+            &format!(
+                "{{topologyKey: host, namespaceSelector: {{matchLabels: {{team: t}}}}, \
+                    labelSelector: {{matchLabels: {{app: {app}}}}}}}"
+            ),
+        )
+    }
+
+    fn pod_with_affinity_to(app: &str) -> String {
+        pod_with_terms(
+            "podAffinity",
+            &format!("{{topologyKey: host, labelSelector: {{matchLabels: {{app: {app}}}}}}}"),
+        )
+    }
+
     #[test]
     fn unread_namespaces_or_pods_give_unknown() {
         let mut snapshot = partial_cluster(
@@ -710,24 +732,21 @@ mod tests {
         for kind in [Kind::Node, Kind::Pod] {
             snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
-        let selected = |kind: &str, app: &str| {
-            pod_with_terms(
-                kind,
-                &format!(
-                    "{{topologyKey: host, namespaceSelector: {{matchLabels: {{team: t}}}}, \
-                        labelSelector: {{matchLabels: {{app: {app}}}}}}}"
-                ),
-            )
-        };
         let labels = "? the labels of namespace o: namespaces were not read";
-        assert_eq!(filter_results(&snapshot, &selected("podAntiAffinity", "x")), [labels]);
-        assert_eq!(filter_results(&snapshot, &selected("podAntiAffinity", "z")), ["fits"]);
+        assert_eq!(
+            filter_results(&snapshot, &pod_selecting_team("podAntiAffinity", "x")),
+            [labels]
+        );
+        assert_eq!(
+            filter_results(&snapshot, &pod_selecting_team("podAntiAffinity", "z")),
+            ["fits"]
+        );
         // An empty selector matches every namespace, so its labels are not needed.
-        let every = selected("podAntiAffinity", "x")
+        let every = pod_selecting_team("podAntiAffinity", "x")
             .replace("namespaceSelector: {matchLabels: {team: t}}", "namespaceSelector: {}");
         assert_eq!(filter_results(&snapshot, &every), [ANTI]);
-        assert_eq!(filter_results(&snapshot, &selected("podAffinity", "x")), [labels]);
-        assert_eq!(filter_results(&snapshot, &selected("podAffinity", "z")), [AFFINITY]);
+        assert_eq!(filter_results(&snapshot, &pod_selecting_team("podAffinity", "x")), [labels]);
+        assert_eq!(filter_results(&snapshot, &pod_selecting_team("podAffinity", "z")), [AFFINITY]);
         let both = pod_with_terms(
             "podAntiAffinity",
             "{topologyKey: host, namespaceSelector: {matchLabels: {team: t}}, labelSelector: {}}, \
@@ -741,7 +760,7 @@ mod tests {
         for kind in [Kind::Node, Kind::Pod] {
             snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
         }
-        let wants = selected("podAffinity", "x");
+        let wants = pod_selecting_team("podAffinity", "x");
         assert_eq!(filter_results(&snapshot, &wants), [labels, labels]);
         assert_eq!(
             filter_results(&snapshot, &wants.replacen("{app: x", "{app: w", 1)),
@@ -752,20 +771,14 @@ mod tests {
         let mut snapshot = partial_cluster("node a\npod d/1 @a {metadata: {labels: {app: y}}}");
         snapshot.objects.record_coverage(Kind::Node, Scope::Cluster, Ok(()));
         snapshot.objects.record_coverage(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
-        let wants = |app: &str| {
-            pod_with_terms(
-                "podAffinity",
-                &format!("{{topologyKey: host, labelSelector: {{matchLabels: {{app: {app}}}}}}}"),
-            )
-        };
         assert_eq!(
-            filter_results(&snapshot, &wants("z")),
+            filter_results(&snapshot, &pod_with_affinity_to("z")),
             ["? affinity between pods: pods were not read"]
         );
         assert_eq!(
             filter_results(
                 &snapshot,
-                &wants("z").replace("topologyKey: host", "topologyKey: none")
+                &pod_with_affinity_to("z").replace("topologyKey: host", "topologyKey: none")
             ),
             [AFFINITY]
         );

@@ -60,13 +60,17 @@ impl NodeState<'_> {
                 .get("pods")
                 .copied()
                 .flatten()
-                .map(|most| most.saturating_sub(self.pod_count()));
+                .map(|slots| slots.saturating_sub(self.pod_count()));
         };
-        let room = self.allocatable.get(name).copied().unwrap_or(Some(0));
+        let allocatable = self.allocatable.get(name).copied().unwrap_or(Some(0));
         let used = self.requested.get(name).copied().unwrap_or(Some(0));
-        room.zip(used).map(|(room, used)| room.saturating_sub(used))
+        allocatable.zip(used).map(|(allocatable, used)| allocatable.saturating_sub(used))
     }
 }
+
+/// A resource (`None` is pod slots), the amount that one pod needs, and the total that the other
+/// pods request. An amount of `None` is unknown.
+type Demand<'a> = (Option<&'a str>, Option<i128>, Option<i128>);
 
 /// Number of nodes that the fast path of [`Placement::keeps_room_for`] tries.
 const FAST_PATH_NODES: usize = 8;
@@ -88,13 +92,13 @@ impl Placement<'_> {
         })
     }
 
-    /// Returns whether `pod` no longer fits on the node after the load `there` is added to it.
-    pub fn crowds_out(&self, node: NodeId, there: &Load<'_>, pod: &Load<'_>) -> bool {
+    /// Returns whether `pod` no longer fits on the node once the node also has the load `added`.
+    pub fn crowds_out(&self, node: NodeId, added: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
         pod.required_capacity().any(|(resource, wanted)| {
             let taken = match resource {
-                None => Some(there.pods),
-                Some(name) => there.requests.get(name).copied().unwrap_or(Some(0)),
+                None => Some(added.pods),
+                Some(name) => added.requests.get(name).copied().unwrap_or(Some(0)),
             };
             let left = state
                 .free_capacity(resource)
@@ -125,42 +129,34 @@ impl Placement<'_> {
             None => Some(others.pods),
             Some(name) => others.requests.get(name).copied().unwrap_or(Some(0)),
         };
-        let asked: Vec<_> = pod
+        let demands: Vec<_> = pod
             .required_capacity()
             .map(|(resource, wanted)| (resource, wanted, requested(resource)))
             .collect();
-        let there = |node: NodeId| domains.iter().any(|nodes| nodes.contains(node));
-        for (resource, ..) in &asked {
+        let in_domains = |node: NodeId| domains.iter().any(|nodes| nodes.contains(node));
+        for (resource, ..) in &demands {
             let nodes_by_free_capacity = self.nodes_by_free_capacity(*resource);
             if nodes_by_free_capacity
                 .iter()
                 .take_while(|(left, _)| left.is_none())
-                .any(|(_, node)| there(*node))
+                .any(|(_, node)| in_domains(*node))
             {
                 return false;
             }
         }
         // Fast path: usually one of the nodes with the most free pod slots fits all the pods.
-        let has_room = |node: NodeId| {
-            asked.iter().all(|(resource, wanted, requested)| {
-                let enough = wanted
-                    .zip(*requested)
-                    .map(|(wanted, requested)| wanted.saturating_add(requested));
-                let left = self.node(node).free_capacity(*resource);
-                left.zip(enough).is_some_and(|(left, enough)| left >= enough)
-            })
-        };
         let roomiest = self.nodes_by_free_capacity(None);
         if closed == 0
             && roomiest
                 .iter()
                 .rev()
                 .take(FAST_PATH_NODES)
-                .any(|(_, node)| there(*node) && has_room(*node))
+                .any(|(_, node)| in_domains(*node) && self.meets_demands(*node, &demands))
         {
             return true;
         }
-        let wholes = |count| FULL_SHARE.saturating_mul(i128::try_from(count).unwrap_or(i128::MAX));
+        let full_shares =
+            |count| FULL_SHARE.saturating_mul(i128::try_from(count).unwrap_or(i128::MAX));
         let mut scarce = BTreeSet::new();
         let mut shares: Vec<i128> = vec![0; domains.len()];
         let nodes = domains
@@ -169,7 +165,7 @@ impl Placement<'_> {
             .flat_map(|(domain, nodes)| nodes.iter().map(move |node| (domain, node)));
         for (domain, node) in nodes {
             let mut least = None;
-            for (resource, wanted, requested) in &asked {
+            for (resource, wanted, requested) in &demands {
                 let (Some(wanted), Some(requested), Some(left)) =
                     (*wanted, *requested, self.node(node).free_capacity(*resource))
                 else {
@@ -188,7 +184,7 @@ impl Placement<'_> {
                 Some(share) => shares[domain] = shares[domain].saturating_add(share),
             }
             // The remaining nodes can only increase the sum.
-            if closed == 0 && shares[domain] > wholes(asked.len()) {
+            if closed == 0 && shares[domain] > full_shares(demands.len()) {
                 return true;
             }
         }
@@ -196,7 +192,17 @@ impl Placement<'_> {
         shares.sort_unstable();
         shares.truncate(domains.len().saturating_sub(closed));
         let all = shares.into_iter().fold(0, i128::saturating_add);
-        all > wholes(scarce.len())
+        all > full_shares(scarce.len())
+    }
+
+    /// Returns whether a node has room for both the pod and all the other pods.
+    fn meets_demands(&self, node: NodeId, demands: &[Demand<'_>]) -> bool {
+        demands.iter().all(|(resource, wanted, requested)| {
+            let enough =
+                wanted.zip(*requested).map(|(wanted, requested)| wanted.saturating_add(requested));
+            let left = self.node(node).free_capacity(*resource);
+            left.zip(enough).is_some_and(|(left, enough)| left >= enough)
+        })
     }
 
     /// Returns the nodes sorted by their free capacity in the initial placement.
@@ -204,8 +210,8 @@ impl Placement<'_> {
         &self,
         resource: Option<&str>,
     ) -> Rc<BTreeSet<(Option<i128>, NodeId)>> {
-        let mut known = self.initial.nodes_by_free_capacity.borrow_mut();
-        let sorted = known.entry(resource.map(str::to_owned)).or_insert_with(|| {
+        let mut cache = self.initial.nodes_by_free_capacity.borrow_mut();
+        let sorted = cache.entry(resource.map(str::to_owned)).or_insert_with(|| {
             let nodes = self.ids().zip(&self.initial.nodes);
             Rc::new(nodes.map(|(node, state)| (state.free_capacity(resource), node)).collect())
         });
@@ -219,14 +225,25 @@ mod tests {
 
     use super::super::testing::{cluster, incoming, pod};
     use super::*;
+    use crate::cluster::objects::Pod;
+
+    fn pod_with_cpu(cpu: &str) -> String {
+        format!("{{spec: {{containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}")
+    }
+
+    fn has_room(
+        placement: &Placement<'_>,
+        nodes: &[usize],
+        pod: &IncomingPod<'_>,
+        count: usize,
+    ) -> bool {
+        let mut load = Load::default();
+        load.add(&Load::for_pod(pod), count);
+        placement.each_has_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
+    }
 
     #[test]
     fn each_node_needs_room_for_all() {
-        let requests = |cpu: &str| {
-            format!(
-                "{{spec: {{containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}"
-            )
-        };
         let node = |name: &str, cpu: u32, pods: u32| {
             format!("node {name} {{status: {{allocatable: {{cpu: {cpu}, pods: {pods}}}}}}}\n")
         };
@@ -238,21 +255,15 @@ mod tests {
         ];
         let snapshot = cluster(&nodes.concat());
         let mut placement = Placement::new(&snapshot);
-        let (two, nothing, odd) = (pod(&requests("2")), pod(&requests("0")), pod(&requests("x")));
-        let room =
-            |placement: &Placement<'_>, nodes: &[usize], pod: &IncomingPod<'_>, count: usize| {
-                let mut load = Load::default();
-                load.add(&Load::for_pod(pod), count);
-                placement
-                    .each_has_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
-            };
+        let (two, nothing, odd) =
+            (pod(&pod_with_cpu("2")), pod(&pod_with_cpu("0")), pod(&pod_with_cpu("x")));
         let two = incoming(&two);
-        assert!(room(&placement, &[0, 1], &two, 2) && !room(&placement, &[0, 1], &two, 3));
+        assert!(has_room(&placement, &[0, 1], &two, 2) && !has_room(&placement, &[0, 1], &two, 3));
         assert!(
-            room(&placement, &[1], &two, 3) && !room(&placement, &[1, 2], &two, 3),
+            has_room(&placement, &[1], &two, 3) && !has_room(&placement, &[1, 2], &two, 3),
             "places for pods"
         );
-        assert!(!room(&placement, &[3], &two, 1), "places that are not stated");
+        assert!(!has_room(&placement, &[3], &two, 1), "places that are not stated");
         placement.bind(
             1.into(),
             super::super::Occupant {
@@ -263,12 +274,12 @@ mod tests {
                 terminating: false,
             },
         );
-        assert!(room(&placement, &[1], &two, 3) && !room(&placement, &[1], &two, 4));
+        assert!(has_room(&placement, &[1], &two, 3) && !has_room(&placement, &[1], &two, 4));
         assert!(
-            room(&placement, &[0, 1], &incoming(&nothing), 8)
-                && !room(&placement, &[0], &incoming(&odd), 1)
+            has_room(&placement, &[0, 1], &incoming(&nothing), 8)
+                && !has_room(&placement, &[0], &incoming(&odd), 1)
         );
-        assert!(room(&placement, &[], &incoming(&odd), 1));
+        assert!(has_room(&placement, &[], &incoming(&odd), 1));
     }
 
     /// Checks by brute force whether some placement of any subset of `others` leaves no room for
@@ -291,6 +302,14 @@ mod tests {
         }) || can_be_kept_out(left, pod, rest)
     }
 
+    fn pod_requesting([cpu, memory]: &[i64; 2]) -> Pod {
+        let requests = format!("{{requests: {{cpu: {cpu}, memory: {memory}}}}}");
+        pod(&format!(
+            "{{spec: {{containers: [{{name: c, resources: \
+            {requests}}}]}}}}"
+        ))
+    }
+
     proptest! {
         #[test]
         fn keeps_room_for_is_sound_against_brute_force(
@@ -304,20 +323,15 @@ mod tests {
             };
             let snapshot = cluster(&nodes.iter().enumerate().map(node).collect::<String>());
             let placement = Placement::new(&snapshot);
-            let asks = |[cpu, memory]: &[i64; 2]| {
-                let requests = format!("{{requests: {{cpu: {cpu}, memory: {memory}}}}}");
-                super::super::testing::pod(&format!("{{spec: {{containers: [{{name: c, resources: \
-                    {requests}}}]}}}}"))
-            };
             let mut all = Load::default();
-            let made: Vec<_> = others.iter().map(asks).collect();
-            for other in &made {
+            let other_pods: Vec<_> = others.iter().map(pod_requesting).collect();
+            for other in &other_pods {
                 all.add(&Load::for_pod(&incoming(other)), 1);
             }
-            let takes = |index: &usize| nodes[*index][0] >= pod[0] && nodes[*index][1] >= pod[1];
-            let free: NodeSet = (0..nodes.len()).filter(takes).map(NodeId::from).collect();
-            let asked = asks(&pod);
-            let keeps = placement.keeps_room_for(&Load::for_pod(&incoming(&asked)), std::slice::from_ref(&free), 0, &all);
+            let fits = |index: &usize| nodes[*index][0] >= pod[0] && nodes[*index][1] >= pod[1];
+            let free: NodeSet = (0..nodes.len()).filter(fits).map(NodeId::from).collect();
+            let probe = pod_requesting(&pod);
+            let keeps = placement.keeps_room_for(&Load::for_pod(&incoming(&probe)), std::slice::from_ref(&free), 0, &all);
             let kept_out = can_be_kept_out(&mut nodes.clone(), pod, &others);
             prop_assert!(!(keeps && kept_out));
             // The check is conservative, but must succeed if the pod fits and there are no other

@@ -131,43 +131,48 @@ pub fn depends_on_other_pods(spec: &PodSpec) -> bool {
 
 /// Returns a copy of the node without its cordon and its transient `node.kubernetes.io/*` taints.
 fn without_transient_state(node: &Node) -> Node {
-    let mut lasting = Node { spec: node.spec.clone(), ..Node::default() };
-    lasting.metadata.name.clone_from(&node.metadata.name);
-    lasting.metadata.labels.clone_from(&node.metadata.labels);
-    lasting.status.declared_features.clone_from(&node.status.declared_features);
-    lasting.status.allocatable.clone_from(&node.status.allocatable);
-    lasting.spec.unschedulable = false;
-    lasting.spec.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
-    lasting
+    let mut copy = Node { spec: node.spec.clone(), ..Node::default() };
+    copy.metadata.name.clone_from(&node.metadata.name);
+    copy.metadata.labels.clone_from(&node.metadata.labels);
+    copy.status.declared_features.clone_from(&node.status.declared_features);
+    copy.status.allocatable.clone_from(&node.status.allocatable);
+    copy.spec.unschedulable = false;
+    copy.spec.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
+    copy
 }
 
 /// Decides whether a node could run the pod if it were empty and uncordoned, from its taints and
 /// the pod's node constraints. Transient condition taints are ignored.
-pub fn could_ever_run(snapshot: &Snapshot, node: &Node, choice: &NodeConstraints) -> Decision {
+pub fn could_ever_run(snapshot: &Snapshot, node: &Node, constraints: &NodeConstraints) -> Decision {
     if let Err(unread) = snapshot.nodes.all() {
         return Decision::Unknown(Undecided::from_unread(unread));
     }
     let node = without_transient_state(node);
     let state = NodeState::new(&node);
     let filters: [&dyn Fn() -> Decision; _] = [
-        &|| node_name::filter(&state, choice),
-        &|| taint_toleration::filter(&state, choice, NUMERIC_TOLERATIONS.is_enabled(snapshot)),
-        &|| node_affinity::filter(&state, choice),
-        &|| declared_features::filter(&state, choice),
+        &|| node_name::filter(&state, constraints),
+        &|| taint_toleration::filter(&state, constraints, NUMERIC_TOLERATIONS.is_enabled(snapshot)),
+        &|| node_affinity::filter(&state, constraints),
+        &|| declared_features::filter(&state, constraints),
     ];
     combine_decisions(filters.iter().map(|filter| filter()))
 }
 
 /// Returns the permanent taint that keeps such a pod off the node.
-pub fn blocking_taint(snapshot: &Snapshot, node: &Node, choice: &NodeConstraints) -> Option<Taint> {
+pub fn blocking_taint(
+    snapshot: &Snapshot,
+    node: &Node,
+    constraints: &NodeConstraints,
+) -> Option<Taint> {
     let node = without_transient_state(node);
     let state = NodeState::new(&node);
     let (tolerance, taint) = taint_toleration::least_tolerated(
         &state,
-        choice,
+        constraints,
         NUMERIC_TOLERATIONS.is_enabled(snapshot),
     )?;
-    let refuses = tolerance == Tolerance::No && node_name::filter(&state, choice) == Decision::Fits;
+    let refuses =
+        tolerance == Tolerance::No && node_name::filter(&state, constraints) == Decision::Fits;
     refuses.then(|| taint.clone())
 }
 
@@ -199,13 +204,15 @@ pub fn decide_all(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Deci
     decide_all_prepared(placement, &PreparedPod::new(incoming))
 }
 
-/// Like [`decide_all`], for a [`PreparedPod`] pod.
+/// Like [`decide_all`], for a [`PreparedPod`].
 pub fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
     match external_scheduler_decision(pod.incoming.spec) {
-        Some(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
+        Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
         None => match Filters::new(placement, pod) {
             Ok(filters) => filters.run_on_all_nodes(true),
-            Err(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
+            Err(decision) => {
+                Decisions::from([(decision, NodeSet::first_n(placement.node_count()))])
+            }
         },
     }
 }
@@ -213,7 +220,7 @@ pub fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> 
 /// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
 pub fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
     pod.cached_decisions(placement, || match external_scheduler_decision(pod.incoming.spec) {
-        Some(of_all) => Decisions::from([(of_all, NodeSet::first_n(placement.node_count()))]),
+        Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
         None => passing_nodes(placement, pod),
     })
 }
@@ -252,26 +259,34 @@ pub fn full_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>, nodes: &Node
 /// Returns whether [`decide_all`] would find a node for the pod, stopping at the first one. With
 /// `or_may`, unknown results count as fits.
 pub fn fits_anywhere(placement: &Placement<'_>, incoming: &IncomingPod<'_>, or_may: bool) -> bool {
-    let takes = |decision: &Decision| match decision {
-        Decision::Fits => true,
-        Decision::Unknown(_) => or_may,
-        Decision::Refused(_) => false,
-    };
-    if let Some(of_all) = external_scheduler_decision(incoming.spec) {
-        return placement.node_count() > 0 && takes(&of_all);
+    if let Some(decision) = external_scheduler_decision(incoming.spec) {
+        return placement.node_count() > 0 && counts_as_fit(&decision, or_may);
     }
     let pod = PreparedPod::new(incoming);
     let Ok(filters) = Filters::new(placement, &pod) else {
         return false;
     };
-    let first = filters.initial_node_local_results();
-    let open = first.iter().filter(|(alone, _)| takes(alone)).flat_map(|(alone, nodes)| {
-        let unchanged = nodes.iter().filter(move |node| !placement.changed_ids.contains(*node));
-        unchanged.map(move |node| (alone.clone(), node))
-    });
+    let initial = filters.initial_node_local_results();
+    let candidates = initial.iter().filter(|(local, _)| counts_as_fit(local, or_may)).flat_map(
+        |(local, nodes)| {
+            let unchanged = nodes.iter().filter(move |node| !placement.changed_ids.contains(*node));
+            unchanged.map(move |node| (local.clone(), node))
+        },
+    );
     let changed =
         placement.changed.iter().map(|(node, state)| (filters.run_node_local(state), *node));
-    open.chain(changed).any(|(alone, node)| takes(&filters.with_cross_node_filters(alone, node)))
+    candidates
+        .chain(changed)
+        .any(|(local, node)| counts_as_fit(&filters.with_cross_node_filters(local, node), or_may))
+}
+
+/// Returns whether a decision is `Fits`, or is unknown and `or_may` is set.
+fn counts_as_fit(decision: &Decision, or_may: bool) -> bool {
+    match decision {
+        Decision::Fits => true,
+        Decision::Unknown(_) => or_may,
+        Decision::Refused(_) => false,
+    }
 }
 
 /// Like [`decide_all`], for a single node.
@@ -280,14 +295,14 @@ pub fn decide_on_node(
     incoming: &IncomingPod<'_>,
     node: NodeId,
 ) -> Decision {
-    if let Some(of_all) = external_scheduler_decision(incoming.spec) {
-        return of_all;
+    if let Some(decision) = external_scheduler_decision(incoming.spec) {
+        return decision;
     }
     match Filters::new(placement, &PreparedPod::new(incoming)) {
         Ok(filters) => {
             filters.with_cross_node_filters(filters.run_node_local(placement.node(node)), node)
         }
-        Err(of_all) => of_all,
+        Err(decision) => decision,
     }
 }
 
@@ -336,9 +351,10 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         let incoming = &pod.incoming;
         let volumes = PodVolumes::new(placement, incoming);
         let resources = DynamicResources::new(placement, incoming);
-        let before = combine_decisions([resources.pre_filter(), volumes.pre_filter()].into_iter());
-        if let Decision::Refused(_) = before {
-            return Err(before);
+        let pre_filter =
+            combine_decisions([resources.pre_filter(), volumes.pre_filter()].into_iter());
+        if let Decision::Refused(_) = pre_filter {
+            return Err(pre_filter);
         }
         let filters: Vec<Box<dyn Filter<'a> + 'f>> = vec![
             Box::new(volumes),
@@ -348,25 +364,26 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             #[cfg(test)]
             Box::new(testing::TestFilter::new(incoming)),
         ];
-        let others = filters.into_iter().map(|filter| (filter.affected_nodes(placement), filter));
-        let others = others.filter(|(concerned, _)| !concerned.is_empty());
+        let cross_node =
+            filters.into_iter().map(|filter| (filter.affected_nodes(placement), filter));
+        let cross_node = cross_node.filter(|(affected, _)| !affected.is_empty());
         let unread = placement.check_nodes_read().err();
         Ok(Self {
             placement,
             pod,
             all_pods: placement.check_pods_read(),
-            pre_filter: before,
+            pre_filter,
             // These filters need node labels, which are unavailable if Nodes were not read.
-            cross_node: if unread.is_none() { others.collect() } else { Vec::new() },
+            cross_node: if unread.is_none() { cross_node.collect() } else { Vec::new() },
             nodes_unread: unread.map(|unread| Decision::Unknown(Undecided::from_unread(unread))),
         })
     }
 
     /// Combines a node's node-local result with PreFilter and the cross-node filters.
-    fn with_cross_node_filters(&self, alone: Decision, node: NodeId) -> Decision {
-        let others = self.cross_node.iter().filter(|(concerned, _)| concerned.contains(node));
-        let others = others.map(|(_, filter)| filter.filter(self.placement.node(node)));
-        combine_decisions([self.pre_filter.clone(), alone].into_iter().chain(others))
+    fn with_cross_node_filters(&self, local: Decision, node: NodeId) -> Decision {
+        let cross_node = self.cross_node.iter().filter(|(affected, _)| affected.contains(node));
+        let cross_node = cross_node.map(|(_, filter)| filter.filter(self.placement.node(node)));
+        combine_decisions([self.pre_filter.clone(), local].into_iter().chain(cross_node))
     }
 
     /// Returns the nodes whose decision may differ from their node-local result.
@@ -375,26 +392,26 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
             return NodeSet::first_n(self.placement.node_count());
         }
         let mut nodes = NodeSet::default();
-        self.cross_node.iter().for_each(|(concerned, _)| nodes.union_with(concerned));
+        self.cross_node.iter().for_each(|(affected, _)| nodes.union_with(affected));
         nodes
     }
 
     /// Runs the node-local filters, which read only the node and its pods.
     fn run_node_local(&self, node: &NodeState<'_>) -> Decision {
-        let choice = &self.pod.constraints;
+        let constraints = &self.pod.constraints;
         if let Some(unread) = &self.nodes_unread {
             let by_pods = [
-                node_unschedulable::filter(node, choice),
-                node_name::filter(node, choice),
+                node_unschedulable::filter(node, constraints),
+                node_name::filter(node, constraints),
                 node_ports::filter(node, &self.pod.ports),
             ];
             return combine_decisions(by_pods.into_iter().chain([unread.clone()]));
         }
         let filters: [&dyn Fn() -> Decision; _] = [
-            &|| node_unschedulable::filter(node, choice),
-            &|| node_name::filter(node, choice),
-            &|| taint_toleration::filter(node, choice, self.placement.numeric_tolerations),
-            &|| node_affinity::filter(node, choice),
+            &|| node_unschedulable::filter(node, constraints),
+            &|| node_name::filter(node, constraints),
+            &|| taint_toleration::filter(node, constraints, self.placement.numeric_tolerations),
+            &|| node_affinity::filter(node, constraints),
             &|| node_ports::filter(node, &self.pod.ports),
             &|| {
                 resources_fit::filter(
@@ -403,7 +420,7 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                     self.placement.snapshot.device_classes.loaded(),
                 )
             },
-            &|| declared_features::filter(node, choice),
+            &|| declared_features::filter(node, constraints),
             &|| match &self.all_pods {
                 Ok(()) => Decision::Fits,
                 Err(_) => match self.placement.snapshot.pods.on_node(node.name()) {
@@ -421,50 +438,59 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
     /// Returns the node-local results for the initial placement. They are cached per pod, and
     /// shared between pods with the same requirements.
     fn initial_node_local_results(&self) -> Rc<Decisions> {
-        let first = &self.placement.initial;
-        let known = self
+        let initial = &self.placement.initial;
+        let cached = self
             .pod
             .node_local
             .initial
             .get()
-            .filter(|(origin, _)| Rc::ptr_eq(origin, &first.origin));
-        if let Some((_, known)) = known {
-            return known.clone();
+            .filter(|(origin, _)| Rc::ptr_eq(origin, &initial.origin));
+        if let Some((_, decisions)) = cached {
+            return decisions.clone();
         }
-        let ask = || {
-            let mut decisions = Decisions::new();
-            for (index, node) in NodeId::all(first.nodes.len()).zip(&first.nodes) {
-                decisions.entry(self.run_node_local(node)).or_default().insert(index);
-            }
-            Rc::new(decisions)
-        };
-        let ask_again = |(seen, mut known): (usize, Rc<Decisions>)| {
-            for node in first.changed_since_generation(seen).iter() {
-                prepared::set_decision(
-                    Rc::make_mut(&mut known),
-                    node,
-                    self.run_node_local(&first.nodes[node]),
-                );
-            }
-            known
-        };
         // Host ports are rare and not part of the cache key, so such pods bypass the shared cache.
         let decisions = match self.pod.ports.is_empty() {
             true => {
                 let requests =
                     self.pod.requests.iter().map(|(name, amount)| ((*name).to_owned(), *amount));
-                let read = (self.pod.constraints.clone(), requests.collect::<Requests>());
-                let mut known = first.decisions.borrow_mut();
-                let decisions = known.remove(&read).map_or_else(ask, ask_again);
-                if known.len() >= MAX_CACHE_ENTRIES {
-                    known.clear();
+                let key = (self.pod.constraints.clone(), requests.collect::<Requests>());
+                let mut cache = initial.decisions.borrow_mut();
+                let decisions = match cache.remove(&key) {
+                    Some((seen, stale)) => self.refresh_initial_results(seen, stale),
+                    None => self.compute_initial_results(),
+                };
+                if cache.len() >= MAX_CACHE_ENTRIES {
+                    cache.clear();
                 }
-                known.insert(read, (first.generations.len(), decisions.clone()));
+                cache.insert(key, (initial.generations.len(), decisions.clone()));
                 decisions
             }
-            false => ask(),
+            false => self.compute_initial_results(),
         };
-        self.pod.node_local.initial.get_or_init(|| (first.origin.clone(), decisions.clone()));
+        self.pod.node_local.initial.get_or_init(|| (initial.origin.clone(), decisions.clone()));
+        decisions
+    }
+
+    /// Runs the node-local filters on every node of the initial placement.
+    fn compute_initial_results(&self) -> Rc<Decisions> {
+        let initial = &self.placement.initial;
+        let mut decisions = Decisions::new();
+        for (index, node) in NodeId::all(initial.nodes.len()).zip(&initial.nodes) {
+            decisions.entry(self.run_node_local(node)).or_default().insert(index);
+        }
+        Rc::new(decisions)
+    }
+
+    /// Updates results that were cached at generation `seen`, for the nodes that changed since.
+    fn refresh_initial_results(&self, seen: usize, mut decisions: Rc<Decisions>) -> Rc<Decisions> {
+        let initial = &self.placement.initial;
+        for node in initial.changed_since_generation(seen).iter() {
+            prepared::set_decision(
+                Rc::make_mut(&mut decisions),
+                node,
+                self.run_node_local(&initial.nodes[node]),
+            );
+        }
         decisions
     }
 
@@ -477,9 +503,9 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
         decisions
     }
 
-    /// Runs all filters on all nodes. Rejected nodes are omitted unless `refusals` is set.
-    fn run_on_all_nodes(&self, refusals: bool) -> Decisions {
-        let alone = match refusals {
+    /// Runs all filters on all nodes. Rejected nodes are omitted unless `include_rejected` is set.
+    fn run_on_all_nodes(&self, include_rejected: bool) -> Decisions {
+        let local = match include_rejected {
             true => self.node_local_results(),
             false => self.pod.latest_node_local(
                 self.placement,
@@ -487,32 +513,32 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
                 |node| self.run_node_local(node),
             ),
         };
-        let concerned = self.affected_nodes();
-        if concerned.is_empty() {
-            return alone;
+        let affected = self.affected_nodes();
+        if affected.is_empty() {
+            return local;
         }
-        let telling = self.equivalence_sets();
+        let equivalence_sets = self.equivalence_sets();
         let mut decisions = Decisions::new();
-        for (alone, nodes) in alone {
-            let (settled, mut open) = match &alone {
+        for (local, nodes) in local {
+            let (settled, mut remaining) = match &local {
                 Decision::Refused(_) => (nodes, NodeSet::default()),
-                _ => nodes.split(&concerned),
+                _ => nodes.split(&affected),
             };
             if !settled.is_empty() {
-                decisions.entry(alone.clone()).or_default().union_with(&settled);
+                decisions.entry(local.clone()).or_default().union_with(&settled);
             }
 
-            while let Some(node) = open.iter().next() {
-                let decision = self.with_cross_node_filters(alone.clone(), node);
-                let alike = match &telling {
-                    Some(sets) => sets
-                        .iter()
-                        .fold(open.clone(), |alike, set| alike.retain_same_membership(node, set)),
+            while let Some(node) = remaining.iter().next() {
+                let decision = self.with_cross_node_filters(local.clone(), node);
+                let equivalent = match &equivalence_sets {
+                    Some(sets) => sets.iter().fold(remaining.clone(), |equivalent, set| {
+                        equivalent.retain_same_membership(node, set)
+                    }),
                     None => NodeSet::from_iter([node]),
                 };
-                open.subtract(&alike);
-                if refusals || !matches!(decision, Decision::Refused(_)) {
-                    decisions.entry(decision).or_default().union_with(&alike);
+                remaining.subtract(&equivalent);
+                if include_rejected || !matches!(decision, Decision::Refused(_)) {
+                    decisions.entry(decision).or_default().union_with(&equivalent);
                 }
             }
         }
@@ -523,9 +549,9 @@ impl<'f, 'a: 'f> Filters<'f, 'a> {
     /// filters provides none.
     fn equivalence_sets(&self) -> Option<Vec<NodeSet>> {
         let mut sets = Vec::new();
-        for (concerned, filter) in &self.cross_node {
+        for (affected, filter) in &self.cross_node {
             sets.extend(filter.equivalence_sets(self.placement)?);
-            sets.push(concerned.clone());
+            sets.push(affected.clone());
         }
         Some(sets)
     }
@@ -550,24 +576,31 @@ mod tests {
     const SMALL: &str = "{spec: {containers: [{name: c, resources: {requests: {cpu: 1}}}]}}";
     const LARGE: &str = "{spec: {containers: [{name: c, resources: {requests: {cpu: 2}}}]}}";
 
+    fn fitting_nodes(decisions: &Decisions) -> Vec<usize> {
+        let mut nodes = NodeSet::default();
+        let fits = decisions.iter().filter(|(decision, _)| **decision == Decision::Fits);
+        fits.for_each(|(_, group)| nodes.union_with(group));
+        nodes.iter().map(usize::from).collect::<Vec<_>>()
+    }
+
     #[test]
     fn every_caller_obeys_every_filter() {
         let snapshot = cluster("node a\nnode b\nnode c");
         let placement = Placement::new(&snapshot);
         let refused = pod("{metadata: {labels: {test-filter: refuses}}}");
         let taken = pod("{metadata: {labels: {test-filter: refuses-b}}}");
-        let nodes = |decisions: &Decisions| {
-            let mut nodes = NodeSet::default();
-            let fits = decisions.iter().filter(|(decision, _)| **decision == Decision::Fits);
-            fits.for_each(|(_, those)| nodes.union_with(those));
-            nodes.iter().map(usize::from).collect::<Vec<_>>()
-        };
         for (pod, expected) in [(&refused, vec![]), (&taken, vec![0, 2])] {
             let incoming = incoming(pod);
-            assert_eq!(nodes(&decide_all(&placement, &incoming)), expected);
-            assert_eq!(nodes(&feasible_nodes(&placement, &PreparedPod::new(&incoming))), expected);
+            assert_eq!(fitting_nodes(&decide_all(&placement, &incoming)), expected);
             assert_eq!(
-                nodes(&feasible_nodes_any_scheduler(&placement, &PreparedPod::new(&incoming))),
+                fitting_nodes(&feasible_nodes(&placement, &PreparedPod::new(&incoming))),
+                expected
+            );
+            assert_eq!(
+                fitting_nodes(&feasible_nodes_any_scheduler(
+                    &placement,
+                    &PreparedPod::new(&incoming)
+                )),
                 expected
             );
             assert_eq!(fits_anywhere(&placement, &incoming, true), !expected.is_empty());
@@ -613,10 +646,10 @@ mod tests {
             }
             let (snapshot, pod) = (cluster(&text), pod(&any_pod(rng)));
             let (placement, incoming) = (Placement::new(&snapshot), incoming(&pod));
-            let alone = placement.ids().map(|node| decide_on_node(&placement, &incoming, node));
+            let per_node = placement.ids().map(|node| decide_on_node(&placement, &incoming, node));
             assert_eq!(
                 decide_per_node(&placement, &incoming),
-                Vec::from_iter(alone),
+                Vec::from_iter(per_node),
                 "seed {seed}"
             );
         }

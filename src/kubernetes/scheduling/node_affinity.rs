@@ -6,8 +6,8 @@ use super::{Decision, FilterPlugin, NodeConstraints, NodeState};
 const PLUGIN: FilterPlugin = FilterPlugin::new("NodeAffinity");
 
 /// Rejects a node unless both the node selector and the required node affinity match it.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
-    if choice.matches(node.node) {
+pub(super) fn filter(node: &NodeState<'_>, constraints: &NodeConstraints) -> Decision {
+    if constraints.matches(node.node) {
         Decision::Fits
     } else {
         PLUGIN.reject("node(s) didn't match Pod's node affinity/selector")
@@ -18,27 +18,30 @@ pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision
 mod tests {
     use super::super::testing::{cluster, filter_results};
 
+    fn required_affinity(terms: &str) -> String {
+        format!(
+            "affinity: {{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
+                {{nodeSelectorTerms: [{terms}]}}}}}}"
+        )
+    }
+
     #[test]
     fn selector_and_affinity_are_anded() {
         let snapshot = cluster(
             "node a {metadata: {labels: {zone: x}}}\nnode b {metadata: {labels: {zone: y}}}",
         );
-        let required = |terms: &str| {
-            format!(
-                "affinity: {{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
-                    {{nodeSelectorTerms: [{terms}]}}}}}}"
-            )
-        };
         let zone = "{matchExpressions: [{key: zone, operator: In, values: [x]}]}";
         for (spec, fits) in [
             (String::new(), [true, true]),
             ("nodeSelector: {zone: y}".to_owned(), [false, true]),
-            (required(zone), [true, false]),
-            (required(""), [false, false]),
-            (format!("nodeSelector: {{zone: y}}, {}", required(zone)), [false, false]),
-            (format!("nodeSelector: {{host: a}}, {}", required(zone)), [true, false]),
+            (required_affinity(zone), [true, false]),
+            (required_affinity(""), [false, false]),
+            (format!("nodeSelector: {{zone: y}}, {}", required_affinity(zone)), [false, false]),
+            (format!("nodeSelector: {{host: a}}, {}", required_affinity(zone)), [true, false]),
             (
-                required("{matchFields: [{key: metadata.name, operator: In, values: [b]}]}"),
+                required_affinity(
+                    "{matchFields: [{key: metadata.name, operator: In, values: [b]}]}",
+                ),
                 [false, true],
             ),
         ] {

@@ -51,9 +51,9 @@ fn ports_conflict(a: &HostPort<'_>, b: &HostPort<'_>) -> bool {
 
 /// Rejects a node on which a requested port is in use. Terminating pods still hold their ports.
 pub(super) fn filter(node: &NodeState<'_>, wanted: &[HostPort<'_>]) -> Decision {
-    let mut held = node.pod_usages().flat_map(|claims| &claims.ports);
+    let mut used = node.pod_usages().flat_map(|usage| &usage.ports);
     if !wanted.is_empty()
-        && held.any(|held| wanted.iter().any(|wanted| ports_conflict(wanted, held)))
+        && used.any(|used| wanted.iter().any(|wanted| ports_conflict(wanted, used)))
     {
         PLUGIN.reject_resolvable("node(s) didn't have free ports for the requested pod ports")
     } else {
@@ -68,14 +68,15 @@ mod tests {
     use super::super::testing::{cluster, filter_results};
     use super::*;
 
+    fn cluster_with_terminating_pod(spec: &str) -> crate::cluster::snapshot::Snapshot {
+        cluster(&format!(
+            "node a\npod d/x @a {{metadata: {{deletionTimestamp: 2026-01-01T00:00:00Z}}, \
+                spec: {{{spec}}}}}"
+        ))
+    }
+
     #[test]
     fn rejects_used_host_ports() {
-        let held = |spec: &str| {
-            cluster(&format!(
-                "node a\npod d/x @a {{metadata: {{deletionTimestamp: 2026-01-01T00:00:00Z}}, \
-                    spec: {{{spec}}}}}"
-            ))
-        };
         let port = |port: &str| format!("containers: [{{name: c, ports: [{{{port}}}]}}]");
         for (there, wanted, fits) in [
             (port("containerPort: 80"), port("containerPort: 80"), true),
@@ -133,7 +134,10 @@ mod tests {
                 "node(s) didn't have free ports for the requested pod ports"
             };
             assert_eq!(
-                filter_results(&held(&there), &format!("{{spec: {{{wanted}}}}}")),
+                filter_results(
+                    &cluster_with_terminating_pod(&there),
+                    &format!("{{spec: {{{wanted}}}}}")
+                ),
                 [expected],
                 "{there} | {wanted}"
             );

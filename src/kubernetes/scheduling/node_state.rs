@@ -87,21 +87,21 @@ impl<'a> UsageCache<'a> {
     pub(super) fn pod_usage(&mut self, pod: &'a Pod) -> Rc<PodUsage<'a>> {
         let status = &pod.status;
         let statuses = [&status.container_statuses, &status.init_container_statuses];
-        let ground = (
+        let key = (
             &raw const *pod.spec,
             statuses.map(|statuses| &raw const **statuses),
             &raw const *status.conditions,
         );
-        let claims = || Rc::new(PodUsage::new(&pod.spec, Some(status)));
-        self.pod_usage.entry(ground).or_insert_with(claims).clone()
+        let usage = || Rc::new(PodUsage::new(&pod.spec, Some(status)));
+        self.pod_usage.entry(key).or_insert_with(usage).clone()
     }
 
     pub(super) fn empty_node_state(&mut self, node: &'a Node) -> NodeState<'a> {
         let allocatable = &*node.status.allocatable;
-        let known = self.allocatable.entry(&raw const *allocatable);
+        let entry = self.allocatable.entry(&raw const *allocatable);
         NodeState::with_allocatable(
             node,
-            known.or_insert_with(|| Rc::new(resources_fit::parse_allocatable(allocatable))).clone(),
+            entry.or_insert_with(|| Rc::new(resources_fit::parse_allocatable(allocatable))).clone(),
         )
     }
 
@@ -201,13 +201,13 @@ impl<'a> NodeState<'a> {
 
     /// Returns the usage of each pod on the node.
     pub(super) fn pod_usages(&self) -> impl Iterator<Item = &PodUsage<'a>> {
-        let newer = self.newer.iter().map(|(_, claims)| &**claims);
-        self.snapshot_pods.iter().map(|(_, claims)| &**claims).chain(newer)
+        let newer = self.newer.iter().map(|(_, usage)| &**usage);
+        self.snapshot_pods.iter().map(|(_, usage)| &**usage).chain(newer)
     }
 
     /// Returns whether a snapshot pod is still on the node, unmodified.
     pub(super) fn has_unmodified(&self, pod: &Pod) -> bool {
-        self.snapshot_pods.iter().any(|(there, _)| std::ptr::eq(*there, pod))
+        self.snapshot_pods.iter().any(|(other, _)| std::ptr::eq(*other, pod))
     }
 
     /// Returns whether a pod on the node uses a PVC. Terminating pods count.
@@ -246,44 +246,44 @@ impl<'a> NodeState<'a> {
         occupant: Occupant<'a>,
         requests: SchedulerAmounts<'a>,
     ) {
-        let claims =
+        let usage =
             Rc::new(PodUsage { requests, ports: node_ports::declared_ports(occupant.spec) });
-        resources_fit::add_requests(&mut self.requested, &claims.requests);
-        self.push_occupant(occupant, claims);
+        resources_fit::add_requests(&mut self.requested, &usage.requests);
+        self.push_occupant(occupant, usage);
     }
 
-    fn push_occupant(&mut self, occupant: Occupant<'a>, claims: Rc<PodUsage<'a>>) {
-        self.newer.push((occupant, claims));
+    fn push_occupant(&mut self, occupant: Occupant<'a>, usage: Rc<PodUsage<'a>>) {
+        self.newer.push((occupant, usage));
         if !required_anti_affinity(occupant.spec).is_empty() {
             self.newer_with_anti_affinity.push(occupant);
         }
     }
 
     /// Adds a snapshot pod with its precomputed usage.
-    pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, claims: Rc<PodUsage<'a>>) {
-        resources_fit::add_requests(&mut self.requested, &claims.requests);
+    pub(super) fn add_snapshot_pod(&mut self, pod: &'a Pod, usage: Rc<PodUsage<'a>>) {
+        resources_fit::add_requests(&mut self.requested, &usage.requests);
         self.has_anti_affinity |= !required_anti_affinity(&pod.spec).is_empty();
-        self.snapshot_pods.push((pod, claims));
+        self.snapshot_pods.push((pod, usage));
     }
 
     /// Adds pods from a later snapshot to the node's snapshot pods.
-    pub(super) fn extend_snapshot_pods(&mut self, pods: Vec<&'a Pod>, known: &mut UsageCache<'a>) {
+    pub(super) fn extend_snapshot_pods(&mut self, pods: Vec<&'a Pod>, cache: &mut UsageCache<'a>) {
         for pod in pods.into_iter().filter(|pod| !pod.is_finished()) {
-            let claims = known.pod_usage(pod);
-            resources_fit::add_requests(&mut self.requested, &claims.requests);
-            self.snapshot_pods.push((pod, claims));
+            let usage = cache.pod_usage(pod);
+            resources_fit::add_requests(&mut self.requested, &usage.requests);
+            self.snapshot_pods.push((pod, usage));
         }
         self.update_score_inputs();
     }
 
     /// Removes a pod and returns it, or `None` if it was not on the node.
     pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Occupant<'a>> {
-        let (removed, claims) = self.take_occupant(namespace, name)?;
-        if !resources_fit::subtract_requests(&mut self.requested, &claims.requests) {
+        let (removed, usage) = self.take_occupant(namespace, name)?;
+        if !resources_fit::subtract_requests(&mut self.requested, &usage.requests) {
             // An unknown or saturated total cannot be decremented, so recompute it.
             let mut requested = SchedulerAmounts::new();
             self.pod_usages()
-                .for_each(|claims| resources_fit::add_requests(&mut requested, &claims.requests));
+                .for_each(|usage| resources_fit::add_requests(&mut requested, &usage.requests));
             self.requested = requested;
         }
         Some(removed)
@@ -294,26 +294,26 @@ impl<'a> NodeState<'a> {
         namespace: &str,
         name: &str,
     ) -> Option<(Occupant<'a>, Rc<PodUsage<'a>>)> {
-        let read =
+        let is_snapshot_pod =
             |(pod, _): &(&Pod, _)| pod.metadata.name == name && pod.metadata.namespace == namespace;
-        if let Some(index) = self.snapshot_pods.iter().position(read) {
-            let (pod, claims) = self.snapshot_pods.remove(index);
-            return Some((Occupant::from_pod(pod), claims));
+        if let Some(index) = self.snapshot_pods.iter().position(is_snapshot_pod) {
+            let (pod, usage) = self.snapshot_pods.remove(index);
+            return Some((Occupant::from_pod(pod), usage));
         }
-        let meant = |pod: &Occupant<'_>| pod.name == name && pod.namespace == namespace;
-        if let Some(index) = self.newer_with_anti_affinity.iter().position(meant) {
+        let is_target = |pod: &Occupant<'_>| pod.name == name && pod.namespace == namespace;
+        if let Some(index) = self.newer_with_anti_affinity.iter().position(is_target) {
             self.newer_with_anti_affinity.remove(index);
         }
-        let index = self.newer.iter().position(|(pod, _)| meant(pod))?;
+        let index = self.newer.iter().position(|(pod, _)| is_target(pod))?;
         Some(self.newer.remove(index))
     }
 
     /// Marks a pod as terminating. Returns false if it is not on the node.
     pub fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
         let taken = self.take_occupant(namespace, name);
-        let Some((occupant, claims)) = taken else { return false };
+        let Some((occupant, usage)) = taken else { return false };
         let terminating = true;
-        self.push_occupant(Occupant { terminating, ..occupant }, claims);
+        self.push_occupant(Occupant { terminating, ..occupant }, usage);
         true
     }
 

@@ -7,8 +7,9 @@ use super::{Decision, FilterPlugin, NodeConstraints, NodeState};
 const PLUGIN: FilterPlugin = FilterPlugin::new("NodeUnschedulable");
 
 /// Rejects a cordoned node unless the pod tolerates the cordon taint.
-pub(super) fn filter(node: &NodeState<'_>, choice: &NodeConstraints) -> Decision {
-    if !node.is_cordoned() || tolerance(&choice.tolerations, &CORDON_TAINT, false) == Tolerance::Yes
+pub(super) fn filter(node: &NodeState<'_>, constraints: &NodeConstraints) -> Decision {
+    if !node.is_cordoned()
+        || tolerance(&constraints.tolerations, &CORDON_TAINT, false) == Tolerance::Yes
     {
         Decision::Fits
     } else {

@@ -94,7 +94,7 @@ impl InitialState<'_> {
     /// Returns the nodes that changed since generation `seen`.
     pub(super) fn changed_since_generation(&self, seen: usize) -> NodeSet {
         let mut nodes = NodeSet::default();
-        self.generations[seen..].iter().for_each(|generations| nodes.union_with(generations));
+        self.generations[seen..].iter().for_each(|changed| nodes.union_with(changed));
         nodes
     }
 }
@@ -179,21 +179,21 @@ impl<'a> Placement<'a> {
     }
 
     pub(super) fn from_snapshot(snapshot: &'a Snapshot, occupied: bool) -> Self {
-        let mut known = UsageCache::default();
+        let mut usage_cache = UsageCache::default();
         let mut nodes = Vec::with_capacity(snapshot.nodes.loaded().len());
         for node in snapshot.nodes.loaded() {
             nodes.push(match occupied {
-                true => known.node_state_with_pods(snapshot, node),
-                false => known.empty_node_state(node),
+                true => usage_cache.node_state_with_pods(snapshot, node),
+                false => usage_cache.empty_node_state(node),
             });
         }
         if snapshot.nodes.all().is_err() && !nodes.is_empty() {
-            nodes.push(known.empty_node_state(&PLACEHOLDER_NODE));
+            nodes.push(usage_cache.empty_node_state(&PLACEHOLDER_NODE));
         }
-        let nodes_where = |is: &dyn Fn(&NodeState<'_>) -> bool| {
-            NodeId::all(nodes.len()).filter(|node| is(&nodes[*node])).collect()
+        let nodes_where = |predicate: &dyn Fn(&NodeState<'_>) -> bool| {
+            NodeId::all(nodes.len()).filter(|node| predicate(&nodes[*node])).collect()
         };
-        let first = InitialState {
+        let initial = InitialState {
             by_name: nodes.iter().map(NodeState::name).zip(NodeId::all(nodes.len())).collect(),
             origin: Rc::default(),
             anti_affinity: AntiAffinityIndex::new(&nodes),
@@ -216,7 +216,7 @@ impl<'a> Placement<'a> {
             }),
             decisions: RefCell::default(),
             generations: Vec::new(),
-            usage_cache: known,
+            usage_cache,
             nodes_by_free_capacity: RefCell::default(),
             occupied,
             read: RefCell::default(),
@@ -225,15 +225,18 @@ impl<'a> Placement<'a> {
             history: RefCell::default(),
             nodes,
         };
-        Self::from_initial_state(snapshot, Rc::new(first))
+        Self::from_initial_state(snapshot, Rc::new(initial))
     }
 
     /// Creates an unmodified placement from an initial state.
-    pub(super) fn from_initial_state(snapshot: &'a Snapshot, first: Rc<InitialState<'a>>) -> Self {
+    pub(super) fn from_initial_state(
+        snapshot: &'a Snapshot,
+        initial: Rc<InitialState<'a>>,
+    ) -> Self {
         let release = KubernetesVersion::from_snapshot(snapshot);
         Self {
             snapshot,
-            initial: first,
+            initial,
             changed: BTreeMap::new(),
             changed_ids: NodeSet::default(),
             version: 0,
@@ -323,8 +326,8 @@ impl<'a> Placement<'a> {
 
     /// Groups nodes by the value of a label, omitting those without it.
     pub fn domains(&self, key: &str) -> Rc<HashMap<String, NodeSet>> {
-        let mut known = self.initial.domains.borrow_mut();
-        let domains = known.entry(key.to_owned()).or_insert_with(|| {
+        let mut cache = self.initial.domains.borrow_mut();
+        let domains = cache.entry(key.to_owned()).or_insert_with(|| {
             let mut domains: HashMap<String, NodeSet> = HashMap::default();
             for (index, node) in self.ids().zip(&self.initial.nodes) {
                 if let Some(value) = node.node.metadata.labels.get_str(key) {
@@ -338,15 +341,15 @@ impl<'a> Placement<'a> {
 
     /// Returns each node's domain number for a topology key.
     pub(super) fn domain_numbers(&self, key: &str) -> Rc<scores::DomainNumbers> {
-        let mut known = self.initial.domain_numbers.borrow_mut();
-        let domain_numbers = known.entry(key.to_owned()).or_insert_with(|| {
+        let mut cache = self.initial.domain_numbers.borrow_mut();
+        let domain_numbers = cache.entry(key.to_owned()).or_insert_with(|| {
             let domains = self.domains(key);
-            let mut of = vec![None; self.node_count()];
+            let mut by_node = vec![None; self.node_count()];
             for (number, nodes) in (0..).zip(domains.values()) {
-                nodes.iter().for_each(|node| of[node] = Some(number));
+                nodes.iter().for_each(|node| by_node[node] = Some(number));
             }
             let one_per_node = domains.len() == self.node_count();
-            Rc::new(scores::DomainNumbers { by_node: of, count: domains.len(), one_per_node })
+            Rc::new(scores::DomainNumbers { by_node, count: domains.len(), one_per_node })
         });
         domain_numbers.clone()
     }
@@ -372,21 +375,24 @@ impl<'a> Placement<'a> {
         selectors: &[&LabelSelector],
     ) -> Vec<(NodeId, Occupant<'a>)> {
         let mut indexes: Vec<usize> = Vec::new();
-        if let Some(read) = self.namespace_pods(namespace) {
-            let matching = selectors.iter().flat_map(|selector| read.by_label.matching(selector));
-            indexes.extend(matching.map(|place| read.first + place));
+        if let Some(indexed) = self.namespace_pods(namespace) {
+            let matching =
+                selectors.iter().flat_map(|selector| indexed.by_label.matching(selector));
+            indexes.extend(matching.map(|offset| indexed.first + offset));
         }
         indexes.sort_unstable();
         indexes.dedup();
         let pods = indexes.into_iter().map(|index| self.snapshot.pods.at(index.into()));
-        let first = pods.filter(|pod| !pod.is_finished()).filter_map(|pod| {
+        let unmodified = pods.filter(|pod| !pod.is_finished()).filter_map(|pod| {
             let node = self.node_id(pod.node()?).filter(|node| self.is_unmodified(*node, pod))?;
             Some((node, Occupant::from_pod(pod)))
         });
-        let like =
+        let is_selected =
             |pod: &Occupant<'_>| selectors.iter().any(|selector| matches(selector, pod.labels));
-        first
-            .chain(self.newer_in_namespace(namespace).into_iter().filter(|(_, pod)| like(pod)))
+        unmodified
+            .chain(
+                self.newer_in_namespace(namespace).into_iter().filter(|(_, pod)| is_selected(pod)),
+            )
             .collect()
     }
 
@@ -398,14 +404,15 @@ impl<'a> Placement<'a> {
         selector: &LabelSelector,
     ) -> Vec<NodeId> {
         let mut nodes = Vec::new();
-        if let Some(read) = self.namespace_pods(namespace) {
-            for place in read.by_label.matching(selector) {
-                let Some(node) = read.nodes[place].map(|node| NodeId::from(node as usize)) else {
+        if let Some(indexed) = self.namespace_pods(namespace) {
+            for offset in indexed.by_label.matching(selector) {
+                let Some(node) = indexed.nodes[offset].map(|node| NodeId::from(node as usize))
+                else {
                     continue;
                 };
                 let changed = self.changed_state(node);
                 if changed.is_none_or(|state| {
-                    state.has_unmodified(self.snapshot.pods.at((read.first + place).into()))
+                    state.has_unmodified(self.snapshot.pods.at((indexed.first + offset).into()))
                 }) {
                     nodes.push(node);
                 }
@@ -419,20 +426,21 @@ impl<'a> Placement<'a> {
 
     /// Returns each node's resource score in the initial state, for a pod with these requests.
     pub(super) fn resource_scores(&self, requests: [i64; 2]) -> Rc<Vec<i16>> {
-        let first = &self.initial;
-        let mut known = first.resource_scores.borrow_mut();
-        if known.len() >= MAX_CACHE_ENTRIES {
-            known.clear();
+        let initial = &self.initial;
+        let mut cache = initial.resource_scores.borrow_mut();
+        if cache.len() >= MAX_CACHE_ENTRIES {
+            cache.clear();
         }
-        let ask =
-            || first.nodes.iter().map(|node| scores::resource_score(node, requests)).collect();
-        let (seen, resource_scores) =
-            known.entry(requests).or_insert_with(|| (first.generations.len(), Rc::new(ask())));
-        for node in first.changed_since_generation(*seen).iter() {
+        let compute =
+            || initial.nodes.iter().map(|node| scores::resource_score(node, requests)).collect();
+        let (seen, resource_scores) = cache
+            .entry(requests)
+            .or_insert_with(|| (initial.generations.len(), Rc::new(compute())));
+        for node in initial.changed_since_generation(*seen).iter() {
             Rc::make_mut(resource_scores)[node] =
-                scores::resource_score(&first.nodes[node], requests);
+                scores::resource_score(&initial.nodes[node], requests);
         }
-        *seen = first.generations.len();
+        *seen = initial.generations.len();
         resource_scores.clone()
     }
 
@@ -472,8 +480,8 @@ impl<'a> Placement<'a> {
     /// Returns a node's snapshot pods if the placement started empty, since they were all added
     /// later.
     fn added_snapshot_pods(&self, state: &NodeState<'a>) -> impl Iterator<Item = Occupant<'a>> {
-        let read = if self.initial.occupied { &[][..] } else { &state.snapshot_pods };
-        read.iter().map(|(pod, _)| Occupant::from_pod(pod))
+        let added = if self.initial.occupied { &[][..] } else { &state.snapshot_pods };
+        added.iter().map(|(pod, _)| Occupant::from_pod(pod))
     }
 
     /// Returns whether a snapshot pod is still on its node, unmodified.
@@ -483,20 +491,22 @@ impl<'a> Placement<'a> {
 
     /// Returns the index of a namespace's snapshot pods, or `None` if the placement started empty.
     fn namespace_pods(&self, namespace: &str) -> Option<RefMut<'_, NamespacePods>> {
-        let read = || {
-            let pods = self.snapshot.pods.loaded_in_namespace(namespace);
-            NamespacePods {
-                first: self.snapshot.pods.namespace_range(namespace).start,
-                by_label: LabelIndex::new(pods.iter().map(|pod| &*pod.metadata.labels)),
-                nodes: pods.iter().map(|pod| self.initial.node_of_pod(pod)).collect(),
-            }
-        };
-        let known = || {
-            RefMut::map(self.initial.read.borrow_mut(), |all| {
-                all.entry(namespace.to_owned()).or_insert_with(read)
-            })
-        };
-        self.initial.occupied.then(known)
+        if !self.initial.occupied {
+            return None;
+        }
+        Some(RefMut::map(self.initial.read.borrow_mut(), |cache| {
+            cache.entry(namespace.to_owned()).or_insert_with(|| self.index_namespace(namespace))
+        }))
+    }
+
+    /// Builds the index of a namespace's snapshot pods.
+    fn index_namespace(&self, namespace: &str) -> NamespacePods {
+        let pods = self.snapshot.pods.loaded_in_namespace(namespace);
+        NamespacePods {
+            first: self.snapshot.pods.namespace_range(namespace).start,
+            by_label: LabelIndex::new(pods.iter().map(|pod| &*pod.metadata.labels)),
+            nodes: pods.iter().map(|pod| self.initial.node_of_pod(pod)).collect(),
+        }
     }
 
     /// Returns a node's index in [`Placement::nodes`].
@@ -530,8 +540,8 @@ impl<'a> Placement<'a> {
         node: NodeId,
         change: impl FnOnce(&mut NodeState<'a>) -> T,
     ) -> Option<T> {
-        let first = self.initial.nodes.get(usize::from(node))?;
-        let state = self.changed.entry(node).or_insert_with(|| Rc::new(first.clone()));
+        let initial = self.initial.nodes.get(usize::from(node))?;
+        let state = self.changed.entry(node).or_insert_with(|| Rc::new(initial.clone()));
         self.changed_ids.insert(node);
         let state = Rc::make_mut(state);
         let result = change(state);
@@ -573,8 +583,8 @@ impl<'a> Placement<'a> {
             snapshot.pods.loaded_in_namespace(namespace).iter().filter(|pod| !pod.is_finished())
         {
             if let Some(node) = pod.node().and_then(|node| self.node_id(node)) {
-                let claims = Rc::new(PodUsage::new(&pod.spec, Some(&pod.status)));
-                self.modify_node(node, |state| state.add_snapshot_pod(pod, claims));
+                let usage = Rc::new(PodUsage::new(&pod.spec, Some(&pod.status)));
+                self.modify_node(node, |state| state.add_snapshot_pod(pod, usage));
             }
         }
     }

@@ -75,8 +75,8 @@ impl<'a> PreparedPod<'a> {
         'a: 'o,
     {
         let mut others = others.filter(|other| self.has_same_requirements(other));
-        let alone = others.next().map(|other| other.node_local.clone());
-        Self { node_local: alone.unwrap_or_default(), ..self }
+        let shared = others.next().map(|other| other.node_local.clone());
+        Self { node_local: shared.unwrap_or_default(), ..self }
     }
 
     /// Returns whether node-local filters give both pods the same results. Host ports are rare, so
@@ -86,11 +86,11 @@ impl<'a> PreparedPod<'a> {
         without_ports && self.requests == other.requests && self.constraints == other.constraints
     }
 
-    /// Returns the cached result for this placement version, or computes it with `ask`.
+    /// Returns the cached result for this placement version, or computes it with `evaluate`.
     pub(super) fn cached_decisions(
         &self,
         placement: &Placement<'_>,
-        ask: impl FnOnce() -> Decisions,
+        evaluate: impl FnOnce() -> Decisions,
     ) -> Rc<Decisions> {
         let origin = &placement.initial.origin;
         if let Some(cached) = &*self.cached.borrow()
@@ -99,7 +99,7 @@ impl<'a> PreparedPod<'a> {
         {
             return cached.decisions.clone();
         }
-        let decisions = Rc::new(ask());
+        let decisions = Rc::new(evaluate());
         *self.cached.borrow_mut() = Some(CachedDecisions {
             origin: origin.clone(),
             version: placement.version,
@@ -108,33 +108,32 @@ impl<'a> PreparedPod<'a> {
         decisions
     }
 
-    /// Returns the current node-local results without rejections, calling `ask` only for nodes that
-    /// changed since a cached version.
+    /// Returns the current node-local results without rejections, calling `evaluate` only for nodes
+    /// that changed since a cached version.
     pub(super) fn latest_node_local<'n>(
         &self,
         placement: &Placement<'n>,
-        first: &Decisions,
-        ask: impl Fn(&NodeState<'n>) -> Decision,
+        initial: &Decisions,
+        evaluate: impl Fn(&NodeState<'n>) -> Decision,
     ) -> Decisions {
         let origin = &placement.initial.origin;
         let mut latest = self.node_local.latest.borrow_mut();
-        latest.retain(|known| Rc::ptr_eq(&known.origin, origin));
+        latest.retain(|cached| Rc::ptr_eq(&cached.origin, origin));
         // The newest cached version is the closest, if it is an ancestor of this placement.
-        let known = latest
-            .iter()
-            .enumerate()
-            .rev()
-            .find_map(|(place, known)| Some((placement.changed_since(known.version)?, place)));
-        let (changed, mut decisions) = match known {
-            Some((changed, place)) => (changed, latest.remove(place).decisions),
-            None => (placement.changed_ids.clone(), first.clone()),
+        let cached =
+            latest.iter().enumerate().rev().find_map(|(index, cached)| {
+                Some((placement.changed_since(cached.version)?, index))
+            });
+        let (changed, mut decisions) = match cached {
+            Some((changed, index)) => (changed, latest.remove(index).decisions),
+            None => (placement.changed_ids.clone(), initial.clone()),
         };
         for nodes in decisions.values_mut() {
             nodes.subtract(&changed);
         }
         let mut fits = NodeSet::default();
         for node in changed.iter() {
-            match ask(placement.node(node)) {
+            match evaluate(placement.node(node)) {
                 Decision::Fits => fits.insert(node),
                 Decision::Refused(_) => {}
                 unknown => decisions.entry(unknown).or_default().insert(node),

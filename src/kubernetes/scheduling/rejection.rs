@@ -83,9 +83,9 @@ impl FilterPlugin {
     }
 
     /// Rejects a node for a reason that removing pods cannot resolve.
-    pub(super) fn reject(self, words: impl Into<String>) -> Decision {
+    pub(super) fn reject(self, message: impl Into<String>) -> Decision {
         Decision::Refused(Rejection {
-            message: words.into(),
+            message: message.into(),
             plugin: self,
             resolvable: false,
             insufficient: Vec::new(),
@@ -93,9 +93,9 @@ impl FilterPlugin {
     }
 
     /// Rejects a node for a reason that removing pods can resolve.
-    pub(super) fn reject_resolvable(self, words: impl Into<String>) -> Decision {
+    pub(super) fn reject_resolvable(self, message: impl Into<String>) -> Decision {
         Decision::Refused(Rejection {
-            message: words.into(),
+            message: message.into(),
             plugin: self,
             resolvable: true,
             insufficient: Vec::new(),

@@ -210,11 +210,6 @@ pub(super) fn filter(
     requests: &SchedulerAmounts<'_>,
     classes: &[DeviceClass],
 ) -> Decision {
-    let by_class = |resource: &str| {
-        let mut names =
-            classes.iter().filter_map(|class| class.spec.extended_resource_name.as_deref());
-        names.any(|name| name == resource)
-    };
     let mut refused = Rejection {
         message: String::new(),
         plugin: PLUGIN,
@@ -229,7 +224,7 @@ pub(super) fn filter(
                 ..MISSING_NODE_STATUS.to_string().into()
             })
         }
-        Some(Some(most)) if node.pod_count().saturating_add(1) > *most => {
+        Some(Some(slots)) if node.pod_count().saturating_add(1) > *slots => {
             refused.insufficient.push("pods".to_owned())
         }
         Some(Some(_)) => {}
@@ -242,15 +237,15 @@ pub(super) fn filter(
         .iter()
         .filter(|(name, _)| is_checked_resource(name) && !is_device_class_resource(name))
     {
-        let room = if node.allocatable.is_empty() {
+        let allocatable = if node.allocatable.is_empty() {
             None
         } else {
             node.allocatable.get(name).copied().unwrap_or(Some(0))
         };
         let used = node.requested.get(name).copied().unwrap_or(Some(0));
-        match (*wanted, room, used) {
+        match (*wanted, allocatable, used) {
             (Some(wanted), ..) if wanted <= 0 => {}
-            (Some(_), Some(0), _) if by_class(name) => {
+            (Some(_), Some(0), _) if is_provided_by_class(classes, name) => {
                 unknown.get_or_insert_with(|| {
                     format!(
                         "whether a device of the class for {name} is free on node {}",
@@ -259,12 +254,14 @@ pub(super) fn filter(
                     .into()
                 });
             }
-            (Some(wanted), Some(room), _) if wanted > room => {
+            (Some(wanted), Some(allocatable), _) if wanted > allocatable => {
                 refused.insufficient.push((*name).to_owned());
                 // The request exceeds the node's total capacity, so preemption cannot help.
                 refused.resolvable = false;
             }
-            (Some(wanted), Some(room), Some(used)) if wanted > room.saturating_sub(used) => {
+            (Some(wanted), Some(allocatable), Some(used))
+                if wanted > allocatable.saturating_sub(used) =>
+            {
                 refused.insufficient.push((*name).to_owned())
             }
             (Some(_), Some(_), Some(_)) => {}
@@ -282,16 +279,22 @@ pub(super) fn filter(
     }
     match unknown {
         _ if !refused.insufficient.is_empty() => {
-            let words = refused.insufficient.iter().map(|resource| match resource.as_str() {
+            let messages = refused.insufficient.iter().map(|resource| match resource.as_str() {
                 "pods" => "Too many pods".to_owned(),
                 _ => format!("Insufficient {resource}"),
             });
-            refused.message = words.collect::<Vec<_>>().join(", ");
+            refused.message = messages.collect::<Vec<_>>().join(", ");
             Decision::Refused(refused)
         }
         Some(unknown) => Decision::Unknown(unknown),
         None => Decision::Fits,
     }
+}
+
+/// Returns whether one of the DeviceClasses provides an extended resource.
+fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> bool {
+    let mut names = classes.iter().filter_map(|class| class.spec.extended_resource_name.as_deref());
+    names.any(|name| name == resource)
 }
 
 #[cfg(test)]
@@ -386,15 +389,20 @@ mod tests {
         }
     }
 
+    fn node_with_one_pod(allocatable: &str) -> String {
+        format!(
+            "node a {{status: {{allocatable: {{{allocatable}}}}}}}\npod d/x @a {{spec: \
+                {{containers: [{{name: c, resources: {{requests: {{cpu: 1500m, memory: 1Gi, \
+                x/y: 1}}}}}}]}}}}"
+        )
+    }
+
+    fn pod_with_cpu(cpu: &str) -> String {
+        format!("{{spec: {{containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}")
+    }
+
     #[test]
     fn rejects_insufficient_resources() {
-        let node = |allocatable: &str| {
-            format!(
-                "node a {{status: {{allocatable: {{{allocatable}}}}}}}\npod d/x @a {{spec: \
-                    {{containers: [{{name: c, resources: {{requests: {{cpu: 1500m, memory: 1Gi, \
-                    x/y: 1}}}}}}]}}}}"
-            )
-        };
         let usual = "cpu: 2, memory: 2Gi, pods: 2, x/y: 2";
         for (allocatable, wanted, expected) in [
             (usual, "cpu: 500m, memory: 1Gi, x/y: 1", "fits"),
@@ -432,19 +440,16 @@ mod tests {
                 "{{spec: {{containers: [{{name: c, resources: {{requests: {{{wanted}}}}}}}]}}}}"
             );
             assert_eq!(
-                filter_results(&cluster(&node(allocatable)), &pod),
+                filter_results(&cluster(&node_with_one_pod(allocatable)), &pod),
                 [expected],
                 "{allocatable} | {wanted}"
             );
         }
         // A request above the node's capacity is rejected even if current usage is unknown.
-        let asks = |cpu: &str| {
-            format!(
-                "{{spec: {{containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}"
-            )
-        };
-        let there = cluster(&format!("node a\npod d/x @a {}", asks("lots")));
-        assert_eq!(filter_results(&there, &asks("5")), ["Insufficient cpu"]);
-        assert!(filter_results(&there, &asks("4"))[0].starts_with("? whether node a has room"));
+        let there = cluster(&format!("node a\npod d/x @a {}", pod_with_cpu("lots")));
+        assert_eq!(filter_results(&there, &pod_with_cpu("5")), ["Insufficient cpu"]);
+        assert!(
+            filter_results(&there, &pod_with_cpu("4"))[0].starts_with("? whether node a has room")
+        );
     }
 }

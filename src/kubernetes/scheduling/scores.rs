@@ -57,12 +57,12 @@ impl DomainCounts {
             // Insert the highest node first, so that the bitset is allocated once.
             return Self::OnNodes(pods.iter().rev().copied().collect(), pods);
         }
-        let mut present = vec![0_u16; domains.count];
+        let mut pod_counts = vec![0_u16; domains.count];
         for domain in pods.iter().filter_map(|node| domains.by_node[*node]) {
-            let count = &mut present[domain as usize];
+            let count = &mut pod_counts[domain as usize];
             *count = count.saturating_add(1);
         }
-        Self::ByDomain(present)
+        Self::ByDomain(pod_counts)
     }
 }
 
@@ -70,9 +70,9 @@ impl DomainCounts {
 #[derive(Debug)]
 struct TopologyTerm {
     domains: Rc<DomainNumbers>,
-    present: Rc<DomainCounts>,
+    pod_counts: Rc<DomainCounts>,
     /// Whether the term matches the pod's own replicas.
-    own: bool,
+    matches_self: bool,
     /// Score per matching pod, in thousandths. Negative for anti-affinity.
     weight: i64,
     /// Constant added for every node that is in a domain.
@@ -80,21 +80,21 @@ struct TopologyTerm {
 }
 
 impl TopologyTerm {
-    /// Adds this term's score for each node. `since` lists the nodes of replicas that were placed
-    /// after the pods were counted.
-    fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], since: &[NodeId]) {
-        match &*self.present {
-            DomainCounts::ByDomain(present) => {
+    /// Adds this term's score for each node. `placed_since` lists the nodes of replicas that were
+    /// placed after the pods were counted.
+    fn add_to(&self, sums: &mut [i64], nodes: &[NodeId], placed_since: &[NodeId]) {
+        match &*self.pod_counts {
+            DomainCounts::ByDomain(pod_counts) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
                     if let Some(domain) = self.domains.by_node[*node] {
-                        *sum += i64::from(present[domain as usize]) * self.weight + self.offset;
+                        *sum += i64::from(pod_counts[domain as usize]) * self.weight + self.offset;
                     }
                 }
             }
-            DomainCounts::OnNodes(some, pods) => {
+            DomainCounts::OnNodes(occupied, pods) => {
                 for (sum, node) in sums.iter_mut().zip(nodes) {
                     *sum += self.offset;
-                    if some.contains(*node) {
+                    if occupied.contains(*node) {
                         let here = pods[pods.partition_point(|other| other < node)..]
                             .iter()
                             .take_while(|other| *other == node);
@@ -103,7 +103,10 @@ impl TopologyTerm {
                 }
             }
         }
-        for new in since.iter().filter(|_| self.own).filter_map(|node| self.domains.by_node[*node])
+        for new in placed_since
+            .iter()
+            .filter(|_| self.matches_self)
+            .filter_map(|node| self.domains.by_node[*node])
         {
             for (sum, _) in sums
                 .iter_mut()
@@ -123,7 +126,7 @@ struct CountCache {
     selector: LabelSelector,
     /// The node of each matching pod, or `None` before the first lookup.
     nodes: Option<Vec<NodeId>>,
-    known: Vec<(Rc<DomainNumbers>, Rc<DomainCounts>)>,
+    by_topology: Vec<(Rc<DomainNumbers>, Rc<DomainCounts>)>,
 }
 
 impl CountCache {
@@ -135,16 +138,55 @@ impl CountCache {
         look_up: impl FnOnce() -> Vec<NodeId>,
     ) -> Rc<DomainCounts> {
         if self.nodes.is_none() || self.selector != *selector {
-            *self = Self { selector: selector.clone(), nodes: Some(look_up()), known: Vec::new() };
+            *self = Self {
+                selector: selector.clone(),
+                nodes: Some(look_up()),
+                by_topology: Vec::new(),
+            };
         }
-        if let Some((_, present)) = self.known.iter().find(|(known, _)| Rc::ptr_eq(known, domains))
+        if let Some((_, pod_counts)) =
+            self.by_topology.iter().find(|(cached, _)| Rc::ptr_eq(cached, domains))
         {
-            return present.clone();
+            return pod_counts.clone();
         }
-        let present =
+        let pod_counts =
             Rc::new(DomainCounts::new(domains, self.nodes.as_deref().unwrap_or_default()));
-        self.known.push((domains.clone(), present.clone()));
-        present
+        self.by_topology.push((domains.clone(), pod_counts.clone()));
+        pod_counts
+    }
+}
+
+/// A builder of one pod's topology terms, which share their pod counts.
+struct TermBuilder<'b, 'a> {
+    placement: &'b Placement<'a>,
+    pod: IncomingPod<'b>,
+    /// Nodes whose pods are not counted.
+    drained: &'b NodeSet,
+    counts: CountCache,
+}
+
+impl TermBuilder<'_, '_> {
+    /// Builds the term for the pods that match `selector`, in the domains of the label `key`.
+    fn build(
+        &mut self,
+        key: &str,
+        selector: &LabelSelector,
+        weight: i64,
+        offset: i64,
+    ) -> TopologyTerm {
+        let (placement, pod, drained) = (self.placement, self.pod, self.drained);
+        let domains = placement.domain_numbers(key);
+        TopologyTerm {
+            pod_counts: self.counts.domain_counts(selector, &domains, || {
+                let mut nodes = placement.nodes_of_matching_pods(pod.namespace, selector);
+                nodes.retain(|node| !drained.contains(*node));
+                nodes
+            }),
+            domains,
+            matches_self: selectors::matches(selector, pod.labels),
+            weight,
+            offset,
+        }
     }
 }
 
@@ -170,24 +212,11 @@ impl ScoringInputs {
         drained: &NodeSet,
         replicated: bool,
     ) -> Self {
-        let asked = |name: &str| {
+        let requested = |name: &str| {
             load.requests.get(name).copied().flatten().and_then(|amount| i64::try_from(amount).ok())
         };
-        let mut counts = CountCache::default();
-        let mut counted = |key: &str, selector: &LabelSelector, weight: i64, offset: i64| {
-            let domains = placement.domain_numbers(key);
-            TopologyTerm {
-                present: counts.domain_counts(selector, &domains, || {
-                    let mut nodes = placement.nodes_of_matching_pods(pod.namespace, selector);
-                    nodes.retain(|node| !drained.contains(*node));
-                    nodes
-                }),
-                domains,
-                own: selectors::matches(selector, pod.labels),
-                weight,
-                offset,
-            }
-        };
+        let mut builder =
+            TermBuilder { placement, pod: *pod, drained, counts: CountCache::default() };
         let mut spread = Vec::new();
         for (key, skew, selector) in
             soft_spread_constraints(pod, replicated, placement.release.enables(EMPTY_SPREAD_COUNTS))
@@ -195,16 +224,16 @@ impl ScoringInputs {
             // Upstream weights each pod by the logarithm of the number of domains
             // (topologyNormalizingWeight, scoreForCount).
             let weight = thousandths_of_ln(placement.domain_numbers(key).count + 2);
-            spread.push(counted(key, &selector, weight, (skew - 1) * 1000));
+            spread.push(builder.build(key, &selector, weight, (skew - 1) * 1000));
         }
         let mut terms = Vec::new();
         for (key, weight, selector) in inter_pod_affinity::preferred_terms(pod) {
-            terms.push(counted(key, &selector, weight * 1000, 0));
+            terms.push(builder.build(key, &selector, weight * 1000, 0));
         }
         Self {
             requests: [
-                asked(SCORED_RESOURCES[0]).unwrap_or(0),
-                asked(SCORED_RESOURCES[1]).unwrap_or(0),
+                requested(SCORED_RESOURCES[0]).unwrap_or(0),
+                requested(SCORED_RESOURCES[1]).unwrap_or(0),
             ],
             spread,
             terms,
@@ -227,46 +256,43 @@ impl ScoringInputs {
         }
     }
 
-    /// Scores nodes that passed the filters. `since` lists the nodes of replicas that were placed
-    /// after these preferences were computed.
+    /// Scores nodes that passed the filters. `placed_since` lists the nodes of replicas that were
+    /// placed after these preferences were computed.
     pub fn score_nodes(
         &self,
         placement: &Placement<'_>,
         nodes: &[NodeId],
-        since: &[NodeId],
+        placed_since: &[NodeId],
     ) -> Vec<i64> {
         let resource_scores = placement.resource_scores(self.requests);
-        let at_first = |node: &NodeId| i64::from(resource_scores[*node]);
-        let now = |node: &NodeId| {
-            placement.changed_state(*node).map_or_else(
-                || at_first(node),
-                |state| i64::from(resource_score(state, self.requests)),
-            )
-        };
-        let mut scores: Vec<i64> = nodes.iter().map(now).collect();
-        let mut add = |weight: i64, normalized: Vec<i64>| {
-            for (score, more) in scores.iter_mut().zip(normalized) {
-                *score += weight * more;
-            }
-        };
+        let mut scores: Vec<i64> = nodes
+            .iter()
+            .map(|node| match placement.changed_state(*node) {
+                Some(state) => i64::from(resource_score(state, self.requests)),
+                None => i64::from(resource_scores[*node]),
+            })
+            .collect();
         let listed =
             |by_node: &[i64]| nodes.iter().map(|node| by_node[*node]).collect::<Vec<i64>>();
-        let term_scores = |all: &[TopologyTerm]| {
-            let mut sums = vec![0; nodes.len()];
-            all.iter().for_each(|term_scores| term_scores.add_to(&mut sums, nodes, since));
-            sums
-        };
         if !self.taints.is_empty() {
-            add(3, normalize_reversed(&listed(&self.taints)));
+            add_weighted(&mut scores, 3, normalize_reversed(&listed(&self.taints)));
         }
         if !self.affinity.is_empty() {
-            add(2, normalize(&listed(&self.affinity)));
+            add_weighted(&mut scores, 2, normalize(&listed(&self.affinity)));
         }
         if !self.spread.is_empty() {
-            add(2, normalize_spread(&term_scores(&self.spread)));
+            add_weighted(
+                &mut scores,
+                2,
+                normalize_spread(&sum_terms(&self.spread, nodes, placed_since)),
+            );
         }
         if !self.terms.is_empty() {
-            add(2, normalize_min_max(&term_scores(&self.terms)));
+            add_weighted(
+                &mut scores,
+                2,
+                normalize_min_max(&sum_terms(&self.terms, nodes, placed_since)),
+            );
         }
         scores
     }
@@ -275,24 +301,39 @@ impl ScoringInputs {
 /// Returns the sum of the LeastAllocated and BalancedAllocation scores for a pod with these
 /// requests (`noderesources/{least_allocated,balanced_allocation}.go`).
 pub(super) fn resource_score(node: &NodeState<'_>, requests: [i64; 2]) -> i16 {
-    let mut least = 0;
+    let mut score = 0;
     let mut with = [0; 2];
     let mut without = [0; 2];
-    for (index, (used, all)) in node.scored.into_iter().enumerate() {
-        if all == 0 {
+    for (index, (used, allocatable)) in node.scored.into_iter().enumerate() {
+        if allocatable == 0 {
             continue;
         }
-        let asked = if requests[index] == 0 { DEFAULT_REQUESTS[index] } else { requests[index] };
-        least += ((all - used - asked).max(0) * MAX_NODE_SCORE / all) / 2;
-        with[index] = fraction_ppm(used + requests[index], all);
-        without[index] = fraction_ppm(used, all);
+        let requested =
+            if requests[index] == 0 { DEFAULT_REQUESTS[index] } else { requests[index] };
+        score += ((allocatable - used - requested).max(0) * MAX_NODE_SCORE / allocatable) / 2;
+        with[index] = fraction_ppm(used + requests[index], allocatable);
+        without[index] = fraction_ppm(used, allocatable);
     }
     if requests != [0; 2] {
-        least += MAX_NODE_SCORE / 2
+        score += MAX_NODE_SCORE / 2
             + (MAX_NODE_SCORE / 2 + balance_score(with) - balance_score(without)) / 2;
     }
     // Each of the two scores is at most 100, so the sum fits.
-    i16::try_from(least).unwrap_or(i16::MAX)
+    i16::try_from(score).unwrap_or(i16::MAX)
+}
+
+/// Adds one plugin's normalized scores to the totals.
+fn add_weighted(scores: &mut [i64], weight: i64, normalized: Vec<i64>) {
+    for (score, plugin_score) in scores.iter_mut().zip(normalized) {
+        *score += weight * plugin_score;
+    }
+}
+
+/// Returns the sum of the terms' raw scores for each of `nodes`.
+fn sum_terms(terms: &[TopologyTerm], nodes: &[NodeId], placed_since: &[NodeId]) -> Vec<i64> {
+    let mut sums = vec![0; nodes.len()];
+    terms.iter().for_each(|term| term.add_to(&mut sums, nodes, placed_since));
+    sums
 }
 
 /// Returns `part / whole` in millionths, capped at one.
@@ -334,8 +375,8 @@ fn soft_spread_constraints<'a>(
 }
 
 /// Computes a value for each node. Returns an empty vector if all are zero.
-fn map_nodes(placement: &Placement<'_>, of: impl Fn(&NodeState<'_>) -> i64) -> Vec<i64> {
-    let numbers: Vec<i64> = placement.nodes().map(of).collect();
+fn map_nodes(placement: &Placement<'_>, value: impl Fn(&NodeState<'_>) -> i64) -> Vec<i64> {
+    let numbers: Vec<i64> = placement.nodes().map(value).collect();
     match numbers.iter().all(|number| *number == 0) {
         true => Vec::new(),
         false => numbers,

@@ -42,9 +42,9 @@ pub(super) fn tolerance(tolerations: &[Toleration], taint: &Taint, comparisons: 
 }
 
 fn tolerates(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Tolerance {
-    let concerns = (toleration.effect.is_empty() || toleration.effect == taint.effect)
+    let applies = (toleration.effect.is_empty() || toleration.effect == taint.effect)
         && (toleration.key.is_empty() || toleration.key == taint.key);
-    if !concerns {
+    if !applies {
         return Tolerance::No;
     }
     let numbers =
@@ -66,18 +66,20 @@ fn tolerates(toleration: &Toleration, taint: &Taint, comparisons: bool) -> Toler
 impl NodeState<'_> {
     /// Returns the node's taints, adding or removing the cordon taint to match the simulated state.
     fn taints(&self) -> impl Iterator<Item = &Taint> {
-        let by_cordon = |taint: &Taint| {
-            self.node.spec.unschedulable
-                && taint.key == CORDON_TAINT.key
-                && taint.effect == CORDON_TAINT.effect
-        };
         self.node
             .spec
             .taints
             .iter()
-            .filter(move |taint| !by_cordon(taint))
+            .filter(move |taint| !self.is_from_snapshot_cordon(taint))
             .chain(self.cordoned.then(|| &*CORDON_TAINT))
             .chain(self.health.taints().map(|taint| -> &Taint { taint }))
+    }
+
+    /// Returns whether the node has this taint because it is cordoned in the snapshot.
+    fn is_from_snapshot_cordon(&self, taint: &Taint) -> bool {
+        self.node.spec.unschedulable
+            && taint.key == CORDON_TAINT.key
+            && taint.effect == CORDON_TAINT.effect
     }
 }
 
@@ -112,25 +114,25 @@ impl fmt::Display for DisplayTaint<'_> {
 /// Returns the node's least tolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn least_tolerated<'n>(
     node: &'n NodeState<'_>,
-    choice: &NodeConstraints,
+    constraints: &NodeConstraints,
     comparisons: bool,
 ) -> Option<(Tolerance, &'n Taint)> {
     let hard =
         node.taints().filter(|taint| matches!(taint.effect.as_str(), "NoSchedule" | "NoExecute"));
-    hard.map(|taint| (tolerance(&choice.tolerations, taint, comparisons), taint))
+    hard.map(|taint| (tolerance(&constraints.tolerations, taint, comparisons), taint))
         .min_by_key(|(tolerance, _)| *tolerance)
 }
 
 /// Rejects a node with an untolerated `NoSchedule` or `NoExecute` taint.
 pub(super) fn filter(
     node: &NodeState<'_>,
-    choice: &NodeConstraints,
+    constraints: &NodeConstraints,
     comparisons: bool,
 ) -> Decision {
     if node.health == NodeHealth::Deleted {
         return PLUGIN.reject("node(s) were deleted");
     }
-    match least_tolerated(node, choice, comparisons) {
+    match least_tolerated(node, constraints, comparisons) {
         Some((Tolerance::No, taint)) => {
             PLUGIN.reject(format!("node(s) had untolerated taint(s): {}", DisplayTaint(taint)))
         }

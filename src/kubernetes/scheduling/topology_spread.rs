@@ -70,36 +70,36 @@ pub(super) struct EligibilityCache {
 const MAX_CACHE_ENTRIES: usize = 4096;
 
 impl Placement<'_> {
-    fn nodes_where(&self, is: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
-        self.ids().filter(|node| is(&self.initial.nodes[*node])).collect()
+    fn nodes_where(&self, predicate: impl Fn(&NodeState<'_>) -> bool) -> NodeSet {
+        self.ids().filter(|node| predicate(&self.initial.nodes[*node])).collect()
     }
 
     fn nodes_with_label(&self, key: &str) -> NodeSet {
-        let mut known = self.initial.eligibility.borrow_mut();
+        let mut cache = self.initial.eligibility.borrow_mut();
         let nodes = || self.nodes_where(|node| node.node.metadata.labels.contains_key(key));
-        known.labelled.entry(key.to_owned()).or_insert_with(nodes).clone()
+        cache.labelled.entry(key.to_owned()).or_insert_with(nodes).clone()
     }
 
     fn matching_node_affinity(&self, spec: &PodSpec) -> NodeSet {
         let required =
             &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
-        let mut known = self.initial.eligibility.borrow_mut();
-        let choice = LazyCell::new(|| NodeConstraints::from_spec(spec));
-        let nodes = || self.nodes_where(|node| choice.matches(node.node));
+        let mut cache = self.initial.eligibility.borrow_mut();
+        let node_constraints = LazyCell::new(|| NodeConstraints::from_spec(spec));
+        let nodes = || self.nodes_where(|node| node_constraints.matches(node.node));
         let key = (spec.node_selector.clone(), required.clone());
-        known.matching_node_affinity.entry(key).or_insert_with(nodes).clone()
+        cache.matching_node_affinity.entry(key).or_insert_with(nodes).clone()
     }
 
     fn count_domains(&self, key: &str, nodes: &NodeSet) -> usize {
-        let mut known = self.initial.eligibility.borrow_mut();
-        if known.domains.len() >= MAX_CACHE_ENTRIES {
-            known.domains.clear();
+        let mut cache = self.initial.eligibility.borrow_mut();
+        if cache.domains.len() >= MAX_CACHE_ENTRIES {
+            cache.domains.clear();
         }
         let count = || {
             let domains = self.domains(key);
             domains.values().filter(|domain| !domain.split(nodes).1.is_empty()).count()
         };
-        *known.domains.entry((key.to_owned(), nodes.clone())).or_insert_with(count)
+        *cache.domains.entry((key.to_owned(), nodes.clone())).or_insert_with(count)
     }
 }
 
@@ -156,7 +156,7 @@ impl<'a> TopologySpread<'a> {
                         incoming.labels,
                     )
                 });
-                let own = i64::from(
+                let self_match = i64::from(
                     selector.as_ref().is_some_and(|selector| matches(selector, incoming.labels)),
                 );
                 // Through 1.37, an empty selector counts no pods, although the incoming pod matches
@@ -167,7 +167,7 @@ impl<'a> TopologySpread<'a> {
                 SpreadConstraint {
                     spec,
                     selector: selector.filter(counts),
-                    self_match: own,
+                    self_match,
                     eligible: NodeSet::default(),
                     domain_count: 0,
                     domains: BTreeMap::new(),
@@ -203,11 +203,15 @@ impl<'a> TopologySpread<'a> {
         Self { constraints }
     }
 
-    /// Returns the counts of all constraints, or only of the violated ones if `broken` is set.
-    pub(super) fn counts(&self, placement: &Placement<'_>, broken: bool) -> Vec<SpreadCounts> {
-        let meant =
-            self.constraints.iter().filter(|constraint| !broken || constraint.is_violated());
-        meant.map(|constraint| constraint.to_counts(placement)).collect()
+    /// Returns the counts of all constraints, or of the violated ones if `only_violated` is set.
+    pub(super) fn counts(
+        &self,
+        placement: &Placement<'_>,
+        only_violated: bool,
+    ) -> Vec<SpreadCounts> {
+        let selected =
+            self.constraints.iter().filter(|constraint| !only_violated || constraint.is_violated());
+        selected.map(|constraint| constraint.to_counts(placement)).collect()
     }
 }
 
@@ -272,11 +276,11 @@ impl<'a> SpreadConstraint<'a> {
         };
         self.eligible.subtract(&placement.removed_nodes());
         if self.spec.node_taints_policy.as_deref() == Some("Honor") {
-            let choice = NodeConstraints::from_spec(incoming.spec);
+            let node_constraints = NodeConstraints::from_spec(incoming.spec);
             for index in self.eligible.clone().iter() {
                 match taint_toleration::filter(
                     placement.node(index),
-                    &choice,
+                    &node_constraints,
                     placement.numeric_tolerations,
                 ) {
                     Decision::Fits => {}
@@ -336,7 +340,7 @@ mod tests {
     use super::super::testing::{cluster, filter_results, incoming, partial_cluster, pod};
     use super::*;
     use crate::cluster::kinds::Kind;
-    use crate::cluster::snapshot::Scope;
+    use crate::cluster::snapshot::{Scope, Snapshot};
 
     const SKEWED: &str = "node(s) didn't match pod topology spread constraints";
     const KEYLESS: &str =
@@ -524,20 +528,21 @@ mod tests {
         );
     }
 
+    fn decision_on_first_node(snapshot: &Snapshot, extra: &str) -> String {
+        let pod = pod(&spread(extra));
+        let placement = Placement::new(snapshot);
+        let spread = TopologySpread::new(&placement, &incoming(&pod));
+        super::super::testing::format_decision(spread.filter(placement.node(0.into())))
+    }
+
     #[test]
     fn unread_pods_give_unknown_counts() {
         let mut snapshot = partial_cluster(DRAINED);
         snapshot.objects.record_coverage(Kind::Node, Scope::Cluster, Ok(()));
         let unknown = "? how the pods are spread: pods in namespace d were not read";
-        let refused = |snapshot: &_, extra: &str| {
-            let pod = pod(&spread(extra));
-            let placement = Placement::new(snapshot);
-            let spread = TopologySpread::new(&placement, &incoming(&pod));
-            super::super::testing::format_decision(spread.filter(placement.node(0.into())))
-        };
-        assert_eq!(refused(&snapshot, ""), unknown);
-        assert_eq!(refused(&snapshot, "labelSelector: {}"), "fits");
+        assert_eq!(decision_on_first_node(&snapshot, ""), unknown);
+        assert_eq!(decision_on_first_node(&snapshot, "labelSelector: {}"), "fits");
         snapshot.objects.record_coverage(Kind::Pod, Scope::Namespace("d".to_owned()), Ok(()));
-        assert_eq!(refused(&snapshot, ""), SKEWED);
+        assert_eq!(decision_on_first_node(&snapshot, ""), SKEWED);
     }
 }

@@ -126,36 +126,44 @@ impl<'a> DelayedClaim<'a> {
         node: &NodeState<'_>,
         chosen: &[&str],
     ) -> Option<&'a PersistentVolume> {
-        let possible = |volume: &&PersistentVolume| {
-            !chosen.contains(&volume.metadata.name.as_str())
-                && (volume.spec.claim_ref.is_none() || self.is_prebound(volume))
-                && storage_quantity(&volume.spec.capacity) >= self.requested_storage()
-                && volume.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
-                    == self.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
-                && volume.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
-                    == self.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
-                && !volume.metadata.is_terminating()
-        };
         let volumes = volumes
             .iter()
             .filter(|volume| class_name_of_volume(volume) == self.class.metadata.name)
-            .filter(possible);
+            .filter(|volume| self.is_candidate(volume, chosen));
         let prebound = volumes.clone().find(|volume| self.is_prebound(volume));
         // A pre-bound volume is the only candidate, even if this node cannot access it.
         if prebound.is_some() {
             return prebound.filter(|volume| is_accessible(volume, node));
         }
-        let suits = |volume: &&PersistentVolume| {
-            volume.status.phase == "Available"
-                && self
-                    .spec
-                    .selector
-                    .as_ref()
-                    .is_none_or(|selector| matches(selector, &volume.metadata.labels))
-                && self.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
-                && is_accessible(volume, node)
-        };
-        volumes.filter(suits).min_by_key(|volume| storage_quantity(&volume.spec.capacity))
+        volumes
+            .filter(|volume| self.is_available_on(volume, node))
+            .min_by_key(|volume| storage_quantity(&volume.spec.capacity))
+    }
+
+    /// Returns whether a volume is not taken or being deleted, and has the capacity, mode and
+    /// attributes class that the claim needs.
+    fn is_candidate(&self, volume: &PersistentVolume, chosen: &[&str]) -> bool {
+        !chosen.contains(&volume.metadata.name.as_str())
+            && (volume.spec.claim_ref.is_none() || self.is_prebound(volume))
+            && storage_quantity(&volume.spec.capacity) >= self.requested_storage()
+            && volume.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
+                == self.spec.volume_mode.as_deref().unwrap_or(FILESYSTEM)
+            && volume.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
+                == self.spec.volume_attributes_class_name.as_deref().unwrap_or_default()
+            && !volume.metadata.is_terminating()
+    }
+
+    /// Applies the checks that a pre-bound volume skips (phase, selector and access modes), and
+    /// checks that the node can access the volume.
+    fn is_available_on(&self, volume: &PersistentVolume, node: &NodeState<'_>) -> bool {
+        volume.status.phase == "Available"
+            && self
+                .spec
+                .selector
+                .as_ref()
+                .is_none_or(|selector| matches(selector, &volume.metadata.labels))
+            && self.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
+            && is_accessible(volume, node)
     }
 
     /// Returns whether a volume is pre-bound to the claim (IsVolumeBoundToClaim).
@@ -248,6 +256,7 @@ pub(super) fn filter<'a>(
 mod tests {
     use super::super::testing::{cluster, cluster_without, filter_results, pod};
     use crate::cluster::kinds::Kind;
+    use crate::cluster::objects::Pod;
 
     const POD: &str = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}";
     const AFFINITY: &str = "node(s) didn't match PersistentVolume's node affinity";
@@ -270,7 +279,7 @@ mod tests {
     #[test]
     fn a_claim_that_cannot_be_used_refuses_every_node() {
         let bound = "spec: {volumeName: p}, status: {phase: Bound}";
-        for (objects, words) in [
+        for (objects, message) in [
             ("", "persistentvolumeclaim \"c\" not found"),
             ("claim other/c", "persistentvolumeclaim \"c\" not found"),
             (
@@ -297,8 +306,8 @@ mod tests {
         ] {
             let snapshot =
                 cluster(&format!("node a\nnode b {{spec: {{unschedulable: true}}}}\n{objects}"));
-            let last = if words == "fits" { "node(s) were unschedulable" } else { words };
-            assert_eq!(filter_results(&snapshot, POD), [words, last], "{objects}");
+            let last = if message == "fits" { "node(s) were unschedulable" } else { message };
+            assert_eq!(filter_results(&snapshot, POD), [message, last], "{objects}");
         }
     }
 
@@ -325,32 +334,37 @@ mod tests {
         }
     }
 
+    fn claim_and_class(more: &str) -> String {
+        let claim = "claim d/c {spec: {storageClassName: s, resources: {requests: {storage: \
+            2Gi}}, accessModes: [ReadWriteOnce]}}";
+        format!("{claim}\nclass s {{volumeBindingMode: WaitForFirstConsumer, {more}}}")
+    }
+
+    fn claim_and_volume(more: &str) -> String {
+        let spec = format!(
+            "storageClassName: s, capacity: {{storage: 2Gi}}, accessModes: [ReadWriteOnce], {}",
+            required(IN_X)
+        );
+        format!(
+            "{}\nvolume p {{spec: {{{spec}{more}}}, status: {{phase: Available}}}}",
+            claim_and_class("provisioner: kubernetes.io/no-provisioner")
+        )
+    }
+
     #[test]
     fn wait_for_first_consumer_claims() {
         let in_y = "allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [y]}]}]";
-        let claim = "claim d/c {spec: {storageClassName: s, resources: {requests: {storage: \
-            2Gi}}, accessModes: [ReadWriteOnce]}}";
-        let class = |more: &str| {
-            format!("{claim}\nclass s {{volumeBindingMode: WaitForFirstConsumer, {more}}}")
-        };
-        let volume = |more: &str| {
-            let spec = format!(
-                "storageClassName: s, capacity: {{storage: 2Gi}}, accessModes: [ReadWriteOnce], {}",
-                required(IN_X)
-            );
-            format!(
-                "{}\nvolume p {{spec: {{{spec}{more}}}, status: {{phase: Available}}}}",
-                class("provisioner: kubernetes.io/no-provisioner")
-            )
-        };
         for (objects, expected) in [
-            (class("provisioner: p.example"), ["fits", "fits"]),
-            (class("provisioner: ''"), [NOTHING, NOTHING]),
-            (class("provisioner: kubernetes.io/no-provisioner"), [NOTHING, NOTHING]),
-            (class(&format!("provisioner: p.example, {in_y}")), [NOTHING, "fits"]),
-            (class("provisioner: p.example, allowedTopologies: [{}]"), [NOTHING, NOTHING]),
+            (claim_and_class("provisioner: p.example"), ["fits", "fits"]),
+            (claim_and_class("provisioner: ''"), [NOTHING, NOTHING]),
+            (claim_and_class("provisioner: kubernetes.io/no-provisioner"), [NOTHING, NOTHING]),
+            (claim_and_class(&format!("provisioner: p.example, {in_y}")), [NOTHING, "fits"]),
             (
-                class("provisioner: p.example").replace(
+                claim_and_class("provisioner: p.example, allowedTopologies: [{}]"),
+                [NOTHING, NOTHING],
+            ),
+            (
+                claim_and_class("provisioner: p.example").replace(
                     "{spec:",
                     "{metadata: {annotations: {volume.kubernetes.io/selected-node: b}}, spec:",
                 ),
@@ -359,47 +373,56 @@ mod tests {
             (
                 format!(
                     "{}\ndriver p.example {{spec: {{storageCapacity: true}}}}",
-                    class("provisioner: p.example")
+                    claim_and_class("provisioner: p.example")
                 ),
                 ["? whether driver p.example has room for claim c: its storage capacity is not \
                     modelled"; 2],
             ),
-            (format!("{}\ndriver p.example", class("provisioner: p.example")), ["fits", "fits"]),
+            (
+                format!("{}\ndriver p.example", claim_and_class("provisioner: p.example")),
+                ["fits", "fits"],
+            ),
             (
                 format!(
                     "{}\ndriver p.example {{spec: {{storageCapacity: true}}}}",
-                    class("provisioner: p.example")
+                    claim_and_class("provisioner: p.example")
                         .replace("resources: {requests: {storage: 2Gi}}, ", "")
                 ),
                 ["fits", "fits"],
             ),
-            (volume(""), ["fits", NOTHING]),
-            (volume(", volumeMode: Filesystem"), ["fits", NOTHING]),
-            (volume(", volumeMode: Block"), [NOTHING, NOTHING]),
-            (volume(", claimRef: {namespace: d, name: c}"), ["fits", NOTHING]),
-            (volume(", claimRef: {namespace: d, name: c, uid: other}"), [NOTHING, NOTHING]),
+            (claim_and_volume(""), ["fits", NOTHING]),
+            (claim_and_volume(", volumeMode: Filesystem"), ["fits", NOTHING]),
+            (claim_and_volume(", volumeMode: Block"), [NOTHING, NOTHING]),
+            (claim_and_volume(", claimRef: {namespace: d, name: c}"), ["fits", NOTHING]),
             (
-                volume(", claimRef: {namespace: d, name: c, uid: own}")
+                claim_and_volume(", claimRef: {namespace: d, name: c, uid: other}"),
+                [NOTHING, NOTHING],
+            ),
+            (
+                claim_and_volume(", claimRef: {namespace: d, name: c, uid: own}")
                     .replace("claim d/c {", "claim d/c {metadata: {uid: own}, "),
                 ["fits", NOTHING],
             ),
-            (volume(", claimRef: {namespace: d, name: e}"), [NOTHING, NOTHING]),
-            (volume(", volumeAttributesClassName: gold"), [NOTHING, NOTHING]),
+            (claim_and_volume(", claimRef: {namespace: d, name: e}"), [NOTHING, NOTHING]),
+            (claim_and_volume(", volumeAttributesClassName: gold"), [NOTHING, NOTHING]),
             (
-                volume("").replace(
+                claim_and_volume("").replace(
                     "{storage: 2Gi}, accessModes: [ReadWriteOnce], nodeA",
                     "{storage: 1Gi}, accessModes: [ReadWriteOnce], nodeA",
                 ),
                 [NOTHING, NOTHING],
             ),
-            (volume("").replace("phase: Available", "phase: Released"), [NOTHING, NOTHING]),
             (
-                volume("")
+                claim_and_volume("").replace("phase: Available", "phase: Released"),
+                [NOTHING, NOTHING],
+            ),
+            (
+                claim_and_volume("")
                     .replace("accessModes: [ReadWriteOnce]}", "accessModes: [ReadWriteMany]}"),
                 [NOTHING, NOTHING],
             ),
             (
-                volume("").replace(
+                claim_and_volume("").replace(
                     "{spec: {storageClassName: s, resources",
                     "{spec: {selector: {matchLabels: {k: v}}, storageClassName: s, resources",
                 ),
@@ -410,6 +433,17 @@ mod tests {
         }
     }
 
+    fn available_volume(name: &str) -> String {
+        format!("\nvolume {name} {{spec: {{storageClassName: s}}, status: {{phase: Available}}}}")
+    }
+
+    fn sized_volume(name: &str, size: &str) -> String {
+        available_volume(name).replace(
+            "{storageClassName: s}",
+            &format!("{{storageClassName: s, capacity: {{storage: {size}}}}}"),
+        )
+    }
+
     #[test]
     fn two_claims_of_a_pod_do_not_share_a_volume() {
         let claims = "claim d/c {spec: {storageClassName: s}}\nclaim d/e {spec: \
@@ -417,36 +451,33 @@ mod tests {
             volumeBindingMode: WaitForFirstConsumer}";
         let two = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}, {name: w, \
             persistentVolumeClaim: {claimName: e}}]}}";
-        let volume = |name: &str| {
-            format!(
-                "\nvolume {name} {{spec: {{storageClassName: s}}, status: {{phase: Available}}}}"
-            )
-        };
         assert_eq!(
-            filter_results(&cluster(&format!("node a\n{claims}{}", volume("p"))), two),
+            filter_results(&cluster(&format!("node a\n{claims}{}", available_volume("p"))), two),
             [NOTHING]
         );
         assert_eq!(
             filter_results(
-                &cluster(&format!("node a\n{claims}{}{}", volume("p"), volume("q"))),
+                &cluster(&format!(
+                    "node a\n{claims}{}{}",
+                    available_volume("p"),
+                    available_volume("q")
+                )),
                 two
             ),
             ["fits"]
         );
         // The smaller claim leaves the larger volume for the other claim.
-        let sized = |name: &str, size: &str| {
-            volume(name).replace(
-                "{storageClassName: s}",
-                &format!("{{storageClassName: s, capacity: {{storage: {size}}}}}"),
-            )
-        };
         let large = claims.replace(
             "claim d/e {spec: {",
             "claim d/e {spec: {resources: {requests: {storage: 2Gi}}, ",
         );
         assert_eq!(
             filter_results(
-                &cluster(&format!("node a\n{large}{}{}", sized("p", "2Gi"), sized("q", "1Gi"))),
+                &cluster(&format!(
+                    "node a\n{large}{}{}",
+                    sized_volume("p", "2Gi"),
+                    sized_volume("q", "1Gi")
+                )),
                 two
             ),
             ["fits"]
@@ -462,14 +493,15 @@ mod tests {
         assert_eq!(filter_results(&cluster(&zoned(text)), POD), expected);
     }
 
+    fn ephemeral_pod(spec: &str) -> String {
+        format!(
+            "{{spec: {{volumes: [{{name: v, ephemeral: {{volumeClaimTemplate: {{spec: \
+                {{{spec}}}}}}}}}]}}}}"
+        )
+    }
+
     #[test]
     fn ephemeral_claim_is_created_for_the_new_pod() {
-        let ephemeral = |spec: &str| {
-            format!(
-                "{{spec: {{volumes: [{{name: v, ephemeral: {{volumeClaimTemplate: {{spec: \
-                    {{{spec}}}}}}}}}]}}}}"
-            )
-        };
         let classes = "class later {provisioner: p.example, volumeBindingMode: \
             WaitForFirstConsumer, allowedTopologies: [{matchLabelExpressions: [{key: zone, \
             values: [y]}]}]}\nclass now {provisioner: p.example}";
@@ -477,19 +509,25 @@ mod tests {
         let unknown = "? where volume v can be used: its new claim is bound immediately, to a volume \
             that does not exist yet";
         assert_eq!(
-            filter_results(&snapshot, &ephemeral("storageClassName: later")),
+            filter_results(&snapshot, &ephemeral_pod("storageClassName: later")),
             [NOTHING, "fits"]
         );
-        assert_eq!(filter_results(&snapshot, &ephemeral("storageClassName: now")), [unknown; 2]);
-        assert_eq!(filter_results(&snapshot, &ephemeral("")), [unknown; 2]);
+        assert_eq!(
+            filter_results(&snapshot, &ephemeral_pod("storageClassName: now")),
+            [unknown; 2]
+        );
+        assert_eq!(filter_results(&snapshot, &ephemeral_pod("")), [unknown; 2]);
         let default = classes.replace(
             "class later {",
             "class later {metadata: {annotations: {storageclass.kubernetes.io/is-default-class: \
                 'true'}}, ",
         );
-        assert_eq!(filter_results(&cluster(&zoned(&default)), &ephemeral("")), [NOTHING, "fits"]);
+        assert_eq!(
+            filter_results(&cluster(&zoned(&default)), &ephemeral_pod("")),
+            [NOTHING, "fits"]
+        );
         // A StatefulSet pod reuses its claim if that exists.
-        let named = ephemeral("storageClassName: later")
+        let named = ephemeral_pod("storageClassName: later")
             .replace("{name: v,", "{name: v, persistentVolumeClaim: {claimName: v-0},");
         assert_eq!(filter_results(&snapshot, &named), [NOTHING, "fits"]);
         let there = format!(
@@ -508,6 +546,13 @@ mod tests {
         );
     }
 
+    fn formatted_decisions(placement: &super::Placement<'_>, pod: &Pod) -> Vec<String> {
+        super::super::decide_per_node(placement, &super::super::testing::incoming(pod))
+            .into_iter()
+            .map(super::super::testing::format_decision)
+            .collect()
+    }
+
     #[test]
     fn pending_pod_uses_its_existing_ephemeral_claim() {
         let spec = "spec: {volumes: [{name: v, ephemeral: {volumeClaimTemplate: {spec: \
@@ -520,15 +565,9 @@ mod tests {
         let snapshot = cluster(&text);
         let pending_pod = snapshot.pods.find("d", "w").unwrap();
         let placement = super::Placement::new(&snapshot);
-        let decide = |pod| -> Vec<String> {
-            super::super::decide_per_node(&placement, &super::super::testing::incoming(pod))
-                .into_iter()
-                .map(super::super::testing::format_decision)
-                .collect()
-        };
-        assert_eq!(decide(pending_pod), ["fits", AFFINITY]);
+        assert_eq!(formatted_decisions(&placement, pending_pod), ["fits", AFFINITY]);
         assert!(
-            decide(&pod(&format!("{{{spec}}}")))[0]
+            formatted_decisions(&placement, &pod(&format!("{{{spec}}}")))[0]
                 .starts_with("? where volume v can be used: its new claim")
         );
     }

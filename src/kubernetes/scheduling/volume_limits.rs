@@ -60,19 +60,11 @@ fn attachable_volume<'a>(
         (None, Some(_)) => format!("{pod}-{}", volume.name),
         (None, None) => return Ok(inline_disk(volume)),
     };
-    let of_class = |class: Option<&'a StorageClass>| {
-        let provisioner =
-            class.map(|class| class.provisioner.as_str()).filter(|name| !name.is_empty())?;
-        let driver = match MIGRATED_PROVISIONERS.iter().find(|(old, _)| *old == provisioner) {
-            Some((_, driver)) => driver,
-            None => provisioner,
-        };
-        Some((driver, format!("claim {namespace}/{name}")))
-    };
     let claim = snapshot.claims.get(namespace, &name)?;
     let Some(claim) = claim else {
         return match template {
-            Some(template) => class_of_new_claim(snapshot, template).map(of_class),
+            Some(template) => class_of_new_claim(snapshot, template)
+                .map(|class| volume_to_provision(class, namespace, &name)),
             None => Ok(None),
         };
     };
@@ -84,9 +76,27 @@ fn attachable_volume<'a>(
         Some(volume) => Ok(csi_driver(volume).map(|driver| (driver, volume_handle(volume)))),
         None => match class_name(claim) {
             "" => Ok(None),
-            class => snapshot.storage_classes.get("", class).map(of_class),
+            class => snapshot
+                .storage_classes
+                .get("", class)
+                .map(|class| volume_to_provision(class, namespace, &name)),
         },
     }
+}
+
+/// Returns the volume that a class would provision for the claim `name`, which has none yet.
+fn volume_to_provision<'a>(
+    class: Option<&'a StorageClass>,
+    namespace: &str,
+    name: &str,
+) -> Option<AttachableVolume<'a>> {
+    let provisioner =
+        class.map(|class| class.provisioner.as_str()).filter(|name| !name.is_empty())?;
+    let driver = match MIGRATED_PROVISIONERS.iter().find(|(old, _)| *old == provisioner) {
+        Some((_, driver)) => driver,
+        None => provisioner,
+    };
+    Some((driver, format!("claim {namespace}/{name}")))
 }
 
 fn volume_handle(volume: &PersistentVolume) -> String {
@@ -133,8 +143,8 @@ impl<'a> VolumeLimits<'a> {
             return limits;
         }
         // Only ephemeral claims are named after the pod, so skip the full pod scan without them.
-        let made = incoming.spec.volumes.iter().any(|volume| volume.ephemeral.is_some());
-        let pod = made.then(|| pending_pod(snapshot, incoming)).flatten();
+        let has_ephemeral = incoming.spec.volumes.iter().any(|volume| volume.ephemeral.is_some());
+        let pod = has_ephemeral.then(|| pending_pod(snapshot, incoming)).flatten();
         let pod = pod.map_or("", |pod| &pod.metadata.name);
         for volume in &incoming.spec.volumes {
             match attachable_volume(snapshot, incoming.namespace, pod, volume) {
@@ -186,23 +196,24 @@ impl<'a> VolumeLimits<'a> {
         if limits.is_empty() {
             return Decision::Fits;
         }
-        let mut there: BTreeSet<AttachableVolume<'_>> = BTreeSet::new();
+        let mut in_use: BTreeSet<AttachableVolume<'_>> = BTreeSet::new();
         let mut unread = self.unknown.clone();
         for occupant in node.occupants() {
             for volume in &occupant.spec.volumes {
                 match attachable_volume(self.snapshot, occupant.namespace, occupant.name, volume) {
-                    Ok(volume) => there.extend(volume),
+                    Ok(volume) => in_use.extend(volume),
                     Err(missing) => unread = Some(missing),
                 }
             }
         }
         let count = |driver: &str, set: &BTreeSet<AttachableVolume<'_>>| {
-            let of = set.iter().filter(|(name, _)| *name == driver);
-            i64::try_from(of.count()).unwrap_or(i64::MAX)
+            let of_driver = set.iter().filter(|(name, _)| *name == driver);
+            i64::try_from(of_driver.count()).unwrap_or(i64::MAX)
         };
-        let all: BTreeSet<AttachableVolume<'_>> = there.union(&self.wanted).cloned().collect();
+        let with_pod: BTreeSet<AttachableVolume<'_>> =
+            in_use.union(&self.wanted).cloned().collect();
         if limits.iter().any(|(driver, limit)| {
-            wants(driver) && count(driver, &all) > count(driver, &there).max(*limit)
+            wants(driver) && count(driver, &with_pod) > count(driver, &in_use).max(*limit)
         }) {
             return PLUGIN.reject_resolvable(LIMIT_EXCEEDED);
         }
@@ -213,7 +224,7 @@ impl<'a> VolumeLimits<'a> {
             Ok(attachments) => attachments,
             Err(missing) => return unknown_without(&missing),
         };
-        let mut with = all.clone();
+        let mut with_attachments = with_pod.clone();
         for attachment in
             attachments.iter().filter(|attachment| attachment.spec.node_name == node.name())
         {
@@ -221,11 +232,12 @@ impl<'a> VolumeLimits<'a> {
             if let Some(volume) = volume.and_then(|name| self.snapshot.volumes.find("", name))
                 && volume.spec.csi.is_some()
             {
-                with.insert((&attachment.spec.attacher, volume_handle(volume)));
+                with_attachments.insert((&attachment.spec.attacher, volume_handle(volume)));
             }
         }
         match limits.iter().find(|(driver, limit)| {
-            count(driver, &all) > count(driver, &there) && count(driver, &with) > *limit
+            count(driver, &with_pod) > count(driver, &in_use)
+                && count(driver, &with_attachments) > *limit
         }) {
             Some((driver, _)) => Decision::Unknown(
                 format!("{what}: volumes of driver {driver} are attached that no pod uses").into(),
@@ -263,6 +275,10 @@ mod tests {
 
     fn node(drivers: &str) -> String {
         format!("node a\ncsinode a {{spec: {{drivers: [{drivers}]}}}}\n")
+    }
+
+    fn pod_with_ebs_disk(id: &str) -> String {
+        format!("{{spec: {{volumes: [{{name: v, awsElasticBlockStore: {{volumeID: {id}}}}}]}}}}")
     }
 
     #[test]
@@ -321,14 +337,9 @@ mod tests {
             assert_eq!(filter_results(&cluster(&text), POD), [expected], "{text}");
         }
         // Inline volumes count too.
-        let inline = |id: &str| {
-            format!(
-                "{{spec: {{volumes: [{{name: v, awsElasticBlockStore: {{volumeID: {id}}}}}]}}}}"
-            )
-        };
         let one = node("{name: ebs.csi.aws.com, allocatable: {count: 1}}")
-            + &format!("pod d/1 @a {}", inline("p"));
-        assert_eq!(filter_results(&cluster(&one), &inline("q")), [LIMIT_EXCEEDED]);
+            + &format!("pod d/1 @a {}", pod_with_ebs_disk("p"));
+        assert_eq!(filter_results(&cluster(&one), &pod_with_ebs_disk("q")), [LIMIT_EXCEEDED]);
         // Shareable disks still count as attachments.
         let azure = |uri: &str| {
             format!("{{spec: {{volumes: [{{name: v, azureDisk: {{diskURI: {uri}}}}}]}}}}")
@@ -353,10 +364,10 @@ mod tests {
             ("v1.37.0", format!("{other}{}", driver(false)), "fits"),
             ("v1.36.3", format!("{other}{}", driver(true)), "fits"),
         ] {
-            let mut read = cluster(&(text.clone() + &volume("c", "x.example")));
-            read.server_version =
+            let mut snapshot = cluster(&(text.clone() + &volume("c", "x.example")));
+            snapshot.server_version =
                 Some(crate::cluster::snapshot::ServerVersion { git_version: version.to_owned() });
-            assert_eq!(filter_results(&read, POD), [expected], "{version} {text}");
+            assert_eq!(filter_results(&snapshot, POD), [expected], "{version} {text}");
         }
     }
 
@@ -410,7 +421,7 @@ mod tests {
             filter_results(&cluster_without(&[Kind::PersistentVolumeClaim], &others), POD),
             [unknown("persistentvolumeclaims in namespace d")]
         );
-        // Not a volume of a driver.
+        // A local volume has no CSI driver, so no limit applies.
         let local = "node a\nclaim d/c {spec: {volumeName: c}, status: {phase: Bound}}\nvolume c \
             {spec: {local: {path: /x}}}";
         assert_eq!(

@@ -133,27 +133,28 @@ mod tests {
             let snapshot = cluster(&format!(
                 "node a\nnode b\npod d/1 @a {{spec: {{volumes: [{{name: v, {there}}}]}}}}"
             ));
-            let found = filter_results(
+            let results = filter_results(
                 &snapshot,
                 &format!("{{spec: {{volumes: [{{name: v, {wanted}}}]}}}}"),
             );
             assert_eq!(
-                found,
+                results,
                 [if fits { "fits" } else { DISK_CONFLICT }, "fits"],
                 "{there} | {wanted}"
             );
         }
     }
 
+    fn bound_claim(modes: &str) -> String {
+        format!(
+            "claim d/c {{spec: {{volumeName: p, accessModes: {modes}}}, status: {{phase: \
+                Bound}}}}\nvolume p\n"
+        )
+    }
+
     #[test]
     fn read_write_once_pod_claim_is_held_by_any_scheduled_unfinished_pod() {
         let wanted = "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}";
-        let claim = |modes: &str| {
-            format!(
-                "claim d/c {{spec: {{volumeName: p, accessModes: {modes}}}, status: {{phase: \
-                    Bound}}}}\nvolume p\n"
-            )
-        };
         let pod = "{metadata: {deletionTimestamp: 2026-01-01T00:00:00Z}, spec: {volumes: [{name: \
             x, persistentVolumeClaim: {claimName: c}}]}}";
         for (modes, other, fits) in [
@@ -172,15 +173,17 @@ mod tests {
                 true,
             ),
         ] {
-            let snapshot = cluster(&format!("node a\nnode b\n{}{other}", claim(modes)));
+            let snapshot = cluster(&format!("node a\nnode b\n{}{other}", bound_claim(modes)));
             assert_eq!(
                 filter_results(&snapshot, wanted),
                 [if fits { "fits" } else { IN_USE }; 2],
                 "{modes} {other}"
             );
         }
-        let mut snapshot =
-            cluster_without(&[Kind::Pod], &format!("node a\n{}", claim("[ReadWriteOncePod]")));
+        let mut snapshot = cluster_without(
+            &[Kind::Pod],
+            &format!("node a\n{}", bound_claim("[ReadWriteOncePod]")),
+        );
         snapshot.objects.record_coverage(Kind::Pod, Scope::Node("a".to_owned()), Ok(()));
         assert_eq!(
             filter_results(&snapshot, wanted),

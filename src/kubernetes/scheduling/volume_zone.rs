@@ -33,7 +33,7 @@ pub(super) fn filter(volumes: &[&PersistentVolume], node: &NodeState<'_>) -> Dec
 
 /// Returns whether a node's labels satisfy every zone and region label of the volume.
 fn zones_match(volume: &PersistentVolume, labels: &StringMap) -> bool {
-    TOPOLOGY_LABELS.iter().all(|(label, today)| {
+    TOPOLOGY_LABELS.iter().all(|(label, current_label)| {
         let Some(zones) = volume.metadata.labels.get(*label) else {
             return true;
         };
@@ -42,7 +42,7 @@ fn zones_match(volume: &PersistentVolume, labels: &StringMap) -> bool {
         zones.contains(&"")
             || labels
                 .get(*label)
-                .or_else(|| labels.get(*today))
+                .or_else(|| labels.get(*current_label))
                 .is_some_and(|zone| zones.contains(&zone.as_str()))
     })
 }
@@ -73,11 +73,11 @@ mod tests {
                     p}}, status: {{phase: Bound}}}}\nvolume p {{metadata: {{labels: \
                     {{{volume}}}}}}}"
             ));
-            let found = filter_results(
+            let results = filter_results(
                 &snapshot,
                 "{spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]}}",
             );
-            assert_eq!(found, [if fits { "fits" } else { ZONE_CONFLICT }], "{volume} | {node}");
+            assert_eq!(results, [if fits { "fits" } else { ZONE_CONFLICT }], "{volume} | {node}");
         }
     }
 }

@@ -153,7 +153,7 @@ impl<'a> PodVolumes<'a> {
         for volume in &incoming.spec.volumes {
             results.push(match ClaimLookup::for_volume(snapshot, incoming, volume) {
                 None => continue,
-                Some(ClaimLookup::Missing(words)) => volume_binding::PLUGIN.reject(words),
+                Some(ClaimLookup::Missing(message)) => volume_binding::PLUGIN.reject(message),
                 Some(ClaimLookup::Unknown(why)) => Decision::Unknown(why),
                 Some(ClaimLookup::New(spec)) => volumes.add_new_claim(volume, spec),
                 Some(ClaimLookup::Claim(claim)) => {
@@ -296,7 +296,7 @@ pub fn single_attach_volume<'a>(
         return None;
     }
     let certain = match snapshot.csi_drivers.get("", driver) {
-        Ok(Some(found)) if found.spec.attach_required == Some(false) => return None,
+        Ok(Some(object)) if object.spec.attach_required == Some(false) => return None,
         Ok(_) => true,
         Err(_) => false,
     };
@@ -308,9 +308,9 @@ pub fn unread_storage_lists(placement: &Placement<'_>, incoming: &IncomingPod<'_
     let snapshot = placement.snapshot;
     let volumes = PodVolumes::new(placement, incoming);
     let mut unread = Vec::new();
-    let claims =
+    let uses_claim =
         |volume: &Volume| volume.persistent_volume_claim.is_some() || volume.ephemeral.is_some();
-    if incoming.spec.volumes.iter().any(claims) {
+    if incoming.spec.volumes.iter().any(uses_claim) {
         unread.extend(snapshot.claims.in_namespace(incoming.namespace).err());
         unread.extend(snapshot.volumes.all().err());
     }
@@ -344,8 +344,8 @@ mod tests {
     #[test]
     fn detects_single_attach_volumes() {
         let once = "[ReadWriteOnce]";
-        let certainty = |read: &Snapshot| {
-            single_attach_volume(read, read.claims.find("d", "c").unwrap())
+        let certainty = |snapshot: &Snapshot| {
+            single_attach_volume(snapshot, snapshot.claims.find("d", "c").unwrap())
                 .map(|single| single.certain)
         };
         for (modes, volume, driver, certain) in [
@@ -383,13 +383,13 @@ mod tests {
             VolumeAttachment,
         ];
         let bound = claim("[ReadWriteOnce]", "[ReadWriteOnce]");
-        let waits = "node a\nclass w {provisioner: x, volumeBindingMode: \
+        let delayed = "node a\nclass w {provisioner: x, volumeBindingMode: \
             WaitForFirstConsumer}\nclaim d/c {spec: {storageClassName: w, accessModes: \
             [ReadWriteOnce]}}";
         let (empty, claims) = ("emptyDir: {}", "persistentVolumeClaim: {claimName: c}");
-        let made = "ephemeral: {volumeClaimTemplate: {spec: {storageClassName: w, accessModes: \
+        let ephemeral = "ephemeral: {volumeClaimTemplate: {spec: {storageClassName: w, accessModes: \
             [ReadWriteOnce]}}}";
-        for (text, volume, unread, named) in [
+        for (text, volume, unread, expected) in [
             (bound.as_str(), empty, &ALL[..], &[][..]),
             (
                 &bound,
@@ -406,19 +406,20 @@ mod tests {
             (&bound, claims, &[StorageClass, CsiDriver], &[]),
             (&bound, claims, &[PersistentVolume], &[PersistentVolume]),
             (&bound, claims, &[CsiNode, VolumeAttachment], &[CsiNode, VolumeAttachment]),
-            (waits, claims, &[StorageClass, CsiDriver], &[StorageClass, CsiDriver]),
-            (waits, claims, &[CsiDriver, CsiNode], &[CsiDriver, CsiNode]),
-            (waits, made, &[PersistentVolume], &[PersistentVolume]),
+            (delayed, claims, &[StorageClass, CsiDriver], &[StorageClass, CsiDriver]),
+            (delayed, claims, &[CsiDriver, CsiNode], &[CsiDriver, CsiNode]),
+            (delayed, ephemeral, &[PersistentVolume], &[PersistentVolume]),
         ] {
-            let read = cluster_without(unread, text);
+            let snapshot = cluster_without(unread, text);
             let pod = pod(&format!(
                 "{{metadata: {{name: z}}, spec: {{volumes: [{{name: v, {volume}}}]}}}}"
             ));
-            let found: Vec<Kind> = unread_storage_lists(&Placement::new(&read), &incoming(&pod))
-                .iter()
-                .map(|missing| missing.kind)
-                .collect();
-            assert_eq!(found, named, "{text} | {volume} | {unread:?}");
+            let kinds: Vec<Kind> =
+                unread_storage_lists(&Placement::new(&snapshot), &incoming(&pod))
+                    .iter()
+                    .map(|missing| missing.kind)
+                    .collect();
+            assert_eq!(kinds, expected, "{text} | {volume} | {unread:?}");
         }
     }
 }
