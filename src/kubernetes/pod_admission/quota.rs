@@ -286,7 +286,7 @@ fn in_scope(scope: &ScopeRequirement, spec: &PodSpec) -> Option<bool> {
                     &affinity.pod_anti_affinity.required_during_scheduling_ignored_during_execution,
                 )
                 .any(|term| !term.namespaces.is_empty() || term.namespace_selector.is_some());
-            // Preferred terms also count, but are not in the snapshot.
+            // Upstream also counts preferred terms. They are not checked, so this is never false.
             return crosses.then_some(true);
         }
         _ => false,
