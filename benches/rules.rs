@@ -78,11 +78,11 @@ fn pod(index: usize, node: &str) -> Value {
 fn simulate_drain(bencher: Bencher<'_, '_>, nodes: usize) {
     let snapshot = cluster(nodes);
     let drained = ["node-0000".to_owned()];
-    let before = Baseline::new(&snapshot);
+    let baseline = Baseline::new(&snapshot);
     bencher.bench_local(|| {
         let pod_templates = PodTemplates::new(&snapshot, &drained, &BTreeSet::new());
         trace::simulate(
-            &before,
+            &baseline,
             &pod_templates,
             &drained,
             &DrainFlags::default(),

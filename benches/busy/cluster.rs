@@ -32,7 +32,7 @@ pub struct BusyCluster {
 #[derive(Clone, Copy)]
 enum Separation {
     Nothing,
-    Spread { key: &'static str, unless: &'static str },
+    Spread { key: &'static str, when_unsatisfiable: &'static str },
     Required,
     Preferred,
 }
@@ -161,12 +161,12 @@ impl SingleReplicaCluster {
             nodes: on,
         };
         let mut objects = workload.objects();
-        for waiting in objects.iter_mut().filter(|_| node >= self.nodes) {
-            if waiting["kind"] == "Pod" {
-                waiting["spec"]["nodeName"].take();
-                waiting["status"] = json!({"phase": "Pending"});
+        for object in objects.iter_mut().filter(|_| node >= self.nodes) {
+            if object["kind"] == "Pod" {
+                object["spec"]["nodeName"].take();
+                object["status"] = json!({"phase": "Pending"});
             } else {
-                waiting["status"] = json!({"observedGeneration": 1, "replicas": 1});
+                object["status"] = json!({"observedGeneration": 1, "replicas": 1});
             }
         }
         objects
@@ -192,9 +192,9 @@ impl Workload {
     fn random(index: usize, teams: usize, rng: &mut Rng) -> Self {
         let mut one_of = |sizes: &[usize]| sizes[rng.usize(..sizes.len())];
         let pods = one_of(&[1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 5, 6, 10]);
-        let cores = one_of(&[50, 100, 100, 200, 250, 250, 500, 500, 1000, 2000]);
-        let spread = |key, unless| Separation::Spread { key, unless };
-        let apart = match rng.u32(..100) {
+        let milli_cpu = one_of(&[50, 100, 100, 200, 250, 250, 500, 500, 1000, 2000]);
+        let spread = |key, when_unsatisfiable| Separation::Spread { key, when_unsatisfiable };
+        let separation = match rng.u32(..100) {
             0..12 => spread("kubernetes.io/hostname", "DoNotSchedule"),
             12..17 => spread("topology.kubernetes.io/zone", "DoNotSchedule"),
             17..22 => spread("topology.kubernetes.io/zone", "ScheduleAnyway"),
@@ -213,8 +213,8 @@ impl Workload {
             name: format!("{role}-{index}"),
             team: team_name(rng.usize(..teams)),
             stateful: rng.u32(..10) == 0,
-            milli_cpu: u32::try_from(cores).unwrap(),
-            separation: apart,
+            milli_cpu: u32::try_from(milli_cpu).unwrap(),
+            separation,
             budget,
             nodes: vec![0; pods],
         }
@@ -228,19 +228,20 @@ impl Workload {
     /// a few random nodes. Returns false if a pod does not fit.
     fn place(&mut self, free: &mut [u32], rng: &mut Rng) -> bool {
         let first = rng.usize(..ZONE_COUNT);
-        let mut on = Vec::new();
+        let mut assigned = Vec::new();
         for pod in 0..self.nodes.len().min(free.len()) {
             let zone = (first + pod) % ZONE_COUNT;
-            let some =
+            let candidates =
                 (0..8).map(|_| rng.usize(..free.len())).filter(|node| node % ZONE_COUNT == zone);
-            let fits = some.filter(|node| free[*node] >= self.milli_cpu && !on.contains(node));
+            let fits =
+                candidates.filter(|node| free[*node] >= self.milli_cpu && !assigned.contains(node));
             let Some(node) = fits.max_by_key(|node| free[*node]) else {
                 return false;
             };
-            on.push(node);
+            assigned.push(node);
         }
-        on.iter().for_each(|node| free[*node] -= self.milli_cpu);
-        self.nodes = on;
+        assigned.iter().for_each(|node| free[*node] -= self.milli_cpu);
+        self.nodes = assigned;
         true
     }
 
@@ -288,8 +289,8 @@ impl Workload {
         let term = json!({"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"});
         match self.separation {
             Separation::Nothing => {}
-            Separation::Spread { key, unless } => {
-                spec["topologySpreadConstraints"] = json!([{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": unless, "labelSelector": selector}]);
+            Separation::Spread { key, when_unsatisfiable } => {
+                spec["topologySpreadConstraints"] = json!([{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": when_unsatisfiable, "labelSelector": selector}]);
             }
             Separation::Required => {
                 spec["affinity"] = json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}});
@@ -329,14 +330,15 @@ fn owner_references(namespace: &str, kind: &str, name: &str) -> Value {
     json!([{"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": uid(namespace, kind, name), "controller": true}])
 }
 
-fn containers(cores: u32) -> Value {
-    let requests = json!({"cpu": format!("{cores}m"), "memory": format!("{}Mi", cores * 2)});
+fn containers(milli_cpu: u32) -> Value {
+    let requests =
+        json!({"cpu": format!("{milli_cpu}m"), "memory": format!("{}Mi", milli_cpu * 2)});
     json!([{"name": "main", "image": "main", "resources": {"requests": requests}}])
 }
 
 fn node(index: usize) -> Value {
     let name = node_name(index);
-    let room = json!({"cpu": format!("{NODE_MILLI_CPU}m"), "memory": "64Gi", "pods": "110"});
+    let capacity = json!({"cpu": format!("{NODE_MILLI_CPU}m"), "memory": "64Gi", "pods": "110"});
     let info =
         json!({"operatingSystem": "linux", "architecture": "amd64", "kubeletVersion": "v1.36.3"});
     let ready = json!([{"type": "Ready", "status": "True"}]);
@@ -345,7 +347,7 @@ fn node(index: usize) -> Value {
         "Node",
         "",
         &name,
-        json!({"spec": {}, "status": {"allocatable": room, "capacity": room, "nodeInfo": info, "conditions": ready}}),
+        json!({"spec": {}, "status": {"allocatable": capacity, "capacity": capacity, "nodeInfo": info, "conditions": ready}}),
     );
     let zone = format!("zone-{}", index % ZONE_COUNT);
     node["metadata"]["labels"] = json!({"kubernetes.io/hostname": name, "kubernetes.io/os": "linux", "topology.kubernetes.io/zone": zone});

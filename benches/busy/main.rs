@@ -44,27 +44,27 @@ fn main() {
             .unwrap();
         return;
     }
-    let asked = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
+    let is_selected = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
     let folder = TempDir::new().unwrap();
     let ordinary = |nodes| write_cluster(&folder, BusyCluster { nodes, percent_full: 80, seed: 1 });
     println!(
         "| row | question | processor time | at most | `-o name` | `unknown` |\n|---|---|---|---|---|---|"
     );
-    if asked("drain") {
+    if is_selected("drain") {
         bench_single_node_drains(&folder);
     }
-    if asked("each") {
-        for (nodes, most) in [(100, 0.5), (300, 1.0)] {
+    if is_selected("each") {
+        for (nodes, limit) in [(100, 0.5), (300, 1.0)] {
             bench_preflight(
                 "each",
                 &format!("`--each` of {nodes} nodes"),
                 &["--each"],
                 &ordinary(nodes),
-                most,
+                limit,
             );
         }
     }
-    if asked("one-by-one") {
+    if is_selected("one-by-one") {
         let ten = first_node_names(10);
         bench_preflight(
             "one-by-one",
@@ -89,37 +89,37 @@ fn main() {
             1.0,
         );
     }
-    if asked("at-once") {
-        for (nodes, most) in [(20, 1.0), (100, 5.0)] {
-            let what = format!("a drain of {nodes} of 300 nodes at once");
+    if is_selected("at-once") {
+        for (nodes, limit) in [(20, 1.0), (100, 5.0)] {
+            let label = format!("a drain of {nodes} of 300 nodes at once");
             bench_preflight(
                 "at-once",
-                &what,
+                &label,
                 &args_with_nodes(&[], &first_node_names(nodes)),
                 &ordinary(300),
-                most,
+                limit,
             );
         }
     }
-    if asked("plan") {
+    if is_selected("plan") {
         let crowded = folder.path().join("crowded.json");
         SingleReplicaCluster::CROWDED
             .write(BufWriter::new(File::create(&crowded).unwrap()))
             .unwrap();
-        for (what, file) in [("300 nodes", ordinary(300)), ("7 crowded nodes", crowded)] {
+        for (label, file) in [("300 nodes", ordinary(300)), ("7 crowded nodes", crowded)] {
             print_row(
                 "plan",
-                &format!("`drain-plan` of {what}"),
+                &format!("`drain-plan` of {label}"),
                 median_times(&["drain-plan"], &file),
                 3.0,
                 "",
             );
         }
     }
-    for view in ["placement", "pdb"].into_iter().filter(|view| asked(view)) {
-        for (nodes, most) in [(300, 0.2), (3000, 2.0)] {
+    for view in ["placement", "pdb"].into_iter().filter(|view| is_selected(view)) {
+        for (nodes, limit) in [(300, 0.2), (3000, 2.0)] {
             let took = median_times(&[view, "-A"], &ordinary(nodes));
-            print_row(view, &format!("`{view} -A`, {nodes} nodes"), took, most, "");
+            print_row(view, &format!("`{view} -A`, {nodes} nodes"), took, limit, "");
         }
     }
 }
@@ -143,7 +143,7 @@ fn write_cluster(folder: &TempDir, busy: BusyCluster) -> PathBuf {
 
 /// Measures a single-node preflight in each of `CLUSTER_COUNT` clusters.
 fn bench_single_node_drains(folder: &TempDir) {
-    let (mut times, mut bare, mut unanswered) = (Vec::new(), Vec::new(), 0);
+    let (mut times, mut without_plans, mut unknown_count) = (Vec::new(), Vec::new(), 0);
     for seed in 0..CLUSTER_COUNT {
         let busy = BusyCluster {
             nodes: NODE_COUNTS[seed % NODE_COUNTS.len()],
@@ -153,45 +153,45 @@ fn bench_single_node_drains(folder: &TempDir) {
         let path = write_cluster(folder, busy);
         let node = node_name(seed % busy.nodes);
         let (took, document) = timed_preflight(&[&node], &path);
-        bare.push(timed_run(&["drain-preflight", &node, "-o", "name"], &path).0);
+        without_plans.push(timed_run(&["drain-preflight", &node, "-o", "name"], &path).0);
         std::fs::remove_file(path).unwrap();
         times.push(took);
-        unanswered += usize::from(document["verdict"] == "unknown");
+        unknown_count += usize::from(document["verdict"] == "unknown");
     }
     times.sort();
-    bare.sort();
-    let unanswered = format!("{unanswered} of {CLUSTER_COUNT} (at most 1)");
+    without_plans.sort();
+    let unknown_count = format!("{unknown_count} of {CLUSTER_COUNT} (at most 1)");
     print_row(
         "drain",
         &format!("one drain in {CLUSTER_COUNT} clusters: median"),
-        [times[CLUSTER_COUNT / 2], bare[CLUSTER_COUNT / 2]],
+        [times[CLUSTER_COUNT / 2], without_plans[CLUSTER_COUNT / 2]],
         0.1,
-        &unanswered,
+        &unknown_count,
     );
     print_row(
         "drain",
         "the longest of them",
-        [times[CLUSTER_COUNT - 1], bare[CLUSTER_COUNT - 1]],
+        [times[CLUSTER_COUNT - 1], without_plans[CLUSTER_COUNT - 1]],
         0.5,
         "",
     );
 }
 
 /// Measures a preflight and prints its row.
-fn bench_preflight(name: &str, what: &str, words: &[&str], file: &Path, most: f64) {
+fn bench_preflight(name: &str, label: &str, words: &[&str], file: &Path, limit: f64) {
     let mut document = Value::Null;
     let took = median_time(&mut || {
-        let (took, answer) = timed_preflight(words, file);
-        document = answer;
+        let (took, output) = timed_preflight(words, file);
+        document = output;
         took
     });
-    let unknown = |answer: &&Value| answer["verdict"] == "unknown";
-    let unanswered = match document["nodes"].as_array().filter(|_| words.contains(&"--each")) {
+    let unknown = |output: &&Value| output["verdict"] == "unknown";
+    let unknown_count = match document["nodes"].as_array().filter(|_| words.contains(&"--each")) {
         Some(nodes) => format!("{} of {}", nodes.iter().filter(unknown).count(), nodes.len()),
         None => format!("{} of 1", usize::from(unknown(&&document))),
     };
-    let bare = time_without_plans(&[&["drain-preflight"], words].concat(), file);
-    print_row(name, what, [took, bare], most, &unanswered);
+    let without_plans = time_without_plans(&[&["drain-preflight"], words].concat(), file);
+    print_row(name, label, [took, without_plans], limit, &unknown_count);
 }
 
 /// Returns the median CPU time of a command with and without the search for a fix.
@@ -203,23 +203,25 @@ fn time_without_plans(words: &[&str], file: &Path) -> Duration {
     median_time(&mut || timed_run(&[words, &["-o", "name"]].concat(), file).0)
 }
 
-fn print_row(name: &str, what: &str, times: [Duration; 2], most: f64, unanswered: &str) {
-    let [took, bare] = times.map(|time| time.as_secs_f64());
-    println!("| {name} | {what} | {took:.2} s | {most} s | {bare:.2} s | {unanswered} |");
+fn print_row(name: &str, label: &str, times: [Duration; 2], limit: f64, unknown_count: &str) {
+    let [took, without_plans] = times.map(|time| time.as_secs_f64());
+    println!(
+        "| {name} | {label} | {took:.2} s | {limit} s | {without_plans:.2} s | {unknown_count} |"
+    );
 }
 
-fn median_time(ask: &mut dyn FnMut() -> Duration) -> Duration {
+fn median_time(measure: &mut dyn FnMut() -> Duration) -> Duration {
     let mut times = Vec::new();
     while times.len() < MAX_REPETITIONS && times.iter().sum::<Duration>() < TIME_BUDGET {
-        times.push(ask());
+        times.push(measure());
     }
     times.sort();
     times[times.len() / 2]
 }
 
 fn timed_preflight(words: &[&str], file: &Path) -> (Duration, Value) {
-    let (took, answer) = timed_run(&[&["drain-preflight", "-o", "json"], words].concat(), file);
-    (took, serde_json::from_str(&answer).unwrap())
+    let (took, output) = timed_run(&[&["drain-preflight", "-o", "json"], words].concat(), file);
+    (took, serde_json::from_str(&output).unwrap())
 }
 
 /// Runs a command and returns its CPU time and output.
@@ -227,8 +229,8 @@ fn timed_run(words: &[&str], file: &Path) -> (Duration, String) {
     let mut command = Command::new(TOOL);
     command.args(words).args(["--complete", "-f"]).arg(file).stdout(Stdio::piped());
     let mut child = command.spawn().unwrap();
-    let mut answer = String::new();
-    child.stdout.take().unwrap().read_to_string(&mut answer).unwrap();
+    let mut output = String::new();
+    child.stdout.take().unwrap().read_to_string(&mut output).unwrap();
     let usage = child.wait4().unwrap();
     assert!(
         matches!(usage.status.code(), Some(0 | 1 | 3)),
@@ -236,5 +238,5 @@ fn timed_run(words: &[&str], file: &Path) -> (Duration, String) {
         usage.status
     );
     std::io::stdout().flush().unwrap();
-    (usage.rusage.utime + usage.rusage.stime, answer)
+    (usage.rusage.utime + usage.rusage.stime, output)
 }

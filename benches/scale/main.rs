@@ -50,8 +50,8 @@ fn main() {
         Some("serve") => {
             let size =
                 ClusterSize { nodes: number(1).unwrap(), pods: number(2).unwrap(), narrow: false };
-            let served = ControlPlane::start(&components::ensure_built().unwrap(), size);
-            println!("{}\nEnter ends it", served.kubeconfig().display());
+            let control_plane = ControlPlane::start(&components::ensure_built().unwrap(), size);
+            println!("{}\nEnter ends it", control_plane.kubeconfig().display());
             let _ = std::io::stdin().read_line(&mut String::new());
         }
         Some("compare") => assert_same_as_files(Path::new(&words[1]), Path::new(&words[2])),
@@ -106,13 +106,13 @@ fn measure(command: &mut Command) -> Measurement {
 /// the machine affects both.
 fn measure_with_baseline(
     command: &mut dyn FnMut() -> Command,
-    yardstick: &mut dyn FnMut() -> Command,
-    turns: usize,
+    baseline: &mut dyn FnMut() -> Command,
+    repetitions: usize,
 ) -> (Measurement, Measurement) {
     let (mut ours, mut theirs) = (Vec::new(), Vec::new());
-    for _ in 0..turns {
+    for _ in 0..repetitions {
         ours.push(measure(&mut command()));
-        theirs.push(measure(&mut yardstick()));
+        theirs.push(measure(&mut baseline()));
     }
     (median(ours), median(theirs))
 }
@@ -139,17 +139,17 @@ impl Table {
 
     fn print_row(
         &self,
-        what: &str,
-        (took, of): (Measurement, Measurement),
-        beside: &str,
-        most: f64,
+        label: &str,
+        (took, baseline): (Measurement, Measurement),
+        baseline_name: &str,
+        max_ratio: f64,
         memory: Option<u64>,
         note: &str,
     ) {
-        let ratio = took.time.as_secs_f64() / of.time.as_secs_f64();
+        let ratio = took.time.as_secs_f64() / baseline.time.as_secs_f64();
         let memory = memory.map_or_else(String::new, |memory| format!("{memory} MB"));
         println!(
-            "| {what} | {ratio:.2} x {beside} | {most} x | {} MB | {memory} | {note} |",
+            "| {label} | {ratio:.2} x {baseline_name} | {max_ratio} x | {} MB | {memory} | {note} |",
             took.memory / 1024
         );
     }
@@ -203,26 +203,26 @@ fn assert_same_as_files(kubeconfig: &Path, lists: &Path) {
 
 /// Runs `assert_same_as_files` in a subprocess, because the peak memory of later children includes that of
 /// this process.
-fn compare_in_subprocess(served: &ControlPlane, lists: &TempDir) {
+fn compare_in_subprocess(control_plane: &ControlPlane, lists: &TempDir) {
     let mut command = self_command(&["compare"]);
-    assert!(command.arg(served.kubeconfig()).arg(lists.path()).status().unwrap().success());
+    assert!(command.arg(control_plane.kubeconfig()).arg(lists.path()).status().unwrap().success());
 }
 
-fn live_preflight_command(served: &ControlPlane) -> Command {
-    plugin_command(&["drain-preflight", DRAINED_NODE], &served.kubeconfig())
+fn live_preflight_command(control_plane: &ControlPlane) -> Command {
+    plugin_command(&["drain-preflight", DRAINED_NODE], &control_plane.kubeconfig())
 }
 
 /// Measures a live preflight of one node against downloading all pods.
-fn bench_live_preflight(table: &Table, served: &ControlPlane, what: &str) {
-    let (_, bytes) = requested_lists(&mut live_preflight_command(served));
+fn bench_live_preflight(table: &Table, control_plane: &ControlPlane, label: &str) {
+    let (_, bytes) = requested_lists(&mut live_preflight_command(control_plane));
     let all = ["/api/v1/pods".to_owned()];
     let both = measure_with_baseline(
-        &mut || live_preflight_command(served),
-        &mut || served.download_command(&all),
+        &mut || live_preflight_command(control_plane),
+        &mut || control_plane.download_command(&all),
         REPETITIONS,
     );
     let note = format!("asks for {} MB, unpacked", bytes / 1_000_000);
-    table.print_row(what, both, "curl of all pods", 1.0, Some(64), &note);
+    table.print_row(label, both, "curl of all pods", 1.0, Some(64), &note);
 }
 
 fn bench(nodes: usize, pods: usize) {
@@ -236,21 +236,21 @@ fn bench(nodes: usize, pods: usize) {
         2 * REPETITIONS,
     );
     table.print_row("`--help`", both, "kubectl --help", 0.1, None, "");
-    let served = ControlPlane::start(&programs, size(3, 60, false));
+    let control_plane = ControlPlane::start(&programs, size(3, 60, false));
     let both = measure_with_baseline(
-        &mut || live_preflight_command(&served),
-        &mut || served.kubectl(&["get", "pods", "-A"]),
+        &mut || live_preflight_command(&control_plane),
+        &mut || control_plane.kubectl(&["get", "pods", "-A"]),
         REPETITIONS,
     );
-    let what = "live preflight of a node, 3 nodes, 60 pods";
-    table.print_row(what, both, "kubectl get pods -A", 0.5, None, "");
-    drop(served);
+    let label = "live preflight of a node, 3 nodes, 60 pods";
+    table.print_row(label, both, "kubectl get pods -A", 0.5, None, "");
+    drop(control_plane);
     bench_yaml(&table, pods / 10);
 
     let fewer = ControlPlane::start(&programs, size(nodes / 10, pods / 10, false)).capture();
-    let served = ControlPlane::start(&programs, size(nodes, pods, false));
-    let lists = served.capture();
-    compare_in_subprocess(&served, &lists);
+    let control_plane = ControlPlane::start(&programs, size(nodes, pods, false));
+    let lists = control_plane.capture();
+    compare_in_subprocess(&control_plane, &lists);
     let file = lists.path().join("pods.json").display().to_string();
     let both = measure_with_baseline(
         &mut || self_command(&["read", &file]),
@@ -276,26 +276,27 @@ fn bench(nodes: usize, pods: usize) {
 
     bench_live_preflight(
         &table,
-        &served,
+        &control_plane,
         &format!("live preflight of a node, {nodes} nodes, {pods} pods"),
     );
-    served.write_objects(size(nodes, pods, true), "Node");
-    compare_in_subprocess(&served, &served.capture());
+    control_plane.write_objects(size(nodes, pods, true), "Node");
+    compare_in_subprocess(&control_plane, &control_plane.capture());
     bench_live_preflight(
         &table,
-        &served,
+        &control_plane,
         "the same with only three nodes that take pods, the last ones",
     );
     for words in [["placement", "-A"], ["pdb", "-A"], ["leases", "-A"]] {
-        let (paths, bytes) = requested_lists(&mut plugin_command(&words, &served.kubeconfig()));
+        let (paths, bytes) =
+            requested_lists(&mut plugin_command(&words, &control_plane.kubeconfig()));
         let both = measure_with_baseline(
-            &mut || plugin_command(&words, &served.kubeconfig()),
-            &mut || served.download_command(&paths),
+            &mut || plugin_command(&words, &control_plane.kubeconfig()),
+            &mut || control_plane.download_command(&paths),
             REPETITIONS,
         );
         let note = format!("{} lists, {} MB", paths.len(), bytes / 1_000_000);
-        let what = format!("`{}`", words.join(" "));
-        table.print_row(&what, both, "curl of the lists it needs", 1.0, None, &note);
+        let label = format!("`{}`", words.join(" "));
+        table.print_row(&label, both, "curl of the lists it needs", 1.0, None, &note);
     }
 }
 
@@ -323,7 +324,7 @@ fn bench_all_nodes(
     nodes: usize,
     [lists, fewer]: [&Path; 2],
     words: &[&str],
-    (most, growth_at_most): (f64, f64),
+    (max_ratio, max_growth): (f64, f64),
 ) {
     let (both, few) = (measure_on_files(words, lists), measure_on_files(words, fewer));
     let cost = |(whole, read): (Measurement, Measurement), nodes: usize| {
@@ -331,11 +332,11 @@ fn bench_all_nodes(
     };
     let growth = cost(both, nodes) / cost(few, nodes / 10);
     let note = format!(
-        "cost per node {growth:.2} x that of {} nodes (at most {growth_at_most} x)",
+        "cost per node {growth:.2} x that of {} nodes (at most {max_growth} x)",
         nodes / 10
     );
-    let what = format!("`{}` of {nodes} nodes", words.join(" "));
-    table.print_row(&what, both, "reading the snapshot", most, None, &note);
+    let label = format!("`{}` of {nodes} nodes", words.join(" "));
+    table.print_row(&label, both, "reading the snapshot", max_ratio, None, &note);
 }
 
 /// Writes pods as `kubectl get -o yaml` prints them.

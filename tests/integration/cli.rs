@@ -107,18 +107,18 @@ fn node(name: &str) -> String {
 }
 
 /// Builds a Ready pod of the ReplicaSet `shop-1`.
-fn shop_pod(name: &str, on: &str) -> String {
+fn shop_pod(name: &str, node_name: &str) -> String {
     format!(
         "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: web, labels: {{app: shop}}, ownerReferences: \
              [{{apiVersion: apps/v1, kind: ReplicaSet, name: shop-1, uid: r, controller: true}}]}}\n\
-             spec: {{nodeName: {on}, containers: [{{name: main}}]}}\n\
+             spec: {{nodeName: {node_name}, containers: [{{name: main}}]}}\n\
              status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}\n---\n"
     )
 }
 
 /// Owners need not be captured, whatever the files claim: running pods tell of them. Pods must be.
 #[test]
-fn files_that_claim_too_much_are_answered_from_what_their_pods_show() {
+fn complete_infers_missing_owners_but_requires_pods() {
     let files = TempFiles::new();
     let budget = "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: shop, namespace: web}\n\
                   spec: {minAvailable: 2, selector: {matchLabels: {app: shop}}}\n\
@@ -148,10 +148,10 @@ fn files_that_claim_too_much_are_answered_from_what_their_pods_show() {
 }
 
 /// A ready pod without a controller, which no drain removes without `--force`.
-fn bare_pod(name: &str, on: &str) -> String {
+fn bare_pod(name: &str, node_name: &str) -> String {
     format!(
         "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: app}}\n\
-         spec: {{nodeName: {on}, containers: [{{name: main, image: example}}]}}\n\
+         spec: {{nodeName: {node_name}, containers: [{{name: main, image: example}}]}}\n\
          status: {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}\n---\n"
     )
 }
@@ -159,7 +159,7 @@ fn bare_pod(name: &str, on: &str) -> String {
 // Bad input
 
 #[test]
-fn a_file_that_cannot_be_understood() {
+fn malformed_files_are_reported_with_a_hint() {
     let files = TempFiles::new();
     let nodes = node("a");
     let cases: Vec<(&str, Vec<u8>, &[&str])> = vec![
@@ -229,7 +229,7 @@ fn a_file_that_cannot_be_understood() {
 }
 
 #[test]
-fn aliases_that_grow() {
+fn yaml_alias_expansion_is_limited() {
     let mut text = "a0: &a0 [x, x, x, x, x, x, x, x, x]\n".to_owned();
     for level in 1..12 {
         let below = format!("*a{}", level - 1);
@@ -245,7 +245,7 @@ fn aliases_that_grow() {
 }
 
 #[test]
-fn a_path_that_cannot_be_read() {
+fn unreadable_paths_are_reported() {
     let files = TempFiles::new();
     files.write("notes/readme.txt", "hello");
     assert_error(
@@ -275,7 +275,7 @@ fn a_path_that_cannot_be_read() {
 }
 
 #[test]
-fn nodes_that_are_not_there() {
+fn invalid_node_selections_are_usage_errors() {
     assert_error(
         &preflight(&["cp1", "-f", TWO_REPLICA_EXAMPLE]),
         2,
@@ -331,7 +331,7 @@ fn preflight_each(words: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn each_node_has_a_row_in_every_form() {
+fn each_node_has_a_row_in_every_format() {
     let (exit, table) = preflight_each(&["--no-headers"]);
     assert_eq!(exit, Some(1));
     let rows = ["cp-1   unsafe", "cp-2   unsafe", "cp-3   safe"]
@@ -361,7 +361,7 @@ fn each_node_has_a_row_in_every_form() {
 }
 
 #[test]
-fn flags_that_are_wrong() {
+fn invalid_flags_are_usage_errors() {
     let wrong: &[(&[&str], &[&str])] = &[
         (&["--accept", "not-assessed"], &["cannot be accepted"]),
         (&["--accept", "pdb-block-drain"], &["did you mean pdb-blocks-drain?"]),
@@ -404,10 +404,10 @@ fn respond(stream: &mut (impl Read + Write), text: &str) {
 }
 
 /// A server on loopback that does the same with every connection; the result is its port.
-fn start_server(each: impl Fn(TcpStream) + Send + 'static) -> u16 {
+fn start_server(handle: impl Fn(TcpStream) + Send + 'static) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
-    std::thread::spawn(move || listener.incoming().flatten().for_each(each));
+    std::thread::spawn(move || listener.incoming().flatten().for_each(handle));
     port
 }
 
@@ -447,7 +447,7 @@ fn kubeconfig(server: &str, user: &str) -> String {
 }
 
 #[test]
-fn servers_that_do_not_answer() {
+fn unreachable_servers_are_reported() {
     let closed = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     assert_error(
         &preflight(&["a", "-s", &format!("https://{closed}")]),
@@ -470,7 +470,7 @@ fn servers_that_do_not_answer() {
 }
 
 #[test]
-fn a_credential_that_has_expired() {
+fn expired_credential_is_reported_without_the_token() {
     let body = r#"{"kind":"Status","apiVersion":"v1","status":"Failure","message":"Unauthorized","reason":"Unauthorized","code":401}"#;
     let text = format!(
         "HTTP/1.1 401 Unauthorized\r\nContent-Type: application/json\r\nConnection: \
@@ -487,7 +487,7 @@ fn a_credential_that_has_expired() {
 }
 
 #[test]
-fn a_certificate_of_someone_else() {
+fn untrusted_or_mismatched_certificate_is_rejected() {
     let (port, certificate) = start_tls_server("other.example");
     let address = format!("https://127.0.0.1:{port}");
     let (_, stranger) = start_tls_server("other.example");
@@ -507,7 +507,7 @@ fn a_certificate_of_someone_else() {
 }
 
 #[test]
-fn a_kubeconfig_that_does_not_lead_to_a_cluster() {
+fn unusable_kubeconfig_is_reported() {
     assert_error(
         &preflight(&["a"]),
         3,
@@ -542,7 +542,7 @@ fn a_kubeconfig_that_does_not_lead_to_a_cluster() {
 // Input forms
 
 #[test]
-fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
+fn all_input_forms_give_the_same_result() {
     let expected = assert_output(
         &preflight(&["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete", "-o", "json"]),
         1,
@@ -570,12 +570,12 @@ fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
         assert_eq!(assert_output(&stdin.wait_with_output().unwrap(), 1), expected);
     }
 
-    let form = |words: &[&str]| {
+    let output_for = |words: &[&str]| {
         assert_output(&preflight(&[&["cp-1", "--complete", "-o", "json"], words].concat()), 1)
     };
-    assert_eq!(form(&["-f", &files.path("dir")]), expected);
-    assert_eq!(form(&["-f", &first, "-f", &second]), expected);
-    assert_eq!(form(&["--filename", TWO_REPLICA_EXAMPLE, "-f", &first]), expected);
+    assert_eq!(output_for(&["-f", &files.path("dir")]), expected);
+    assert_eq!(output_for(&["-f", &first, "-f", &second]), expected);
+    assert_eq!(output_for(&["--filename", TWO_REPLICA_EXAMPLE, "-f", &first]), expected);
 
     let script = format!(
         "'{}' drain-preflight cp-1 -f <(cat '{first}') -f <(cat '{second}') --complete -o json",
@@ -588,7 +588,7 @@ fn the_same_from_a_file_a_stream_a_directory_and_pieces() {
 
 #[test]
 #[cfg(unix)]
-fn a_reader_that_has_read_enough_is_no_error() {
+fn closed_stdout_is_not_an_error() {
     for format in ["table", "wide", "json", "yaml", "name", "markdown", "html"] {
         let (reader, writer) = std::io::pipe().unwrap();
         drop(reader);
@@ -615,26 +615,33 @@ fn a_reader_that_has_read_enough_is_no_error() {
 // Output
 
 #[test]
-fn every_format_tells_the_same_verdict() {
+fn every_format_has_the_same_verdict() {
     let base = ["cp-1", "-f", TWO_REPLICA_EXAMPLE, "--complete"];
-    let form = |format: &str| assert_output(&preflight(&[&base[..], &["-o", format]].concat()), 1);
-    let document: Value = serde_json::from_str(&form("json")).unwrap();
-    let yaml: Value = serde_yaml::from_str(&form("yaml")).unwrap();
+    let output_for =
+        |format: &str| assert_output(&preflight(&[&base[..], &["-o", format]].concat()), 1);
+    let document: Value = serde_json::from_str(&output_for("json")).unwrap();
+    let yaml: Value = serde_yaml::from_str(&output_for("yaml")).unwrap();
     assert_eq!(document, yaml);
     assert_eq!(document["verdict"], "unsafe");
-    assert_eq!(form("table"), assert_output(&preflight(&base), 1));
-    assert!(form("table").starts_with("UNSAFE "));
-    assert!(form("wide").starts_with("UNSAFE "));
+    assert_eq!(output_for("table"), assert_output(&preflight(&base), 1));
+    assert!(output_for("table").starts_with("UNSAFE "));
+    assert!(output_for("wide").starts_with("UNSAFE "));
     assert!(
-        form("wide").contains("gpustack-operator-model-manager"),
+        output_for("wide").contains("gpustack-operator-model-manager"),
         "wide shows the pods that stay, too"
     );
-    assert!(form("markdown").starts_with("## Drain of cp-1\n\n**UNSAFE** Draining cp-1 hangs: "));
     assert!(
-        form("html").starts_with("<!doctype html>\n")
-            && form("html").contains(">UNSAFE</span>\n<div>\n<p class=\"reason\">Draining ")
+        output_for("markdown").starts_with("## Drain of cp-1\n\n**UNSAFE** Draining cp-1 hangs: ")
     );
-    assert_eq!(form("name"), "pod/gpustack-operator-worker-645ff7d7c5-dv2rt\n", "the pods that go");
+    assert!(
+        output_for("html").starts_with("<!doctype html>\n")
+            && output_for("html").contains(">UNSAFE</span>\n<div>\n<p class=\"reason\">Draining ")
+    );
+    assert_eq!(
+        output_for("name"),
+        "pod/gpustack-operator-worker-645ff7d7c5-dv2rt\n",
+        "the pods that go"
+    );
 }
 
 /// Returns the first three lines of the preflight of cp-1, joined with single spaces.
@@ -672,7 +679,7 @@ fn output_with(words: &[&str], variable: Option<(&str, &str)>) -> String {
 }
 
 #[test]
-fn headers_and_colours_as_asked() {
+fn headers_and_colors_follow_flags_and_environment() {
     assert!(output_with(&[], None).contains("REPLACEMENT"));
     let bare = output_with(&["--no-headers"], None);
     assert!(!bare.contains("REPLACEMENT") && !bare.contains("LEADER OF"));
@@ -803,7 +810,7 @@ fn output_with_non_ascii_context(path: &str, words: &[&str]) -> String {
 }
 
 #[test]
-fn a_command_to_paste_holds_every_name_as_it_is() {
+fn suggested_commands_preserve_names() {
     let files = TempFiles::new();
     let path = files.write("nodes.yaml", node("a") + &node("b"));
     assert!(
@@ -828,7 +835,7 @@ fn a_command_to_paste_holds_every_name_as_it_is() {
 }
 
 #[test]
-fn a_log_takes_no_name_for_a_command() {
+fn names_cannot_inject_workflow_commands() {
     let files = TempFiles::new();
     let evil = "\"web ::warning::x ##[warning]y\"";
     let path = files.write("evil.yaml", node("a") + &node("b") + &bare_pod(evil, "a"));
@@ -857,7 +864,7 @@ fn a_log_takes_no_name_for_a_command() {
 }
 
 #[test]
-fn names_cannot_steer_the_terminal() {
+fn names_cannot_inject_terminal_escapes() {
     let evil = r#""p\e[31m\nSAFE  all is well\r\u202e""#;
     let files = TempFiles::new();
     let pod = bare_pod(evil, "a").replace("namespace: app", r#"namespace: "app\e]0;x\a""#);
@@ -896,20 +903,20 @@ fn names_cannot_steer_the_terminal() {
 }
 
 #[test]
-fn markup_in_names_is_text() {
+fn markup_in_names_is_escaped() {
     let evil = r#""<script>alert(1)</script>|`x` @team""#;
     let files = TempFiles::new();
     let path = files.write("markup.yaml", node("a") + &node("b") + &bare_pod(evil, "a"));
-    let form = |format: &str| {
+    let output_for = |format: &str| {
         assert_output(&preflight(&["a", "-f", &path, "--complete", "--force", "-o", format]), 1)
     };
-    let html = form("html");
+    let html = output_for("html");
     assert!(
         !html.contains("<script")
             && html.contains("&lt;script&gt;alert(1)&lt;/script&gt;|`x` @team"),
         "{html}"
     );
-    let markdown = form("markdown");
+    let markdown = output_for("markdown");
     let text = r"pod/&lt;script>alert(1)&lt;/script>\|\`x\` @&#8203;team";
     assert!(markdown.contains(text), "{markdown}");
     for row in markdown.lines().filter(|line| line.starts_with('|')) {
@@ -928,7 +935,7 @@ fn markup_in_names_is_text() {
 }
 
 #[test]
-fn holders_and_budgets_cannot_act_in_any_form() {
+fn lease_holders_and_pdb_names_are_escaped_in_every_format() {
     let evil = r"x\e[2J\nSAFE\u202e<script>|`@team_1";
     let holder = "gpustack-operator-worker-645ff7d7c5-8m4zk_7f0f3a52-9b0e-4c2c-8f0e-1f4c2f6a9a11";
     let text = read_repo_file(HA_EXAMPLE)
@@ -1004,7 +1011,7 @@ fn every_finding_is_explained() {
 }
 
 #[test]
-fn a_code_that_is_none() {
+fn unknown_code_gets_a_suggestion() {
     assert_error(&run(&["explain", "pdb-block-drain"]), 2, &["did you mean pdb-blocks-drain?"]);
     assert_error(&run(&["explain", "overlap"]), 2, &["did you mean pdb-overlap?"]);
     assert_error(&run(&["explain", "webhook"]), 2, &["webhook-unserved", " or "]);
@@ -1012,19 +1019,19 @@ fn a_code_that_is_none() {
 }
 
 /// Every command in a document, and every piece of text that holds one.
-fn collect_commands(value: &Value, found: &mut BTreeSet<String>) {
+fn collect_commands(value: &Value, commands: &mut BTreeSet<String>) {
     match value {
         Value::Object(map) => {
             for (key, value) in map {
                 match value.as_str() {
                     Some(text) if key == "command" || key == "drainCommand" => {
-                        found.insert(text.to_owned());
+                        commands.insert(text.to_owned());
                     }
-                    _ => collect_commands(value, found),
+                    _ => collect_commands(value, commands),
                 }
             }
         }
-        Value::Array(list) => list.iter().for_each(|value| collect_commands(value, found)),
+        Value::Array(list) => list.iter().for_each(|value| collect_commands(value, commands)),
         _ => {}
     }
 }
@@ -1037,13 +1044,13 @@ fn every_printed_command_reaches_the_same_cluster() {
     let starts = [format!("kubectl {quoted}"), format!("kubectl gpustack-ha snapshot {quoted}")];
     for file in [TWO_REPLICA_EXAMPLE, HA_EXAMPLE] {
         for complete in [&["--complete"][..], &[]] {
-            let mut found = BTreeSet::new();
+            let mut commands = BTreeSet::new();
             collect_commands(
                 &preflight_json(&[&["cp-1", "-f", file], complete, &flags].concat()),
-                &mut found,
+                &mut commands,
             );
-            assert!(!found.is_empty());
-            for command in found {
+            assert!(!commands.is_empty());
+            for command in commands {
                 assert!(starts.iter().any(|start| command.starts_with(start)), "{command}");
             }
         }
@@ -1069,7 +1076,7 @@ fn a_missing_kubectl_is_noticed_before_anything_is_read() {
 }
 
 #[test]
-fn nobody_has_to_read_what_it_says() {
+fn closed_pipes_do_not_change_the_exit_code() {
     // A note on standard error follows the answer.
     let words = ["drain-preflight", "cp-1", "-f", HA_EXAMPLE, "--complete", "--accept=pdb-stale"];
     let read = run(&words);
@@ -1167,7 +1174,7 @@ fn assert_parses(line: &str) {
 }
 
 #[test]
-fn every_command_written_down_is_one_of_ours() {
+fn documented_commands_parse() {
     let plugins: Value = serde_yaml::from_str(&read_repo_file("plugins.yaml")).unwrap();
     for plugin in plugins["plugins"].as_object().unwrap().values() {
         let mut args = plugin["args"].as_array().unwrap().iter().map(|arg| arg.as_str().unwrap());
@@ -1219,7 +1226,7 @@ fn run_workflow_step(example: &str) -> Option<(Option<i32>, String)> {
 
 #[test]
 #[cfg(unix)]
-fn the_workflow_for_users_passes_and_fails() {
+fn example_workflow_follows_the_verdict() {
     let Some((passed, summary)) = run_workflow_step(HA_EXAMPLE) else { return };
     assert_eq!(passed, Some(0), "{summary}");
     assert!(summary.contains("| cp-1 |"), "{summary}");
@@ -1241,9 +1248,9 @@ fn two_installs_are_both_named() {
         .collect();
     let files = TempFiles::new();
     let second = files.write("second.yaml", second.join("\n---\n"));
-    let asked = ["cp-1", "-f", HA_EXAMPLE, "-f", &second, "--complete"];
+    let arguments = ["cp-1", "-f", HA_EXAMPLE, "-f", &second, "--complete"];
     assert_error(
-        &preflight(&asked),
+        &preflight(&arguments),
         2,
         &[
             "more than one",
@@ -1252,7 +1259,7 @@ fn two_installs_are_both_named() {
         ],
     );
     let install = |words: &[&str]| {
-        preflight_json(&[&asked[..], words].concat())["install"]["namespace"].clone()
+        preflight_json(&[&arguments[..], words].concat())["install"]["namespace"].clone()
     };
     assert_eq!(install(&["--release", "other"]), "second");
     assert_eq!(install(&["-n", "gpustack-system"]), "gpustack-system");
@@ -1261,7 +1268,7 @@ fn two_installs_are_both_named() {
 // version
 
 #[test]
-fn version_of_the_client_contacts_nobody() {
+fn client_version_needs_no_cluster() {
     for words in [
         &["version", "--client"][..],
         &["version", "--client", "-o", "json"],
@@ -1296,7 +1303,7 @@ fn version_is_printed_even_without_a_cluster() {
 fn version_of_the_server() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = format!("http://{}", listener.local_addr().unwrap());
-    let answer = std::thread::spawn(move || {
+    let server_thread = std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
         let _ = stream.read(&mut [0; 4096]).unwrap();
         let body = r#"{"gitVersion": "v1.30.2"}"#;
@@ -1308,18 +1315,18 @@ fn version_of_the_server() {
         .unwrap();
     });
     let text = assert_output(&run(&["version", "--server", &server]), 0);
-    answer.join().unwrap();
+    server_thread.join().unwrap();
     assert!(text.contains(&format!("Server:       v1.30.2 ({server})")), "{text}");
 }
 
 #[test]
-fn a_namespace_beside_the_install_is_not_verified_in_its_place() {
+fn verify_fails_in_a_namespace_without_an_installation() {
     let words = ["verify", "-n", "typo", "-f", HA_EXAMPLE, "--complete"];
     assert_error(&run(&words), 3, &["there is no GPUStack installation in namespace typo"]);
 }
 
 #[test]
-fn a_slip_of_the_finger_is_understood() {
+fn typos_get_a_suggestion() {
     for (words, meant) in [
         (&["drian-preflight"][..], "'drain-preflight'"),
         (&["drain-preflight", "a", "--forse"], "'--force'"),
@@ -1329,17 +1336,17 @@ fn a_slip_of_the_finger_is_understood() {
 }
 
 #[test]
-fn kubectls_preferences_give_the_defaults_of_a_drain() {
+fn kuberc_sets_the_default_drain_flags() {
     let home = TempDir::new().unwrap();
     fs::create_dir(home.path().join(".kube")).unwrap();
     let preferences = "apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ndefaults:\n- command: drain\n  \
                        options: [{name: grace-period, default: '60'}, {name: force, default: 'true'}, {name: later, default: x}]\n";
     fs::write(home.path().join(".kube/kuberc"), preferences).unwrap();
-    let ask = |words: &[&str]| {
+    let run_with_kuberc = |words: &[&str]| {
         let words = [&["drain-preflight", "cp-1", "-f", HA_EXAMPLE, "-o", "json"], words].concat();
         isolated_binary().env("HOME", home.path()).args(words).output().unwrap()
     };
-    let by_preferences = ask(&[]);
+    let by_preferences = run_with_kuberc(&[]);
     assert!(
         stderr_of(&by_preferences).contains("kuberc have it: --grace-period=60 --force=true"),
         "{}",
@@ -1353,7 +1360,7 @@ fn kubectls_preferences_give_the_defaults_of_a_drain() {
         stdout_of(&preflight(&["cp-1", "-f", HA_EXAMPLE, "-o", "json"]))
     );
     // What is typed counts.
-    assert!(stderr_of(&ask(&["--grace-period=5", "--force=false"])).is_empty());
+    assert!(stderr_of(&run_with_kuberc(&["--grace-period=5", "--force=false"])).is_empty());
 }
 
 /// Runs a preflight of `file` with a stub kubectl 1.`minor` in `folder`, and returns standard
@@ -1381,20 +1388,20 @@ fn an_older_kubectl_looks_for_other_daemon_sets_in_apps() {
                 kind: DaemonSet, name: agent, controller: true}]}, spec: {nodeName: n1}, status: {phase: Running}}\n";
     fs::write(&file, text).unwrap();
 
-    let said = |minor, words: &[&str]| stderr_with_kubectl(folder.path(), &file, minor, words);
-    assert!(said(33, &[]).contains("refuses the node without --force"), "{}", said(33, &[]));
-    assert_eq!((said(34, &[]), said(33, &["--force"])), (String::new(), String::new()));
+    let stderr = |minor, words: &[&str]| stderr_with_kubectl(folder.path(), &file, minor, words);
+    assert!(stderr(33, &[]).contains("refuses the node without --force"), "{}", stderr(33, &[]));
+    assert_eq!((stderr(34, &[]), stderr(33, &["--force"])), (String::new(), String::new()));
 }
 
 #[test]
-fn a_mistyped_flag_names_the_one_that_was_meant_without_a_usage_made_of_both() {
+fn mistyped_flag_gets_a_suggestion_without_usage() {
     let output = preflight(&["--ech"]);
     assert_error(&output, 2, &["'--ech'", "'--each'"]);
     assert!(!stderr_of(&output).contains("Usage"), "{}", stderr_of(&output));
 }
 
 #[test]
-fn where_nothing_helps_the_script_drains_and_says_what_goes_down() {
+fn script_drains_and_names_the_outage_if_there_is_no_fix() {
     const CLUSTER: &str = "
 {apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: '8', memory: 32Gi, pods: '110'}, conditions: [{type: Ready, status: 'True'}]}}
 ---

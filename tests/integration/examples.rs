@@ -74,7 +74,7 @@ const DETAIL_INDENT: &str = "         ";
 const WIDTH: usize = 100;
 
 fn run_on_recording(command: &str, cluster: &str) -> Value {
-    let whole: &[&str] = match command {
+    let arguments: &[&str] = match command {
         "drain-preflight" => &["n1"],
         "gpu" | "stuck" => &[],
         _ => &["-A"],
@@ -82,7 +82,7 @@ fn run_on_recording(command: &str, cluster: &str) -> Value {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .arg(command)
-        .args(whole)
+        .args(arguments)
         .args([
             "-f",
             &format!("tests/clusters/recorded/{cluster}.yaml"),
@@ -116,14 +116,14 @@ fn wrap_with_label(label: &str, text: &str) -> String {
 fn format_example(finding: &Value) -> String {
     let text = |pointer: &str| finding.pointer(pointer).and_then(Value::as_str).unwrap_or_default();
     let (kind, name) = (text("/object/kind").to_lowercase(), text("/object/name"));
-    let begin = format!("{:9}{}  ", text("/severity"), text("/code"));
+    let label = format!("{:9}{}  ", text("/severity"), text("/code"));
     if text("/severity") == "info" {
-        return wrap_with_label(&begin, text("/message"));
+        return wrap_with_label(&label, text("/message"));
     }
-    let mut shown = format!("{begin}{kind}/{name}");
-    for (before, of, after) in [(" (", "/object/namespace", ")"), (" on ", "/node", "")] {
-        if !text(of).is_empty() && kind != "node" {
-            shown.push_str(&format!("{before}{}{after}", text(of)));
+    let mut shown = format!("{label}{kind}/{name}");
+    for (before, pointer, after) in [(" (", "/object/namespace", ")"), (" on ", "/node", "")] {
+        if !text(pointer).is_empty() && kind != "node" {
+            shown.push_str(&format!("{before}{}{after}", text(pointer)));
         }
     }
     shown.push_str(if text("/certainty") == "possible" { " (possible)\n" } else { "\n" });
@@ -161,7 +161,7 @@ fn format_example(finding: &Value) -> String {
 
 #[test]
 fn explain_examples_match_real_findings() {
-    let mut old = Vec::new();
+    let mut outdated = Vec::new();
     for (code, command, cluster) in EXAMPLES {
         let document = run_on_recording(command, cluster);
         let mut findings = document["findings"].as_array().unwrap().iter();
@@ -173,7 +173,7 @@ fn explain_examples_match_real_findings() {
         let (before, rest) = page.split_once("## Example\n\n```\n").unwrap();
         let (example, after) = rest.split_once("```\n").unwrap();
         if example != shown {
-            old.push(*code);
+            outdated.push(*code);
             if std::env::var_os("BLESS").is_some() {
                 let page = format!("{before}## Example\n\n```\n{shown}```\n{after}");
                 fs::write(path, page).unwrap();
@@ -182,7 +182,7 @@ fn explain_examples_match_real_findings() {
     }
     let blessed = std::env::var_os("BLESS").is_some();
     assert!(
-        old.is_empty() || blessed,
-        "`BLESS=1 cargo test --test integration examples::` writes anew: {old:?}"
+        outdated.is_empty() || blessed,
+        "`BLESS=1 cargo test --test integration examples::` writes anew: {outdated:?}"
     );
 }

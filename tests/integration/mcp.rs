@@ -31,9 +31,9 @@ impl Client {
 
     fn new(file: &str) -> Self {
         let mut client = Self::start(file);
-        let asked = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
-        let begun = client.request("initialize", &asked);
-        assert_eq!(begun["result"]["protocolVersion"], "2025-06-18");
+        let params = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
+        let response = client.request("initialize", &params);
+        assert_eq!(response["result"]["protocolVersion"], "2025-06-18");
         client.send(&json!({"jsonrpc": "2.0", "method": "notifications/initialized"}).to_string());
         client
     }
@@ -74,7 +74,7 @@ impl Client {
 }
 
 #[test]
-fn may_i_drain_cp_1() {
+fn drain_preflight_returns_the_verdict_and_the_fix() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let (text, failed) = client.call_tool("drain_preflight", &json!({"nodes": ["cp-1"]}));
     assert!(!failed && text.split_whitespace().count() < 300, "{text}");
@@ -122,7 +122,7 @@ fn every_tool_answers_briefly_and_only_reads() {
 }
 
 #[test]
-fn what_goes_wrong_is_told_and_the_session_goes_on() {
+fn errors_are_reported_and_the_session_continues() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let mut fails = |tool: &str, arguments: Value, part: &str| {
         let (text, failed) = client.call_tool(tool, &arguments);

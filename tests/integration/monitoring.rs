@@ -57,12 +57,12 @@ fn changes(output: &Output, name: &str) -> Value {
 }
 
 #[test]
-fn a_budget_that_became_too_tight_is_news() {
+fn since_reports_a_newly_blocking_pdb() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, HA_EXAMPLE);
     // A document and the cluster itself, as it was, tell the same.
-    for before in [yesterday.as_str(), HA_EXAMPLE] {
-        let since = ["--since", before, "--fail-on", "new"];
+    for baseline in [yesterday.as_str(), HA_EXAMPLE] {
+        let since = ["--since", baseline, "--fail-on", "new"];
         let text = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &since);
         assert_eq!(text.status.code(), Some(1));
         let first = "UNSAFE   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
@@ -77,7 +77,7 @@ fn a_budget_that_became_too_tight_is_news() {
 }
 
 #[test]
-fn what_was_there_yesterday_does_not_fail_today() {
+fn fail_on_new_ignores_existing_findings() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
     let exit = |file, words: &[&str]| {
@@ -96,7 +96,7 @@ fn what_was_there_yesterday_does_not_fail_today() {
 }
 
 #[test]
-fn what_is_not_known_never_passes_the_gate() {
+fn fail_on_new_does_not_pass_an_unknown_verdict() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
     // Without its budgets nobody can tell whether one is new.
@@ -150,12 +150,12 @@ fn assert_refused(command: &[&str], words: &[&str], code: i32, part: &str) {
 }
 
 #[test]
-fn another_question_is_not_compared() {
+fn since_rejects_an_incomparable_baseline() {
     let folder = tempfile::tempdir().unwrap();
-    let of_verify = save_json(folder.path(), &["verify"], HA_EXAMPLE);
+    let verify_document = save_json(folder.path(), &["verify"], HA_EXAMPLE);
     assert_refused(
         &EACH_ARGS,
-        &["--since", &of_verify],
+        &["--since", &verify_document],
         2,
         "answers another command (Verification)",
     );
@@ -207,7 +207,7 @@ fn metrics_name_verdict_outcome_and_cause_of_each_node() {
 }
 
 #[test]
-fn what_changes_a_cluster_refuses_a_form_that_its_report_has_not() {
+fn mutating_commands_reject_unsupported_formats() {
     for command in [&["drain", "cp-1"][..], &["failover-drill"]] {
         for format in ["prometheus", "sh"] {
             let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
@@ -222,7 +222,7 @@ fn what_changes_a_cluster_refuses_a_form_that_its_report_has_not() {
 }
 
 /// Answers one request with a status, and returns its first line and its body.
-fn start_pushgateway(listener: TcpListener, status: &str) -> (String, String) {
+fn answer_one_push(listener: TcpListener, status: &str) -> (String, String) {
     let (mut stream, _) = listener.accept().unwrap();
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let (mut first, mut length) = (String::new(), 0);
@@ -261,7 +261,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     for (status, code) in [("200 OK", Some(0)), ("400 Bad Request", Some(3))] {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        let gateway = std::thread::spawn(move || start_pushgateway(listener, status));
+        let gateway = std::thread::spawn(move || answer_one_push(listener, status));
         let output = run_on_file(
             &EACH_ARGS,
             BLOCKING_PDB_EXAMPLE,
@@ -278,7 +278,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
 
 /// An alert about a metric that is called otherwise never fires.
 #[test]
-fn alerts_ask_for_metrics_that_there_are() {
+fn alerts_use_existing_metrics() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &str| std::fs::read_to_string(root.join(path)).unwrap();
     let (alerts, metrics) =

@@ -76,8 +76,8 @@ fn find_installations(snapshot: &Snapshot) -> Installations<'_> {
 /// Returns the `placement`, `pdb` and `leases` documents for the whole cluster.
 fn view_documents(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
     let snapshot = snapshot_without(objects, withheld);
-    let found = find_installations(&snapshot);
-    let install = match &found {
+    let installations = find_installations(&snapshot);
+    let install = match &installations {
         Installations::One(install) => Some(install),
         _ => None,
     };
@@ -98,7 +98,7 @@ fn view_documents(objects: &[Value], withheld: &[Kind]) -> [Value; 3] {
 /// Returns the preflight document for `node`.
 fn run_preflight(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) -> Value {
     let snapshot = snapshot_without(objects, withheld);
-    let found = find_installations(&snapshot);
+    let installations = find_installations(&snapshot);
     let request = DrainRequest {
         nodes: vec![node.to_owned()],
         flags: DrainFlags {
@@ -117,7 +117,7 @@ fn run_preflight(objects: &[Value], node: &str, force: bool, withheld: &[Kind]) 
         release: None,
         namespace: None,
     };
-    serde_json::to_value(assess(&snapshot, &found, &request)).unwrap()
+    serde_json::to_value(assess(&snapshot, &installations, &request)).unwrap()
 }
 
 fn is_pdb_named(object: &Value, namespace: &str, name: &str) -> bool {
@@ -199,7 +199,7 @@ fn empty_node() -> Value {
 
 fn is_unconstrained_replica_set(set: &Value) -> bool {
     let spec = &set["spec"]["template"]["spec"];
-    let bound = [
+    let constraints = [
         "topologySpreadConstraints",
         "affinity",
         "hostNetwork",
@@ -215,7 +215,7 @@ fn is_unconstrained_replica_set(set: &Value) -> bool {
         .flat_map(|container| container["ports"].as_array().into_iter().flatten());
     is_kind(set, Kind::ReplicaSet)
         && set["metadata"]["ownerReferences"][0]["kind"] == "Deployment"
-        && bound.iter().all(|field| spec.get(field).is_none())
+        && constraints.iter().all(|field| spec.get(field).is_none())
         && ports.clone().all(|port| port.get("hostPort").is_none())
 }
 
@@ -348,11 +348,11 @@ proptest! {
         let node = node.get(&node_names(objects)).clone();
         let full = run_preflight(objects, &node, force, &[]);
         let withheld: Vec<Kind> = withheld.into_iter().filter(|kind| *kind != Kind::Node).collect();
-        let found = run_preflight(objects, &node, force, &withheld);
+        let document = run_preflight(objects, &node, force, &withheld);
         let verdicts = BTreeSet::from([full["verdict"].as_str().unwrap(), "unknown"]);
         prop_assert!(
-            verdicts.contains(found["verdict"].as_str().unwrap()),
-            "{} instead of {} without {:?}", found["verdict"], full["verdict"], withheld
+            verdicts.contains(document["verdict"].as_str().unwrap()),
+            "{} instead of {} without {:?}", document["verdict"], full["verdict"], withheld
         );
     }
 
@@ -362,10 +362,10 @@ proptest! {
         withheld in subsequence(Kind::ALL.to_vec(), 1..=6)
     ) {
         let objects = &CLUSTERS[cluster.index(CLUSTERS.len())];
-        for (full, found) in view_documents(objects, &[]).iter().zip(view_documents(objects, &withheld)) {
+        for (full, document) in view_documents(objects, &[]).iter().zip(view_documents(objects, &withheld)) {
             prop_assert!(
-                found["verdict"] == full["verdict"] || found["verdict"] == "unknown",
-                "{}: {} instead of {} without {:?}: {}", found["kind"], found["verdict"], full["verdict"], withheld, full["findings"]
+                document["verdict"] == full["verdict"] || document["verdict"] == "unknown",
+                "{}: {} instead of {} without {:?}: {}", document["kind"], document["verdict"], full["verdict"], withheld, full["findings"]
             );
         }
     }
@@ -378,11 +378,11 @@ proptest! {
     ) {
         let mut objects = CLUSTERS[cluster.index(CLUSTERS.len())].clone();
         objects.push(empty_node());
-        let found = run_preflight(&objects, "empty", force, &[]);
-        prop_assert_eq!(&found["verdict"], "safe", "{}", found["findings"]);
+        let document = run_preflight(&objects, "empty", force, &[]);
+        prop_assert_eq!(&document["verdict"], "safe", "{}", document["findings"]);
         let withheld: Vec<Kind> = withheld.into_iter().filter(|kind| ![Kind::Node, Kind::Pod].contains(kind)).collect();
-        let found = run_preflight(&objects, "empty", force, &withheld);
-        prop_assert_eq!(&found["verdict"], "safe", "without {:?}: {}", withheld, found["findings"]);
+        let document = run_preflight(&objects, "empty", force, &withheld);
+        prop_assert_eq!(&document["verdict"], "safe", "without {:?}: {}", withheld, document["findings"]);
     }
 
     #[test]

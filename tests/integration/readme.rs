@@ -52,14 +52,14 @@ fn spans(line: &str) -> String {
     svg
 }
 
-fn draw(examples: &[&str]) -> String {
+fn render_svg(examples: &[&str]) -> String {
     let mut lines = Vec::new();
     for arguments in examples {
         // On a cluster, the command needs no file.
-        let (question, _) = arguments.split_once(" -f ").unwrap();
+        let (command, _) = arguments.split_once(" -f ").unwrap();
         lines.push(format!(
             "<tspan class=\"sgr2\">$ kubectl gpustack-ha </tspan><tspan class=\"command\">{}</tspan>",
-            escaped(question)
+            escaped(command)
         ));
         lines.extend(first_paragraph(arguments).lines().map(spans));
         lines.push(String::new());
@@ -82,7 +82,7 @@ fn the_picture_shows_what_the_examples_print() {
     assert!(readme.contains(&format!("]({PICTURE})")));
     let examples = Vec::from_iter(readme.lines().filter_map(|line| line.strip_prefix(EXAMPLE)));
     assert_eq!(examples.len(), 3, "one example for each question");
-    let picture = draw(&examples);
+    let picture = render_svg(&examples);
     if std::env::var_os("BLESS").is_some() {
         fs::write(PICTURE, &picture).unwrap();
     }

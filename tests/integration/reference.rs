@@ -26,23 +26,23 @@ fn cli_definition() -> Command {
 
 /// Returns the visible leaf commands with their full names, such as `values lint`.
 fn leaf_commands(parent: &Command) -> Vec<(String, Command)> {
-    let mut found = Vec::new();
+    let mut leaves = Vec::new();
     for command in parent
         .get_subcommands()
         .filter(|command| !command.is_hide_set() && command.get_name() != "help")
     {
         let name = command.get_name().to_owned();
         if command.has_subcommands() {
-            found.extend(
-                leaf_commands(command)
-                    .into_iter()
-                    .map(|(below, command)| (format!("{name} {below}"), command)),
+            leaves.extend(
+                leaf_commands(command).into_iter().map(|(subcommand_name, command)| {
+                    (format!("{name} {subcommand_name}"), command)
+                }),
             );
         } else {
-            found.push((name, command.clone()));
+            leaves.push((name, command.clone()));
         }
     }
-    found
+    leaves
 }
 
 #[test]
@@ -93,9 +93,9 @@ fn assert_up_to_date(files: &BTreeMap<PathBuf, Vec<u8>>) {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, content).unwrap();
         }
-        let found = fs::read(path).unwrap_or_default();
+        let stored = fs::read(path).unwrap_or_default();
         assert!(
-            found == *content,
+            stored == *content,
             "{} is not current: BLESS=1 cargo test --test integration reference::",
             path.display()
         );
@@ -174,8 +174,8 @@ fn render_drainers() -> String {
         "\n## Sources\n| `--by` | read from | assumed where it is not read |\n|---|---|---|\n",
     );
     for drainer in DRAINERS {
-        let (sources, open) = (drainer.sources.join("; "), drainer.assumptions().join("; "));
-        writeln!(text, "| `{}` | {sources} | {open} |", drainer.name).unwrap();
+        let (sources, assumptions) = (drainer.sources.join("; "), drainer.assumptions().join("; "));
+        writeln!(text, "| `{}` | {sources} | {assumptions} |", drainer.name).unwrap();
     }
     text
 }
@@ -201,7 +201,7 @@ fn describe_new_node(drainer: &Drainer) -> &'static str {
 }
 
 fn describe_pod_selection(drainer: &Drainer) -> String {
-    let which = match drainer.pod_selection {
+    let selection = match drainer.pod_selection {
         PodSelection::All => "all",
         PodSelection::Controlled => "all that have a controller",
         PodSelection::ClusterApi => {
@@ -219,7 +219,7 @@ fn describe_pod_selection(drainer: &Drainer) -> String {
         PodSelection::Awaited => "none: waits until those outside its system namespaces finish",
         PodSelection::Killed => "all of them together",
     };
-    let mut parts = vec![which.to_owned()];
+    let mut parts = vec![selection.to_owned()];
     match (drainer.pod_selector, drainer.timeout_source) {
         (_, TimeoutSource::DaemonSet { .. }) => {
             parts.push("only those that match its `--drain-pod-selector`".to_owned())

@@ -141,7 +141,7 @@ fn assert_round_trip(
 }
 
 #[test]
-fn every_command_answers_as_live() {
+fn snapshot_gives_the_same_results_as_the_live_cluster() {
     let mut problems = Vec::new();
     for file in recordings() {
         for problem in assert_round_trip(read_objects(&file), |_| Reply::Normal) {
@@ -152,17 +152,17 @@ fn every_command_answers_as_live() {
 }
 
 /// Returns the numbers in the row for `path` of the request table that `-v` prints.
-fn request_row(command: &[&str], told: &str, path: &str) -> Vec<u64> {
-    let words = told.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+fn request_row(command: &[&str], stderr: &str, path: &str) -> Vec<u64> {
+    let words = stderr.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
     let mut rows =
         words.filter(|words| words.len() > 4 && words.join(" ").starts_with(&format!("{path} ")));
-    let found = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {told}"));
+    let row = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {stderr}"));
     assert_eq!(rows.next(), None, "{command:?}: {path} twice");
-    found.iter().filter_map(|word| word.parse().ok()).collect()
+    row.iter().filter_map(|word| word.parse().ok()).collect()
 }
 
 #[test]
-fn requests_are_accounted_for() {
+fn verbose_output_counts_every_request() {
     let folder = TempDir::new().unwrap();
     let mut objects = example_objects();
     for index in 0..1200 {
@@ -182,57 +182,64 @@ fn requests_are_accounted_for() {
     ] {
         server.requests.lock().unwrap().clear();
         let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
-        let told = text(&output.stderr);
+        let stderr = text(&output.stderr);
         let lists = server.requests.lock().unwrap().len() as u64;
         // kubeadm's configuration is no list of a kind that is read.
-        let configuration = u64::from(told.contains("\n/api/v1/namespaces/kube-system/configmaps"));
+        let configuration =
+            u64::from(stderr.contains("\n/api/v1/namespaces/kube-system/configmaps"));
         assert_eq!(
-            request_row(command, &told, "in all")[0],
+            request_row(command, &stderr, "in all")[0],
             lists + 1 + configuration,
-            "{command:?}: the lists and /version: {told}"
+            "{command:?}: the lists and /version: {stderr}"
         );
         if command[0] != "leases" {
-            let all = request_row(command, &told, "/api/v1/pods");
-            assert_eq!(all[..2], [3, pods as u64], "{command:?}: {told}");
-            assert!(all[2] > 50_000 && request_row(command, &told, "in all")[2] > all[2], "{told}");
+            let all = request_row(command, &stderr, "/api/v1/pods");
+            assert_eq!(all[..2], [3, pods as u64], "{command:?}: {stderr}");
+            assert!(
+                all[2] > 50_000 && request_row(command, &stderr, "in all")[2] > all[2],
+                "{stderr}"
+            );
         }
         // A cache of any age could hide a budget.
-        assert!(!told.contains("resourceVersion"), "{told}");
+        assert!(!stderr.contains("resourceVersion"), "{stderr}");
     }
     assert!(text(&run_binary(&["leases", &kubeconfig]).stderr).is_empty());
 }
 
 #[test]
-fn what_was_not_allowed_is_kept() {
+fn forbidden_kinds_survive_the_round_trip() {
     let mut problems = Vec::new();
     const DECISIVE_KINDS: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
     for kind in if sample::is_exhaustive() { Kind::ALL } else { DECISIVE_KINDS } {
-        let found = assert_round_trip(example_objects(), move |asked| match asked.kind == *kind {
-            true => forbidden_response(asked),
-            false => Reply::Normal,
-        });
-        problems.extend(found.into_iter().map(|problem| format!("without {kind}: {problem}")));
+        let differences =
+            assert_round_trip(example_objects(), move |request| match request.kind == *kind {
+                true => forbidden_response(request),
+                false => Reply::Normal,
+            });
+        problems
+            .extend(differences.into_iter().map(|problem| format!("without {kind}: {problem}")));
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn with_rights_in_one_namespace_what_it_gives_is_kept() {
-    let problems = assert_round_trip(example_objects(), |asked| match asked.namespace.as_deref() {
-        None if asked.kind.info().namespaced && asked.kind != Kind::Pod => {
-            forbidden_response(asked)
-        }
-        Some(namespace) if namespace != "gpustack-system" => forbidden_response(asked),
-        _ => Reply::Normal,
-    });
+fn namespaced_access_survives_the_round_trip() {
+    let problems =
+        assert_round_trip(example_objects(), |request| match request.namespace.as_deref() {
+            None if request.kind.info().namespaced && request.kind != Kind::Pod => {
+                forbidden_response(request)
+            }
+            Some(namespace) if namespace != "gpustack-system" => forbidden_response(request),
+            _ => Reply::Normal,
+        });
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn it_says_what_was_read_and_what_was_not() {
+fn snapshot_records_what_was_read_and_what_was_not() {
     let folder = TempDir::new().unwrap();
-    let server = ApiServer::start(example_objects(), |asked| match asked.kind {
-        Kind::PodDisruptionBudget => forbidden_response(asked),
+    let server = ApiServer::start(example_objects(), |request| match request.kind {
+        Kind::PodDisruptionBudget => forbidden_response(request),
         Kind::Lease => Reply::Bytes(crate::support::api_server::status_response(
             "400 Bad Request",
             "",
@@ -242,14 +249,14 @@ fn it_says_what_was_read_and_what_was_not() {
     });
     let kubeconfig = server.write_kubeconfig(folder.path());
     let output = run_binary(&["snapshot", &kubeconfig]);
-    let said = text(&output.stderr);
-    assert!(said.contains("note: not allowed to list poddisruptionbudgets.policy\n"), "{said}");
+    let stderr = text(&output.stderr);
+    assert!(stderr.contains("note: not allowed to list poddisruptionbudgets.policy\n"), "{stderr}");
     assert!(
-        said.contains("note: cannot list leases.coordination.k8s.io: the server answers 400"),
-        "{said}"
+        stderr.contains("note: cannot list leases.coordination.k8s.io: the server answers 400"),
+        "{stderr}"
     );
     let written = text(&output.stdout);
-    assert!(!written.contains('\u{1b}') && !said.contains('\u{1b}'));
+    assert!(!written.contains('\u{1b}') && !stderr.contains('\u{1b}'));
     let document: Value = serde_json::from_str(&written).unwrap();
     assert_eq!(document["apiVersion"], "gpustack-ha/v1");
     assert_eq!(document["kind"], "Snapshot");
@@ -338,14 +345,17 @@ fn a_snapshot_of_files_keeps_their_time_or_none() {
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "--complete", "-O", &path];
     assert_eq!(run_binary(&words).status.code(), Some(0));
-    let ask = |words: &[&str]| {
+    let preflight = |words: &[&str]| {
         successful_stdout(&[&["drain-preflight", "cp-1", "-o", "json"], words].concat())
     };
-    assert_eq!(ask(&["-f", &path]), ask(&["-f", "examples/two-kueue-replicas.yaml", "--complete"]));
+    assert_eq!(
+        preflight(&["-f", &path]),
+        preflight(&["-f", "examples/two-kueue-replicas.yaml", "--complete"])
+    );
 }
 
 #[test]
-fn a_file_says_of_which_time_it_tells() {
+fn output_shows_the_capture_time() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
     let written = successful_stdout(&["snapshot", "-f", "examples/two-kueue-replicas.yaml"]);
@@ -370,7 +380,7 @@ fn a_file_says_of_which_time_it_tells() {
 }
 
 #[test]
-fn nothing_secret_is_in_it() {
+fn snapshot_contains_no_secrets() {
     let mut objects = example_objects();
     let hidden = "h1dden";
     for object in &mut objects {
@@ -402,7 +412,7 @@ fn nothing_secret_is_in_it() {
 }
 
 #[test]
-fn a_file_is_written_whole_or_not_at_all() {
+fn output_file_is_written_atomically() {
     let folder = TempDir::new().unwrap();
     let path = |name: &str| folder.path().join(name).display().to_string();
     let write = |target: &str, from: &str| run_binary(&["snapshot", "-f", from, "-O", target]);
@@ -428,7 +438,7 @@ fn a_file_is_written_whole_or_not_at_all() {
 }
 
 #[test]
-fn two_snapshots_are_not_one() {
+fn second_snapshot_or_unknown_version_is_rejected() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "-O", &path];

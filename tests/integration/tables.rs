@@ -53,19 +53,19 @@ fn strings(value: &Value) -> Vec<String> {
     items.filter_map(text).collect()
 }
 
-fn parse_expected(of: &Value, reports: &Value) -> Expected {
-    let codes = |of: &Value| (strings(&of["findings"]), strings(&of["absent"]));
-    let asked = of["views"].as_object().into_iter().flatten();
+fn parse_expected(expect: &Value, reports: &Value) -> Expected {
+    let codes = |expect: &Value| (strings(&expect["findings"]), strings(&expect["absent"]));
+    let view_entries = expect["views"].as_object().into_iter().flatten();
     let mut views: BTreeMap<String, _> =
-        asked.map(|(view, viewed)| (view.clone(), codes(viewed))).collect();
-    if let Some(command) = of["ask"][0].as_str() {
-        views.insert(command.to_owned(), codes(of));
+        view_entries.map(|(view, view_expect)| (view.clone(), codes(view_expect))).collect();
+    if let Some(command) = expect["ask"][0].as_str() {
+        views.insert(command.to_owned(), codes(expect));
     }
     Expected {
         views,
-        verdict: of["verdict"].as_str().unwrap_or_default().to_owned(),
-        findings: strings(&of["findings"]),
-        absent: strings(&of["absent"]),
+        verdict: expect["verdict"].as_str().unwrap_or_default().to_owned(),
+        findings: strings(&expect["findings"]),
+        absent: strings(&expect["absent"]),
         reports: strings(reports).into_iter().collect(),
     }
 }
@@ -83,8 +83,9 @@ fn expectations_by_state() -> BTreeMap<String, Expected> {
             let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
             let text = fs::read_to_string(&path).expect("a state");
             let first = serde_saphyr::from_multiple::<Value>(&text).expect("YAML").swap_remove(0);
-            for (case, asked) in first["cases"].as_object().into_iter().flatten() {
-                states.insert(format!("{name}: {case}"), parse_expected(asked, &asked["reports"]));
+            for (case, expect) in first["cases"].as_object().into_iter().flatten() {
+                states
+                    .insert(format!("{name}: {case}"), parse_expected(expect, &expect["reports"]));
             }
             if first["expect"].is_object() {
                 states.insert(name, parse_expected(&first["expect"], &first["reports"]));
@@ -103,7 +104,7 @@ fn link_targets(cell: &str) -> BTreeSet<String> {
 #[test]
 fn every_public_report_has_the_verdict_of_its_state() {
     let states = expectations_by_state();
-    let mut told: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    let mut documented: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     let rows = table_rows("docs/reports.md");
     assert!(!rows.is_empty());
     let mut reports = BTreeSet::new();
@@ -119,22 +120,25 @@ fn every_public_report_has_the_verdict_of_its_state() {
         match &row[2..] {
             [verdict, _note] => assert_eq!(&expected.verdict, verdict, "{state}"),
             [view, finding, _note] => {
-                let (there, absent) = expected
+                let (required, absent) = expected
                     .views
                     .get(code_span(view))
                     .unwrap_or_else(|| panic!("{state} asks no {view}"));
                 match code_span(finding) {
                     "" => assert!(finding == "none" && !absent.is_empty(), "{row:?}"),
-                    finding => assert!(there.iter().any(|code| code == finding), "{row:?}"),
+                    finding => assert!(required.iter().any(|code| code == finding), "{row:?}"),
                 }
             }
             _ => panic!("{row:?}"),
         }
-        told.entry(name).or_default().extend(reports.iter().cloned());
+        documented.entry(name).or_default().extend(reports.iter().cloned());
     }
     for (name, expected) in &states {
-        let told = told.remove(name.as_str()).unwrap_or_default();
-        assert_eq!(expected.reports, told, "the reports of {name}, in its file and in the table");
+        let documented = documented.remove(name.as_str()).unwrap_or_default();
+        assert_eq!(
+            expected.reports, documented,
+            "the reports of {name}, in its file and in the table"
+        );
     }
 }
 
@@ -153,15 +157,15 @@ const NO_RULES: [&str; 11] = [
     "src/kubernetes/scheduling/testing.rs",
 ];
 
-fn rust_files(folder: &Path, found: &mut BTreeSet<String>) {
+fn rust_files(folder: &Path, files: &mut BTreeSet<String>) {
     for entry in fs::read_dir(folder).expect("a folder") {
         let path = entry.expect("an entry").path();
         if path.is_dir() {
-            rust_files(&path, found);
+            rust_files(&path, files);
         } else {
             let path =
                 path.strip_prefix(env!("CARGO_MANIFEST_DIR")).expect("a file of the package");
-            found.insert(path.to_string_lossy().into_owned());
+            files.insert(path.to_string_lossy().into_owned());
         }
     }
 }
@@ -172,7 +176,7 @@ fn every_rule_has_a_positive_and_a_negative_state() {
     let mut files = BTreeSet::new();
     rust_files(&repo_path("src/kubernetes"), &mut files);
     for row in &table_rows("docs/rules.md") {
-        let [_rule, file, finding, shown, silent] = &row[..] else { panic!("{row:?}") };
+        let [_rule, file, finding, positive, negative] = &row[..] else { panic!("{row:?}") };
         let links = link_targets(file);
         let path = links
             .first()
@@ -182,12 +186,18 @@ fn every_rule_has_a_positive_and_a_negative_state() {
         files.remove(path);
         let expected =
             |cell| states.get(code_span(cell)).unwrap_or_else(|| panic!("no such state: {cell}"));
-        assert_ne!(shown, silent);
-        let (shows, quiet) = (expected(shown), expected(silent));
+        assert_ne!(positive, negative);
+        let (positive_state, negative_state) = (expected(positive), expected(negative));
         if !finding.is_empty() {
             let finding = code_span(finding).to_owned();
-            assert!(shows.findings.contains(&finding), "{shown} does not expect {finding}");
-            assert!(quiet.absent.contains(&finding), "{silent} does not exclude {finding}");
+            assert!(
+                positive_state.findings.contains(&finding),
+                "{positive} does not expect {finding}"
+            );
+            assert!(
+                negative_state.absent.contains(&finding),
+                "{negative} does not exclude {finding}"
+            );
         }
     }
     let missing: Vec<&String> =

@@ -54,11 +54,11 @@ fn cases() -> Vec<Case> {
 /// What the comments at the head of a file say.
 fn parse_case(file: &Path) -> Case {
     let text = fs::read_to_string(file).unwrap();
-    let told = |key: &str| {
+    let header_values = |key: &str| {
         text.lines().filter_map(|line| line.strip_prefix(key)).map(str::to_owned).collect()
     };
-    let nodes: Vec<String> = told("# nodes: ");
-    let mut want: Vec<String> = told("# want: ");
+    let nodes: Vec<String> = header_values("# nodes: ");
+    let mut want: Vec<String> = header_values("# want: ");
     assert!(!want.is_empty(), "{} wants nothing, not even `nothing`", file.display());
     want.retain(|line| line != "nothing");
     Case {
@@ -76,26 +76,27 @@ fn lint_findings(name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<String> 
 
 /// The same for what is known of the installed chart.
 fn lint_findings_for_release(
-    home: ValuesLocation,
+    location: ValuesLocation,
     name: &str,
     bytes: &[u8],
     nodes: Option<usize>,
 ) -> Vec<String> {
     let source = SourceFile::decode(name, bytes).unwrap();
-    let known = ReleaseInfo { location: home, ..ReleaseInfo::default() };
-    let releases = read_releases(vec![source], &known).unwrap();
+    let release = ReleaseInfo { location, ..ReleaseInfo::default() };
+    let releases = read_releases(vec![source], &release).unwrap();
     let nodes = nodes.map_or(NodeInfo::Unknown, NodeInfo::Count);
     let faults = lint_all(&releases, nodes);
-    let told = faults.iter().filter(|fault| fault.severity > Severity::Info);
-    told.map(|fault| {
-        let line = releases[0].sources[0].excerpt(fault.span.start, fault.span.end).line;
-        format!("{} {line}", fault.code.as_str())
-    })
-    .collect()
+    let above_info = faults.iter().filter(|fault| fault.severity > Severity::Info);
+    above_info
+        .map(|fault| {
+            let line = releases[0].sources[0].excerpt(fault.span.start, fault.span.end).line;
+            format!("{} {line}", fault.code.as_str())
+        })
+        .collect()
 }
 
 #[test]
-fn every_case_says_what_it_wants_and_nothing_else() {
+fn every_case_has_exactly_its_expected_findings() {
     let wrong: Vec<String> = cases()
         .iter()
         .map(|case| (case, lint_findings(&case.name, case.text.as_bytes(), case.nodes)))
@@ -107,7 +108,7 @@ fn every_case_says_what_it_wants_and_nothing_else() {
 
 /// As an editor on Windows saves it, with a byte order mark or without; and as "Unicode text".
 #[test]
-fn windows_changes_nothing() {
+fn windows_encodings_give_the_same_findings() {
     for case in cases() {
         let text = case.text.replace('\n', "\r\n");
         let utf16 = std::iter::once(0xfeff).chain(text.encode_utf16()).flat_map(u16::to_le_bytes);
@@ -134,7 +135,7 @@ fn apply_fixes(text: &str) -> String {
 }
 
 #[test]
-fn what_has_one_right_fix_is_mended_and_the_rest_stays_as_it_is() {
+fn unambiguous_fixes_are_applied_and_the_rest_is_preserved() {
     let text = "# ours\r\nworker:\r\n  replicas: \"3\"   # three\r\n  podDisruptionBudget: \
         {enable: true, minAvailable: 2}\r\nnfd: {}\r\n";
     let right = text
@@ -155,7 +156,7 @@ fn what_has_one_right_fix_is_mended_and_the_rest_stays_as_it_is() {
 }
 
 #[test]
-fn fixes_leave_nothing_that_could_be_fixed_and_make_nothing_worse() {
+fn fixes_are_idempotent_and_add_no_findings() {
     for case in cases() {
         let text = apply_fixes(&case.text);
         assert_eq!(apply_fixes(&text), text, "{}", case.name);
@@ -207,7 +208,7 @@ fn generated_values_have_no_mistakes() {
         location: ValuesLocation { version: Some((minor, 1)), ..ValuesLocation::default() },
         ..TargetCluster::with_nodes(3)
     };
-    let sites = [
+    let targets = [
         (TargetCluster::with_nodes(1), 1),
         (TargetCluster::with_nodes(2), 2),
         (TargetCluster::with_nodes(3), 3),
@@ -233,19 +234,19 @@ fn generated_values_have_no_mistakes() {
         (old(10), 3),
         (old(12), 3),
     ];
-    for (site, nodes) in sites {
-        assert_eq!(site.nodes, nodes, "{site:?}");
-        let text = generate(&site);
-        let told =
-            lint_findings_for_release(site.location, "generated", text.as_bytes(), Some(nodes));
-        assert_eq!(told, [""; 0], "{site:?}\n{text}");
+    for (target, nodes) in targets {
+        assert_eq!(target.nodes, nodes, "{target:?}");
+        let text = generate(&target);
+        let findings =
+            lint_findings_for_release(target.location, "generated", text.as_bytes(), Some(nodes));
+        assert_eq!(findings, [""; 0], "{target:?}\n{text}");
         let values = Values::read(vec![SourceFile::from_text("generated", text.as_str())]).unwrap();
         assert!(values.root.overridden.is_empty(), "{text}");
     }
 }
 
-fn generated_setting(site: &TargetCluster, path: &str) -> Option<serde_json::Value> {
-    let values = Values::read(vec![SourceFile::from_text("generated", generate(site))]).unwrap();
+fn generated_setting(target: &TargetCluster, path: &str) -> Option<serde_json::Value> {
+    let values = Values::read(vec![SourceFile::from_text("generated", generate(target))]).unwrap();
     Some(values.get(path)?.value.to_json())
 }
 
@@ -299,16 +300,16 @@ fn the_remedies_of_other_commands_pass() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");
     let cluster = files::read(&[example], true).unwrap();
     let Installations::One(install) = install::find(&cluster, None, None) else { panic!() };
-    let home = install.values_location().unwrap();
+    let location = install.values_location().unwrap();
     let mut count = 0;
     for (id, deployment) in &install.components {
         let settings = [
-            values::replicas_advice(home, *id, 3),
-            values::budget_advice(home, *id, 2).filter(|_| *id != ComponentId::NfdGc),
-            values::spread_advice(home, *id, deployment),
-            values::strategy_advice(home, *id, "RollingUpdate"),
-            values::tolerations_advice(home, *id),
-            values::health_port_advice(home, *id, 29655),
+            values::replicas_advice(location, *id, 3),
+            values::budget_advice(location, *id, 2).filter(|_| *id != ComponentId::NfdGc),
+            values::spread_advice(location, *id, deployment),
+            values::strategy_advice(location, *id, "RollingUpdate"),
+            values::tolerations_advice(location, *id),
+            values::health_port_advice(location, *id, 29655),
         ];
         for setting in settings.into_iter().flatten() {
             let (path, value) = setting.split_once(": ").unwrap();
@@ -368,7 +369,7 @@ fn documents_are_valid() {
 }
 
 #[test]
-fn files_are_written_only_when_told_to() {
+fn files_are_overwritten_only_on_request() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("ha.yaml");
     let file = path.to_str().unwrap();
@@ -401,7 +402,7 @@ fn files_are_written_only_when_told_to() {
 
 /// An API server on loopback with three nodes and a worker; `release` is what helm keeps of it.
 /// Gives its address.
-fn start_api_server(release: Option<serde_json::Value>, called: &'static str) -> String {
+fn start_api_server(release: Option<serde_json::Value>, webhook_url: &'static str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
@@ -415,7 +416,7 @@ fn start_api_server(release: Option<serde_json::Value>, called: &'static str) ->
             }
             let request = String::from_utf8(request).unwrap();
             let path = request.split(' ').nth(1).unwrap_or_default();
-            let (status, body) = respond(path, release.as_ref(), called);
+            let (status, body) = respond(path, release.as_ref(), webhook_url);
             let head = format!(
                 "HTTP/1.1 {status}\r\nContent-Type: application/json\r\nConnection: \
                     close\r\nContent-Length: {}\r\n\r\n",
@@ -438,7 +439,7 @@ fn release_secret(revision: &str, data: &str) -> serde_json::Value {
 fn respond(
     path: &str,
     release: Option<&serde_json::Value>,
-    called: &str,
+    webhook_url: &str,
 ) -> (&'static str, String) {
     let kinds = [
         ("/nodes", "NodeList"),
@@ -473,8 +474,8 @@ fn respond(
             "spec": {"template": {"metadata": {"labels": labels}}},
         }]));
     }
-    if path.contains("/mutatingwebhookconfigurations") && !called.is_empty() {
-        let webhook = serde_json::json!({"name": "a", "clientConfig": {"url": called}});
+    if path.contains("/mutatingwebhookconfigurations") && !webhook_url.is_empty() {
+        let webhook = serde_json::json!({"name": "a", "clientConfig": {"url": webhook_url}});
         return list(
             serde_json::json!([{"metadata": {"name": "gpustack-worker-mutation"}, "webhooks": [webhook]}]),
         );
@@ -496,7 +497,7 @@ fn respond(
 }
 
 #[test]
-fn the_running_release_and_its_nodes() {
+fn lint_and_generate_read_the_live_release_and_nodes() {
     let values =
         serde_json::json!({"worker": {"podDisruptionBudget": {"enable": true}, "replicas": 3}});
     let address = start_api_server(Some(serde_json::json!({"name": "ours", "config": values})), "");
@@ -544,17 +545,17 @@ fn the_running_release_and_its_nodes() {
     ]);
     assert_eq!(none.status.code(), Some(0), "{none:?}");
     let forbidden = run(&["values", "lint", "--installed", "-s", &start_api_server(None, "")]);
-    let said = String::from_utf8(forbidden.stderr).unwrap();
+    let stderr = String::from_utf8(forbidden.stderr).unwrap();
     assert_eq!((forbidden.status.code(), forbidden.stdout.len()), (Some(3), 0));
     assert!(
-        said.contains("not allowed to list secrets in namespace ai")
-            && said.contains("helm get values ours -n ai"),
-        "{said}"
+        stderr.contains("not allowed to list secrets in namespace ai")
+            && stderr.contains("helm get values ours -n ai"),
+        "{stderr}"
     );
 }
 
 #[test]
-fn a_worker_outside_the_cluster_is_one() {
+fn worker_outside_the_cluster_is_a_single_endpoint() {
     let address = start_api_server(None, "https://127.0.0.1:31443/");
     let text = stdout_of(&run(&[
         "values",

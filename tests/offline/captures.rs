@@ -56,12 +56,13 @@ pub fn trials() -> Vec<Trial> {
     CAPTURES.into_iter().map(trial).collect()
 }
 
-fn check_answer_rate((name, kept, wanted): Capture) -> Result<(), Failed> {
+fn check_answer_rate((name, includes, min_percent): Capture) -> Result<(), Failed> {
     let (mut all, mut answered, mut problems) = (0, 0, Vec::new());
     for file in recordings::all() {
         let (recording, state) = (file.load(), &file.name);
-        let has = |object: &&Value| kind_of(object).is_some_and(kept);
-        let objects: Vec<Value> = recording.input.objects.iter().filter(has).cloned().collect();
+        let is_captured = |object: &&Value| kind_of(object).is_some_and(includes);
+        let objects: Vec<Value> =
+            recording.input.objects.iter().filter(is_captured).cloned().collect();
         let mut arguments = recording.arguments();
         if name == EVERY_KIND {
             arguments.push("--complete".to_owned());
@@ -69,19 +70,19 @@ fn check_answer_rate((name, kept, wanted): Capture) -> Result<(), Failed> {
             continue;
         }
         let answer = Input::new(objects).run_in_process(&arguments, Formats::Json)?;
-        let (found, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
+        let (verdict, full) = (answer.verdict(), recording.state.expect.verdict.as_str());
         all += 1;
-        answered += usize::from(!["unknown", "none"].contains(&found));
-        if found == "safe" && full != "safe" {
+        answered += usize::from(!["unknown", "none"].contains(&verdict));
+        if verdict == "safe" && full != "safe" {
             problems.push(format!("{state}: safe, with everything it is {full}"));
         }
-        if std::env::var_os("VERBOSE").is_some() && found != full {
-            println!("{name}: {state}: {found}, with everything it is {full}");
+        if std::env::var_os("VERBOSE").is_some() && verdict != full {
+            println!("{name}: {state}: {verdict}, with everything it is {full}");
         }
     }
     println!("{name}: {answered} of {all} answered");
-    if answered * 100 < all * wanted {
-        problems.push(format!("{answered} of {all} answered, and {wanted} % should be"));
+    if answered * 100 < all * min_percent {
+        problems.push(format!("{answered} of {all} answered, and {min_percent} % should be"));
     }
     crate::fail_on_problems(problems)
 }

@@ -241,8 +241,13 @@ impl Case {
             &json!(self.outcome),
             &document["drain"]["outcome"],
         );
-        for (pointer, stated) in &self.document {
-            check_equal(&mut problems, pointer, stated, document.pointer(pointer).unwrap_or(&none));
+        for (pointer, expected) in &self.document {
+            check_equal(
+                &mut problems,
+                pointer,
+                expected,
+                document.pointer(pointer).unwrap_or(&none),
+            );
         }
         let findings: Vec<(&str, &str)> = document["findings"]
             .as_array()
@@ -250,16 +255,18 @@ impl Case {
             .flatten()
             .filter_map(|finding| Some((finding["code"].as_str()?, finding["severity"].as_str()?)))
             .collect();
-        for stated in &self.findings {
-            let found = match stated {
+        for expected in &self.findings {
+            let found = match expected {
                 Value::String(code) => findings.iter().any(|(found, _)| found == code),
                 Value::Object(fields) => fields.iter().all(|(code, severity)| {
-                    findings.iter().any(|(found, how)| found == code && how == severity)
+                    findings.iter().any(|(found, actual_severity)| {
+                        found == code && actual_severity == severity
+                    })
                 }),
                 _ => panic!("a code, or code: severity"),
             };
             if !found {
-                problems.push(format!("no finding {stated} among {findings:?}"));
+                problems.push(format!("no finding {expected} among {findings:?}"));
             }
         }
         for code in &self.absent {
@@ -273,15 +280,15 @@ impl Case {
                 problems.push(format!("nothing is supposed of {kind}: {}", document["assumed"]));
             }
         }
-        for what in &self.not_assessed {
-            let said = document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
+        for part in &self.not_assessed {
+            let reported = document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
                 let has =
-                    |field: &str| entry[field].as_str().is_some_and(|text| text.contains(what));
+                    |field: &str| entry[field].as_str().is_some_and(|text| text.contains(part));
                 entry["affectsVerdict"] == true && (has("what") || has("why"))
             });
-            if !said {
+            if !reported {
                 problems.push(format!(
-                    "{what:?} is not said to affect the verdict: {}",
+                    "{part:?} is not said to affect the verdict: {}",
                     document["notAssessed"]
                 ));
             }

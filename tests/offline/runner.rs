@@ -109,41 +109,39 @@ impl Input {
         };
         let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, "json"));
         let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(words))?;
-        let Cli { command: cli::Command::Question(asked), connection } =
+        let Cli { command: cli::Command::Question(subcommand), connection } =
             Cli::from_arg_matches(&matches)?
         else {
             return Err(format!("not a read-only command: {arguments:?}").into());
         };
-        let answer = match &asked {
-            ReadOnlySubcommand::DrainPreflight(question) => {
-                evaluate(question, &connection, snapshot, formats)
+        let answer = match &subcommand {
+            ReadOnlySubcommand::DrainPreflight(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::DrainPlan(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::DrainPlan(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::RolloutPreflight(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::RolloutPreflight(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::Stuck(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::Stuck(command) => evaluate(command, &connection, snapshot, formats),
+            ReadOnlySubcommand::NodeFailure(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::NodeFailure(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::Verify(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::Verify(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::Placement(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::Placement(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::Pdb(command) => evaluate(command, &connection, snapshot, formats),
+            ReadOnlySubcommand::Leases(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::Pdb(question) => evaluate(question, &connection, snapshot, formats),
-            ReadOnlySubcommand::Leases(question) => {
-                evaluate(question, &connection, snapshot, formats)
+            ReadOnlySubcommand::ControlPlane(command) => {
+                evaluate(command, &connection, snapshot, formats)
             }
-            ReadOnlySubcommand::ControlPlane(question) => {
-                evaluate(question, &connection, snapshot, formats)
-            }
-            ReadOnlySubcommand::Gpu(question) => evaluate(question, &connection, snapshot, formats),
+            ReadOnlySubcommand::Gpu(command) => evaluate(command, &connection, snapshot, formats),
         };
         check_invariants(arguments, answer?)
     }
@@ -223,20 +221,20 @@ fn command_line<'a>(arguments: &'a [String], format: &'a str) -> impl Iterator<I
 
 /// Does what `pipeline::run` does, on a snapshot that is already read.
 fn evaluate<Q: ReadOnlyCommand>(
-    question: &Q,
+    command: &Q,
     connection: &ConnectionFlags,
     snapshot: &Snapshot,
     formats: Formats,
 ) -> Result<CommandResult, Failed> {
-    let given = question.common_flags();
-    let request = pipeline::view_options(question, connection);
-    let checked =
-        question.validate(connection).now_or_never().ok_or("the command tried to connect")?;
-    let assessed = checked.and_then(|()| {
+    let flags = command.common_flags();
+    let request = pipeline::view_options(command, connection);
+    let validated =
+        command.validate(connection).now_or_never().ok_or("the command tried to connect")?;
+    let assessed = validated.and_then(|()| {
         pipeline::assess_with_changes(
-            question,
+            command,
             snapshot.clone(),
-            given.with,
+            flags.with,
             connection,
             &request,
             &mut None,
@@ -250,13 +248,13 @@ fn evaluate<Q: ReadOnlyCommand>(
         }
     };
     let (mut json, mut page) = (Vec::new(), Vec::new());
-    output::write(&document, given.output, &mut json)?;
+    output::write(&document, flags.output, &mut json)?;
     if formats == Formats::JsonAndText {
         let style = Style { color: false, width: COLUMNS, ascii: false, headers: true };
         terminal::write(&document.page(false), &style, &mut page)?;
     }
     Ok(CommandResult {
-        exit: pipeline::exit_code(question, &document, verdict).into(),
+        exit: pipeline::exit_code(command, &document, verdict).into(),
         document: Some(serde_json::from_slice(&json)?),
         page: String::from_utf8(page)?,
         errors: String::new(),

@@ -59,17 +59,17 @@ fn number(value: &Value) -> usize {
 
 fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let findings = list(&document["findings"]);
-    let fields = findings.iter().flat_map(|found| {
-        [&found["message"], &found["consequence"], &found["remedy"]["text"]]
+    let fields = findings.iter().flat_map(|finding| {
+        [&finding["message"], &finding["consequence"], &finding["remedy"]["text"]]
             .into_iter()
-            .chain(list(&found["evidence"]))
+            .chain(list(&finding["evidence"]))
     });
     let words = fields.map(text).chain([page]).flat_map(banned_words_in);
     let is_name = |word: &&str| objects.iter().any(|object| object["metadata"]["name"] == *word);
     let mut problems =
         Vec::from_iter(words.filter(|word| !is_name(word)).map(|word| format!("word: {word}")));
     let long = |sentence: &&str| sentence.split(' ').count() > MAX_SENTENCE_WORDS;
-    let whys = findings.iter().map(|found| text(&found["consequence"]));
+    let whys = findings.iter().map(|finding| text(&finding["consequence"]));
     problems.extend(whys.filter(long).map(|why| format!("long why: {why}")));
     let first = ["text", "todo"].map(|line| text(&document["headline"][line]));
     let hard = |sentence: &&str| long(sentence) || sentence.contains("; ");
@@ -81,11 +81,11 @@ fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String
 /// Fixes of a view that change something in another namespace than that of their finding.
 fn cross_namespace_fixes(document: &Value) -> impl Iterator<Item = String> {
     let is_view = ["Placement", "BudgetStatus", "Verification"].contains(&text(&document["kind"]));
-    list(&document["findings"]).iter().filter(move |_| is_view).filter_map(|found| {
-        let command = text(&found["remedy"]["command"]);
+    list(&document["findings"]).iter().filter(move |_| is_view).filter_map(|finding| {
+        let command = text(&finding["remedy"]["command"]);
         let namespace = command.split_once(" -n ")?.1.split(' ').next()?;
-        let foreign = namespace != found["object"]["namespace"].as_str()?;
-        foreign.then(|| format!("not a fix for {}: {command}", found["object"]))
+        let foreign = namespace != finding["object"]["namespace"].as_str()?;
+        foreign.then(|| format!("not a fix for {}: {command}", finding["object"]))
     })
 }
 
@@ -95,13 +95,13 @@ fn duplicate_commands(page: &str) -> Vec<String> {
     let lines =
         Vec::from_iter(page.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(" ")));
     let (mut seen, mut problems) = (BTreeSet::new(), Vec::new());
-    for (place, line) in lines.iter().enumerate() {
+    for (index, line) in lines.iter().enumerate() {
         // The commands for another node are complete in themselves.
         if line.starts_with("To drain ") || line.starts_with("With these commands for ") {
             seen.clear();
         }
         let fix = match line.strip_prefix("fix: ") {
-            Some(_) => lines[place..].iter().take(3).cloned().collect(),
+            Some(_) => lines[index..].iter().take(3).cloned().collect(),
             None if line.starts_with("kubectl ") && !line.ends_with('.') => line.clone(),
             None => continue,
         };
@@ -148,11 +148,11 @@ fn number_before(text: &str, phrases: &[&str]) -> Option<usize> {
 }
 
 /// Returns whether a finding is a certain outage of a single replica that decides the verdict.
-fn is_decisive_outage(document: &Value, found: &Value) -> bool {
-    found["code"] == "single-replica"
-        && found["certainty"] == "certain"
-        && found["severity"] == document["verdict"]
-        && found["accepted"] == false
+fn is_decisive_outage(document: &Value, finding: &Value) -> bool {
+    finding["code"] == "single-replica"
+        && finding["certainty"] == "certain"
+        && finding["severity"] == document["verdict"]
+        && finding["accepted"] == false
 }
 
 /// Returns whether the drain evicts a pod of the workload in `loss`.
@@ -164,7 +164,7 @@ fn is_evicted(evictions: &[Value], loss: &Value) -> bool {
 
 fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
     let first = text(&document["headline"]["text"]);
-    let (losses, way) = (list(&document["losses"]), &document["ways"][0]);
+    let (losses, plan) = (list(&document["losses"]), &document["ways"][0]);
     let evictions = list(&document["evictions"]);
     let evicted = evictions.iter().filter(|row| row["action"] == "evict").count();
     let down = |loss: &Value| loss["lowest"] == 0 || loss["after"]["least"] == 0;
@@ -175,9 +175,9 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
             (_, false) => " may ",
             (outcome, true) => outcome,
         };
-    let of_one_drain = list(&document["nodes"]).len() == 1 && document["verdict"] != "unknown";
-    let is_said = |loss: &Value, what: &str| {
-        of_one_drain && first.contains(&format!("but {} {what}", text(&loss["name"])))
+    let is_single_drain = list(&document["nodes"]).len() == 1 && document["verdict"] != "unknown";
+    let headline_says = |loss: &Value, phrase: &str| {
+        is_single_drain && first.contains(&format!("but {} {phrase}", text(&loss["name"])))
     };
     let replicas =
         |loss: &Value| format!("runs {} of {} replicas", loss["after"]["most"], loss["before"]);
@@ -195,30 +195,30 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
             "what no command avoids",
             head.split_once("no command keeps ").is_none_or(|(_, rest)| {
                 let name = format!(" {} (", rest.split(' ').next().unwrap_or_default());
-                list(&way["downtime"]).iter().any(|down| text(down).contains(&name))
+                list(&plan["downtime"]).iter().any(|down| text(down).contains(&name))
             }),
         ),
         ("how the drain ends", first.contains(verb)),
         ("nothing is evicted", !first.contains("evicts nothing.") || evicted == 0),
         (
             "an outage comes before fewer replicas",
-            !losses.iter().any(|loss| is_said(loss, "runs "))
+            !losses.iter().any(|loss| headline_says(loss, "runs "))
                 || !list(&document["findings"])
                     .iter()
-                    .any(|found| is_decisive_outage(document, found)),
+                    .any(|finding| is_decisive_outage(document, finding)),
         ),
         (
             "a certain outage",
             !losses.iter().any(|loss| {
                 loss["before"] == 1
                     && loss["lowest"] == 0
-                    && is_said(loss, "may have no Ready pod until you")
+                    && headline_says(loss, "may have no Ready pod until you")
                     && is_evicted(evictions, loss)
             }),
         ),
         (
             "pods evicted",
-            !of_one_drain
+            !is_single_drain
                 || number_before(first, &["pod is evicted", "pods are evicted"])
                     .is_none_or(|pods| pods == evicted),
         ),
@@ -233,23 +233,23 @@ fn drain_claims(document: &Value, head: &str, page: &str) -> Claims {
         ("no workload goes down", !first.contains("No workload loses") || !losses.iter().any(down)),
         (
             "no Ready pod",
-            losses.iter().all(|loss| !is_said(loss, "has no Ready pod") || down(loss)),
+            losses.iter().all(|loss| !headline_says(loss, "has no Ready pod") || down(loss)),
         ),
         (
             "fewer replicas",
-            !losses.iter().any(|loss| is_said(loss, "runs "))
-                || losses.iter().any(|loss| is_said(loss, &replicas(loss))),
+            !losses.iter().any(|loss| headline_says(loss, "runs "))
+                || losses.iter().any(|loss| headline_says(loss, &replicas(loss))),
         ),
         (
             "until the uncordon",
             losses.iter().all(|loss| {
-                !is_said(loss, "has no Ready pod until you uncordon")
+                !headline_says(loss, "has no Ready pod until you uncordon")
                     || loss["after"]["least"] == 0 && loss["afterUncordon"]["most"] != 0
             }),
         ),
         (
             "nothing goes down",
-            !head.contains("nothing goes down") || list(&way["downtime"]).is_empty(),
+            !head.contains("nothing goes down") || list(&plan["downtime"]).is_empty(),
         ),
         (
             "a next node after a drain that finishes",
@@ -273,8 +273,9 @@ fn each_claims(document: &Value) -> Claims {
     let first = text(&document["headline"]["text"])
         .replace(&of_all, "")
         .replace(&format!(" of {} ", rows.len()), " ");
-    let counts = |phrases: &[&str], is: &dyn Fn(&Value) -> bool| {
-        number_before(&first, phrases).unwrap_or(0) == rows.iter().filter(|row| is(row)).count()
+    let counts = |phrases: &[&str], predicate: &dyn Fn(&Value) -> bool| {
+        number_before(&first, phrases).unwrap_or(0)
+            == rows.iter().filter(|row| predicate(row)).count()
     };
     let ends = |row: &Value, outcome: &str, certainty: &str| {
         row["outcome"] == outcome && row["certainty"] == certainty
@@ -300,7 +301,7 @@ fn each_claims(document: &Value) -> Claims {
 
 fn plan_claims(document: &Value, page: &str) -> Claims {
     let (first, steps) = (text(&document["headline"]["text"]), list(&document["steps"]));
-    let total = |what| number_before(first, &[what]).unwrap_or(0);
+    let total = |phrase| number_before(first, &[phrase]).unwrap_or(0);
     vec![
         (
             "an accepted step is not shown as safe",
@@ -331,8 +332,8 @@ fn verify_claims(document: &Value, page: &str) -> Claims {
 
 /// Returns whether a duration that the first line gives for a workload is near its range.
 fn duration_agrees(loss: &Value, first: &str) -> bool {
-    let said = format!("but {} has no Ready pod for about ", text(&loss["name"]));
-    let Some((_, rest)) = first.split_once(&said) else { return true };
+    let prefix = format!("but {} has no Ready pod for about ", text(&loss["name"]));
+    let Some((_, rest)) = first.split_once(&prefix) else { return true };
     let mut words = rest.split([' ', '.']);
     let count: usize = words.next().and_then(|count| count.parse().ok()).unwrap_or(usize::MAX);
     let seconds = count.saturating_mul(if words.next() == Some("min") { 60 } else { 1 });

@@ -44,9 +44,9 @@ fn preflight_command(nodes: usize, flags: &[&str], cluster: &NamedTempFile) -> C
 }
 
 fn cpu_seconds_of_one_run(tool: &mut Command, exit_code: i32) -> f64 {
-    let ended = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
-    assert_eq!(ended.status.code(), Some(exit_code), "{tool:?}");
-    (ended.rusage.utime + ended.rusage.stime).as_secs_f64()
+    let usage = tool.stdout(Stdio::null()).spawn().unwrap().wait4().unwrap();
+    assert_eq!(usage.status.code(), Some(exit_code), "{tool:?}");
+    (usage.rusage.utime + usage.rusage.stime).as_secs_f64()
 }
 
 /// Returns the lower CPU time of two runs, because other load on the machine only adds time.
@@ -145,21 +145,21 @@ fn search_for_a_fix_does_not_retain_cluster_copies() {
 #[test]
 fn each_finding_has_a_fix_for_its_own_workload() {
     let document = run_to_document(plugin_command(&["placement", "-A"], &write_cluster(50, 80)));
-    let notes = document["findings"].as_array().unwrap();
-    assert!(notes.len() > 100);
-    for note in notes.iter().filter(|note| note["object"]["kind"] == "Deployment") {
-        let name = note["object"]["name"].as_str().unwrap();
-        assert!(note["remedy"]["command"].to_string().contains(name), "{note:#}");
+    let findings = document["findings"].as_array().unwrap();
+    assert!(findings.len() > 100);
+    for finding in findings.iter().filter(|finding| finding["object"]["kind"] == "Deployment") {
+        let name = finding["object"]["name"].as_str().unwrap();
+        assert!(finding["remedy"]["command"].to_string().contains(name), "{finding:#}");
     }
 }
 
 #[test]
 fn the_plan_for_a_large_drain_keeps_every_deployment_up() {
-    let way = first_plan(preflight_command(8, &[], &write_cluster(100, 80)));
-    assert!(way["before"].to_string().contains("rollout restart"), "{way:#}");
+    let plan = first_plan(preflight_command(8, &[], &write_cluster(100, 80)));
+    assert!(plan["before"].to_string().contains("rollout restart"), "{plan:#}");
     // A StatefulSet gives no evidence that it tolerates an extra pod.
-    let mut downtime = way["downtime"].as_array().unwrap().iter().map(|it| it.as_str().unwrap());
-    assert!(downtime.all(|down| down.starts_with("statefulset ")), "{way:#}");
+    let mut downtime = plan["downtime"].as_array().unwrap().iter().map(|it| it.as_str().unwrap());
+    assert!(downtime.all(|down| down.starts_with("statefulset ")), "{plan:#}");
 }
 
 #[test]
@@ -167,8 +167,11 @@ fn suggested_scale_ups_leave_room_for_evicted_pods() {
     let cluster = write_busy(BusyCluster { nodes: 20, percent_full: 95, seed: 5 });
     let document = run_to_document(preflight_command(2, &[], &cluster));
     let losses = document["losses"].as_array().unwrap().iter();
-    let as_it_is = losses.filter(|loss| loss["after"]["least"] == 0).count();
+    let outages_without_plan = losses.filter(|loss| loss["after"]["least"] == 0).count();
     let downtime = document["ways"][0]["downtime"].as_array().unwrap();
     let long = downtime.iter().filter(|down| down.to_string().contains("uncordon")).count();
-    assert!(long < as_it_is, "{as_it_is} without changes, and {downtime:#?}");
+    assert!(
+        long < outages_without_plan,
+        "{outages_without_plan} without changes, and {downtime:#?}"
+    );
 }

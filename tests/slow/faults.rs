@@ -75,28 +75,28 @@ impl Fault {
         matches!(self, Self::Broken | Self::Truncated | Self::Endless | Self::Silent)
     }
 
-    fn reply(self, asked: &ListRequest, objects: &[Value]) -> Reply {
+    fn reply(self, request: &ListRequest, objects: &[Value]) -> Reply {
         let list = |token: &str, items: &[Value]| {
-            let kind = asked.kind.info().kind;
-            json!({"kind": format!("{kind}List"), "apiVersion": asked.kind.api_version(), "metadata": {"continue": token}, "items": items})
+            let kind = request.kind.info().kind;
+            json!({"kind": format!("{kind}List"), "apiVersion": request.kind.api_version(), "metadata": {"continue": token}, "items": items})
         };
-        let kind = asked.kind.info().kind;
+        let kind = request.kind.info().kind;
         let opening = format!(
             "{{\"kind\":\"{kind}List\",\"apiVersion\":\"{}\",\"items\":[",
-            asked.kind.api_version()
+            request.kind.api_version()
         );
         match self {
             Self::Unauthorized => {
                 Reply::Bytes(status_response("401 Unauthorized", "", "Unauthorized"))
             }
-            Self::Forbidden => forbidden_response(asked),
+            Self::Forbidden => forbidden_response(request),
             Self::NotFound => Reply::Bytes(status_response(
                 "404 Not Found",
                 "",
                 "the server could not find the requested resource",
             )),
             // Serve the first page, then reject every continue token.
-            Self::Gone if asked.token.is_none() => {
+            Self::Gone if request.token.is_none() => {
                 Reply::Bytes(json_response("200 OK", &list("500", &[])))
             }
             Self::Gone => Reply::Bytes(status_response(
@@ -104,7 +104,7 @@ impl Fault {
                 "",
                 "The provided continue parameter is too old",
             )),
-            Self::Busy if asked.before == 0 => Reply::Bytes(status_response(
+            Self::Busy if request.before == 0 => Reply::Bytes(status_response(
                 "429 Too Many Requests",
                 "Retry-After: 1\r\n",
                 "too many requests",
@@ -116,7 +116,7 @@ impl Fault {
                 "etcdserver: request timed out",
             )),
             Self::Truncated => {
-                let whole = page_response(asked, objects);
+                let whole = page_response(request, objects);
                 Reply::Bytes(whole[..whole.len() - 3].to_vec())
             }
             Self::Endless => Reply::Endless(
@@ -139,7 +139,7 @@ impl Fault {
             )),
             Self::EmptyPages => {
                 let next =
-                    asked.token.as_ref().map_or(1, |token| token.parse::<u32>().unwrap() + 1);
+                    request.token.as_ref().map_or(1, |token| token.parse::<u32>().unwrap() + 1);
                 Reply::Bytes(json_response("200 OK", &list(&next.to_string(), &[])))
             }
             Self::Nulls => {
@@ -165,14 +165,14 @@ impl Fault {
                         }
                     }
                 }
-                Reply::Bytes(page_response(asked, &objects))
+                Reply::Bytes(page_response(request, &objects))
             }
             Self::Bare => {
                 let mut objects = objects.to_vec();
-                let bare = |name: &str| json!({"apiVersion": asked.kind.api_version(), "kind": kind, "metadata": {"name": name, "namespace": "app"}});
+                let bare = |name: &str| json!({"apiVersion": request.kind.api_version(), "kind": kind, "metadata": {"name": name, "namespace": "app"}});
                 objects.push(bare("bare"));
-                objects.push(json!({"apiVersion": asked.kind.api_version(), "kind": kind, "metadata": {"name": "null", "namespace": "app"}, "spec": null, "status": null}));
-                Reply::Bytes(page_response(asked, &objects))
+                objects.push(json!({"apiVersion": request.kind.api_version(), "kind": kind, "metadata": {"name": "null", "namespace": "app"}, "spec": null, "status": null}));
+                Reply::Bytes(page_response(request, &objects))
             }
         }
     }
@@ -220,31 +220,31 @@ fn documents(text: &str) -> Vec<Value> {
 }
 
 /// Returns what is wrong with the result under `fault`. `full` is the verdict without faults.
-fn check_outcome(full: &str, kind: Kind, fault: Fault, found: &Outcome) -> Option<String> {
-    if found.errors.contains("panicked") || !matches!(found.exit, Some(0..=3)) {
-        return Some(format!("exit {:?}: {}", found.exit, found.errors));
+fn check_outcome(full: &str, kind: Kind, fault: Fault, outcome: &Outcome) -> Option<String> {
+    if outcome.errors.contains("panicked") || !matches!(outcome.exit, Some(0..=3)) {
+        return Some(format!("exit {:?}: {}", outcome.exit, outcome.errors));
     }
     // Allow for retry delays, and for a request that times out more than once.
-    if found.took > Duration::from_secs(90) {
-        return Some(format!("took {:?}", found.took));
+    if outcome.took > Duration::from_secs(90) {
+        return Some(format!("took {:?}", outcome.took));
     }
-    let Some(document) = &found.document else {
+    let Some(document) = &outcome.document else {
         let allowed = kind == Kind::Node
             && !fault.is_harmless()
             && fault != Fault::Bare
-            && found.exit == Some(3)
-            && found.errors.starts_with("error: ");
-        return (!allowed).then(|| format!("no document: {}", found.errors));
+            && outcome.exit == Some(3)
+            && outcome.errors.starts_with("error: ");
+        return (!allowed).then(|| format!("no document: {}", outcome.errors));
     };
-    if found.verdict() == full {
+    if outcome.verdict() == full {
         return None;
     }
     // The workloads that this fault adds have no Ready replica.
-    if fault == Fault::Bare && (full, found.verdict()) == ("safe", "at-risk") {
+    if fault == Fault::Bare && (full, outcome.verdict()) == ("safe", "at-risk") {
         return None;
     }
-    if found.verdict() != "unknown" || fault.is_harmless() {
-        return Some(format!("{} instead of {full}", found.verdict()));
+    if outcome.verdict() != "unknown" || fault.is_harmless() {
+        return Some(format!("{} instead of {full}", outcome.verdict()));
     }
     let plural = kind.info().plural;
     let named = document["notAssessed"].as_array().unwrap().iter().any(|gap| {
@@ -286,9 +286,9 @@ fn list_faults_never_improve_the_verdict() {
             full.document,
             full.errors
         );
-        let asked: BTreeSet<Kind> =
-            server.requests.lock().unwrap().iter().map(|asked| asked.kind).collect();
-        for kind in asked {
+        let requested: BTreeSet<Kind> =
+            server.requests.lock().unwrap().iter().map(|request| request.kind).collect();
+        for kind in requested {
             // Run the slow faults on only one cluster, which covers each kind once.
             let faults = FAULTS.iter().filter(|fault| *name == "all" || !fault.is_slow());
             cases.extend(
@@ -306,9 +306,9 @@ fn list_faults_never_improve_the_verdict() {
                 {
                     let (kind, fault) = (*kind, *fault);
                     let replies = (*objects).clone();
-                    let server = ApiServer::start((*objects).clone(), move |asked| {
-                        match asked.kind == kind {
-                            true => fault.reply(asked, &replies),
+                    let server = ApiServer::start((*objects).clone(), move |request| {
+                        match request.kind == kind {
+                            true => fault.reply(request, &replies),
                             false => Reply::Normal,
                         }
                     });
@@ -335,17 +335,17 @@ fn many_unrelated_objects_do_not_change_the_verdict() {
     for kind in [Kind::Pod, Kind::PodDisruptionBudget, Kind::Lease, Kind::ReplicaSet] {
         let objects = objects.clone();
         let more = objects.clone();
-        let server = ApiServer::start(objects, move |asked| {
-            if asked.kind != kind || asked.node.is_some() {
+        let server = ApiServer::start(objects, move |request| {
+            if request.kind != kind || request.node.is_some() {
                 return Reply::Normal;
             }
             // The real objects are on the last page.
-            let number: usize = asked.token.as_ref().map_or(0, |token| token.parse().unwrap());
+            let number: usize = request.token.as_ref().map_or(0, |token| token.parse().unwrap());
             let (items, token) = if number == 200 {
-                let first = ListRequest { token: None, ..asked.clone() };
+                let first = ListRequest { token: None, ..request.clone() };
                 return Reply::Bytes(page_response(&first, &more));
             } else {
-                let namespace = asked.namespace.as_deref().unwrap_or("crowd");
+                let namespace = request.namespace.as_deref().unwrap_or("crowd");
                 let item = |index: usize| json!({"metadata": {"name": format!("x-{number}-{index}"), "namespace": namespace, "labels": {"app": "crowd"}}});
                 ((0..500).map(item).collect::<Vec<_>>(), (number + 1).to_string())
             };
@@ -355,13 +355,14 @@ fn many_unrelated_objects_do_not_change_the_verdict() {
                 &json!({"kind": format!("{}List", info.kind), "apiVersion": kind.api_version(), "metadata": {"continue": token}, "items": items}),
             ))
         });
-        let found = run(&server, &["drain-preflight", "cp-1"]);
-        assert_eq!(found.verdict(), full, "{kind}: {}", found.errors);
+        let outcome = run(&server, &["drain-preflight", "cp-1"]);
+        assert_eq!(outcome.verdict(), full, "{kind}: {}", outcome.errors);
         assert!(
-            server.requests.lock().unwrap().iter().filter(|asked| asked.kind == kind).count() > 200,
+            server.requests.lock().unwrap().iter().filter(|request| request.kind == kind).count()
+                > 200,
             "{kind}"
         );
-        let text = found.document.unwrap().to_string();
+        let text = outcome.document.unwrap().to_string();
         assert!(!text.contains("x-0-0") && !text.contains("cannot list"), "{kind}: {text}");
     }
 }
@@ -390,13 +391,13 @@ fn explain_rbac_matches_the_listed_resources() {
     for (group, plural) in [("karpenter.sh", "nodeclaims"), ("cluster.x-k8s.io", "machines")] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }
-    let asked: BTreeSet<_> = server
+    let requested: BTreeSet<_> = server
         .requests
         .lock()
         .unwrap()
         .iter()
-        .map(|asked| asked.kind.info())
+        .map(|request| request.kind.info())
         .map(|info| (json!(info.group).to_string(), json!(info.plural).to_string()))
         .collect();
-    assert_eq!(asked, printed);
+    assert_eq!(requested, printed);
 }

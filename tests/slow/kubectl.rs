@@ -90,8 +90,8 @@ impl Home {
             .command(self.file("bin/kubectl-gpustack_ha"))
             .args(["completion", "install"])
             .output();
-        let said = assert_success(&output.unwrap());
-        assert!(said.contains("bin/kubectl_complete-gpustack_ha (made)"), "{said}");
+        let stdout = assert_success(&output.unwrap());
+        assert!(stdout.contains("bin/kubectl_complete-gpustack_ha (made)"), "{stdout}");
     }
 }
 
@@ -183,13 +183,13 @@ fn completion_times_out_on_an_unresponsive_server() {
     home.link_binaries();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let server = format!("--server=http://{}", listener.local_addr().unwrap());
-    let asked = Instant::now();
+    let started = Instant::now();
     let output = home
         .command(home.file("bin/kubectl_complete-gpustack_ha"))
         .args(["drain-preflight", &server, ""])
         .output()
         .unwrap();
-    let took = asked.elapsed();
+    let took = started.elapsed();
     assert_eq!((assert_success(&output).as_str(), output.stderr.as_slice()), (":4\n", &[][..]));
     // Completion gives up after two seconds. The rest is a margin for a loaded machine.
     assert!(took > Duration::from_secs(1) && took < Duration::from_secs(15), "{took:?}");
@@ -229,9 +229,9 @@ fn each_k9s_plugin_queries_its_cluster_and_pages_the_output() {
     let pager = home.file("bin/less");
     fs::write(&pager, "#!/bin/sh\nexec cat\n").unwrap();
     fs::set_permissions(&pager, fs::Permissions::from_mode(0o755)).unwrap();
-    let (heard, paths) = mpsc::channel();
+    let (sender, paths) = mpsc::channel();
     let server = serve(move |path| {
-        let _ = heard.send(path.to_owned());
+        let _ = sender.send(path.to_owned());
         None
     });
     let kubeconfig = home.write_kubeconfig(&server);
@@ -322,8 +322,8 @@ fn krew_installs_upgrades_and_removes() {
 
     let target = format!("{}-unknown-linux-gnu", std::env::consts::ARCH);
     // The test binary stands in for one built with the `dist` profile.
-    let said = run_package_script(&home, &site, &uri, "v0.1.0", &["--pack", &target, BINARY]);
-    let archive = said.lines().next().unwrap();
+    let stdout = run_package_script(&home, &site, &uri, "v0.1.0", &["--pack", &target, BINARY]);
+    let archive = stdout.lines().next().unwrap();
     let manifest = site.join("gpustack-ha.yaml");
     let manifest = manifest.to_str().unwrap();
 
@@ -350,8 +350,8 @@ fn krew_installs_upgrades_and_removes() {
 
     // Install from the index, like any other plugin.
     home.kubectl(&["krew", "install", "gpustack-ha"]);
-    let said = home.kubectl(&["gpustack-ha", "completion", "install"]);
-    assert!(said.contains("krew/bin/kubectl_complete-gpustack_ha (made)"), "{said}");
+    let stdout = home.kubectl(&["gpustack-ha", "completion", "install"]);
+    assert!(stdout.contains("krew/bin/kubectl_complete-gpustack_ha (made)"), "{stdout}");
 
     fs::copy(archive, archive.replace("v0.1.0", "v0.1.1")).unwrap();
     run_package_script(&home, &site, &uri, "v0.1.1", &["--manifest"]);

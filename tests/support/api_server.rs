@@ -46,15 +46,15 @@ impl ApiServer {
     ) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        let asked = Arc::new(Mutex::new(Vec::new()));
-        let (noted, shared) = (asked.clone(), Arc::new((objects, reply)));
+        let requests = Arc::new(Mutex::new(Vec::new()));
+        let (log, shared) = (requests.clone(), Arc::new((objects, reply)));
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
-                let (noted, shared) = (noted.clone(), shared.clone());
-                std::thread::spawn(move || serve(stream, &shared.0, &shared.1, &noted));
+                let (log, shared) = (log.clone(), shared.clone());
+                std::thread::spawn(move || serve(stream, &shared.0, &shared.1, &log));
             }
         });
-        Self { address, requests: asked }
+        Self { address, requests }
     }
 
     /// Writes a kubeconfig into `folder` and returns the `--kubeconfig` argument for it.
@@ -97,11 +97,11 @@ pub fn status_response(status: &str, headers: &str, message: &str) -> Vec<u8> {
 }
 
 /// Builds the 403 response of an RBAC denial.
-pub fn forbidden_response(asked: &ListRequest) -> Reply {
-    let place = asked.namespace.as_ref().map_or("at the cluster scope".to_owned(), |namespace| {
+pub fn forbidden_response(request: &ListRequest) -> Reply {
+    let place = request.namespace.as_ref().map_or("at the cluster scope".to_owned(), |namespace| {
         format!("in the namespace \"{namespace}\"")
     });
-    let info = asked.kind.info();
+    let info = request.kind.info();
     let message = format!(
         "{} is forbidden: User \"u\" cannot list resource \"{}\" in API group \"{}\" {place}",
         info.plural, info.plural, info.group
@@ -119,7 +119,7 @@ fn serve(
     stream: TcpStream,
     objects: &[Value],
     reply: &impl Fn(&ListRequest) -> Reply,
-    noted: &Mutex<Vec<ListRequest>>,
+    log: &Mutex<Vec<ListRequest>>,
 ) {
     let mut lines = BufReader::new(&stream).lines().map_while(Result::ok);
     let Some(request) = lines.next() else { return };
@@ -132,10 +132,10 @@ fn serve(
     let _ = match parse_list_request(target) {
         None => stream.write_all(&non_list_response(target)),
         Some(mut list) => {
-            let mut noted = noted.lock().unwrap();
-            list.before = noted.iter().filter(|before| before.kind == list.kind).count();
-            noted.push(list.clone());
-            drop(noted);
+            let mut log = log.lock().unwrap();
+            list.before = log.iter().filter(|earlier| earlier.kind == list.kind).count();
+            log.push(list.clone());
+            drop(log);
             match reply(&list) {
                 Reply::Normal => stream.write_all(&page_response(&list, objects)),
                 Reply::Bytes(bytes) => stream.write_all(&bytes),

@@ -39,25 +39,28 @@ fn run_failing(script: &str, pattern: &str) -> (bool, String) {
 
 #[test]
 fn script_stops_and_reverts_if_an_earlier_node_fails_to_drain() {
-    let asked = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
+    let arguments = ["cp-1", "cp-2", "--one-by-one", "-o", "sh", "--complete", "-f"];
     let script =
-        stdout_of(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
-    let (succeeds, said) = run_failing(&script, "'drain cp-1'*");
-    assert!(!succeeds && !said.contains("Drained") && !said.contains("drain cp-2"), "{said}");
-    let (_, undone) = said.split_once("drain cp-1").unwrap();
-    assert!(undone.contains("uncordon cp-1") && undone.contains("kueue"), "{said}");
-    let (succeeds, said) = run_failing(&script, "nothing");
-    assert!(succeeds && said.contains("Drained and uncordoned"), "{said}");
+        stdout_of(&preflight(&[&arguments[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+    let (succeeds, stdout) = run_failing(&script, "'drain cp-1'*");
+    assert!(!succeeds && !stdout.contains("Drained") && !stdout.contains("drain cp-2"), "{stdout}");
+    let (_, undone) = stdout.split_once("drain cp-1").unwrap();
+    assert!(undone.contains("uncordon cp-1") && undone.contains("kueue"), "{stdout}");
+    let (succeeds, stdout) = run_failing(&script, "nothing");
+    assert!(succeeds && stdout.contains("Drained and uncordoned"), "{stdout}");
 }
 
 #[test]
 fn script_lists_its_assumptions_and_keeps_an_existing_cordon() {
-    let asked = ["cp-1", "--with", "kubectl cordon cp-1", "-o", "sh", "--complete", "-f"];
+    let arguments = ["cp-1", "--with", "kubectl cordon cp-1", "-o", "sh", "--complete", "-f"];
     let script =
-        stdout_of(&preflight(&[&asked[..], &["examples/two-kueue-replicas.yaml"]].concat()));
+        stdout_of(&preflight(&[&arguments[..], &["examples/two-kueue-replicas.yaml"]].concat()));
     assert!(script.contains("\n# Assumed, and not done here: kubectl cordon cp-1\n"), "{script}");
-    let (succeeds, said) = run_failing(&script, "drain*");
-    assert!(!succeeds && said.contains("--replicas=2") && !said.contains("uncordon"), "{said}");
+    let (succeeds, stdout) = run_failing(&script, "drain*");
+    assert!(
+        !succeeds && stdout.contains("--replicas=2") && !stdout.contains("uncordon"),
+        "{stdout}"
+    );
 }
 
 #[test]
@@ -69,8 +72,8 @@ fn one_by_one_uncordons_each_node_only_once() {
     assert!(!page.contains("After the work"), "{page}");
     let script =
         stdout_of(&preflight(&["cp-1", "cp-2", "--one-by-one", "--complete", "-f", file, "-osh"]));
-    let (succeeds, said) = run_failing(&script, "nothing");
-    assert!(succeeds && said.matches("uncordon").count() == 2, "{said}");
+    let (succeeds, stdout) = run_failing(&script, "nothing");
+    assert!(succeeds && stdout.matches("uncordon").count() == 2, "{stdout}");
 }
 
 #[test]
@@ -105,12 +108,12 @@ fn a_script_undoes_a_restart_only_if_its_rollout_fails() {
     fs::write(&file, SINGLE_REPLICA).unwrap();
     let script =
         stdout_of(&preflight(&["n1", "--complete", "-o", "sh", "-f", file.to_str().unwrap()]));
-    let (succeeds, said) = run_failing(&script, "'rollout status'*");
-    assert!(!succeeds && said.contains("rollout undo deployment/web"), "{script}");
-    assert!(said.contains("uncordon n1") && !said.contains("drain n1"), "{said}");
+    let (succeeds, stdout) = run_failing(&script, "'rollout status'*");
+    assert!(!succeeds && stdout.contains("rollout undo deployment/web"), "{script}");
+    assert!(stdout.contains("uncordon n1") && !stdout.contains("drain n1"), "{stdout}");
     for failing in ["'rollout restart'*", "drain*"] {
-        let (succeeds, said) = run_failing(&script, failing);
-        assert!(!succeeds && !said.contains("rollout undo"), "{said}");
+        let (succeeds, stdout) = run_failing(&script, failing);
+        assert!(!succeeds && !stdout.contains("rollout undo"), "{stdout}");
     }
 }
 
@@ -127,8 +130,8 @@ fn the_undo_does_not_run_if_it_is_pasted_with_the_drain() {
         stdout_of(&preflight(&["cp-1", "--complete", "-f", "examples/two-kueue-replicas.yaml"]));
     let start = page.find("kubectl cordon").unwrap();
     let end = page.find("--replicas=2").unwrap() + "--replicas=2".len();
-    let (_, said) = run_failing(&page[start..end], "nothing");
-    assert!(said.lines().last().unwrap().starts_with("drain cp-1"), "{said}");
+    let (_, stdout) = run_failing(&page[start..end], "nothing");
+    assert!(stdout.lines().last().unwrap().starts_with("drain cp-1"), "{stdout}");
     let undo = &page[page.find("kubectl uncordon").unwrap()..end];
     assert_eq!(run_failing(undo, "nothing").1.lines().count(), 2, "{undo}");
 }

@@ -87,10 +87,10 @@ fn script_preserves_arguments_with_spaces() {
     let plan = ["cp-1", "cp-2", "--pod-selector", "app notin (a, b)", "--context", "my prod"];
     let script = Script::new(&plan, &[("kubectl", STUB_KUBECTL), NO_OP_SLEEP]);
     let output = script.run("echo \"work on $NODE\"");
-    let (calls, said) = (script.read("calls"), stdout_of(&output));
-    assert!(output.status.success(), "{said}{}", stderr_of(&output));
+    let (calls, stdout) = (script.read("calls"), stdout_of(&output));
+    assert!(output.status.success(), "{stdout}{}", stderr_of(&output));
     for node in ["cp-1", "cp-2"] {
-        assert!(said.contains(&format!("work on {node}\n")), "{said}");
+        assert!(stdout.contains(&format!("work on {node}\n")), "{stdout}");
         let drain = calls
             .lines()
             .find(|call| call.contains(&format!("[drain][{node}]")))
@@ -285,10 +285,10 @@ fn script_prints_the_verdict_while_it_retries_the_preflight() {
     let programs = [("kubectl", UNSAFE_ONCE_KUBECTL), NO_OP_SLEEP];
     let script = Script::for_cluster(&file.write("nodes.yaml", NODES), &["a"], &programs);
     let output = script.run("true");
-    let said = stdout_of(&output);
-    assert!(output.status.success(), "{said}{}", stderr_of(&output));
-    assert!(said.contains("asking again in 5 s\nUNSAFE   web has no Ready pod.\n"), "{said}");
-    assert!(!said.contains("more"), "{said}");
+    let stdout = stdout_of(&output);
+    assert!(output.status.success(), "{stdout}{}", stderr_of(&output));
+    assert!(stdout.contains("asking again in 5 s\nUNSAFE   web has no Ready pod.\n"), "{stdout}");
+    assert!(!stdout.contains("more"), "{stdout}");
 }
 
 /// Builds the script for a cluster whose single replica `web` runs on n1. `cases` are added to the
@@ -335,8 +335,8 @@ fn a_failed_restart_stops_the_script_before_the_drain() {
 fn the_script_stops_before_a_step_that_is_worse_than_planned() {
     let script = single_replica("  *'--fail-on at-risk'*) echo 'AT-RISK db'; exit 1 ;;");
     let output = script.run("true");
-    let said = stdout_of(&output);
-    assert!(said.contains("AT-RISK db") && said.contains("worse than planned"), "{said}");
+    let stdout = stdout_of(&output);
+    assert!(stdout.contains("AT-RISK db") && stdout.contains("worse than planned"), "{stdout}");
     assert!(!output.status.success() && !script.read("calls").contains("[cordon]"));
     let mut lenient = script.command(&["plan.sh"]);
     assert!(

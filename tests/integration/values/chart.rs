@@ -128,7 +128,7 @@ fn json(values: &Values) -> Value {
 
 #[test]
 #[ignore = "needs helm and a chart's folder in CHART"]
-fn helm_does_with_the_cases_what_the_linter_says() {
+fn helm_agrees_with_the_linter() {
     let helm = Helm::new();
     let mut wrong = Vec::new();
     for case in super::cases() {
@@ -149,8 +149,8 @@ fn helm_does_with_the_cases_what_the_linter_says() {
             Err(_) => continue,
             Ok(rendered) => rendered,
         };
-        let dead = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
-        for fault in faults.iter().filter(|fault| dead.contains(&fault.code)) {
+        let ineffective = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
+        for fault in faults.iter().filter(|fault| ineffective.contains(&fault.code)) {
             // What is given again further down is not in the merged values.
             if values.get(&fault.path).is_none_or(|entry| entry.span != fault.span) {
                 continue;
@@ -166,9 +166,9 @@ fn helm_does_with_the_cases_what_the_linter_says() {
 }
 
 /// A value that the chart does not have, of the type that a key takes.
-fn sample_value(path: &str, takes: KeyType) -> Vec<Value> {
+fn sample_value(path: &str, value_type: KeyType) -> Vec<Value> {
     let toleration = json!([{"key": "probe", "operator": "Exists"}]);
-    match takes {
+    match value_type {
         KeyType::Bool => vec![json!(true), json!(false)],
         KeyType::Integer => vec![json!(7)],
         KeyType::IntOrPercent => vec![json!(1), json!("40%")],
@@ -206,7 +206,7 @@ fn has_effect(helm: &Helm, path: &str, values: &Value, baseline: &Rendered, valu
 
 #[test]
 #[ignore = "needs helm and a chart's folder in CHART"]
-fn the_table_of_keys_is_the_charts() {
+fn key_table_matches_the_chart() {
     let helm = Helm::new();
     let plain = json!({});
     let full = json(&read("generated", &generate(&TargetCluster::with_nodes(3))));
@@ -219,19 +219,20 @@ fn the_table_of_keys_is_the_charts() {
         Some(json!(true)),
     );
     let full = with_value(&full, "csi-driver-s3.controller.affinity", None);
-    let [plainly, fully] = [&plain, &full].map(|values| helm.render(values).unwrap());
+    let [plain_rendered, full_rendered] =
+        [&plain, &full].map(|values| helm.render(values).unwrap());
     let mut wrong = Vec::new();
     for (path, kind) in KEYS {
         match kind {
             KeyType::Misspelled(_) | KeyType::Ignored(_) => {
                 let meant = match kind {
-                    KeyType::Misspelled(meant) => {
-                        key_type(meant).map(|takes| sample_value(meant, takes)).unwrap_or_default()
-                    }
+                    KeyType::Misspelled(meant) => key_type(meant)
+                        .map(|value_type| sample_value(meant, value_type))
+                        .unwrap_or_default(),
                     _ => Vec::new(),
                 };
                 let value = meant.into_iter().next().unwrap_or_else(|| json!({"probe": "yes"}));
-                if has_effect(&helm, path, &plain, &plainly, value) {
+                if has_effect(&helm, path, &plain, &plain_rendered, value) {
                     wrong.push(format!("{path} has an effect"));
                 }
             }
@@ -240,7 +241,7 @@ fn the_table_of_keys_is_the_charts() {
                 if !samples.is_empty()
                     && !samples
                         .into_iter()
-                        .any(|value| has_effect(&helm, path, &full, &fully, value))
+                        .any(|value| has_effect(&helm, path, &full, &full_rendered, value))
                 {
                     wrong.push(format!("{path} has no effect"));
                 }

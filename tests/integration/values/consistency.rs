@@ -104,23 +104,23 @@ fn component_objects(
             constraint["labelSelector"] = json!({"matchLabels": labels});
         }
     }
-    let host = id == ComponentId::NfsController;
-    let elects = match id {
+    let host_network = id == ComponentId::NfsController;
+    let election_flag = match id {
         ComponentId::NfdMaster if wanted > 1 => "-enable-leader-election",
         ComponentId::NfsController | ComponentId::S3Controller => "--leader-election",
         _ => "-v=2",
     };
-    let port = if host { "--http-endpoint=localhost:29652" } else { "-v=2" };
+    let port = if host_network { "--http-endpoint=localhost:29652" } else { "-v=2" };
     let tolerations: Vec<Value> = gpustack_ha::gpustack::values::CONTROL_PLANE_TAINTS
         .map(|key| json!({"key": key, "operator": "Exists", "effect": "NoSchedule"}))
         .to_vec();
     let spec = json!({
-        "hostNetwork": host,
+        "hostNetwork": host_network,
         "topologySpreadConstraints": if spread.is_null() { json!([]) } else { spread },
         "affinity": value_at(values, info.affinity_key),
         "tolerations": tolerations,
         "containers": [
-            {"name": "csi-provisioner", "args": [elects], "readinessProbe": {"httpGet": {"port": 1}}},
+            {"name": "csi-provisioner", "args": [election_flag], "readinessProbe": {"httpGet": {"port": 1}}},
             {"name": "main", "args": [port], "readinessProbe": {"httpGet": {"port": 1}}}],
     });
     let strategy = match info.strategy_key {
@@ -145,7 +145,7 @@ fn component_objects(
                 "labels": labels, "ownerReferences": owner("Deployment", name)},
             "spec": {"replicas": wanted, "selector": {"matchLabels": labels}, "template": template}}),
     ];
-    for index in 0..wanted.min(if host { nodes } else { wanted }) {
+    for index in 0..wanted.min(if host_network { nodes } else { wanted }) {
         let mut spec = spec.clone();
         spec["nodeName"] = json!(format!("n{}", index % nodes));
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "spec": spec,
@@ -171,8 +171,8 @@ fn component_objects(
         ComponentId::S3Controller => format!("{set}-0"),
         _ => format!("{set}-0_1"),
     };
-    let alone = id == ComponentId::NfdMaster && wanted < 2;
-    if !lease.is_empty() && !alone {
+    let skips_election = id == ComponentId::NfdMaster && wanted < 2;
+    if !lease.is_empty() && !skips_election {
         objects.push(json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
             "metadata": {"name": lease, "namespace": "ai"},
             "spec": {"holderIdentity": holder, "leaseDurationSeconds": 15}}));
@@ -198,7 +198,7 @@ fn findings_above_info(findings: &[Value]) -> Vec<String> {
 }
 
 #[test]
-fn what_generate_writes_passes_lint_and_verify() {
+fn generated_values_pass_lint_and_verify() {
     for nodes in CLUSTER_SIZES {
         let output = run(&["values", "generate", "--nodes", &nodes.to_string()]);
         let text = String::from_utf8(output.stdout).unwrap();
@@ -218,14 +218,15 @@ fn what_generate_writes_passes_lint_and_verify() {
 /// Following `verify` ends in an install of which it has nothing to say, nor has `lint`; and on the
 /// way no rollout comes to a stand.
 #[test]
-fn what_verify_advises_ends_well() {
+fn following_verify_advice_converges() {
     for nodes in CLUSTER_SIZES {
         let mut text = "worker: {replicas: 1}\n".to_owned();
         let mut rounds = 0;
         loop {
             let findings = run_verify(&text, nodes);
-            let stands = ["rollout-stalls", "surge-port-collision", "replicas-not-ready"];
-            let stalls = findings.iter().any(|one| stands.contains(&one["code"].as_str().unwrap()));
+            let stall_codes = ["rollout-stalls", "surge-port-collision", "replicas-not-ready"];
+            let stalls =
+                findings.iter().any(|one| stall_codes.contains(&one["code"].as_str().unwrap()));
             assert!(!stalls, "{nodes} nodes: {findings:#?}\n{text}");
             let open = findings.iter().filter(|finding| finding["severity"] != "info");
             let keys: Vec<&str> =

@@ -64,7 +64,7 @@ fn apply_fixes(text: &str) -> String {
 }
 
 #[test]
-fn findings_and_fixes_stand_in_the_real_file() {
+fn findings_and_fixes_refer_to_the_original_file() {
     for (name, text, want) in RELEASE_FILES {
         assert_eq!(lint_findings(name, text.as_bytes(), None), [*want], "{name}\n{text}");
         let right = text.replace("replicaCount", "replicas");
@@ -100,20 +100,20 @@ fn helm_release(name: &str, replicas: u32) -> String {
 }
 
 #[test]
-fn of_several_releases_each_is_judged_by_itself() {
+fn each_release_is_linted_separately() {
     let text = helm_release("small", 1) + &helm_release("large", 3);
     assert_eq!(lint_findings("two", text.as_bytes(), None), ["pdb-missing 9"]);
 }
 
 /// A text in quotes is not written as it is read: a part of it has no place to be changed at.
 #[test]
-fn a_text_in_quotes_is_told_and_left_alone() {
+fn quoted_values_are_linted_but_not_fixed() {
     let text = "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: gpustack-operator}\n\
                 spec:\n  valuesContent: \"worker:\\n  replicaCount: 1\\n  enabled: 'true'\\n\"\n";
     let want = ["values-wrong-key 5", "values-type 5"];
-    let mut told = lint_findings("quoted", text.as_bytes(), None);
-    told.sort_by_key(|line| !line.contains("wrong"));
-    assert_eq!(told, want);
+    let mut findings = lint_findings("quoted", text.as_bytes(), None);
+    findings.sort_by_key(|line| !line.contains("wrong"));
+    assert_eq!(findings, want);
     assert_eq!(apply_fixes(text), text);
 }
 
@@ -152,17 +152,17 @@ const UNRENDERED_FILES: &[(&str, &str, &str, &str)] = &[
 ];
 
 #[test]
-fn what_is_no_values_file_yet_is_named_and_never_written() {
+fn unrendered_files_are_reported_and_never_written() {
     let folder = tempfile::tempdir().unwrap();
-    for (name, text, what, command) in UNRENDERED_FILES {
+    for (name, text, description, command) in UNRENDERED_FILES {
         let path = folder.path().join(name);
         fs::write(&path, text).unwrap();
         let file = path.to_str().unwrap();
         for words in [&["values", "lint", file][..], &["values", "lint", "--fix", "--yes", file]] {
             let output = run(words);
-            let said = String::from_utf8(output.stderr).unwrap();
-            assert_eq!(output.status.code(), Some(3), "{text}\n{said}");
-            assert!(said.contains(what) && said.contains(command), "{text}\n{said}");
+            let stderr = String::from_utf8(output.stderr).unwrap();
+            assert_eq!(output.status.code(), Some(3), "{text}\n{stderr}");
+            assert!(stderr.contains(description) && stderr.contains(command), "{text}\n{stderr}");
         }
         assert_eq!(fs::read_to_string(&path).unwrap(), *text);
     }
@@ -170,16 +170,16 @@ fn what_is_no_values_file_yet_is_named_and_never_written() {
 
 /// Where nothing that matters is open, the rest is judged; and still nothing is written.
 #[test]
-fn a_template_is_judged_as_far_as_it_is_known() {
+fn known_parts_of_a_template_are_linted() {
     let text = "commonLabels: {team: \"${TEAM}\"}\nworker:\n  replicaCount: 1\n";
     assert_eq!(lint_findings("known", text.as_bytes(), None), ["values-wrong-key 3"]);
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("a.yaml");
     fs::write(&path, text).unwrap();
     let output = run(&["values", "lint", "--fix", "--yes", path.to_str().unwrap()]);
-    let said = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(output.status.code(), Some(3), "{said}");
-    assert!(said.contains("--fix never writes to such a file"), "{said}");
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert_eq!(output.status.code(), Some(3), "{stderr}");
+    assert!(stderr.contains("--fix never writes to such a file"), "{stderr}");
     assert_eq!(fs::read_to_string(&path).unwrap(), text);
 }
 
@@ -203,7 +203,7 @@ fn no_fix_switches_a_component_off() {
 
 /// What the right name would bring up: a budget that stops every drain, and two pods on one port.
 #[test]
-fn no_fix_makes_an_upgrade_do_harm() {
+fn no_fix_activates_a_harmful_setting() {
     for text in [
         "worker: {replicas: 2, podDisruptionBudget: {enable: true, minAvailable: 2}}\n",
         "csi-nfs: {controller: {replicas: 2}}\n",

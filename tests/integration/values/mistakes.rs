@@ -189,7 +189,7 @@ const MISTAKES: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn each_mistake_is_told_once() {
+fn each_mistake_is_reported_once() {
     let mut wrong = Vec::new();
     for (text, want) in MISTAKES {
         let values = Values::read(vec![SourceFile::from_text("it", *text)]).unwrap();
@@ -213,7 +213,7 @@ fn each_mistake_is_told_once() {
 }
 
 #[test]
-fn every_code_of_the_linter_is_shown() {
+fn every_linter_code_has_a_case() {
     let shown: BTreeSet<&str> = MISTAKES
         .iter()
         .flat_map(|(_, want)| want.split(' '))

@@ -20,16 +20,16 @@ fn keys_of_gpustacks_own_chart_are_left_alone() {
         "operator:\n  nodeSelector: {pool: system}\n",
         "registrationToken: abc\nworker: {enabled: false, port: 10150}\n",
     ] {
-        let (exit, said) = lint(text, &[]);
-        assert_eq!(exit, Some(0), "{said}");
+        let (exit, stdout) = lint(text, &[]);
+        assert_eq!(exit, Some(0), "{stdout}");
         assert!(
-            said.contains("GPUStack's own chart") && said.contains("--chart operator"),
-            "{said}"
+            stdout.contains("GPUStack's own chart") && stdout.contains("--chart operator"),
+            "{stdout}"
         );
-        assert!(!said.contains("Every setting"), "{said}");
+        assert!(!stdout.contains("Every setting"), "{stdout}");
         assert_eq!(apply_fixes(text), text);
-        let (exit, said) = lint(text, &["--chart", "operator"]);
-        assert!(exit == Some(1) && said.contains("values-unknown-key"), "{said}");
+        let (exit, stdout) = lint(text, &["--chart", "operator"]);
+        assert!(exit == Some(1) && stdout.contains("values-unknown-key"), "{stdout}");
     }
 }
 
@@ -39,12 +39,12 @@ fn keys_of_both_charts_are_reported_and_nothing_is_changed() {
         "worker:\n  gpuVendors: [ascend]\n  replicas: \"1\"\n",
         "operator: {resources: {}}\nkueue: {controllerManager: {replicaCount: 1}}\n",
     ] {
-        let (exit, said) = lint(text, &[]);
-        assert_eq!(exit, Some(1), "{said}");
-        assert!(said.contains("chart is ambiguous") && !said.contains("remove it"), "{said}");
+        let (exit, stdout) = lint(text, &[]);
+        assert_eq!(exit, Some(1), "{stdout}");
+        assert!(stdout.contains("chart is ambiguous") && !stdout.contains("remove it"), "{stdout}");
         assert_eq!(apply_fixes(text), text);
-        let (_, said) = lint(text, &["--chart", "gpustack"]);
-        assert!(said.contains("move it to `gpustack-operator."), "{said}");
+        let (_, stdout) = lint(text, &["--chart", "gpustack"]);
+        assert!(stdout.contains("move it to `gpustack-operator."), "{stdout}");
     }
 }
 
@@ -58,6 +58,6 @@ fn a_selector_may_name_the_release_that_is_given() {
     assert_eq!(lint(&text, &["--release", "kueue"]).0, Some(0));
     let text = text.replace("instance: kueue", "instance: gpustack");
     assert_eq!(lint(&text, &[]).0, Some(0));
-    let (exit, said) = lint(&text, &["--release", "prod"]);
-    assert!(exit == Some(1) && said.contains("is prod, not gpustack"), "{said}");
+    let (exit, stdout) = lint(&text, &["--release", "prod"]);
+    assert!(exit == Some(1) && stdout.contains("is prod, not gpustack"), "{stdout}");
 }
