@@ -201,8 +201,8 @@ fn assert_same_as_files(kubeconfig: &Path, lists: &Path) {
     );
 }
 
-/// Runs `assert_same_as_files` in a subprocess, because the peak memory of later children includes that of
-/// this process.
+/// Runs `assert_same_as_files` in a subprocess, because the peak memory of later children includes
+/// that of this process.
 fn compare_in_subprocess(control_plane: &ControlPlane, lists: &TempDir) {
     let mut command = self_command(&["compare"]);
     assert!(command.arg(control_plane.kubeconfig()).arg(lists.path()).status().unwrap().success());
@@ -317,7 +317,7 @@ fn measure_on_files(words: &[&str], lists: &Path) -> (Measurement, Measurement) 
 }
 
 /// Measures a command that covers every node of a snapshot, and again on a tenth of the nodes.
-/// `most` is the time limit as a multiple of reading the files. `growth_at_most` is the limit for
+/// `max_ratio` is the time limit as a multiple of reading the files. `max_growth` is the limit for
 /// the cost per node, relative to the smaller cluster.
 fn bench_all_nodes(
     table: &Table,

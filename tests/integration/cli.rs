@@ -1,4 +1,4 @@
-//! The binary from its outside: what it prints where, and how it exits.
+//! End-to-end tests of the binary: its standard output, standard error and exit codes.
 
 #[cfg(unix)]
 mod pasted;
@@ -20,7 +20,7 @@ use tempfile::TempDir;
 const TWO_REPLICA_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
-/// The binary, away from the caller's clusters and terminal.
+/// Builds a command for the binary, isolated from the caller's kubeconfig and terminal.
 fn isolated_binary() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).stdin(Stdio::null());
@@ -38,7 +38,7 @@ fn run(words: &[&str]) -> Output {
     isolated_binary().args(words).output().unwrap()
 }
 
-/// `drain-preflight` with the words.
+/// Runs `drain-preflight` with these arguments.
 fn preflight(words: &[&str]) -> Output {
     run(&[&["drain-preflight"], words].concat())
 }
@@ -51,7 +51,8 @@ fn stderr_of(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
-/// One error on standard error, with these parts; nothing on standard output.
+/// Asserts that standard error has exactly one error, which contains `parts`, and that standard
+/// output is empty.
 #[track_caller]
 fn assert_error(output: &Output, code: i32, parts: &[&str]) {
     let text = stderr_of(output);
@@ -67,7 +68,7 @@ fn assert_error(output: &Output, code: i32, parts: &[&str]) {
     }
 }
 
-/// An answer with this exit code, and nothing on standard error.
+/// Asserts this exit code and an empty standard error, and returns standard output.
 #[track_caller]
 fn assert_output(output: &Output, code: i32) -> String {
     assert_eq!((output.status.code(), stderr_of(output).as_str()), (Some(code), ""));
@@ -116,7 +117,8 @@ fn shop_pod(name: &str, node_name: &str) -> String {
     )
 }
 
-/// Owners need not be captured, whatever the files claim: running pods tell of them. Pods must be.
+/// Even with `--complete`, missing owners are inferred from their running pods. Missing pods are an
+/// error.
 #[test]
 fn complete_infers_missing_owners_but_requires_pods() {
     let files = TempFiles::new();
@@ -147,7 +149,7 @@ fn complete_infers_missing_owners_but_requires_pods() {
     );
 }
 
-/// A ready pod without a controller, which no drain removes without `--force`.
+/// Builds a Ready pod without a controller, which a drain removes only with `--force`.
 fn bare_pod(name: &str, node_name: &str) -> String {
     format!(
         "apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}, namespace: app}}\n\
@@ -264,7 +266,7 @@ fn unreadable_paths_are_reported() {
     {
         std::os::unix::fs::symlink("loop.yaml", files.path("loop.yaml")).unwrap();
         assert_error(&preflight(&["a", "-f", &files.path("loop.yaml")]), 3, &["loop.yaml"]);
-        // The superuser may read everything.
+        // Root can read the file despite its mode.
         use std::os::unix::fs::PermissionsExt;
         let path = files.write("secret.yaml", node("a"));
         fs::set_permissions(&path, fs::Permissions::from_mode(0o0)).unwrap();
@@ -314,7 +316,7 @@ fn invalid_node_selections_are_usage_errors() {
     );
     let files = TempFiles::new();
     let path = files.write("pods.yaml", bare_pod("p", "a"));
-    // The pods name it.
+    // The node is known from the pod's `nodeName`.
     assert_eq!(preflight(&["a", "-f", &path]).status.code(), Some(1));
     for name in ["node/cp-1", "nodes/cp-1", "no/cp-1"] {
         assert_eq!(
@@ -389,7 +391,7 @@ fn invalid_flags_are_usage_errors() {
 
 // Servers
 
-/// Reads the head of a request, and answers it.
+/// Reads the head of an HTTP request, and responds with `text`.
 fn respond(stream: &mut (impl Read + Write), text: &str) {
     let mut head = Vec::new();
     let mut buffer = [0; 1024];
@@ -403,7 +405,7 @@ fn respond(stream: &mut (impl Read + Write), text: &str) {
     let _ = stream.flush();
 }
 
-/// A server on loopback that does the same with every connection; the result is its port.
+/// Starts a server on loopback that passes each connection to `handle`, and returns its port.
 fn start_server(handle: impl Fn(TcpStream) + Send + 'static) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
@@ -411,7 +413,8 @@ fn start_server(handle: impl Fn(TcpStream) + Send + 'static) -> u16 {
     port
 }
 
-/// A server whose certificate is for `name`, and that certificate.
+/// Starts a TLS server with a self-signed certificate for `name`. Returns its port and the
+/// certificate.
 fn start_tls_server(name: &str) -> (u16, String) {
     let key = rcgen::KeyPair::generate().unwrap();
     let certificate =
@@ -436,7 +439,7 @@ fn start_tls_server(name: &str) -> (u16, String) {
     (port, certificate.pem())
 }
 
-/// A kubeconfig with one context `prod` for this server and user.
+/// Builds a kubeconfig with one context, `prod`, for this server and user.
 fn kubeconfig(server: &str, user: &str) -> String {
     format!(
         "apiVersion: v1\nkind: Config\ncurrent-context: prod\n\
@@ -651,7 +654,7 @@ fn first_three_lines(file: &str) -> String {
         .env("COLUMNS", "100")
         .output()
         .unwrap();
-    // A sentence may go on in the next line.
+    // A sentence may wrap onto the next line.
     let text = stdout_of(&output).lines().take(3).collect::<Vec<_>>().join(" ");
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -787,7 +790,7 @@ fn it_is_always_a_dry_run() {
             expected
         );
     }
-    // Files have no server that could try it.
+    // A server-side dry run is not possible with files.
     let output = preflight(&["cp-1", "--dry-run=server", "-f", TWO_REPLICA_EXAMPLE, "--complete"]);
     assert_eq!((output.status.code(), stdout_of(&output)), (Some(1), expected));
     assert!(
@@ -1018,7 +1021,7 @@ fn unknown_code_gets_a_suggestion() {
     assert_error(&run(&["explain", "zzzzzzzzz"]), 2, &["kubectl gpustack-ha explain"]);
 }
 
-/// Every command in a document, and every piece of text that holds one.
+/// Collects the `command` and `drainCommand` fields of a document, at any depth.
 fn collect_commands(value: &Value, commands: &mut BTreeSet<String>) {
     match value {
         Value::Object(map) => {
@@ -1111,7 +1114,7 @@ fn help_fits_a_terminal() {
     );
 }
 
-// What is written down
+// Documentation
 
 fn read_repo_file(path: &str) -> String {
     fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
@@ -1126,7 +1129,7 @@ fn a_plan_prints_each_fix_once_and_whole() {
         text.lines().map(|line| line.trim().trim_end_matches('\\').trim_end()).collect();
     let fix = "kubectl scale deployment/kueue-controller-manager -n gpustack-system --replicas=3";
     assert_eq!(lines.join(" ").matches(fix).count(), 1, "{text}");
-    // Each line but the last ends with a backslash, so that a shell goes on.
+    // Each line but the last ends with a backslash, so that a shell continues the command.
     let wrapped = text.lines().skip_while(|line| !line.contains("kubectl scale"));
     let broken: Vec<&str> = wrapped.take_while(|line| line.ends_with('\\')).collect();
     assert!(!broken.is_empty(), "{text}");
@@ -1157,7 +1160,8 @@ fn the_manual_shows_what_is_printed() {
     assert!(page.contains(&format!(" {words}\n")), "{path} has the command: {words}");
 }
 
-/// Words of a command line as a shell splits them, as far as ours need it.
+/// Splits a command line at whitespace and strips double quotes, which is enough for the documented
+/// commands.
 fn split_words(line: &str) -> Vec<String> {
     line.split_whitespace().map(|word| word.trim_matches('"').to_owned()).collect()
 }
@@ -1191,8 +1195,8 @@ fn documented_commands_parse() {
     }
 }
 
-/// The last step of the workflow for users, as a runner runs it, on a snapshot of the example: its
-/// exit code and summary.
+/// Runs the last step of the example GitHub workflow on a snapshot of `example`, as a runner would.
+/// Returns its exit code and step summary, or `None` if bash is missing.
 #[cfg(unix)]
 fn run_workflow_step(example: &str) -> Option<(Option<i32>, String)> {
     use std::os::unix::fs::PermissionsExt as _;
@@ -1359,7 +1363,7 @@ fn kuberc_sets_the_default_drain_flags() {
         stdout_of(&by_preferences),
         stdout_of(&preflight(&["cp-1", "-f", HA_EXAMPLE, "-o", "json"]))
     );
-    // What is typed counts.
+    // Explicit flags override kuberc.
     assert!(stderr_of(&run_with_kuberc(&["--grace-period=5", "--force=false"])).is_empty());
 }
 

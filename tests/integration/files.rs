@@ -1,4 +1,4 @@
-//! Answers from partial captures: what they may claim, and what they must leave open.
+//! Tests what commands may conclude from partial captures, and what must stay unknown.
 
 use std::fs;
 use std::process::{Command, Output};
@@ -231,7 +231,7 @@ fn what_a_running_pod_uses_exists_despite_a_partial_list() {
         .assert_verdict("safe")
         .assert_contains("admission accepts");
     preflight_with_reference("priorityClassName", priority_class("batch")).assert_verdict("safe");
-    // With the objects that every cluster has, the lists are whole.
+    // A list that has the objects which every cluster has counts as complete.
     preflight_with_reference("serviceAccountName", account("default"))
         .assert_contains("replacement-not-created");
     preflight_with_reference("priorityClassName", priority_class("system-node-critical"))

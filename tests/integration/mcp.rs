@@ -1,4 +1,4 @@
-//! `mcp`, as an assistant's client speaks to it: a message a line, each request answered by its id.
+//! Tests `mcp` as a client uses it: one JSON-RPC message per line, with responses matched by id.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
-/// A client that has begun to speak.
+/// An MCP client and the server process that it talks to.
 struct Client {
     server: Child,
     input: ChildStdin,
@@ -59,7 +59,7 @@ impl Client {
         answer
     }
 
-    /// The text of a tool's answer, and whether it went wrong.
+    /// Calls a tool, and returns the text of its result and whether it is an error.
     fn call_tool(&mut self, tool: &str, arguments: &Value) -> (String, bool) {
         let answer = self.request("tools/call", &json!({"name": tool, "arguments": arguments}));
         let result = &answer["result"];

@@ -1,5 +1,5 @@
-//! What tells of a bad drain before anybody drains: `--since`, metrics, and what runs in the
-//! cluster for them.
+//! Tests the features that warn of a bad drain in advance: `--since`, metrics, and the in-cluster
+//! examples.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -14,15 +14,15 @@ use serde_json::{Value, json};
 
 use crate::support::schema;
 
-/// Each node drains.
+/// A cluster in which every node can be drained.
 const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
-/// The same install with a budget that never allows an eviction: cp-1 and cp-2 hang.
+/// The same installation with a PDB that never allows an eviction, so drains of cp-1 and cp-2 hang.
 const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
 const EACH_ARGS: [&str; 2] = ["drain-preflight", "--each"];
 
-/// Asks about a whole cluster in a file.
+/// Runs a command on a file with `--complete`.
 fn run_on_file(command: &[&str], file: &str, words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -43,7 +43,7 @@ fn stderr_of(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
-/// Saves what a command printed as JSON, as one would each day.
+/// Saves a command's JSON output as a baseline for `--since`, and returns its path.
 fn save_json(folder: &Path, command: &[&str], file: &str) -> String {
     let path = folder.join("yesterday.json");
     std::fs::write(&path, run_on_file(command, file, &["-o", "json"]).stdout).unwrap();
@@ -60,7 +60,7 @@ fn changes(output: &Output, name: &str) -> Value {
 fn since_reports_a_newly_blocking_pdb() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, HA_EXAMPLE);
-    // A document and the cluster itself, as it was, tell the same.
+    // A saved document and the earlier cluster state must give the same result.
     for baseline in [yesterday.as_str(), HA_EXAMPLE] {
         let since = ["--since", baseline, "--fail-on", "new"];
         let text = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &since);
@@ -99,7 +99,7 @@ fn fail_on_new_ignores_existing_findings() {
 fn fail_on_new_does_not_pass_an_unknown_verdict() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
-    // Without its budgets nobody can tell whether one is new.
+    // Without the PDBs, the command cannot tell whether a finding is new.
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(HA_EXAMPLE)).unwrap();
     let documents =
@@ -116,7 +116,7 @@ fn fail_on_new_does_not_pass_an_unknown_verdict() {
     assert_eq!(changes(&output, "drain-preflights")["gone"], json!([]));
 }
 
-/// What a change would break, before it is applied.
+/// `--with` and `--since` together show what a change would break before it is applied.
 #[test]
 fn a_change_is_compared_with_the_cluster_as_it_is() {
     let command =
@@ -221,7 +221,8 @@ fn mutating_commands_reject_unsupported_formats() {
     }
 }
 
-/// Answers one request with a status, and returns its first line and its body.
+/// Acts as a Pushgateway for one request: responds with `status`, and returns the request line and
+/// body.
 fn answer_one_push(listener: TcpListener, status: &str) -> (String, String) {
     let (mut stream, _) = listener.accept().unwrap();
     let mut reader = BufReader::new(stream.try_clone().unwrap());
@@ -249,7 +250,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     let file = folder.path().join("drain.prom");
     let words = ["--fail-on", "never", "--metrics-to", file.to_str().unwrap()];
     let output = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &words);
-    // The log of a pod is for people.
+    // Standard output stays human-readable, because it becomes the pod's log.
     assert!(output.status.success() && stdout_of(&output).starts_with("UNSAFE"));
     assert_eq!(std::fs::read_to_string(&file).unwrap(), metrics);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
@@ -276,7 +277,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     }
 }
 
-/// An alert about a metric that is called otherwise never fires.
+/// An alert on a misspelled metric would never fire.
 #[test]
 fn alerts_use_existing_metrics() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -291,12 +292,12 @@ fn alerts_use_existing_metrics() {
     for name in names {
         assert!(metrics.contains(&format!("name: \"{name}\"")), "{name}");
     }
-    // kured waits for the first of them.
+    // The kured example blocks reboots on this alert.
     assert!(alerts.contains("- alert: DrainDoesNotFinish\n"));
     assert!(read("examples/in-cluster/kured.yaml").contains("^DrainDoesNotFinish$"));
 }
 
-/// Answers every request with what the text is by then.
+/// Serves the current value of `text` on loopback, and returns the address.
 fn serve_text(text: Arc<Mutex<String>>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
@@ -314,7 +315,7 @@ fn serve_text(text: Arc<Mutex<String>>) -> String {
     address
 }
 
-/// The alerts for which kured reboots no node, as it asks for them itself (kubereboot/kured:
+/// Returns the active alerts that block a reboot, with the query that kured uses (kubereboot/kured:
 /// `pkg/alerts/prometheus.go`, ActiveAlerts).
 fn blocking_alerts(prometheus: &str, filter: &str) -> Option<BTreeSet<String>> {
     let mut stream = TcpStream::connect(prometheus).ok()?;
@@ -346,7 +347,7 @@ fn wait_for_alerts(prometheus: &str, wanted: &[&str]) -> bool {
     })
 }
 
-/// The whole way: our metrics, our alert, Prometheus, and what kured asks it.
+/// Tests the whole chain: the metrics, the alert rule, Prometheus and kured's query.
 #[test]
 #[ignore = "needs prometheus in PATH"]
 fn kured_reboots_no_node_while_a_drain_would_not_finish() {
@@ -377,7 +378,7 @@ fn kured_reboots_no_node_while_a_drain_would_not_finish() {
     assert!(wait_for_alerts(&address, &[]), "kured waits for nothing");
 }
 
-/// The objects of an example for clusters.
+/// Reads the objects of a manifest in `examples/in-cluster`.
 fn example_objects(name: &str) -> Vec<Value> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/in-cluster").join(name);
     let text = std::fs::read_to_string(path).unwrap();

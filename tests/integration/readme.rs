@@ -1,4 +1,5 @@
-//! The picture in the README shows what its example commands print. `BLESS=1` draws it again.
+//! Checks that the picture in the README shows what its example commands print. `BLESS=1`
+//! regenerates it.
 
 use std::fs;
 use std::process::Command;

@@ -1,4 +1,5 @@
-//! `snapshot`: what it writes, and that it reads back as what was there.
+//! Tests what `snapshot` writes, and that commands give the same results on it as on the live
+//! cluster.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,7 +11,7 @@ use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-/// Every command that reads, for a cluster's node.
+/// Returns the read-only command lines to compare, for a cluster that has `node`.
 fn read_only_commands(node: &str) -> Vec<Vec<String>> {
     [
         vec!["drain-preflight", node],
@@ -42,7 +43,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).unwrap()
 }
 
-/// Standard output of a command that must answer.
+/// Runs a command and returns its standard output, which must not be empty.
 #[track_caller]
 fn successful_stdout(words: &[impl AsRef<str>]) -> String {
     let output = run_binary(words);
@@ -91,8 +92,8 @@ fn comparable_output(command: &[String], more: &[&str]) -> String {
         .chain(more.iter().copied())
         .collect();
     let output = run_binary(&words);
-    // Without a document, what it says is compared; notes tell of tries that only a live
-    // cluster has.
+    // If there is no document, compare standard error. Skip the notes, which describe attempts that
+    // only happen on a live cluster.
     match output.stdout.is_empty() {
         true => text(&output.stderr)
             .lines()
@@ -100,7 +101,7 @@ fn comparable_output(command: &[String], more: &[&str]) -> String {
             .collect::<Vec<_>>()
             .join("\n"),
         false => {
-            // Of what was not asked for nothing is supposed.
+            // A live run makes no assumptions about kinds that it did not request.
             let mut document: Value = serde_json::from_slice(&output.stdout).unwrap();
             document.as_object_mut().unwrap().remove("assumed");
             format!("{document:#}")
@@ -108,7 +109,7 @@ fn comparable_output(command: &[String], more: &[&str]) -> String {
     }
 }
 
-/// Holds every command's answer from a snapshot against the live one.
+/// Runs each command on a fake API server and on a snapshot of it, and returns the differences.
 fn assert_round_trip(
     objects: Vec<Value>,
     reply: impl Fn(&ListRequest) -> Reply + Send + Sync + 'static,
@@ -184,7 +185,7 @@ fn verbose_output_counts_every_request() {
         let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
         let stderr = text(&output.stderr);
         let lists = server.requests.lock().unwrap().len() as u64;
-        // kubeadm's configuration is no list of a kind that is read.
+        // The test server does not log the request for kubeadm's ConfigMap.
         let configuration =
             u64::from(stderr.contains("\n/api/v1/namespaces/kube-system/configmaps"));
         assert_eq!(
@@ -200,7 +201,7 @@ fn verbose_output_counts_every_request() {
                 "{stderr}"
             );
         }
-        // A cache of any age could hide a budget.
+        // A stale watch cache could hide a PDB.
         assert!(!stderr.contains("resourceVersion"), "{stderr}");
     }
     assert!(text(&run_binary(&["leases", &kubeconfig]).stderr).is_empty());
@@ -280,12 +281,12 @@ fn snapshot_records_what_was_read_and_what_was_not() {
         read.contains(&json!({"group": "", "resource": "nodes", "namespace": null})),
         "{read:?}"
     );
-    // A second one has the same bytes, and so has one that is made from it.
+    // A second snapshot is byte-identical, and so is a snapshot of the snapshot.
     assert_eq!(text(&run_binary(&["snapshot", &kubeconfig]).stdout), written);
     let file = folder.path().join("first.json");
     fs::write(&file, &written).unwrap();
     assert_eq!(successful_stdout(&["snapshot", "-f", &file.display().to_string()]), written);
-    // A file beside it gives what it lacks; a claim that it is complete does not.
+    // Another file can supply a missing kind, but `--complete` cannot.
     let file = file.display().to_string();
     let verdict = |more: &[&str]| {
         let words = [&["drain-preflight", "cp-1", "-o", "json", "-f", &file], more].concat();
@@ -313,7 +314,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     let kubeconfig = server.write_kubeconfig(folder.path());
     let written = successful_stdout(&["snapshot", &kubeconfig]);
     fs::write(path("a.json"), &written).unwrap();
-    // With `items` before `kind`, as a tool that sorts writes it, and as YAML.
+    // Rewrite it with sorted keys, which puts `items` before `kind`, and as YAML.
     let Value::Object(document) = serde_json::from_str(&written).unwrap() else {
         panic!("{written}")
     };
@@ -324,7 +325,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     for name in ["a.json", "b.json", "c.yaml"] {
         assert_eq!(successful_stdout(&["snapshot", "-f", &path(name)]), written, "{name}");
     }
-    // Nothing but `read` says that a kind was.
+    // Only the `read` field marks a kind as read.
     sorted["read"] = json!([]);
     fs::write(path("d.json"), sorted.to_string()).unwrap();
     let output = run_binary(&["placement", "-A", "-f", &path("d.json")]);
@@ -432,7 +433,7 @@ fn output_file_is_written_atomically() {
     let output = write(&path("no/folder"), "examples/two-kueue-replicas.yaml");
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).starts_with("error: cannot write "));
-    // What is no file is not replaced by one.
+    // A directory is not replaced with a file.
     let output = write(&folder.path().display().to_string(), "examples/two-kueue-replicas.yaml");
     assert_eq!(output.status.code(), Some(2), "{}", text(&output.stderr));
 }
@@ -446,7 +447,7 @@ fn second_snapshot_or_unknown_version_is_rejected() {
     let output = run_binary(&["drain-preflight", "cp-1", "-f", &path, "-f", &path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).contains("a second snapshot"), "{}", text(&output.stderr));
-    // One of a version to come is not understood by half.
+    // A snapshot of a future version is rejected instead of being read in part.
     let later = fs::read_to_string(&path).unwrap().replacen("gpustack-ha/v1", "gpustack-ha/v9", 1);
     fs::write(&path, later).unwrap();
     let output = run_binary(&["drain-preflight", "cp-1", "-f", &path]);

@@ -35,7 +35,7 @@ use gpustack_ha::values::source::SourceFile;
 
 use crate::support::schema;
 
-/// A values file, and the findings above `info` that it has to get, as `CODE LINE`.
+/// A values file and its expected findings above `info`, as `CODE LINE`.
 struct Case {
     name: String,
     text: String,
@@ -51,7 +51,7 @@ fn cases() -> Vec<Case> {
     files.iter().map(|file| parse_case(file)).collect()
 }
 
-/// What the comments at the head of a file say.
+/// Parses a case from the `# want:` and `# nodes:` comments of its file.
 fn parse_case(file: &Path) -> Case {
     let text = fs::read_to_string(file).unwrap();
     let header_values = |key: &str| {
@@ -69,12 +69,12 @@ fn parse_case(file: &Path) -> Case {
     }
 }
 
-/// The findings above `info` of a file in bytes, as `CODE LINE`.
+/// Lints `bytes`, and returns the findings above `info` as `CODE LINE`.
 fn lint_findings(name: &str, bytes: &[u8], nodes: Option<usize>) -> Vec<String> {
     lint_findings_for_release(ValuesLocation::default(), name, bytes, nodes)
 }
 
-/// The same for what is known of the installed chart.
+/// Like `lint_findings`, for an installed chart with this values location.
 fn lint_findings_for_release(
     location: ValuesLocation,
     name: &str,
@@ -106,7 +106,7 @@ fn every_case_has_exactly_its_expected_findings() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// As an editor on Windows saves it, with a byte order mark or without; and as "Unicode text".
+/// Covers CRLF with and without a byte order mark, and UTF-16.
 #[test]
 fn windows_encodings_give_the_same_findings() {
     for case in cases() {
@@ -123,7 +123,7 @@ fn windows_encodings_give_the_same_findings() {
     }
 }
 
-/// What `--fix` makes of a text.
+/// Returns `text` after `--fix`.
 fn apply_fixes(text: &str) -> String {
     let sources = fix_all(
         vec![SourceFile::from_text("a.yaml", text)],
@@ -181,7 +181,7 @@ fn node_yaml(index: usize, zone: &str, taints: &[&str]) -> String {
     )
 }
 
-/// A cluster of nodes, each with a zone and its taints, as `key=value:effect`.
+/// Builds a cluster from the zone and the taints (`key=value:effect`) of each node.
 fn cluster(nodes: &[(&str, &[&str])]) -> Snapshot {
     let documents =
         nodes.iter().enumerate().map(|(index, (zone, taints))| node_yaml(index, zone, taints));
@@ -294,7 +294,7 @@ fn zones_taints_and_names_of_the_cluster_are_in_the_values() {
     assert_eq!(lint_findings("renamed", generate(&named).as_bytes(), Some(3)), [""; 0]);
 }
 
-/// What other commands say is to be set, in a file of its own beside the values of the install.
+/// Lints each setting that other commands suggest, as a second file on top of the generated values.
 #[test]
 fn the_remedies_of_other_commands_pass() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/high-availability.yaml");
@@ -400,8 +400,8 @@ fn files_are_overwritten_only_on_request() {
     assert!(fs::read_to_string(&path).unwrap().contains("replicas: 2"));
 }
 
-/// An API server on loopback with three nodes and a worker; `release` is what helm keeps of it.
-/// Gives its address.
+/// Starts an API server on loopback with three nodes and a worker, and returns its URL. `release`
+/// is the content of Helm's release Secret. If it is `None`, listing Secrets is forbidden.
 fn start_api_server(release: Option<serde_json::Value>, webhook_url: &'static str) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
@@ -490,7 +490,8 @@ fn respond(
             .read_to_end(&mut packed)
             .unwrap();
         let data = BASE64_STANDARD.encode(BASE64_STANDARD.encode(packed));
-        // An upgrade that was cut short leaves several; the API sorts them by their names.
+        // An interrupted upgrade leaves several deployed revisions. The API sorts them by name, so
+        // 10 comes before 9.
         return list(serde_json::json!([release_secret("10", &data), release_secret("9", "older")]));
     }
     list(serde_json::json!([]))

@@ -12,7 +12,7 @@ fn node(name: &str, cpu: &str) -> Value {
         "status": {"allocatable": {"cpu": cpu, "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-/// A Deployment with its ReplicaSet and one ready pod on each of the nodes.
+/// Builds a Deployment with its ReplicaSet and one Ready pod on each of `nodes`.
 fn deployment(name: &str, nodes: &[&str], spec: &Value) -> Vec<Value> {
     let owner = |kind: &str, name: &str| json!([{"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": name, "controller": true}]);
     let labels = json!({"app": name, "pod-template-hash": "1"});
@@ -43,7 +43,7 @@ fn spec_requesting(cpu: &str, priority: i64) -> Value {
     json!({"priority": priority, "containers": [{"name": "main", "image": "example", "resources": {"requests": {"cpu": cpu}}}]})
 }
 
-/// A webhook that fails closed, and whose Service does not exist.
+/// Builds a webhook that fails closed, and whose Service does not exist.
 fn dead_webhook(group: &str, resource: &str, operation: &str) -> Value {
     json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": "dead"},
         "webhooks": [{"name": "dead.example.com", "failurePolicy": "Fail", "sideEffects": "None", "admissionReviewVersions": ["v1"],

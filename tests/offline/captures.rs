@@ -1,9 +1,9 @@
-//! What people have instead of the whole cluster: how many recordings are answered from that, and
-//! whether reality agrees.
+//! Tests partial captures of the recordings: how many still get a verdict, and that none wrongly
+//! becomes `safe`.
 //!
-//! `kubectl get` leaves no trace of a kind without objects, so a file without a budget does not say
-//! that there is none. Such recordings count where the question is asked with `--complete`, on a capture
-//! of every kind.
+//! `kubectl get` leaves no trace of a kind without objects, so a file without a PDB does not prove
+//! that there is none. Recordings without a PDB therefore count only for the capture of every kind,
+//! which runs with `--complete`.
 
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Failed, Trial};
@@ -12,7 +12,8 @@ use serde_json::Value;
 use crate::runner::{Formats, Input};
 use crate::{is_kind, kind_of, recordings};
 
-/// A capture: its name, its kinds, and how many of a hundred recordings must be answered from it.
+/// A capture: its name, its kinds, and the percentage of recordings that must get a verdict from
+/// it.
 type Capture = (&'static str, fn(Kind) -> bool, usize);
 
 /// The capture of every kind that all clusters serve.

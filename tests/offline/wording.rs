@@ -1,4 +1,4 @@
-//! What a person reads of an answer, held against its document.
+//! Checks the text output of a command for style, and against its JSON document.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,12 @@ use serde_json::Value;
 
 use crate::style::banned_words_in;
 
-/// Lines of one screen.
+/// Number of lines on one screen.
 const SCREEN_LINES: usize = 40;
-/// Words of a sentence in the first lines, and of a `why`.
+/// Maximum number of words in a headline sentence or a `why`.
 const MAX_SENTENCE_WORDS: usize = 25;
 
-/// What is wrong with the words of the answer that has this document.
+/// Returns the style problems of `page`, and its claims that `document` does not support.
 pub fn wording_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String> {
     let head = page.split("\n\n").next().unwrap_or_default();
     let head = Vec::from_iter(head.split_whitespace()).join(" ");
@@ -78,7 +78,7 @@ fn style_problems(document: &Value, page: &str, objects: &[Value]) -> Vec<String
     problems
 }
 
-/// Fixes of a view that change something in another namespace than that of their finding.
+/// Reports fixes in a view that change a namespace other than that of their finding.
 fn cross_namespace_fixes(document: &Value) -> impl Iterator<Item = String> {
     let is_view = ["Placement", "BudgetStatus", "Verification"].contains(&text(&document["kind"]));
     list(&document["findings"]).iter().filter(move |_| is_view).filter_map(|finding| {
@@ -89,14 +89,14 @@ fn cross_namespace_fixes(document: &Value) -> impl Iterator<Item = String> {
     })
 }
 
-/// Commands and fixes that are printed twice.
+/// Reports commands and fixes that are printed twice.
 fn duplicate_commands(page: &str) -> Vec<String> {
     let page = page.replace(" \\\n", " ");
     let lines =
         Vec::from_iter(page.lines().map(|line| Vec::from_iter(line.split_whitespace()).join(" ")));
     let (mut seen, mut problems) = (BTreeSet::new(), Vec::new());
     for (index, line) in lines.iter().enumerate() {
-        // The commands for another node are complete in themselves.
+        // Each node's block of commands is self-contained, so it may repeat earlier ones.
         if line.starts_with("To drain ") || line.starts_with("With these commands for ") {
             seen.clear();
         }
@@ -105,7 +105,7 @@ fn duplicate_commands(page: &str) -> Vec<String> {
             None if line.starts_with("kubectl ") && !line.ends_with('.') => line.clone(),
             None => continue,
         };
-        // Before the drain and after it the same number of pods is waited for.
+        // The same `kubectl wait` may run before and after the drain.
         if !seen.insert(fix) && !line.starts_with("kubectl wait ") {
             problems.push(format!("twice: {line}"));
         }
@@ -137,10 +137,10 @@ fn empty_columns(page: &str) -> Vec<String> {
     problems
 }
 
-/// What is said, and whether the document bears it out.
+/// Claims in the text, each with whether the document supports it.
 type Claims = Vec<(&'static str, bool)>;
 
-/// The number that stands before one of these phrases.
+/// Returns the number that precedes one of `phrases`.
 fn number_before(text: &str, phrases: &[&str]) -> Option<usize> {
     phrases.iter().find_map(|phrase| {
         text.split_once(&format!(" {phrase}"))?.0.rsplit(' ').next()?.parse().ok()

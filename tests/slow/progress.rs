@@ -1,10 +1,10 @@
-//! The progress line, on a terminal that `script` provides.
+//! Tests the progress line on a pseudo-terminal that `script` provides.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
-/// What erases the progress line.
+/// The escape sequence that erases the progress line.
 const CLEAR_LINE: &str = "\r\u{1b}[K";
 
 /// A server that accepts connections and never answers.
@@ -23,15 +23,15 @@ impl SilentServer {
         format!("asking {}", self.url())
     }
 
-    /// The shell command for a preflight against this server.
+    /// Returns the shell command for a preflight against this server.
     fn preflight(&self, flags: &str) -> String {
         let binary = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
         format!("exec '{binary}' drain-preflight a -s {} {flags}", self.url())
     }
 }
 
-/// A command with a clean environment and default signal handling. A background job inherits an
-/// ignored SIGINT, and the plugin respects that.
+/// Builds a command with a clean environment and default signal handling. A background job inherits
+/// an ignored SIGINT, and the plugin respects that.
 fn isolated_command(program: &str) -> Command {
     let mut command = Command::new("env");
     command.args(["--default-signal", program]).env_clear();

@@ -13,12 +13,12 @@ use gpustack_ha::values::source::SourceFile;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-/// What a chart renders: every scalar by its object and the way to it.
+/// The rendered chart: every scalar, keyed by its object and path.
 type Rendered = BTreeMap<String, String>;
 
 struct Helm {
     chart: String,
-    /// What differs from one rendering to the next: certificates and what is computed from them.
+    /// Paths that differ between renderings: certificates and values derived from them.
     random: BTreeSet<String>,
 }
 
@@ -46,8 +46,7 @@ impl Helm {
                 "-f",
                 "-",
             ])
-            // A helm that was not built by a release renders for a Kubernetes that the chart
-            // refuses.
+            // A development build of helm defaults to a Kubernetes version that the chart rejects.
             .args(["--kube-version", "1.36.0"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -61,7 +60,7 @@ impl Helm {
         }
         let mut rendered = Rendered::new();
         for document in serde_yaml::Deserializer::from_slice(&output.stdout) {
-            // What is no YAML is no manifest either.
+            // Invalid YAML counts as a failed rendering.
             let object =
                 serde_yaml::Value::deserialize(document).map_err(|error| error.to_string())?;
             let name = format!(
@@ -95,13 +94,13 @@ fn collect_scalars(path: &str, value: &serde_yaml::Value, into: &mut Rendered) {
     }
 }
 
-/// What is different, or there only once.
+/// Returns the paths whose values differ, or that only one side has.
 fn diff_rendered(one: &Rendered, other: &Rendered) -> BTreeSet<String> {
     let paths = one.keys().chain(other.keys());
     paths.filter(|path| one.get(*path) != other.get(*path)).cloned().collect()
 }
 
-/// The values with something set, or taken away.
+/// Returns `values` with `path` set, or removed if `set` is `None`.
 fn with_value(values: &Value, path: &str, set: Option<Value>) -> Value {
     let mut values = values.clone();
     let (parents, key) = path.rsplit_once('.').unwrap_or(("", path));
@@ -151,7 +150,7 @@ fn helm_agrees_with_the_linter() {
         };
         let ineffective = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
         for fault in faults.iter().filter(|fault| ineffective.contains(&fault.code)) {
-            // What is given again further down is not in the merged values.
+            // A key that is repeated later in the file is not in the merged values.
             if values.get(&fault.path).is_none_or(|entry| entry.span != fault.span) {
                 continue;
             }
@@ -165,7 +164,7 @@ fn helm_agrees_with_the_linter() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// A value that the chart does not have, of the type that a key takes.
+/// Returns sample values of the key's type, to probe whether the key has an effect.
 fn sample_value(path: &str, value_type: KeyType) -> Vec<Value> {
     let toleration = json!([{"key": "probe", "operator": "Exists"}]);
     match value_type {
@@ -210,8 +209,8 @@ fn key_table_matches_the_chart() {
     let helm = Helm::new();
     let plain = json!({});
     let full = json(&read("generated", &generate(&TargetCluster::with_nodes(3))));
-    // All that other keys depend on; beside an affinity that prints, `runOnControlPlane` has no
-    // effect.
+    // Enable everything that other keys depend on. Remove the affinity, because `runOnControlPlane`
+    // has no effect if one is rendered.
     let full = with_value(&full, "csi-driver-nfs.externalSnapshotter.enabled", Some(json!(true)));
     let full = with_value(
         &full,

@@ -1,5 +1,5 @@
-//! `generate`, `lint` and `verify` want the same: installs as the chart renders them from values, on
-//! clusters of several sizes.
+//! Checks that `generate`, `lint` and `verify` agree. Builds installations from values as the chart
+//! would, on clusters of several sizes.
 
 use std::fs;
 
@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 
 use super::{lint_findings, run};
 
-/// Sizes of clusters: too few nodes for all, enough, and more than enough.
+/// Node counts: too few for all replicas, enough, and more than enough.
 const CLUSTER_SIZES: [usize; 5] = [1, 2, 3, 5, 23];
 
-/// Labels of pods.
+/// Pod labels.
 type Labels = &'static [(&'static str, &'static str)];
 
-/// A component as the chart renders it: its name, its pods' labels, and its lease.
+/// The components as the chart renders them: id, name, pod labels and lease.
 const COMPONENTS: [(ComponentId, &str, Labels, &str); 6] = [
     (
         ComponentId::Worker,
@@ -64,7 +64,7 @@ fn value_at(values: &Values, path: Option<&str>) -> Value {
     path.and_then(|path| values.get(path)).map_or(Value::Null, |entry| entry.value.to_json())
 }
 
-/// The objects of a cluster of this size with an install by these values.
+/// Builds a cluster of this size, with an installation that uses the values in `text`.
 fn installed_objects(text: &str, nodes: usize) -> Vec<Value> {
     let values = Values::read(vec![SourceFile::from_text("values", text)]).unwrap();
     let node = |index: usize| format!("n{index}");
@@ -99,7 +99,7 @@ fn component_objects(
     labels["app.kubernetes.io/instance"] = json!("gpustack-operator");
     let mut spread = value_at(values, info.spread_key);
     for constraint in spread.as_array_mut().into_iter().flatten() {
-        // The worker's template adds its own.
+        // The worker's template adds its own selector.
         if constraint.get("labelSelector").is_none() {
             constraint["labelSelector"] = json!({"matchLabels": labels});
         }
@@ -180,7 +180,7 @@ fn component_objects(
     objects
 }
 
-/// What `verify` says of an install by these values.
+/// Returns the findings of `verify` for an installation with these values.
 fn run_verify(text: &str, nodes: usize) -> Vec<Value> {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("cluster.json");
@@ -191,7 +191,7 @@ fn run_verify(text: &str, nodes: usize) -> Vec<Value> {
     document["findings"].as_array().unwrap().clone()
 }
 
-/// The findings above `info`.
+/// Returns the code and object name of each finding above `info`.
 fn findings_above_info(findings: &[Value]) -> Vec<String> {
     let worse = findings.iter().filter(|finding| finding["severity"] != "info");
     worse.map(|finding| format!("{} {}", finding["code"], finding["object"]["name"])).collect()
@@ -215,8 +215,8 @@ fn generated_values_pass_lint_and_verify() {
     }
 }
 
-/// Following `verify` ends in an install of which it has nothing to say, nor has `lint`; and on the
-/// way no rollout comes to a stand.
+/// Applying the advice of `verify` repeatedly must end in an installation that passes `verify` and
+/// `lint`. No rollout may stall in between.
 #[test]
 fn following_verify_advice_converges() {
     for nodes in CLUSTER_SIZES {
@@ -247,7 +247,7 @@ fn following_verify_advice_converges() {
     }
 }
 
-/// Values with these settings in them, each as `path: value`.
+/// Merges `settings`, each written as `path: value`, into the values in `text`.
 fn with_settings(text: &str, settings: &[&str]) -> String {
     let nested = settings.iter().map(|setting| {
         let (path, value) = setting.split_once(": ").unwrap();

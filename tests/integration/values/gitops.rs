@@ -1,4 +1,5 @@
-//! Values where tools keep them: found at line and column of the real file, and mended there.
+//! Tests values embedded in the files of GitOps tools. Findings and fixes must refer to the line
+//! and column in the original file.
 
 use std::fs;
 
@@ -10,7 +11,7 @@ use gpustack_ha::values::source::SourceFile;
 
 use super::{lint_findings, run};
 
-/// Files that hold a release, each with the code and the line of what is wrong in it.
+/// Files that contain a release: a description, the text, and the expected finding as `CODE LINE`.
 const RELEASE_FILES: &[(&str, &str, &str)] = &[
     (
         "Flux, with the chart in a source of its own",
@@ -79,7 +80,7 @@ fn findings_and_fixes_refer_to_the_original_file() {
     }
 }
 
-/// What stands beside the operator's values is read by other charts.
+/// Keys outside of the operator's section belong to other charts.
 #[test]
 fn the_rest_of_gpustacks_own_values_is_left_alone() {
     let text = "global: {tolerations: [], hub: 3, what: ever}\nserver: {replicas: '1'}\nother: [1]\n\
@@ -105,7 +106,8 @@ fn each_release_is_linted_separately() {
     assert_eq!(lint_findings("two", text.as_bytes(), None), ["pdb-missing 9"]);
 }
 
-/// A text in quotes is not written as it is read: a part of it has no place to be changed at.
+/// A quoted string contains escapes, so a position in the values does not map to a position in the
+/// file.
 #[test]
 fn quoted_values_are_linted_but_not_fixed() {
     let text = "apiVersion: helm.cattle.io/v1\nkind: HelmChart\nmetadata: {name: gpustack-operator}\n\
@@ -117,7 +119,8 @@ fn quoted_values_are_linted_but_not_fixed() {
     assert_eq!(apply_fixes(text), text);
 }
 
-/// What is a template or encrypted: what it is called, and the command that makes it readable.
+/// Templated or encrypted files: the name, the text, the expected description, and the command that
+/// renders or decrypts the file.
 const UNRENDERED_FILES: &[(&str, &str, &str, &str)] = &[
     ("a.yaml", "worker:\n  replicas: ${REPLICAS}\n", "a template with ${…}", "envsubst < "),
     ("a.yaml", "worker:\n  replicas: ${REPLICAS:=3}\n", "for Flux", "flux envsubst < "),
@@ -168,7 +171,7 @@ fn unrendered_files_are_reported_and_never_written() {
     }
 }
 
-/// Where nothing that matters is open, the rest is judged; and still nothing is written.
+/// If no placeholder affects the checks, the rest is linted. `--fix` still does not write the file.
 #[test]
 fn known_parts_of_a_template_are_linted() {
     let text = "commonLabels: {team: \"${TEAM}\"}\nworker:\n  replicaCount: 1\n";
@@ -183,7 +186,8 @@ fn known_parts_of_a_template_are_linted() {
     assert_eq!(fs::read_to_string(&path).unwrap(), text);
 }
 
-/// What does nothing today, and would have the next upgrade delete a component under its right name.
+/// These keys have no effect now. If they were corrected, the next upgrade would delete a
+/// component.
 #[test]
 fn no_fix_switches_a_component_off() {
     for text in [
@@ -201,7 +205,7 @@ fn no_fix_switches_a_component_off() {
     }
 }
 
-/// What the right name would bring up: a budget that stops every drain, and two pods on one port.
+/// Correcting these keys would create a PDB that blocks every drain, or two pods on one host port.
 #[test]
 fn no_fix_activates_a_harmful_setting() {
     for text in [

@@ -1,4 +1,5 @@
-//! Lines that lost their indentation are to be indented, not removed.
+//! Checks that the linter advises indenting lines that lost their indentation, instead of removing
+//! them.
 
 use gpustack_ha::values::chart::ReleaseInfo;
 use gpustack_ha::values::lint::{NodeInfo, lint_all};

@@ -1,4 +1,5 @@
-//! One mistake at a time, with all that has to be said of it; `i:` is an `info`.
+//! Lints one mistake at a time, and checks all of its findings. The prefix `i:` marks severity
+//! `info`.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! Telling the values of GPUStack's own chart from those of the operator's.
+//! Tests how the linter distinguishes values for GPUStack's own chart from values for the
+//! operator's chart.
 
 use std::fs;
 
