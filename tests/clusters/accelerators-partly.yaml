@@ -1,9 +1,9 @@
-# A model's replicas of which some find room.
+# A model whose replicas fit only partly on the other GPU node.
 nodes: []
 run:
   ml/llm: {on: [g-1, g-1, g-2], spec: {containers: [{name: main, resources: {requests: {nvidia.com/gpu: "4"}}}]}}
 cases:
-  it is said how many:
+  the finding says how many pods fit on no other node:
     ask: [gpu, g-1]
     verdict: at-risk
     exit: 0

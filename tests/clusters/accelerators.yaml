@@ -1,20 +1,20 @@
 # Models on GPU nodes, and autoscalers that cannot scale them.
 nodes: []
 cases:
-  room is counted per node, never summed:
+  free GPUs are counted per node, not summed:
     ask: [gpu]
     verdict: at-risk
     exit: 0
     findings: [gpu-capacity-short: at-risk, hpa-metric-unsupported: at-risk, hpa-version-removed: at-risk, hpa-min-one: at-risk, hpa-target-missing: at-risk]
     document: {/nodes/0/workloads/0/name: large, /nodes/0/workloads/0/roomElsewhere: "no", /nodes/1/workloads/0/roomElsewhere: "yes", /nodes/1/resources/nvidia.com~1gpu/free: 3}
-  what is free on a cordoned node is of no use:
+  free GPUs on a cordoned node do not count:
     ask: [gpu]
     verdict: at-risk
     exit: 0
     document: {/nodes/3/node: g-4, /nodes/3/cordoned: true, /nodes/0/workloads/0/roomElsewhere: "no", /findings/0/evidence/0: "g-4: 4 of 4 nvidia.com/gpu free, but it is cordoned"}
-  one node alone:
+  gpu reports only the named node:
     {ask: [gpu, g-2], verdict: at-risk, exit: 0, absent: [gpu-capacity-short], document: {/nodes/0/node: g-2, /nodes/1: null}}
-  a network device is room like any other:
+  a network device is scheduled like any other resource, and is not reported as a GPU:
     {ask: [net-1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], absent: [gpu-capacity-short]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: g-1, labels: {kubernetes.io/hostname: g-1}}, status: {allocatable: {cpu: "8", memory: 32Gi, pods: "110", nvidia.com/gpu: "4"}, conditions: [{type: Ready, status: "True"}]}}

@@ -1,17 +1,17 @@
-# Replicas that nothing keeps from going together.
+# Replicas without a PDB, which can be evicted together.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n1]}
   app/api: {on: [n2, n3]}
 cases:
-  a budget helps them where more replicas would go as well:
+  the fix for replicas on one node is a PDB, not more replicas:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
     document: {/findings/0/remedy/command: kubectl create poddisruptionbudget web -n app --selector=app=web --max-unavailable=1}
-  a plan takes their nodes in turn:
+  drain-plan puts the nodes of the two replicas in separate steps:
     ask: [drain-plan, n2, n3, --max-unavailable, "2"]
     verdict: safe
     exit: 0

@@ -1,4 +1,4 @@
-# Pods that have ended, are ending or cannot start, beside those that run.
+# Running pods mixed with pods that have failed, are Terminating or cannot start.
 nodes: [n1, n2, n3, n4, n5]
 run:
   app/web:
@@ -14,7 +14,7 @@ cases:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
   one that crashes tells nothing of the next:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replica-never-ready]}
-  an Evicted pod never counts for its PDB again:
+  an Evicted pod never counts as healthy for its PDB:
     {ask: [n2], verdict: unsafe, outcome: hangs, exit: 1, document: {/drain/why: PDB api (minAvailable 1) never allows an eviction}}
   a pod whose grace period is not over yet is not stuck:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [stuck-terminating]}

@@ -17,7 +17,7 @@ cases:
       /findings/0/evidence/0: "a1: its image runs on amd64 now, and may not support another architecture"
   one of several nodes has another architecture:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  one that selects its nodes by their architecture finds another of these:
+  a pod that selects an architecture moves to a node of that architecture:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   a replica that is Ready there shows that the image has something for it:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}

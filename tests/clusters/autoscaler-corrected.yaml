@@ -1,9 +1,9 @@
-# An autoscaler with more than one fault: one command prints its manifest without them.
+# An HPA with several problems. One command prints its corrected manifest.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  metrics that are served stay:
+  the corrected HPA keeps its supported metrics:
     ask: [gpu]
     verdict: at-risk
     exit: 0

@@ -1,9 +1,9 @@
-# KEDA writes the autoscaler of a ScaledObject back.
+# KEDA reverts changes to the HPA of a ScaledObject.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1]}
 cases:
-  the ScaledObject is changed, not the autoscaler:
+  the fix patches the ScaledObject, not the HPA:
     ask: [n1]
     verdict: at-risk
     outcome: finishes

@@ -1,4 +1,5 @@
-# Replicas that tolerate the cordon, spread by a hard constraint: the drained node takes one back once another one is gone.
+# Replicas that tolerate the cordon and have a required spread constraint. The drained node accepts a replacement after another replica has
+# left it.
 nodes: [n1, n2]
 run:
   app/web:
@@ -8,7 +9,7 @@ run:
       tolerations: [{operator: Exists}]
       topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]
 cases:
-  a replacement may land on either node:
+  a replacement may be scheduled on the drained node or on the other one:
     ask: [n1]
     verdict: at-risk
     outcome: finishes

@@ -1,4 +1,4 @@
-# What is said beside the verdict, and what is left out.
+# Details that a result includes or omits in addition to the verdict.
 nodes: [n1, n2, n3, n4, n5, n6, n7, spare]
 namespaces: [sys]
 run:
@@ -8,21 +8,21 @@ run:
   guard/hook: {on: [n4, spare]}
   app/tolerant: {on: [n5], spec: {tolerations: [{operator: Exists}]}}
 cases:
-  what stays on the node and what has ended take nothing away:
+  a DaemonSet pod and a completed Job pod do not affect the result:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [job-interrupted], document: {/after/nextNodeMayFollow: true}}
-  how many were Ready before:
+  the evidence says how many pods were Ready before the drain:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, findings: [replica-never-ready], document: {/findings/0/evidence/0: 0 of 2 pods Ready}}
-  a budget lets the next pod go once the one before is Ready elsewhere:
+  a PDB allows the next eviction when the previous replacement is Ready:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [single-replica], document: {/evictions/2/round: 3}}
-  why a replacement may come back:
+  the finding says why a replacement may return to the drained node:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk], document: {/findings/0/message: "tolerant may start on the drained node again, as it tolerates the cordon. It then stops with the machine"}}
-  which command would tell:
+  the verdict is unknown without PDBs:
     {ask: [n1], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [poddisruptionbudgets]}
-  a pod that has ended asks no budget:
+  the eviction of a completed pod does not depend on PDBs:
     {ask: [n6], without: [PodDisruptionBudget], verdict: safe, outcome: finishes, exit: 0, document: {/notAssessed: []}}
-  that of a DaemonSet comes back:
+  a completed DaemonSet pod is recreated on the same node:
     {ask: [n7], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/nodes: [n7]}}
-  half of those who admit evictions are enough:
+  an eviction webhook stays available with one of its two pods:
     {ask: [n4], verdict: at-risk, outcome: hangs, exit: 1, document: {/drain/certainty: possible, /unserved: []}}
 ---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: sys}, spec: {selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main}]}}}}

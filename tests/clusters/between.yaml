@@ -9,14 +9,14 @@ cases:
   two things that are not known can be worse when they turn out differently than when both are good or both bad:
     {ask: [n1], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [Ring ring, deployment/app/web]}
 ---
-# Whether the taint is tolerated hangs on the server's version.
+# Whether the taint is tolerated depends on the server's version.
 apiVersion: v1
 kind: Node
 metadata: {name: n2}
 spec: {taints: [{key: score, value: "5", effect: NoSchedule}]}
 status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}
 ---
-# Room for two pods: if the Ring's replacement takes one, the web's budget never refills.
+# This node fits two pods. If the Ring's replacement takes one slot, the PDB of web never recovers.
 apiVersion: v1
 kind: Node
 metadata: {name: n4, labels: {role: ring}}

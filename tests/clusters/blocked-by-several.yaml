@@ -4,12 +4,12 @@ run:
   app/db: {on: [n2]}
   app/web: {on: [n3]}
 cases:
-  a node with a second PDB in its way has commands of its own:
+  a node that a second PDB blocks gets its own plan:
     ask: [drain-plan, n1, n2]
     verdict: unsafe
     exit: 1
     document: {/blocked/0/ways/0/outcome: finishes, /blocked/1/ways/0/outcome: finishes}
-  nodes that are left out stay in service, each for its own reason:
+  cluster-autoscaler skips nodes that different PDBs block, and they stay in service:
     ask: [drain-plan, n1, n3, --by, autoscaler]
     verdict: unsafe
     outcome: fails
@@ -18,7 +18,7 @@ cases:
       /headline/text: "cluster-autoscaler leaves out n1, n3 after 2 min: on n1, PDB api (minAvailable 2) never allows an eviction."
       /findings/0/consequence: cluster-autoscaler stops after 2m. n1 stays in service, and api-1-0 keeps running on it
       /settings/0/command: kubectl annotate node n1 n3 cluster-autoscaler.kubernetes.io/scale-down-disabled=true
-  the thing to do is about what the first line names:
+  the to-do addresses the blocker that the headline names:
     ask: [drain-plan, n3, n4, --by, rancher]
     verdict: unsafe
     outcome: hangs

@@ -19,11 +19,11 @@ run:
     spec: {nodeSelector: {kubernetes.io/hostname: n4}, containers: [{name: main, resources: {requests: {cpu: "10"}}}]}
     each: [{}, {status: {phase: Pending, conditions: []}}]
 cases:
-  the controller of a readiness gate is repaired first:
+  the fix is to repair the controller of the readiness gate:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, document: {/findings/0/remedy/text: repair aws-load-balancer-controller}}
-  so is Kueue:
+  the fix is to repair Kueue if its finalizer holds a pod:
     {ask: [n2], verdict: unsafe, outcome: hangs, exit: 1, document: {/findings/0/remedy/text: repair Kueue}}
-  a PDB that lacks a Pending pod can allow an eviction later:
+  a PDB with a Pending pod can allow an eviction later:
     ask: [n4]
     verdict: unsafe
     outcome: hangs

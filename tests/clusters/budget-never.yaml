@@ -4,9 +4,9 @@ run:
 cases:
   a budget of all replicas can never allow anything:
     {ask: [pdb, -A], verdict: unsafe, exit: 0, findings: [pdb-never-allows: unsafe], document: {/budgets/0/canEverAllow: false}}
-  who accepts that a drain hangs does not know yet what the next one does:
+  an accepted hang leaves the drain of the next node unknown:
     {ask: [n1, n2, "--accept=pdb-blocks-drain,single-replica"], verdict: unknown, outcome: hangs, exit: 3, notAssessed: [what draining n2 does]}
-  nor is anything open behind the last node:
+  an accepted hang on the last node leaves nothing unknown:
     {ask: [n2, n1, "--accept=pdb-blocks-drain,single-replica"], verdict: safe, outcome: hangs, exit: 0, absent: [not-assessed]}
 ---
 apiVersion: policy/v1

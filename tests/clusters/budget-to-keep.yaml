@@ -5,13 +5,13 @@ run:
   strict/web: {on: [n2, n4]}
   strict/db: {on: [n4, n4]}
 cases:
-  the PDB that protects more pods is kept:
+  of two overlapping PDBs, the fix keeps the one that protects more pods:
     ask: [n1]
     verdict: unsafe
     outcome: fails
     exit: 1
     document: {/findings/0/remedy/command: kubectl delete pdb web -n broad}
-  one that never allows an eviction is not, and the cost is named:
+  the fix drops an overlapping PDB that never allows an eviction, and counts the unprotected pods:
     ask: [n2]
     verdict: unsafe
     outcome: fails

@@ -1,11 +1,11 @@
-# A replica elsewhere is not Ready, so the budget lets nobody go: no replacement is to blame.
+# A replica on another node is not Ready, so the PDB allows no eviction. No replacement is involved.
 nodes: [n1, n2, n3]
 run:
   app/web:
     on: [n1, n2, n3]
     each: [{}, {}, {status: {conditions: [{type: Ready, status: "False"}]}}]
 cases:
-  the reason is the replica that is not Ready:
+  the finding names the unready replica as the cause:
     ask: [n1]
     verdict: unsafe
     outcome: hangs

@@ -8,7 +8,7 @@ run:
           requiredDuringSchedulingIgnoredDuringExecution:
             - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}
 cases:
-  no replica is advised that fits nowhere:
+  the fix does not add a replica that fits on no node:
     ask: [pdb, -A]
     verdict: unsafe
     exit: 0

@@ -1,4 +1,4 @@
-# Up to 1.37, of which n3 tells.
+# Behavior up to Kubernetes 1.37. The version comes from the kubelet of n3.
 nodes: [n1, n2]
 run:
   app/tool: {on: [n1, n1]}
@@ -6,7 +6,7 @@ run:
 cases:
   a budget whose pods are mostly under another one too keeps its old numbers, and refuses by them for ever:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: unsafe]}
-  the drain of a node with pods under both fails at once:
+  the drain fails immediately for a pod with two PDBs:
     {ask: [n3], verdict: unsafe, outcome: fails, exit: 1, findings: [pdb-overlap: unsafe]}
 ---
 apiVersion: v1

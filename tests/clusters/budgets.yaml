@@ -4,19 +4,19 @@ run:
 cases:
   a status behind its spec is judged by the pods, and is a risk:
     {reports: ["https://github.com/kubernetes/kubernetes/issues/35324"], ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk], absent: [pdb-blocks-drain]}
-  an accepted finding is out of the verdict:
+  an accepted finding does not count for the verdict:
     {ask: [n1, --accept, pdb-stale], verdict: safe, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk], document: {/findings/0/accepted: true}}
-  an accepted finding of another object is not:
+  "--accept does not match an object in another namespace":
     {ask: [n1, --accept, pdb-stale=other/web], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk]}
-  nor one of another namespace's object of that name:
+  "--accept matches an object by namespace and name":
     {ask: [n1, --accept, pdb-stale=app/web], verdict: safe, outcome: finishes, exit: 0}
-  at-risk passes where only unsafe fails:
+  an at-risk verdict passes --fail-on unsafe:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk]}
   plain deletes do not wait for a status, and one pod is what the budget allows:
     {ask: [n1, --disable-eviction], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-stale, eviction-bypasses-budget]}
-  two are more than it allows:
+  two deletions with --disable-eviction exceed the PDB:
     {ask: [n1, n2, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget: at-risk]}
-  but evicted one after the other they wait for each other:
+  with evictions, the PDB makes the second pod wait for the first replacement:
     {ask: [n1, n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk], absent: [eviction-bypasses-budget, single-replica]}
 ---
 apiVersion: policy/v1

@@ -9,7 +9,7 @@ run:
 cases:
   it waits for a pod that is to complete:
     {ask: [n1, --by, cluster-api], verdict: unsafe, outcome: hangs, exit: 1, findings: [pod-awaited: unsafe], document: {/steps/0/evictions: 0}}
-  the label has a second spelling:
+  Cluster API also accepts the label value WaitCompleted:
     {ask: [n2, --by, cluster-api], verdict: unsafe, outcome: hangs, exit: 1, findings: [pod-awaited: unsafe]}
   the Machine's timeout ends the wait:
     ask: [limited, --by, cluster-api]
@@ -21,11 +21,11 @@ cases:
     {ask: [n3, --by, cluster-api], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [pdb-blocks-drain]}
   it does not wait for the pods of an unreachable node:
     {ask: [dead, --by, cluster-api], verdict: safe, outcome: finishes, exit: 0, absent: [node-not-responding, pod-awaited]}
-  nor does Karpenter:
+  Karpenter does not wait for the pods of an unreachable node:
     {ask: [dead, --by, karpenter], verdict: safe, outcome: finishes, exit: 0, absent: [node-not-responding]}
-  kured does:
+  kured waits for the pods of an unreachable node:
     {ask: [dead, --by, kured], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding: unsafe]}
-  a scale-in adds no node, and names what it does not read:
+  a scale-in adds no node, and states its assumptions:
     ask: [n4, --by, cluster-api-scale-in]
     verdict: safe
     outcome: finishes

@@ -7,7 +7,7 @@ run:
       containers: [{name: app, resources: {limits: {nvidia.com/gpu: "1"}}}]
       volumes: [{name: dshm, emptyDir: {medium: Memory}}]
 cases:
-  stuck names the cause, and offers no flag of kubectl:
+  stuck names the cause, and suggests no kubectl flag:
     ask: [stuck]
     verdict: unsafe
     exit: 0

@@ -16,15 +16,15 @@ cases:
     exit: 1
     findings: [drain-refused: unsafe]
     document: {/steps/0/evictions: 0, /waitsMinutes/most: 0}
-  so does one without a controller:
+  a GPU pod without a controller fails the upgrade:
     {ask: [g2, --by, gpu-operator], verdict: unsafe, outcome: fails, exit: 1, findings: [drain-refused: unsafe]}
-  with both settings on, the pod is evicted:
+  gpu-operator-force evicts a GPU pod with an emptyDir:
     {ask: [g1, --by, gpu-operator-force], verdict: safe, outcome: finishes, exit: 0, document: {/steps/0/evictions: 1}}
-  a GPU pod of a DaemonSet fails even then:
+  a GPU pod of a DaemonSet fails the upgrade even with gpu-operator-force:
     {ask: [g4, --by, gpu-operator-force], verdict: unsafe, outcome: fails, exit: 1, findings: [drain-refused: unsafe]}
   an emptyDir of a pod without a GPU does not matter:
     {ask: [g3, --by, gpu-operator], verdict: safe, outcome: finishes, exit: 0, document: {/steps/0/evictions: 1}}
-  it stops Rancher, which has the same defaults for all pods:
+  an emptyDir of a pod without a GPU blocks Rancher:
     {ask: [g3, --by, rancher], verdict: unsafe, outcome: hangs, exit: 1, findings: [drain-refused: unsafe]}
   a node with the skip label keeps its driver:
     {ask: [skipped, --by, gpu-operator], verdict: at-risk, outcome: fails, exit: 1, findings: [drain-refused: at-risk]}

@@ -4,13 +4,13 @@ run:
   app/solo: {on: [n1], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
   app/pair: {on: [n2, n3], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
 cases:
-  to delete the only pod is an outage:
+  the plan reports the outage of deleting the only pod:
     ask: [n1, --by, karpenter]
     verdict: unsafe
     outcome: hangs
     exit: 1
     document: {/ways/0/downtime/1: deployment solo (app) has no Ready pod until a replacement is Ready}
-  the replicas of one workload are not all deleted:
+  no plan deletes all replicas of a workload:
     ask: [drain-plan, n2, n3, --by, karpenter]
     verdict: unsafe
     outcome: hangs

@@ -1,15 +1,15 @@
-# kured takes two nodes at a time, and none on which a backup runs.
+# kured drains two nodes at a time, and no node on which a backup runs.
 nodes: [n1, n2, n3]
 namespaces: [kube-system]
 run:
   app/web: {on: [n1, n2]}
   app/backup: {on: [n3, n3]}
 cases:
-  it drains two nodes together:
+  kured drains two nodes together with --concurrency=2:
     {ask: [drain-plan, n1, n2, --by, kured], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [pod-awaited]}
-  unless you say otherwise:
+  "--max-unavailable overrides the concurrency of kured":
     {ask: [drain-plan, n1, n2, --by, kured, --max-unavailable, "1"], verdict: safe, outcome: finishes, exit: 0}
-  it leaves a node with a blocking pod alone:
+  kured does not drain a node with a blocking pod:
     {ask: [n3, --by, kured], verdict: at-risk, outcome: finishes, exit: 1, findings: [pod-awaited: at-risk]}
 ---
 apiVersion: apps/v1

@@ -5,9 +5,9 @@ run:
   app/db: {on: [n1]}
   app/queue: {on: [n2]}
 cases:
-  the selector comes from a variable:
+  kured reads its pod selector from an environment variable:
     {ask: [n1, --by, kured], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [pdb-blocks-drain]}
-  so do the timeout and the forced reboot:
+  kured reads its timeout and forced reboot from environment variables:
     {ask: [n2, --by, kured], verdict: unsafe, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget: unsafe], document: {/by/patienceMinutes: 5}}
 ---
 apiVersion: policy/v1

@@ -3,28 +3,28 @@ run:
   app/ledger: {on: [n1]}
   app/notebook: {on: [n2], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
 cases:
-  Karpenter waits no longer than the NodeClaim says, and deletes the pod then:
+  Karpenter deletes a blocked pod after the terminationGracePeriod of the NodeClaim:
     ask: [n1, --by, karpenter]
     verdict: unsafe
     outcome: finishes
     exit: 1
     findings: [eviction-bypasses-budget: unsafe]
     document: {/by/patienceMinutes: 60, /by/end: breaks, /forced/0/pod: ledger-1-0, /settings: []}
-  also for a pod that asks not to be disrupted:
+  Karpenter deletes a do-not-disrupt pod after the terminationGracePeriod:
     ask: [n2, --by, karpenter]
     verdict: unsafe
     outcome: finishes
     exit: 1
     findings: [pod-awaited: unsafe]
     document: {/forced/0/pod: notebook-1-0}
-  then drift does not stop at such pods, either:
+  a blocked pod does not prevent drift if the NodeClaim has a terminationGracePeriod:
     {ask: [n1, --by, karpenter-drift], verdict: unsafe, outcome: finishes, exit: 1, document: {/forced/0/pod: ledger-1-0}}
-  and stuck says when that is:
+  stuck says when Karpenter will delete the pods:
     ask: [stuck]
     verdict: unsafe
     exit: 0
     document: {/nodes/0/node: n1, /nodes/0/state: stuck, /nodes/0/givesUp: {at: "2026-01-03T01:00:00Z", then: deletes-pods}}
-  without the NodeClaims that is supposed:
+  without NodeClaims, Karpenter is assumed to wait indefinitely:
     ask: [n1, --by, karpenter]
     without: [NodeClaim]
     verdict: unsafe

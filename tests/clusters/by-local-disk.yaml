@@ -1,8 +1,8 @@
 nodes: []
 cases:
-  with kubectl drain each pod waits for the uncordon of its node, and finds its disk again:
+  with kubectl drain, each pod returns to its local disk after the uncordon:
     {ask: [drain-plan], verdict: safe, exit: 0}
-  kOps replaces the nodes, so that the first pod never comes back and uses up the budget:
+  kOps replaces the node, so the first pod stays Pending and exhausts the PDB:
     ask: [drain-plan, --by, kops]
     verdict: unsafe
     outcome: fails

@@ -3,7 +3,7 @@ nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2], spec: {terminationGracePeriodSeconds: 3600}}
 cases:
-  a node group update has no --timeout:
+  the fix for an EKS node group update does not suggest --timeout:
     ask: [n1, --by, eks]
     verdict: at-risk
     outcome: fails

@@ -13,7 +13,7 @@ run:
   app/db-11: {on: [n11]}
   app/db-12: {on: [n12]}
 cases:
-  many databases of one replica each have one way out:
+  one plan covers many single-replica databases that PDBs block:
     ask: [drain-plan, --by, eks]
     verdict: unsafe
     outcome: fails

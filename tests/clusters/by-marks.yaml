@@ -1,4 +1,4 @@
-# Marks on nodes and pods that keep an autoscaler away.
+# Annotations on nodes and pods that prevent an autoscaler from removing a node.
 nodes: [kept, pinned, n1, n2, n3, n4, n5]
 run:
   app/only: {on: [kept]}
@@ -9,13 +9,13 @@ run:
 cases:
   cluster-autoscaler keeps a node whose scale-down is disabled:
     {ask: [kept, --by, cluster-autoscaler], verdict: safe, outcome: finishes, exit: 0, findings: [drain-refused: info], absent: [single-replica], document: {/steps: []}}
-  it removes the other nodes all the same:
+  cluster-autoscaler still removes the nodes without the annotation:
     {ask: [drain-plan, kept, n4, --by, cluster-autoscaler], verdict: safe, outcome: finishes, exit: 0, document: {/steps/0/nodes: [n4], /done/most: 1}}
-  the mark means nothing to Karpenter:
+  Karpenter ignores the scale-down-disabled annotation:
     {ask: [kept, --by, karpenter-drift], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
-  Karpenter does not replace a drifted node that is marked:
+  Karpenter does not replace a drifted node with do-not-disrupt:
     {ask: [pinned, --by, karpenter-drift], verdict: at-risk, outcome: fails, exit: 1, findings: [drain-refused: at-risk], document: {/steps: []}}
-  it drains that node once it has expired:
+  Karpenter drains an expired node despite do-not-disrupt:
     {ask: [pinned, --by, karpenter], verdict: safe, outcome: finishes, exit: 0}
   do-not-disrupt protects a pod for a duration:
     ask: [n1, --by, karpenter]
@@ -24,11 +24,11 @@ cases:
     exit: 1
     findings: [pod-awaited: unsafe]
     document: {/drain/why: "train-1-0 (app) is not evicted before 2119-12-08T00:00:00Z (karpenter.sh/do-not-disrupt)"}
-  that duration holds back drift too:
+  a do-not-disrupt duration also blocks drift:
     {ask: [n1, --by, karpenter-drift], verdict: unsafe, outcome: fails, exit: 1, findings: [pod-awaited: unsafe]}
   an expired duration protects nothing:
     {ask: [n2, --by, karpenter], verdict: safe, outcome: finishes, exit: 0, absent: [pod-awaited]}
-  cluster-autoscaler waits for a pod that may go on completion:
+  cluster-autoscaler waits for a pod with safe-to-evict=on-completion:
     ask: [n3, --by, cluster-autoscaler]
     verdict: unsafe
     outcome: fails

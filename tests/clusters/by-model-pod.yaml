@@ -4,7 +4,7 @@ namespaces: [app]
 cases:
   kubectl refuses the node:
     {ask: [n1], verdict: unsafe, outcome: refused, exit: 1, findings: [drain-refused: unsafe]}
-  kured drains it:
+  kured drains the node:
     {ask: [n1, --by, kured], verdict: at-risk, outcome: finishes, exit: 1, findings: [unmanaged-pod: at-risk]}
 ---
 apiVersion: v1

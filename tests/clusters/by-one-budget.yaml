@@ -2,7 +2,7 @@ nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  one change helps where the same budget stops the run at several nodes:
+  one change fixes a PDB that blocks several nodes:
     ask: [drain-plan, n1, n2, --by, eks]
     verdict: unsafe
     outcome: fails

@@ -6,7 +6,7 @@ run:
   app/operator: {on: [n3], spec: {tolerations: [{operator: Exists}]}}
   app/training: {on: [n1], spec: {containers: [{name: app, resources: {limits: {nvidia.com/gpu: "1"}}}]}}
 cases:
-  cluster-autoscaler does not begin with a pod without a controller, unless that is marked:
+  a pod without a controller blocks cluster-autoscaler until it is marked safe-to-evict:
     ask: [n2, --by, cluster-autoscaler]
     verdict: unsafe
     outcome: fails
@@ -14,9 +14,9 @@ cases:
     findings: [pod-awaited: unsafe]
     document:
       /ways/0/before: [kubectl annotate pod alone cluster-autoscaler.kubernetes.io/safe-to-evict=true -n app]
-  nor where its pods fit nowhere else:
+  cluster-autoscaler keeps a node whose pods fit on no other node:
     {ask: [n1, --by, cluster-autoscaler], verdict: unsafe, outcome: fails, exit: 1, findings: [gpu-capacity-short: unsafe]}
-  the GPU operator evicts pods with a GPU alone:
+  the GPU operator evicts only pods with a GPU:
     ask: [n1, --by, gpu-operator]
     verdict: unsafe
     outcome: finishes
@@ -24,11 +24,11 @@ cases:
     document: {/steps/0/evictions: 1}
   NVSentinel evicts nothing:
     {ask: [n1, --by, nvsentinel], verdict: unsafe, outcome: hangs, exit: 1, document: {/steps/0/evictions: 0}}
-  Rancher does not force a pod without a controller to go:
+  Rancher does not evict a pod without a controller:
     {ask: [n2, --by, rancher], verdict: unsafe, outcome: hangs, exit: 1, findings: [drain-refused: unsafe]}
-  Karpenter does not wait for a pod that only a finalizer keeps, nor for one that tolerates its taint:
+  Karpenter does not wait for a pod that a finalizer holds or that tolerates its taint:
     {ask: [n3, --by, karpenter], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk, replacement-returns: at-risk, single-replica: at-risk]}
-  one that tolerates its taint ends with the machine all the same, whatever its PDB allows:
+  a pod that tolerates Karpenter's taint stops with the machine despite its PDB:
     {ask: [n4, --by, karpenter], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk]}
 ---
 apiVersion: policy/v1

@@ -3,28 +3,28 @@ run:
   app/api: {on: [n0, n1]}
   app/web: {on: [n3, n3]}
 cases:
-  kubectl evicts the replicas under a PDB in turn:
+  kubectl evicts the replicas under a PDB one at a time:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0}
-  an update that does not drain stops them together:
+  an update that does not drain stops all replicas on the node together:
     {ask: [n3, --by, hyperpod-software], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica]}
-  it takes the whole group at once:
+  a HyperPod software update takes down the whole group together:
     ask: [drain-plan, n0, n1, --by, hyperpod-software]
     verdict: at-risk
     outcome: finishes
     exit: 1
     document: {/steps/0/nodes: [n0, n1]}
-  an outage that is accepted is not denied:
+  the headline still reports an accepted outage:
     ask: [n3, --by, hyperpod-software, --accept, single-replica]
     verdict: safe
     outcome: finishes
     exit: 0
     document: {/headline/text: "UpdateClusterSoftware of HyperPod finishes, but web has no Ready pod until a replacement is Ready."}
-  batches of one keep a replica:
+  batches of one node keep a replica Ready:
     ask: [drain-plan, n0, n1, --by, hyperpod-software, --max-unavailable, "1"]
     verdict: safe
     outcome: finishes
     exit: 0
-  Kubespray takes a fifth of the nodes at once:
+  Kubespray drains 20% of the nodes at a time:
     ask: [drain-plan, --by, kubespray]
     verdict: at-risk
     outcome: finishes

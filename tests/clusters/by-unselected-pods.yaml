@@ -5,11 +5,11 @@ run:
   app/web: {on: [n2, n3]}
   kube-system/dns: {on: [n4, n5]}
 cases:
-  kured leaves out what its selector excludes, and the reboot stops it:
+  kured skips pods that its selector excludes, and the reboot stops them:
     {ask: [n1, --by, kured], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [pdb-blocks-drain], document: {/steps/0/evictions: 0}}
-  with a replica on another node, that is no outage:
+  a skipped pod causes no outage if it has a replica on another node:
     {ask: [n2, --by, kured], verdict: safe, outcome: finishes, exit: 0, document: {/steps/0/evictions: 0}}
-  old Talos skips a pod without a controller, which stops with the reboot:
+  Talos 1.12 skips a pod without a controller, which stops with the reboot:
     {ask: [n3, --by, talos-1.12], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [unmanaged-pod]}
   system-upgrade-controller skips its own pods:
     {ask: [n5, --by, system-upgrade-controller], verdict: safe, outcome: finishes, exit: 0, document: {/steps/0/evictions: 1}}

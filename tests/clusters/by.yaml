@@ -3,7 +3,7 @@ run:
   app/web: {on: [n1, n2, n3]}
   app/ledger: {on: [n2]}
 cases:
-  kured waits for ever, and no other node reboots:
+  kured waits indefinitely, and no other node reboots:
     ask: [drain-plan, --by, kured]
     verdict: unsafe
     outcome: hangs
@@ -19,7 +19,7 @@ cases:
     outcome: fails
     exit: 1
     document: {/by/patienceMinutes: 15, /done: {least: 0, most: 2}, /steps/1/outcome: hangs, /steps/2/outcome: finishes}
-  GKE deletes the pod past its budget, and again where it lands on a node whose turn is still to come:
+  GKE deletes the pod despite its PDB, and again if it moves to a node that is drained later:
     ask: [drain-plan, --by, gke]
     verdict: unsafe
     outcome: finishes
@@ -27,28 +27,28 @@ cases:
     findings: [eviction-bypasses-budget: unsafe]
     absent: [pdb-blocks-drain]
     document: {/forced/0/pod: ledger-1-0, /waitsMinutes: {least: 60, most: 180}}
-  AKS does not begin with a budget that never allows an eviction, wherever its pods are:
+  AKS refuses to start if any PDB in the cluster never allows an eviction:
     {ask: [n1, --by, aks], verdict: unsafe, outcome: refused, exit: 1, findings: [pdb-blocks-drain: unsafe], document: {/steps: []}}
-  cluster-autoscaler leaves the node out:
+  cluster-autoscaler skips the blocked node:
     {ask: [n1, n2, --by, cluster-autoscaler], verdict: unsafe, outcome: fails, exit: 1, document: {/done: {least: 1, most: 1}}}
-  a node without it goes well, and by another name of the drainer, too:
+  an unblocked node is safe, and --by accepts an alias:
     {ask: [n1, --by, capi], verdict: safe, outcome: finishes, exit: 0, document: {/by/name: cluster-api, /extraNodes: 1}}
-  a row for each node:
+  "--each reports the drainer's outcome for every node":
     ask: [--each, --by, eks]
     verdict: unsafe
     exit: 1
     document: {/by/name: eks, /nodes/0/node: n2, /nodes/0/outcome: fails, /nodes/1/outcome: finishes}
-  without --by the answer is that for kubectl, and the other one stands beside it:
+  without --by, the result is for kubectl and also lists the detected drainer:
     ask: [n2]
     verdict: unsafe
     outcome: hangs
     exit: 1
     document: {/otherDrainers/0/name: eks, /otherDrainers/0/outcome: fails}
-  with the strategy MINIMAL the new node comes last:
+  the EKS strategy MINIMAL adds the new node last:
     {ask: [n1, --by, eks-minimal], outcome: finishes, verdict: safe, exit: 0, document: {/by/newNode: last, /extraNodes: 0, /pending: []}}
-  a name in capitals is the same one:
+  the drainer name is case-insensitive:
     {ask: [n1, --by, EKS], outcome: finishes, verdict: safe, exit: 0, document: {/by/name: eks}}
-  one that nobody knows is refused:
+  an unknown drainer is a usage error:
     {ask: [n1, --by, nobody], exit: 2, says: "possible values: eks"}
 ---
 apiVersion: v1

@@ -1,4 +1,4 @@
-# What people have of a cluster, and what that tells.
+# Results for partial captures of a cluster.
 nodes: [n1, n2]
 run:
   app/web:
@@ -6,7 +6,7 @@ run:
   app/api:
     on: [n2]
 cases:
-  without budgets the answer begins with what holds if there are none:
+  without PDBs, the result includes a provisional verdict that assumes there are none:
     ask: [n1]
     without: [PodDisruptionBudget]
     verdict: unknown
@@ -17,7 +17,7 @@ cases:
       /provided/verdict: at-risk
       /provided/outcome: finishes
       /provided/what/0: no PDB protects web
-  each node says the same:
+  without PDBs, --each gives a provisional result for each node:
     ask: [--each]
     without: [PodDisruptionBudget]
     verdict: unknown
@@ -25,14 +25,14 @@ cases:
     document:
       /provided/verdict: at-risk
       /nodes/0/provided/outcome: finishes
-  what is known provides nothing:
+  a complete capture leaves nothing unassessed:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [single-replica: at-risk]
     absent: [not-assessed]
-  nobody uses accelerators where no node has any:
+  gpu needs no pods if no node has an accelerator:
     ask: [gpu]
     without: [Pod]
     verdict: safe

@@ -7,7 +7,7 @@ run:
     on: [n2]
     labels: {app.kubernetes.io/name: kueue, control-plane: controller-manager, app.kubernetes.io/instance: gpustack}
 cases:
-  the keys are those of the chart that carries the operator's:
+  values keys have the prefix of the operator's subchart:
     ask: [verify]
     verdict: at-risk
     exit: 1
@@ -17,7 +17,7 @@ cases:
       /findings/0/remedy/valuesKey: "gpustack-operator.worker.replicas: 3"
       /findings/0/evidence/1: "GPUStack applies this release: set values in the cluster's Chart Values there, as it undoes `helm upgrade --set`"
       /findings/1/remedy/valuesKey: "gpustack-operator.kueue.controllerManager.replicas: 3"
-  a way out says where it would last:
+  a plan names the values key that makes its change permanent:
     ask: [n2]
     verdict: at-risk
     outcome: finishes

@@ -1,7 +1,7 @@
-# k3s has etcd within its servers, and shows it by annotations.
+# k3s embeds etcd in its servers, and marks the members with node annotations.
 nodes: []
 cases:
-  three members without a pod:
+  three embedded etcd members are found without etcd pods:
     {ask: [control-plane], verdict: safe, exit: 0, document: {/store/voters: 3}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: s-1, labels: {kubernetes.io/hostname: s-1, node-role.kubernetes.io/etcd: "true"}, annotations: {etcd.k3s.cattle.io/node-name: s-1}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}, {type: EtcdIsVoter, status: "True"}]}}

@@ -1,7 +1,7 @@
 # etcd runs outside of the cluster.
 nodes: []
 cases:
-  no reboot takes a member:
+  no reboot affects an external etcd:
     {ask: [control-plane], verdict: safe, exit: 0, absent: [etcd-even-members], document: {/store/kind: external, /store/endpoints: [10.9.0.1, 10.9.0.2, 10.9.0.3]}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

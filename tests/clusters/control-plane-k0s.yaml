@@ -1,11 +1,11 @@
 # k0s lists its members as custom resources.
 nodes: []
 cases:
-  all controllers are nodes:
+  k0s controllers that are nodes count as etcd members:
     {ask: [control-plane], verdict: safe, exit: 0, document: {/store/voters: 3}}
-  the reboot of one leaves just enough:
+  the reboot of one controller leaves exactly a quorum:
     {ask: [c-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/findings/0/code: etcd-quorum-at-edge}}
-  what was not captured is asked for:
+  the verdict is unknown without EtcdMembers:
     {ask: [control-plane], without: [EtcdMember], verdict: unknown, exit: 3, document: {/findings/0/evidence/0: "where etcd and the API servers run: the files hold no etcdmembers.etcd.k0sproject.io"}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: c-1, labels: {kubernetes.io/hostname: c-1, node-role.kubernetes.io/control-plane: "true"}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}], nodeInfo: {kubeletVersion: v1.36.2+k0s}}}

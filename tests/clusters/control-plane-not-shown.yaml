@@ -1,7 +1,7 @@
 # Only a label says that the node belongs to the control plane.
 nodes: [master, worker]
 cases:
-  the effect of its reboot is unknown:
+  the effect of rebooting the labeled node is unknown:
     ask: [master]
     verdict: safe
     outcome: finishes

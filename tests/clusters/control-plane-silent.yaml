@@ -1,11 +1,11 @@
-# Three of them, one of which does not answer.
+# Three control-plane nodes, one of which is unreachable.
 nodes: []
 cases:
-  no plan reboots another member while one is away:
+  drain-plan reboots no etcd member while another one is down:
     {ask: [drain-plan, cp-1], verdict: unsafe, exit: 1, document: {/steps: [], /blocked/0/node: cp-1, /blocked/0/code: etcd-quorum-lost}}
-  the others are needed:
+  etcd has no spare member while one is down:
     {ask: [control-plane], verdict: at-risk, exit: 0, findings: [etcd-quorum-at-edge: at-risk], document: {/store/up: 2}}
-  so the reboot of one stops the API:
+  the reboot of a healthy member is unsafe:
     {ask: [cp-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: unsafe}}
   the reboot of the silent one takes nothing:
     {ask: [control-plane, cp-2], verdict: at-risk, exit: 0, document: {/reboot/verdict: safe}}

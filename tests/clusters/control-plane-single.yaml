@@ -1,13 +1,13 @@
-# One control-plane node beside a worker.
+# One control-plane node and one worker.
 nodes: []
 cases:
-  verify counts it, without an install too:
+  verify reports a single etcd member, even without GPUStack:
     {ask: [verify], verdict: at-risk, exit: 1, findings: [etcd-single-member: at-risk, install-not-found: info], document: {/checks/0/state: fail, /checks/0/code: etcd-single-member}}
-  one member has no spare:
+  a single etcd member is at-risk:
     {ask: [control-plane], verdict: at-risk, exit: 0, findings: [etcd-single-member: at-risk]}
-  its reboot takes the API with it:
+  the reboot of the only control-plane node stops the API:
     {ask: [cp-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: unsafe, /reboot/findings/0/code: last-control-plane-node}}
-  that of a worker takes nothing:
+  the reboot of a worker is safe:
     {ask: [w-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: safe, /reboot/findings/0: null}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

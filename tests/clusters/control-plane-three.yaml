@@ -1,17 +1,17 @@
-# Three control-plane nodes of kubeadm, each with a member of etcd.
+# Three kubeadm control-plane nodes, each with an etcd member.
 nodes: []
 cases:
-  any one may be rebooted:
+  any one control-plane node can be rebooted:
     {ask: [control-plane], verdict: safe, exit: 0, absent: [etcd-quorum-at-edge], document: {/store/voters: 3, /store/quorum: 2, /nodes/0/reboot/verdict: safe}}
-  two together may not:
+  the reboot of two control-plane nodes loses the quorum:
     ask: [control-plane, cp-1, cp-2, --fail-on, unsafe]
     verdict: unsafe
     exit: 1
     findings: [etcd-quorum-lost: unsafe]
     document: {/reboot/verdict: unsafe, /reboot/findings/0/code: etcd-quorum-lost}
-  that leaves just enough, which is no warning:
+  a reboot that leaves exactly a quorum is only an info:
     {ask: [cp-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: safe, /reboot/findings/0/code: etcd-quorum-at-edge, /reboot/findings/0/severity: info}}
-  a node that is not there is named:
+  an unknown node is a usage error:
     {ask: [control-plane, cp-9], exit: 2, says: there is no node cp-9}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

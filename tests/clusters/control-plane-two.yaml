@@ -1,7 +1,7 @@
-# Two of them, and the address of the API is that of the first.
+# Two control-plane nodes. The API endpoint is the address of the first.
 nodes: []
 cases:
-  none can be spared:
+  two etcd members tolerate no failure:
     ask: [control-plane]
     verdict: at-risk
     exit: 0
@@ -9,7 +9,7 @@ cases:
     document: {/nodes/0/endpoint: true, /nodes/1/endpoint: false}
   a drain is safe, and the reboot after it is not:
     {ask: [cp-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: unsafe, /reboot/findings/0/code: etcd-quorum-lost, /reboot/findings/1/code: api-endpoint-on-node}}
-  the address is not on the other one:
+  the API endpoint is not reported for the second node:
     {ask: [cp-2], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: unsafe, /reboot/findings/1: null}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -1,10 +1,10 @@
-# A cordon that a webhook refuses, as nobody answers it.
+# An unavailable webhook rejects the cordon.
 nodes: [n1, n2]
 namespaces: [guard]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  what is evicted may come back:
+  a replacement returns to the node if the cordon fails:
     ask: [n1]
     verdict: at-risk
     outcome: finishes

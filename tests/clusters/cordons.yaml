@@ -2,19 +2,19 @@ nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  a cordon of before is said, and so is that of another node:
+  existing cordons of the drained node and of another node are reported:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, findings: [node-already-cordoned, another-node-cordoned: info]}
-  with the other node cordoned all of both nodes has nowhere to go:
+  replacements are Pending if the only remaining node is cordoned:
     {ask: [n1, n2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
-  the order and a prefix of the names make no difference:
+  the order of the nodes and a node/ prefix make no difference:
     {ask: [node/n2, n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
-  nor does naming one twice:
+  a node that is named twice is drained once:
     {ask: [n1, n1], verdict: safe, outcome: finishes, exit: 0, document: {/nodes: [n1]}}
-  an unknown node ends everything:
+  an unknown node is a usage error:
     {ask: [n1, n9], exit: 2, says: there is no node n9}
-  a selector may match none:
+  a selector that matches no node is a usage error:
     {ask: [-l, "a=b"], exit: 2, says: the selector matches no node}
-  without pods nothing is known:
+  the verdict is unknown without pods:
     {ask: [n1], without: [Pod], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [pods on n1]}
 ---
 apiVersion: v1

@@ -1,4 +1,4 @@
-# One of two replicas is not Ready. The drain of the other counts on its replacement.
+# One of two replicas is not Ready. Draining the node of the other one depends on its replacement.
 nodes: [n1, n2, n3]
 run:
   app/web:
@@ -6,7 +6,7 @@ run:
     each: [{status: {conditions: [{type: Ready, status: "False"}]}}]
     deployment: {status: {replicas: 2, readyReplicas: 1}}
 cases:
-  the plan waits for that replacement:
+  drain-plan waits for the replacement of the unready pod:
     ask: [drain-plan, n1]
     verdict: safe
     exit: 0

@@ -1,4 +1,4 @@
-# What refuses the replacement: a node for each reason, and a node that would take every replacement.
+# Reasons why admission rejects a replacement. Each has its own node, and every replacement would fit on `spare`.
 nodes: [account, class, runtime, ending, full, lowered, unstated, ratio, told, policy, spare]
 run:
   account/web: {on: [account], spec: {serviceAccountName: gone}}
@@ -11,43 +11,43 @@ run:
   ratio/web: {on: [ratio], spec: {containers: [{name: main, resources: {requests: {cpu: 1}, limits: {cpu: 4}}}]}}
   told/web: {on: [told], spec: {serviceAccountName: web, priorityClassName: high, runtimeClassName: kata}}
 cases:
-  "a service account that is gone":
+  a missing ServiceAccount prevents the replacement:
     {ask: [account], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created: unsafe],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: 'error looking up service account account/gone: serviceaccount "gone" not found'}}
-  "a priority class that is gone":
+  a missing PriorityClass prevents the replacement:
     {ask: [class], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: no PriorityClass with name gone was found}}
-  "a runtime class that is gone":
+  a missing RuntimeClass prevents the replacement:
     {ask: [runtime], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: 'pod rejected: RuntimeClass "gone" not found'}}
   "a namespace that is being deleted":
     {ask: [ending], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: unable to create new content in namespace ending because it is being terminated}}
-  "a quota that the old pod fills lets its replacement in":
+  a quota that the old pod fills admits its replacement:
     {ask: [full], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-not-created],
      document: {/evictions/0/replacement/outcome: lands}}
-  "a quota with less than runs does not":
+  a quota below the current usage rejects the replacement:
     {ask: [lowered], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "exceeded quota: few, requested: pods=1, used: pods=1, limited: pods=1"}}
-  "a quota on what the pod does not state":
+  a quota rejects a replacement that lacks a required request:
     {ask: [unstated], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "failed quota: cpu: must specify requests.cpu for: main"}}
-  "a limit range that the template is out of":
+  a LimitRange rejects a template that violates it:
     {ask: [ratio], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "cpu max limit to request ratio per Container is 2, but provided ratio is 4.000000"}}
   "all that it names is there":
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-not-created]}
-  "service accounts that were not read":
+  unread ServiceAccounts are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ServiceAccount], assumed: [serviceaccounts]}
-  "priority classes that were not read":
+  unread PriorityClasses are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [PriorityClass], assumed: [priorityclasses]}
-  "runtime classes that were not read":
+  unread RuntimeClasses are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [RuntimeClass], assumed: [runtimeclasses]}
-  "quotas that were not read":
+  unread ResourceQuotas are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ResourceQuota], assumed: [resourcequotas]}
-  "limit ranges that were not read":
+  unread LimitRanges are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [LimitRange], assumed: [limitranges]}
-  "policies that were not read":
+  unread admission policies are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding], assumed: [validatingadmissionpolicies]}
 ---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: default, namespace: account}}

@@ -1,4 +1,4 @@
-# Nodes that have room for each pod, and none for all of them.
+# Each replacement fits on several nodes, but no node fits all of them.
 nodes: [n1, n2, n3, n4, tight]
 run:
   busy/two: {on: [n2], spec: {containers: [{name: main, resources: {requests: {cpu: "6"}}}]}}
@@ -20,6 +20,6 @@ run:
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: spread}}}
 cases:
-  all find a place, whatever the scheduler picks:
+  all replacements are scheduled, whichever nodes the scheduler picks:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [not-assessed, replacement-pending],
      document: {/evictions/0/replacement/certainty: certain, /evictions/8/replacement/certainty: certain}}

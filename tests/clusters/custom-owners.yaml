@@ -3,13 +3,13 @@ namespaces: [free, bound, behind]
 cases:
   nothing hangs on a pod that only its own controller knows:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, absent: [not-assessed], document: {/evictions/0/replacement/outcome: unknown}}
-  a drain that waits for an operator is not said to finish:
+  the headline says that a drain that waits for an operator may hang:
     ask: [n1, n2]
     verdict: at-risk
     outcome: finishes
     exit: 1
     document: {/headline/text: "Draining n1 and n2 may hang: an eviction waits until an operator allows it."}
-  a budget that must refill may be lifted by whoever owns its pods:
+  an operator may unblock an exhausted PDB over its pods:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/drain/certainty: possible}}
   so does a webhook that only it serves:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [Ring hook]}

@@ -1,13 +1,13 @@
-# Workloads without claims that mount directories of their nodes.
+# Workloads without PVCs that mount hostPath directories.
 nodes: [n1, n2, n3, n4, n5]
 run:
   app/cache: {on: [n5, n4], spec: {volumes: [{name: cache, hostPath: {path: /data/cache}}]}}
 cases:
   the data stays behind:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [local-data: at-risk]}
-  it is lost with a node that is replaced:
+  hostPath data is lost if the node is replaced:
     {ask: [n1, --by, eks], verdict: at-risk, outcome: finishes, exit: 1, findings: [local-data: at-risk]}
-  that of a Deployment is a note:
+  the hostPath data of a Deployment is only an info:
     {ask: [n5], verdict: safe, outcome: finishes, exit: 0, findings: [local-data: info]}
   files of the system and sockets are no data:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [local-data]}

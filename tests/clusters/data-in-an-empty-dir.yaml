@@ -14,7 +14,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [local-data: at-risk]
-  only the second evicted pod has data:
+  the finding names the second evicted pod if only that one has data:
     ask: [second]
     verdict: at-risk
     outcome: finishes
@@ -28,7 +28,7 @@ cases:
     exit: 0
     document:
       /findings/0/message: the data of redis-ha-0 in /data is copied again from a replica
-  no replica stays to copy from:
+  Redis data is at risk if no replica remains to copy from:
     ask: [last]
     verdict: at-risk
     outcome: finishes

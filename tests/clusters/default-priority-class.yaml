@@ -1,4 +1,4 @@
-# The default priority class came after the pods, which have none. Their replacements get it.
+# The default PriorityClass was created after the pods, so only their replacements get it.
 nodes: [n1, n2, n3]
 run:
   app/web:
@@ -10,7 +10,7 @@ run:
 cases:
   a replacement of the default class preempts pods that have none:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-preempts: at-risk]}
-  a quota of the default class refuses it:
+  a quota scoped to the default class rejects the replacement:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-created: at-risk]}
 ---
 {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: standard}, value: 1000, globalDefault: true}

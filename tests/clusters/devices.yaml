@@ -1,4 +1,4 @@
-# Claims that keep their devices while something that is no pod uses them.
+# ResourceClaims that stay allocated because a consumer other than a pod reserves them.
 nodes: [n1, n2, n3]
 run:
   app/pinned: {on: [n1], spec: {resourceClaims: [{name: gpu, resourceClaimName: pinned}]}}

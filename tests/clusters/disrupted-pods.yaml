@@ -4,7 +4,7 @@ run:
 cases:
   a pod that is about to be deleted is not healthy, until two minutes have passed without its end:
     {ask: [n1], verdict: at-risk, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
-  plain deletes go past the budget that it has used up:
+  "--disable-eviction bypasses a PDB that a disrupted pod has exhausted":
     {ask: [n1, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget]}
 ---
 apiVersion: policy/v1

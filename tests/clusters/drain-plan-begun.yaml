@@ -1,4 +1,4 @@
-# A maintenance that broke off: one node is cordoned, and a replica waits for its uncordon.
+# An interrupted maintenance: one node is cordoned, and a replica waits for its uncordon.
 nodes: [w-1, w-3]
 run:
   app/crane:
@@ -6,7 +6,7 @@ run:
     each: [{}, {}, {spec: {nodeName: ""}, status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable}]}}]
     spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: crane}}}]}}}
 cases:
-  what was begun is finished first:
+  drain-plan starts with the node that is already cordoned:
     ask: [drain-plan]
     exit: 0
     verdict: safe

@@ -1,11 +1,11 @@
-# A disk's driver runs on n1 and n2, and not on n3. n4 has no driver at all.
+# The disk's CSI driver runs on n1 and n2, but not on n3. n4 has no driver at all.
 nodes: [n1, n2, n3, n4, n5]
 run:
   app/db: {on: [n1, n2], spec: {nodeSelector: {kubernetes.io/hostname: n3}, volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}}
   both/db: {on: [n2, n2, n4, n4], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}}
   inline/web: {on: [n5, n5, n4, n4], spec: {volumes: [{name: certificate, csi: {driver: inline.example.com}}]}}
 cases:
-  where its driver is not registered a volume is never mounted:
+  a volume is never mounted on a node without its CSI driver:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
@@ -14,15 +14,15 @@ cases:
     document:
       /findings/0/certainty: certain
       /findings/0/evidence/0: "n3: CSI driver disk.example.com is not registered there"
-  one node has the driver and others do not:
+  the replacement is at risk if only some nodes have its CSI driver:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}
   a driver that was not registered where the pod runs needs no registration:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  a volume in the pod itself needs its driver too:
+  an inline CSI volume also needs its driver:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}
-  and nobody knows without the nodes' drivers:
+  the verdict for an inline CSI volume is unknown without CSINodes:
     {ask: [n5], verdict: unknown, outcome: finishes, exit: 3, without: [CSINode], notAssessed: [csinodes]}
-  drivers that were not read:
+  the verdict for a PVC is unknown without CSINodes:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, without: [CSINode], notAssessed: [csinodes]}
 ---
 {apiVersion: storage.k8s.io/v1, kind: CSINode, metadata: {name: n1}, spec: {drivers: [{name: disk.example.com}]}}

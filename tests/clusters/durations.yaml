@@ -58,7 +58,7 @@ cases:
     document:
       /losses/0/downtimeSeconds: {least: 525, most: 798}
       /headline/text: Draining slow finishes, but chat has no Ready pod for about 11 min.
-  pods that differ widen the range:
+  pods with different startup times widen the downtime range:
     ask: [pair]
     verdict: at-risk
     outcome: finishes
@@ -101,7 +101,7 @@ cases:
     exit: 1
     findings: [webhook-unserved: unsafe, single-replica: at-risk]
     document: {/losses/0/name: hook, /losses/1/name: shop, /losses/1/downtimeSeconds: null}
-  DNS comes first, then the longest outage, and the to-do says why it is about another workload:
+  outages are ordered with DNS first, then by duration:
     ask: [mixed]
     verdict: at-risk
     outcome: finishes
@@ -146,18 +146,18 @@ cases:
     outcome: finishes
     exit: 0
     findings: [webhook-unserved]
-  a hang fails it:
+  a hang fails --fail-on blocked:
     ask: [blocked, --fail-on, blocked]
     verdict: unsafe
     outcome: hangs
     exit: 1
     findings: [pdb-blocks-drain]
-  a hang fails it for a plan:
+  a hang in drain-plan fails --fail-on blocked:
     ask: [drain-plan, quick, blocked, --fail-on, blocked]
     verdict: unsafe
     exit: 1
     findings: [pdb-blocks-drain]
-  unread PDBs do not pass it:
+  unread PDBs do not pass --fail-on blocked:
     ask: [hooked, --fail-on, blocked]
     without: [PodDisruptionBudget]
     verdict: unknown
@@ -186,7 +186,7 @@ cases:
     exit: 0
     absent: [pdb-selects-nothing, pdb-missing]
     document: {/budgets/0/name: pinned, /budgets/1: null}
-  a PDB that does not exist:
+  an unknown PDB is a usage error:
     ask: [pdb, pinned, -n, dev]
     exit: 2
     says: there is no PDB pinned in namespace dev
@@ -200,11 +200,11 @@ cases:
     verdict: safe
     exit: 0
     document: {/leases: []}
-  a release must exist:
+  an unknown release is an error:
     ask: [pdb, --release, other]
     exit: 3
     says: there is no GPUStack installation of release other
-  a mistyped namespace passes no gate:
+  an unknown namespace is an error:
     ask: [pdb, -n, typo]
     exit: 3
     says: in namespace typo

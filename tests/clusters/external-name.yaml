@@ -1,10 +1,10 @@
-# The API server's pod has no --enable-aggregator-routing: it calls the name itself, which no drain changes.
+# The API server runs without --enable-aggregator-routing, so it calls the external name directly, and no drain affects that.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1]}
   hooks/guard: {on: [n2]}
 cases:
-  whoever answers there goes on to:
+  a drain does not affect a webhook behind an ExternalName Service:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [replacement-not-created, not-assessed]}
   a headless Service is never called:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica, webhook-unserved: info], absent: [not-assessed]}

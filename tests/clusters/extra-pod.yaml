@@ -107,7 +107,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk, local-data: info]
     document: {/ways/0/before: []}
-  a pod that tolerates the cordon is not restarted as it is:
+  the plan removes the toleration of a pod that tolerates the cordon:
     ask: [tolerant]
     verdict: at-risk
     outcome: finishes

@@ -1,9 +1,9 @@
-# Models that GPUStack serves as pods without a controller, and its worker that starts them again.
+# Models that GPUStack runs as pods without a controller, and the worker that restarts them.
 nodes: [gpu-1, gpu-2, gpu-3, gpu-4, gpu-5, plain]
 namespaces: [gpustack-system, shop]
 run: {}
 cases:
-  "GPUStack starts the model on the node again":
+  GPUStack restarts the model on the drained node:
     ask: [gpu-1, --force]
     verdict: at-risk
     outcome: finishes
@@ -19,7 +19,7 @@ cases:
       /models/0/replicasOn: []
       /reboot/verdict: at-risk
       /findings/0/remedy/command: "kubectl drain gpu-1 --ignore-daemonsets --delete-emptydir-data '--pod-selector=!runtime.gpustack.ai/workload'"
-  "kubectl refuses it, and --force is not the way out":
+  kubectl refuses a model pod, and the fix is a pod selector instead of --force:
     ask: [gpu-1]
     verdict: unsafe
     outcome: refused
@@ -29,13 +29,13 @@ cases:
       /models/0/fate: stays
       /models/0/loads: 1
       /findings/0/remedy/command: "kubectl drain gpu-1 --ignore-daemonsets --delete-emptydir-data '--pod-selector=!runtime.gpustack.ai/workload'"
-  "a drain that leaves the model alone":
+  a drain that skips the model is safe, but the reboot is at-risk:
     ask: [gpu-1, "--pod-selector=!runtime.gpustack.ai/workload"]
     verdict: safe
     outcome: finishes
     exit: 0
     document: {/reboot/findings/0/code: single-replica, /reboot/verdict: at-risk, /moving/1/text: "Enter maintenance mode: GPUStack starts nothing new there"}
-  "another replica goes on; a follower is none":
+  a model with a replica on another node has no outage:
     ask: [gpu-2, --force]
     verdict: at-risk
     outcome: finishes
@@ -43,9 +43,9 @@ cases:
     findings: [replacement-returns: at-risk]
     absent: [single-replica]
     document: {/models/0/replicasOn: [gpu-3], /models/0/model: llama, /reboot/verdict: safe}
-  "both nodes of its replicas":
+  draining the nodes of both replicas causes an outage:
     {ask: [gpu-2, gpu-3, --force], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk, single-replica: at-risk]}
-  "without a worker on the node nobody starts it there":
+  a model is not restarted on a node without a worker:
     ask: [gpu-4, --force]
     verdict: at-risk
     outcome: finishes
@@ -53,7 +53,7 @@ cases:
     findings: [unmanaged-pod: at-risk]
     absent: [replacement-returns]
     document: {/models/0/fate: moves, /models/0/startedAgainBy: null}
-  "a pod that is nobody's keeps its flag":
+  the fix keeps --force for another pod without a controller:
     ask: [gpu-5]
     verdict: unsafe
     outcome: refused
@@ -61,7 +61,7 @@ cases:
     findings: [drain-refused: unsafe]
     document:
       /findings/0/remedy/command: "kubectl drain gpu-5 --ignore-daemonsets --delete-emptydir-data --force '--pod-selector=!runtime.gpustack.ai/workload'"
-  "what each GPU node serves":
+  gpu lists the models on each node:
     ask: [gpu, gpu-1, gpu-2]
     verdict: safe
     exit: 0
@@ -70,15 +70,15 @@ cases:
       /nodes/0/workloads/0/roomElsewhere: perhaps
       /nodes/0/workloads/0/replicasOn: []
       /nodes/1/workloads/0/replicasOn: [gpu-3]
-  "a plan counts the loads":
+  drain-plan counts the model loads of each step:
     ask: [drain-plan, gpu-1, gpu-2, "--pod-selector=!runtime.gpustack.ai/workload"]
     verdict: at-risk
     exit: 1
     findings: [single-replica: at-risk]
     document: {/steps/0/modelLoads: 1, /steps/1/modelLoads: 1, /blocked: []}
-  nothing of the server is here to place:
+  placement is safe for a cluster with only GPUStack workers:
     {ask: [placement], verdict: safe, exit: 0}
-  "elsewhere nothing is said of GPUStack":
+  the result omits GPUStack for a node without its pods:
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found], document: {/models: null}}
 ---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: gpustack-worker, namespace: gpustack-system}, spec: {selector: {matchLabels: {app: gpustack-worker}}}}

@@ -9,7 +9,7 @@ run:
   gpustack-system/higress-controller: {on: [n1]}
   shop/web: {on: [plain, n2]}
 cases:
-  "what stops with each, and for minutes":
+  the result says what the outage of a component stops, and for how long:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
@@ -17,15 +17,15 @@ cases:
     findings: [single-replica: at-risk]
     absent: [install-not-found, replacement-pending]
     document: {/losses/0/stops: "new gateway pods wait for a minute or more"}
-  "a node without any of it":
+  a node without GPUStack components is safe:
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found]}
-  "each part is a component":
+  placement lists each workload of the chart as a component:
     ask: [placement]
     verdict: at-risk
     exit: 0
     findings: [below-ha-replicas: at-risk, replicas-share-node: at-risk]
     document: {/install/release: gpustack, /components/0/name: gpustack-higress-plugins, /components/3/name: gpustack-server, /components/3/kind: StatefulSet}
-  "the install does not outlast the loss of its node":
+  verify reports that the installation does not survive a node loss:
     {ask: [verify], verdict: at-risk, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
 ---
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# Whether the API server reaches these hangs on its flags.
+# Whether the API server can reach these Services depends on its flags.
 nodes: [n1, n2, n3]
 run:
   hooks/guard: {on: [n1, n2]}
@@ -7,7 +7,7 @@ run:
 cases:
   a headless Service of drained pods may be what refuses their replacements:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [guard is headless]}
-  so may an ExternalName:
+  the verdict is unknown for a webhook behind an ExternalName Service:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [outside is an ExternalName]}
 ---
 apiVersion: v1

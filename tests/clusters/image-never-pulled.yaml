@@ -1,16 +1,16 @@
-# Images that may not be pulled: a replacement starts only where the node has them already.
+# Pods with imagePullPolicy Never. A replacement starts only on a node that already has the image.
 nodes: []
 run:
   shop/orders: {on: [a], spec: {containers: [{name: main, image: orders, imagePullPolicy: Never}]}}
   shop/many: {on: [m], spec: {containers: [{name: main, image: "registry.example.com/many:1", imagePullPolicy: Never}]}}
 cases:
-  the other nodes list all their images, and not this one:
+  the replacement does not run if the other nodes' complete image lists lack its image:
     ask: [drain-preflight, m]
     verdict: unsafe
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: unsafe]
-  one that lists 50 may have more:
+  a node that lists 50 images may have more:
     ask: [drain-preflight, a]
     verdict: at-risk
     outcome: finishes

@@ -1,11 +1,11 @@
-# What an uncordon and a StatefulSet's names leave to the next drain.
+# How an uncordon and the stable names of a StatefulSet affect the next drain.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n2], spec: {nodeSelector: {for: web}}}
 cases:
-  a node that was cordoned before takes pods again after its own uncordon:
+  a previously cordoned node accepts pods after its own uncordon:
     {ask: [n1, n2, --one-by-one], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}
-  replicas with disks of their nodes come back before the next drain:
+  replicas with local volumes return before the next drain:
     {ask: [n1, n2, n3, --one-by-one], outcome: finishes, exit: 1, verdict: at-risk, document: {/evictions/0/pod: db-0, /drain/perNode/2/outcome: finishes}, absent: [pdb-blocks-drain]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n1, labels: {kubernetes.io/hostname: n1, for: web}}, spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -1,4 +1,4 @@
-# What a webhook or an admission plugin put into a pod, it puts into its replacement.
+# A replacement gets the same changes that a webhook or an admission plugin made to the old pod.
 nodes: [n1, n2, n3]
 run:
   mesh/web: {on: [n1, n1], pod: {spec: {containers: [{name: main}, {name: proxy, resources: {requests: {cpu: "9"}}}]}}}
@@ -8,6 +8,6 @@ cases:
   a sidecar, for which there is room only once:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk],
      document: {/evictions/1/replacement/reasons/0/reason: Insufficient cpu}}
-  a node selector of the namespace:
+  the namespace's node selector keeps the replacement Pending:
     {ask: [n3], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe],
      document: {/evictions/0/replacement/outcome: pending}}

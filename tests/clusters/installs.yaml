@@ -6,9 +6,9 @@ run:
   two/gpustack-operator-worker: *worker
 eachFlags: [--release, gpustack-operator-device-manager, -n, one]
 cases:
-  what is not about an install does not ask which:
+  gpu does not need to choose an installation:
     {ask: [gpu], verdict: safe, exit: 0}
-  two installs are a question:
+  two installations are a usage error:
     {ask: [n1], exit: 2, says: "there is more than one GPUStack install"}
-  the namespace answers it:
+  "-n selects one of two installations":
     {ask: [n1, -n, two], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/install/namespace: two}}

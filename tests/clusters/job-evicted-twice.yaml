@@ -4,9 +4,9 @@ namespaces: [app]
 cases:
   one eviction uses the retry:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, findings: [job-interrupted: info]}
-  the second one fails the Job:
+  the second eviction fails the Job:
     {ask: [n1, n2, --one-by-one, --accept, job-interrupted=indexed], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk]}
-  the same where failures are counted for each index:
+  the second eviction exceeds backoffLimitPerIndex:
     {ask: [n1, n2, --one-by-one, --accept, job-interrupted=plain], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk]}
 ---
 apiVersion: batch/v1

@@ -1,8 +1,8 @@
-# Jobs that replace failed pods alone: one that a finalizer keeps, one on a silent node; and one that fails in the second round.
+# Two Jobs with podReplacementPolicy Failed, one with a finalizer and one on an unreachable node, and a Job that fails in the second round.
 nodes: [n1, n2]
 namespaces: [other, tenant]
 cases:
-  what has ended is replaced, whoever else is on its node:
+  a Job replaces a failed pod that a finalizer holds, regardless of other pods on the node:
     ask: [n1]
     verdict: at-risk
     outcome: hangs
@@ -12,7 +12,7 @@ cases:
       /evictions/2/pod: train-1
       /evictions/2/replacement/outcome: lands
       /evictions/2/replacement/certainty: certain
-  what cannot end is not:
+  a Job does not replace a pod on an unreachable node:
     ask: [silent]
     verdict: unsafe
     outcome: hangs
@@ -21,7 +21,7 @@ cases:
     document:
       /evictions/0/pod: lost-1
       /evictions/0/replacement/outcome: none
-  a Job that fails takes its new pods along:
+  a Job that fails also deletes its replacement pods:
     ask: [twice]
     verdict: at-risk
     outcome: finishes

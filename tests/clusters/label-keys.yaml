@@ -1,4 +1,4 @@
-# A spread that counts by `matchLabelKeys` only pods of its own revision, and one that counts all.
+# One spread constraint counts only pods of its own revision, by `matchLabelKeys`. The other counts all pods.
 nodes: [n1, n2, n3]
 run:
   app/by-revision: {on: [n1], labels: {tier: x, revision: new}, spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {tier: x}}, matchLabelKeys: [revision]}]}}

@@ -1,14 +1,14 @@
-# Who takes which place, and when there is no time left to ask again.
+# Edge cases: an empty nodeName, a timeout before the next eviction retry, and a Pending pod that competes with a replacement.
 nodes: [n1, n4]
 run:
   app/named: {on: [n1], spec: {nodeName: ""}}
   app/slow: {on: [n4, n4]}
 cases:
-  an empty node name names none:
+  an empty nodeName does not pin the replacement:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}
-  what is left when the time is over is told:
+  a PDB may fail the drain if the timeout expires before the retry:
     {ask: [n4, --timeout=5s], verdict: at-risk, outcome: fails, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
-  a pod of a Job that waits may take the place of a replacement:
+  a Pending pod of a Job may take the capacity that a replacement needs:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: pending, /evictions/0/replacement/certainty: possible}}
 ---
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: slow, namespace: app}, spec: {minAvailable: 1, selector: {matchLabels: {app: slow}}}}

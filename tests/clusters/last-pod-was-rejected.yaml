@@ -1,15 +1,15 @@
-# ReplicaSets that lack a pod, and say why.
+# ReplicaSets that lack a pod and have a ReplicaFailure condition.
 nodes: [n1, n2, n3, n4]
 namespaces: [app]
 cases:
-  the replacement is rejected, too:
+  a webhook that rejected the last pod also rejects the replacement:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [replacement-not-created, pdb-blocks-drain],
      document: {/headline/todo: "repair what rejects new pods of web, then check again. If that cannot wait, let PDB web allow 2 evictions, then drain (2 commands below). Then: it finishes, but web has no Ready pod even after you uncordon the node."}}
-  a service account that was missing is there by now:
+  the failure is ignored if the missing ServiceAccount now exists:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-created]}
-  unless that was not read:
+  the failure counts if ServiceAccounts were not read:
     {ask: [n4], without: [ServiceAccount], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-created]}
-  a quota that was not read may have room once the pod is gone:
+  the verdict is unknown if the exceeded quota was not read:
     {ask: [n2], without: [ResourceQuota], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [a quota admits the next pod of api]}
 ---
 apiVersion: apps/v1

@@ -1,9 +1,9 @@
-# A budget lets one of two pods go: the leader or the other one.
+# A PDB allows the eviction of one of two pods, either the leader or the other one.
 nodes: [n1]
 run:
   app/web: {on: [n1, n1]}
 cases:
-  the leader may be the one:
+  the evicted pod may be the leader:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [leader-without-standby], document: {/leaders/0/holder: web-1-1, /evictions/0/action: evict, /evictions/0/round: 1, /evictions/1/action: stuck}}
 ---
 apiVersion: coordination.k8s.io/v1
@@ -11,7 +11,7 @@ kind: Lease
 metadata: {name: lead, namespace: app}
 spec: {holderIdentity: web-1-1, leaseDurationSeconds: 15, renewTime: "2026-01-01T10:00:00.000000Z"}
 ---
-# What every file of a whole cluster holds: the pods are not told apart by it.
+# A node lease, as in every full capture. It does not distinguish the pods.
 apiVersion: coordination.k8s.io/v1
 kind: Lease
 metadata: {name: n1, namespace: kube-node-lease}

@@ -1,4 +1,4 @@
-# A lease that names a node on which two replicas run, of which one goes and one is held by a budget.
+# A lease that names a node with two replicas. One is evicted, and a PDB blocks the other.
 nodes: [n1, n2]
 run:
   gpustack-system/node-feature-discovery-master:
@@ -10,7 +10,7 @@ run:
     on: [n2]
     labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: operator, helm.sh/chart: gpustack-operator-0.11.2}
 cases:
-  the one that goes may be the leader:
+  the evicted replica may be the leader:
     ask: [n1, -n, gpustack-system]
     verdict: unsafe
     outcome: hangs

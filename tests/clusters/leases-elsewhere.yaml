@@ -1,4 +1,4 @@
-# Elections by something else than a lease, and holders that no pod or node fits.
+# Leader elections that use no Lease, and holders that match no pod or node.
 nodes: [n1, n2, n3]
 run:
   old/csi-nfs-controller:
@@ -25,7 +25,7 @@ cases:
       /missing: [{name: nfs-csi-gpustack-ai, namespace: old, component: deployment/csi-nfs-controller, lock: Endpoints}]
       /leases/1/name: external-resizer-nfs-csi-gpustack-ai
       /withoutElection: [deployment/csi-s3-controller]
-  a lock that is no lease is no missing leader:
+  placement distinguishes an election without a Lease from a missing leader:
     ask: [placement, -n, old]
     verdict: at-risk
     exit: 0
@@ -33,7 +33,7 @@ cases:
       /components/1/elections/0/state: no-lease
       /components/1/elections/1/state: held
       /components/2/elects: false
-  holders that nothing fits are not guessed:
+  a holder that matches no pod or node is not guessed:
     ask: [leases, -n, odd]
     verdict: at-risk
     exit: 0

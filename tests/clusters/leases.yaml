@@ -1,4 +1,4 @@
-# Who holds the leases: every form of a holder's name, and nobody. Files without a capture time: nothing is called stale.
+# Every format of a holder identity, and leases without a holder. The files have no capture time, so no lease is stale.
 nodes: [n1.example.org, n2, n3]
 namespaces: [other]
 run:
@@ -30,7 +30,7 @@ run:
   twice/node-feature-discovery-master: {on: [n2, n2, n3], labels: *master, spec: {containers: [{name: master, args: [-enable-leader-election]}]}}
 eachFlags: [--release, gpustack-operator, -n, led]
 cases:
-  every form of a holder's name:
+  every format of a holder identity is resolved:
     ask: [leases, -n, led, --fail-on, at-risk]
     verdict: safe
     exit: 0
@@ -65,7 +65,7 @@ cases:
       /leases/6/holder: {pod: worker-1-0, node: n1.example.org}
       /leases/7: null
       /missing: []
-  who leads where, and in how long another one:
+  placement shows the leaders and the failover times:
     ask: [placement, -n, led]
     verdict: at-risk
     exit: 0
@@ -77,14 +77,14 @@ cases:
       /components/1/elections/0/gapAfterLoss: null
       /components/4/elections/0/state: held
       /components/4/elections/0/gapAfterLoss: null
-  nobody leads who does not run:
+  placement shows no leader if the holder no longer exists:
     ask: [placement, -n, lost]
     verdict: at-risk
     exit: 0
     document:
       /components/0/leaders: []
       /components/0/elections/0/state: holder-gone
-  who leads is not known without the leases:
+  the leader is unknown without Leases:
     ask: [placement, -n, led]
     without: [Lease]
     verdict: at-risk
@@ -92,14 +92,14 @@ cases:
     document:
       /components/0/leaderNodes: []
       /components/0/elections/0/state: unknown
-  one replica elects nobody:
+  a single replica without leader election needs no lease:
     ask: [leases, -n, alone]
     verdict: at-risk
     exit: 0
     findings: [lease-missing: at-risk]
     document:
       /missing: [{name: worker.gpustack.ai, namespace: alone, component: deployment/worker, lock: Lease}]
-  holders that do not run:
+  leases reports holders that no longer exist:
     ask: [leases, -n, lost]
     verdict: at-risk
     exit: 0
@@ -110,7 +110,7 @@ cases:
       /leases/2/holder: {pod: null, node: n3}
       /findings/1/object/name: worker.gpustack.ai
       /findings/2: null
-  two replicas on the holder's node:
+  the holder pod is unknown if two replicas run on the holder's node:
     ask: [leases, -n, twice]
     verdict: at-risk
     exit: 0
@@ -119,32 +119,32 @@ cases:
     document:
       /leases/0/holder: {pod: null, node: n2}
       /leases/0/successors: [node-feature-discovery-master-1-2]
-  all leases:
+  "-A lists the leases of all namespaces":
     ask: [leases, -A, -n, led]
     verdict: safe
     exit: 0
     document:
       /leases/7/name: c1f6bfd2.kueue.x-k8s.io
       /leases/7/namespace: lost
-  without pods:
+  the verdict is unknown without pods:
     ask: [leases, -n, led]
     without: [Pod]
     verdict: unknown
     exit: 3
     notAssessed: [pods]
-  without nodes:
+  the verdict is unknown without nodes:
     ask: [leases, -n, led]
     without: [Node]
     verdict: unknown
     exit: 3
     notAssessed: [nodes]
-  without leases:
+  the verdict is unknown without Leases:
     ask: [leases, -n, led]
     without: [Lease]
     verdict: unknown
     exit: 3
     notAssessed: [leases]
-  without what decides nothing:
+  the verdict does not depend on ReplicaSets, PDBs or Services:
     ask: [leases, -n, led]
     without: [ReplicaSet, PodDisruptionBudget, Service]
     verdict: safe

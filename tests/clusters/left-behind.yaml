@@ -1,4 +1,4 @@
-# Volumes that are directories of a node. A third one of the same kind names its node, as what local-path-provisioner makes.
+# hostPath PersistentVolumes. One has a node affinity, like those that local-path-provisioner creates.
 nodes: [n1, n2, n3]
 run:
   app/db: {on: [n1, n2], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: db}}]}}
@@ -12,7 +12,7 @@ cases:
     findings: [local-data: at-risk]
     document:
       /findings/0/message: "the replacement of db-1-0 may start without the data of claim db, which stays on n1"
-  a volume that names its node keeps its pod there:
+  a volume with a node affinity pins its pod:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [volume-pinned], absent: [local-data]}
 ---
 apiVersion: v1

@@ -1,4 +1,4 @@
-# What stays on the node, what answers from there, and what an uncordon brings back.
+# Pods that stay on the drained node or serve from it, and replacements that need the uncordon.
 nodes: [n1, n2, n4, n5, n6]
 namespaces: [sys]
 run:
@@ -10,15 +10,15 @@ run:
 cases:
   a pod of a DaemonSet stays:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /evictions/1/round: null}}
-  nothing to do:
+  an empty node is safe even if webhooks were not read:
     {ask: [n3], without: [ValidatingWebhookConfiguration, APIService, CustomResourceDefinition], verdict: safe, outcome: finishes, exit: 0}
-  one that finds no node either way:
+  the fix is another node if the replacement stays Pending after the uncordon:
     {ask: [n4], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/findings/0/remedy/text: "add or free a node that can run plain, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
-  one that belongs on the drained node:
+  the fix is the uncordon if the replacement fits only on the drained node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/remedy/command: kubectl uncordon n5}}
-  a gate, before a place or before none:
+  a gated replacement is unsafe if it fits on no node, and at-risk otherwise:
     {ask: [n6], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-gated: unsafe, replacement-gated: at-risk]}
-  each has the claim of its own:
+  each StatefulSet pod is pinned by its own claim:
     {ask: [n8], verdict: at-risk, outcome: finishes, exit: 1, findings: [volume-pinned: at-risk]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n3, labels: {kubernetes.io/hostname: n3}}, spec: {taints: [{key: other, effect: NoSchedule}]}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -10,7 +10,7 @@ cases:
     outcome: finishes
     exit: 0
     findings: [local-traffic-dropped: info]
-  a node port loses both of its pods on the node:
+  a NodePort Service loses both of its pods on the node:
     ask: [n2]
     verdict: safe
     outcome: finishes

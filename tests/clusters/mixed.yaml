@@ -3,13 +3,13 @@ namespaces: [app]
 run:
   app/db: {on: [n1], spec: {schedulerName: another}}
 cases:
-  a certain failure outranks what is not known:
+  a certain failure outranks an unknown:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: unsafe]}
-  without budgets that is not known:
+  the outcome is unknown without PDBs:
     {ask: [n1], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [poddisruptionbudgets]}
-  plain deletes go past budgets that nobody read:
+  with --disable-eviction, the drain finishes but the verdict is unknown without PDBs:
     {ask: [n1, --disable-eviction], without: [PodDisruptionBudget], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [poddisruptionbudgets]}
-  with a timeout too:
+  with --timeout, both the custom scheduler and the unread PDBs are not assessed:
     {ask: [n1, --timeout=30s], without: [PodDisruptionBudget], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [what scheduler another decides, the files hold no poddisruptionbudgets.policy]}
 ---
 apiVersion: policy/v1

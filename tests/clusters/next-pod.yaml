@@ -1,4 +1,5 @@
-# What makes the next pod another one, or keeps it from where the one before ran. Each workload is on a node of its own, and n4 has little room.
+# Reasons why a replacement differs from the old pod or cannot run on another node. Each case has its own node, and n4 has little free
+# capacity.
 nodes: [n1, n2, n3]
 run:
   features/web:

@@ -1,4 +1,4 @@
-# n3 and n6 are being deleted, and wait for a finalizer. Whoever deletes n6 has tainted it first.
+# n3 and n6 are being deleted, and wait for a finalizer. n6 was tainted before its deletion.
 nodes: []
 run:
   one/web:

@@ -1,4 +1,4 @@
-# Each node runs the workload that shows one rule of a node failure.
+# Each node runs a workload that shows one rule of a node failure.
 nodes: [single, pair, quick, probed, forever, stateful, instant, majority, disk, forced, local, job, last-try, waiting-job, bare, spare]
 run:
   app/single: {on: [single]}
@@ -98,7 +98,7 @@ cases:
     findings: [failure-outage]
     document:
       /workloads/0/recovery: "automatic"
-  two of three members are a lost quorum:
+  the failure of two of three members loses the quorum:
     ask: [node-failure, majority]
     verdict: at-risk
     exit: 1

@@ -1,10 +1,10 @@
-# Pods without the nodes that they are on, as `kubectl get all` and backups have them.
+# Pods without their Nodes, as in the output of `kubectl get all` and in backups.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2], spec: {nodeSelector: {kubernetes.io/os: linux}}}
   app/db: {on: [n1]}
 cases:
-  each pod names its node:
+  without Nodes, the node is inferred from its pods and the verdict is provisional:
     ask: [n1]
     without: [Node, PodDisruptionBudget]
     verdict: unknown
@@ -16,13 +16,13 @@ cases:
       /provided/verdict: at-risk
       /provided/outcome: finishes
       /provided/what/0: the evicted pods fit on other nodes
-  so does every node in a table:
+  without Nodes, --each gives a provisional verdict for each inferred node:
     ask: [--each]
     without: [Node]
     verdict: unknown
     exit: 3
     document: {/nodes/0/provided/verdict: at-risk, /nodes/1/provided/verdict: safe}
-  a node without pods may be there, too:
+  without Nodes, a node that no pod names is a usage error:
     ask: [n3]
     without: [Node]
     exit: 2

@@ -1,4 +1,4 @@
-# A replacement that the API server refuses: of what was not Ready before, and of what would crash-loop where it is made.
+# Replacements that the API server rejects: one of a pod that was not Ready, and one that would crash-loop if it were created.
 nodes: [n1, n2, n3]
 namespaces: [guarded]
 run:
@@ -11,9 +11,9 @@ run:
       affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [n1, n2]}]}]}}}
       containers: [{name: driver, livenessProbe: {httpGet: {port: 29652}}}]
 cases:
-  one pod that might have become Ready is gone for good:
+  a rejected replacement of an unready pod is at-risk:
     {ask: [n3, -n, app], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-created: at-risk]}
-  the worse of what may become of it is told:
+  the worse of a replacement's possible outcomes is reported:
     ask: [n2, -n, guarded]
     verdict: unsafe
     outcome: finishes

@@ -7,15 +7,15 @@ run:
   group/web: {on: [n4], spec: {schedulingGroup: {podGroupName: web}}}
   group/made: {on: [n5], pod: {spec: {schedulingGroup: {podGroupName: made}}}}
 cases:
-  where a claim can be used:
+  the verdict is unknown for a pod whose PVC was not read:
     {ask: [n1], without: [PersistentVolumeClaim], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [deployment/claim/db, persistentvolumeclaims], }
-  where a device can be allocated:
+  the verdict is unknown for a pod with a ResourceClaimTemplate:
     {ask: [n2], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [deployment/device/llm, gpu]}
   what another scheduler does:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/other/web, volcano], document: {/after/pending: [deployment/other/web]}}
   when a group of pods is placed:
     {ask: [n4], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/group/web, its group of pods]}
-  nor where only the pod says that it is in one:
+  the verdict is unknown if only the pod, not its template, has a scheduling group:
     {ask: [n5], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/group/made, its group of pods]}
 ---
 apiVersion: v1

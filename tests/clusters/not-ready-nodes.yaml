@@ -1,4 +1,4 @@
-# The kubelet of n3 does not answer, and pods that tolerate that for good may still be put there.
+# n3 is unreachable, but pods that tolerate this indefinitely can still be scheduled there.
 nodes: [n1, n2, n4, n5]
 run:
   only/web:
@@ -20,7 +20,7 @@ cases:
       /findings/0/certainty: certain
       /findings/0/evidence/0: "n3: the node is NotReady"
       /evictions/0/replacement/outcome: not-running
-  one of several nodes does not answer:
+  the replacement may not run if one of several nodes is unreachable:
     ask: [n4]
     verdict: at-risk
     outcome: finishes

@@ -1,8 +1,8 @@
 nodes: [n1, n2]
 cases:
-  a namespace on an object that lives in none does not hide the others:
+  a namespace on a cluster-scoped object does not hide other objects:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica]}
-  what is null, unknown or absent is as good as not written:
+  null and unknown fields are treated as absent:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica]}
 ---
 apiVersion: apps/v1

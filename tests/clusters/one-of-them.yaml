@@ -1,4 +1,4 @@
-# Room for one of two: which of them goes short is not known, that one does is.
+# Only one of two replacements fits. One is certain to stay Pending, but not which one.
 nodes: [n1, n2, n3, n4, n5]
 run:
   app/a: {on: [n1, n3], spec: &large {containers: [{name: main, resources: {requests: {cpu: "7"}}}]}}
@@ -6,9 +6,9 @@ run:
   app/fills: {on: [n3, n4], spec: {containers: [{name: main, resources: {requests: {cpu: "9"}}}]}}
   app/half: {on: [n2], spec: {containers: [{name: main, resources: {requests: {cpu: "5"}}}]}}
 cases:
-  one keeps one replica of two:
+  one of two workloads is left with one of its two replicas:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk]}
-  a Job that cannot start over until the uncordon:
+  a Job cannot restart until the uncordon:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, job-interrupted: info]}
 ---
 apiVersion: batch/v1

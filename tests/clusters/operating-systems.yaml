@@ -1,4 +1,4 @@
-# w1 runs Windows, and has no taint that says so. Each workload leaves a replica elsewhere.
+# w1 runs Windows and has no taint. Each workload keeps a replica on another node.
 nodes: [n6]
 run:
   stated/web: {on: [l1, n6], spec: {os: {name: linux}, affinity: &w1 {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [w1]}]}]}}}}}
@@ -8,16 +8,16 @@ run:
   grouped/web: {on: [l5, l5, n6, n6], spec: {nodeSelector: {kubernetes.io/os: linux}, securityContext: {supplementalGroupsPolicy: Strict}}}
   many/web: {on: [l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7, l7]}
 cases:
-  a pod of Linux alone is rejected by the kubelet of Windows:
+  a Windows kubelet rejects a pod whose spec.os is linux:
     ask: [l1]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
     document: {/findings/0/certainty: certain, /findings/0/evidence/0: "w1: the kubelet there rejects pods whose operating system is linux"}
-  and one with a label that says so:
+  a Windows kubelet rejects a pod labeled kubernetes.io/os=linux:
     {ask: [l2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk], document: {/findings/0/certainty: certain}}
-  the image of one that does not say so may be for Linux alone:
+  the image of a pod without an OS may support only Linux:
     ask: [l3]
     verdict: at-risk
     outcome: finishes
@@ -26,14 +26,14 @@ cases:
     document: {/findings/0/certainty: possible, /findings/0/evidence/0: "w1: its image runs on linux now, and may not support another operating system"}
   one that selects its nodes by their system finds another of these:
     {ask: [l4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  strict groups are not for every container runtime:
+  not every node supports supplementalGroupsPolicy Strict:
     ask: [l5]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
     document: {/findings/0/evidence/0: "l1, l2 and 3 more: the kubelet there may reject pods with supplementalGroupsPolicy Strict"}
-  forty that may come there are no more to think about than one:
+  forty replacements that may move to Windows are still fully assessed:
     {ask: [l7], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk], absent: [not-assessed]}
 ---
 apiVersion: v1

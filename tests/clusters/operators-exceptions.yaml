@@ -1,4 +1,4 @@
-# Pods of operators that are not treated as their others are, and objects that come from git: one node a case.
+# Operator pods that are exceptions to their operator's rule, and objects synced from git. Each case has its own node.
 nodes: [topic, broker, share, disk, head, tasks, bucket, git, spare, other]
 namespaces: [kafka, storage, vms, ray, ci, mounts]
 run:
@@ -7,11 +7,11 @@ run:
     on: [git]
     deployment: {metadata: {annotations: {argocd.argoproj.io/tracking-id: "shop:apps/Deployment:shop/web"}}}
 cases:
-  Strimzi's drain cleaner lets the entity operator go:
+  Strimzi's drain cleaner allows the eviction of a pod that is not a broker:
     {ask: [topic], verdict: safe, outcome: finishes, exit: 0, absent: [webhook-blocks-eviction]}
-  and refuses a broker:
+  Strimzi's drain cleaner rejects the eviction of a broker:
     {ask: [broker], verdict: at-risk, outcome: fails, exit: 1, findings: [webhook-blocks-eviction: at-risk]}
-  Longhorn makes a share manager again, on another node:
+  Longhorn recreates a share manager on another node:
     {ask: [share], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/evictions/0/replacement/outcome: lands}}
   a hot-plugged disk goes before its machine has moved:
     ask: [disk]
@@ -21,7 +21,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     document: {/findings/0/remedy/command: "kubectl drain disk --ignore-daemonsets --delete-emptydir-data '--pod-selector=kubevirt.io!=hotplug-disk'"}
-  the jobs of a Ray head do not resume, though its workers stay:
+  evicting a Ray head interrupts its jobs, although its workers stay:
     {ask: [head], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk], document: {/drain/certainty: certain}}
   the assistant of a pipeline is not scaled:
     ask: [tasks]
@@ -38,7 +38,7 @@ cases:
     outcome: refused
     exit: 1
     document: {/findings/0/remedy/text: "add --force: Mountpoint for S3 makes others in their place"}
-  nor is anything lost with it:
+  evicting a mount pod with --force is safe:
     {ask: [bucket, --force], verdict: safe, outcome: finishes, exit: 0, findings: [unmanaged-pod: info]}
   a workload that Argo CD syncs is restarted, which git does not revert:
     ask: [git, --timeout=1h]

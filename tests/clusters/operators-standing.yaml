@@ -1,4 +1,4 @@
-# What `pdb` and `leases` say where an operator names one pod among several, or a holder has gone.
+# What `pdb` and `leases` report if an operator's PDB selects one of several pods, or a lease holder no longer exists.
 nodes: [n1, n2, n3]
 namespaces: [db]
 run:
@@ -11,7 +11,7 @@ cases:
     exit: 0
     findings: [pdb-never-allows: unsafe]
     document: {/budgets/0/canEverAllow: false}
-  an election whose holder has gone has no leader:
+  leases reports a holder that no longer exists:
     ask: [leases, -A]
     verdict: at-risk
     exit: 0

@@ -24,7 +24,7 @@ cases:
     outcome: finishes
     exit: 0
     absent: [unmanaged-pod]
-  kubectl still needs --force for it:
+  kubectl still needs --force for a guard pod:
     ask: [guard]
     verdict: unsafe
     outcome: refused

@@ -1,4 +1,4 @@
-# Pods, workloads and budgets of other projects' operators: one node a case.
+# Pods, workloads and PDBs of third-party operators. Each case has its own node.
 nodes: [ring, front, owned, strange, single, primary, broker, machine, group, vault, inside, build, disk, empty, spare, other]
 namespaces: [ring, front, strange, single, primary, kafka, vms, serving, vault, inside, builds, empty]
 run:
@@ -12,13 +12,13 @@ run:
     pod: {status: {phase: Pending}}
   hooks/hooks: {on: [spare, other]}
 cases:
-  the only pod of a custom resource may not come back:
+  the only pod of a custom resource is reported as a single replica:
     {ask: [ring], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
-  the last ready backend of a Service goes, though its owner has another pod:
+  the last Ready backend of a Service is reported, although its owner has another pod:
     {ask: [front], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
-  a Deployment that a custom resource writes back is not scaled by hand:
+  the fix does not scale a Deployment that a custom resource owns:
     {ask: [owned], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/text: drain when a short outage is acceptable}}
-  a budget whose operator is not known may be lifted:
+  an unknown operator may relax its PDB:
     {ask: [strange], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible, /findings/0/remedy/command: kubectl edit ring.example.com/ring -n strange}}
   an only instance has nobody to switch over to, and its budget is written back:
     ask: [single]
@@ -44,11 +44,11 @@ cases:
     exit: 1
     findings: [webhook-blocks-eviction: at-risk]
     document: {/drain/certainty: possible}
-  a virtual machine without a budget migrates, or not:
+  a virtual machine without a PDB may or may not migrate:
     {ask: [machine], verdict: at-risk, outcome: finishes, exit: 1, document: {/drain/certainty: possible}}
-  a worker takes its group with it:
+  evicting a LeaderWorkerSet worker restarts its group:
     {ask: [group], verdict: at-risk, outcome: finishes, exit: 1, document: {/findings/0/remedy/command: kubectl scale leaderworkerset/chat -n serving --replicas=2}}
-  a Vault server comes back sealed, so the next node has to wait:
+  a Vault server restarts sealed, so the next node has to wait:
     {ask: [vault], verdict: at-risk, outcome: finishes, exit: 1, document: {/after/nextNodeMayFollow: false}}
   a pod of a virtual cluster may come back:
     ask: [inside, --force]
@@ -57,7 +57,7 @@ cases:
     outcome: finishes
     exit: 1
     document: {/evictions/0/replacement/outcome: unknown}
-  a build does not come back:
+  a Jenkins build pod is not recreated:
     {ask: [build, --force], verdict: at-risk, outcome: finishes, exit: 1, findings: [unmanaged-pod: at-risk], document: {/evictions/0/replacement/outcome: none, /findings/0/remedy/command: kubectl cordon build}}
   a volume whose attacher does not run stays where it is:
     ask: [disk]

@@ -1,4 +1,4 @@
-# In which order replacements come.
+# The order in which replacements are created.
 nodes: [n1, n2, n3, n4, n5, spare]
 run:
   quota/a: {on: [n1], spec: {containers: [{name: main, resources: {requests: {cpu: "2"}}}]}, pod: {spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}
@@ -9,19 +9,19 @@ run:
   mixed/large: {on: [n5], spec: {containers: [{name: main, resources: {requests: {cpu: "3"}}}]}, pod: {spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}
   near/web: {on: [n2], spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}]}}}}
 cases:
-  each may be the one that a quota has no room for:
+  any of three replacements may be the one that exceeds the quota:
     ask: [n1]
     verdict: unsafe
     outcome: finishes
     exit: 1
     document: {/evictions/0/replacement/outcome: not-created, /evictions/1/replacement/outcome: not-created, /evictions/2/replacement/outcome: not-created}
-  also a small one, where there is room for it beside the others:
+  a small replacement may also exceed the quota, depending on the order:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, document: {/evictions/0/replacement/certainty: possible, /evictions/2/pod: large-1-0, /evictions/2/replacement/outcome: not-created, /evictions/2/replacement/certainty: possible}}
-  a pod that is made later is an event for those that want to be near it:
+  a pod with affinity is retried when the required pod is created later:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending], document: {/evictions/1/replacement/outcome: lands, /evictions/1/replacement/certainty: certain}}
-  Ready pods of a higher ordinal do not count for those below:
+  Ready pods of higher ordinals do not make up for a missing lower ordinal:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
-  nor do those on the drained node:
+  a higher ordinal on the drained node does not make up for a missing lower ordinal:
     {ask: [n4], verdict: unsafe, outcome: hangs, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
 ---
 {apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: quota}, spec: {hard: {requests.cpu: "5"}}, status: {hard: {requests.cpu: "5"}, used: {requests.cpu: "3"}}}

@@ -1,19 +1,19 @@
-# What an ordinal waits for: every lower one, Ready.
+# A StatefulSet recreates a pod only when all lower ordinals are Ready.
 nodes: [n1, n2, n3, n4, n5, n6, n7, n8, spare]
 namespaces: [app]
 run: {}
 cases:
-  one that is still there:
+  a pod is recreated while the lower ordinal is still running:
     {ask: [n1, n2], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: lands, /evictions/1/replacement/outcome: lands}}
-  one that is ending:
+  a pod may not be recreated while the lower ordinal is Terminating:
     {ask: [n3, n4], verdict: at-risk, outcome: hangs, exit: 1, findings: [replacement-not-created: at-risk], document: {/findings/0/code: replacement-not-created, /findings/0/certainty: possible}}
-  one that is not Ready and may not go:
+  a pod is not recreated if the lower ordinal is unready and a PDB blocks its eviction:
     {ask: [n5, n6], verdict: unsafe, outcome: hangs, exit: 1, document: {/evictions/0/pod: unready-1, /evictions/0/replacement/outcome: not-created}}
-  one that is not Ready and stays:
+  a pod is not recreated if the lower ordinal is unready on another node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
-  one that finds its place meanwhile:
+  a pod is recreated after the Pending lower ordinal is scheduled:
     {ask: [n7], verdict: at-risk, outcome: finishes, exit: 1, findings: [quorum-lost], document: {/evictions/0/replacement/outcome: lands}}
-  not for one of another set:
+  a pod of another StatefulSet does not count as the lower ordinal:
     {ask: [n8], verdict: unsafe, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: not-created}}
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: here, namespace: app}, spec: {replicas: 2, selector: {matchLabels: {app: here}}, template: {metadata: {labels: {app: here}}, spec: {containers: [{name: main}]}}}}

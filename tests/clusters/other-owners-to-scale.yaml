@@ -1,4 +1,4 @@
-# Workloads that no Deployment runs.
+# Workloads that are not Deployments.
 nodes: [n1, n2, n3, n4]
 namespaces: [app]
 cases:
@@ -10,11 +10,11 @@ cases:
     document:
       /ways/0/before/1: kubectl scale rollout/web -n app --replicas=3
       /ways/0/after/1: kubectl scale rollout/web -n app --replicas=2
-  not while it runs two revisions:
+  an Argo Rollout with two active revisions is not scaled:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, document: {/noWayOut: ["api-a: Rollout api sets its replicas"]}}
   a ReplicationController is scaled:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, document: {/ways/0/before/1: kubectl scale replicationcontroller/old -n app --replicas=3}}
-  and that can be tried:
+  "--with can scale a ReplicationController":
     {ask: [n3, --with, kubectl cordon n3, --with, kubectl scale rc/old -n app --replicas=3], verdict: safe, outcome: finishes, exit: 0}
 ---
 apiVersion: apps/v1

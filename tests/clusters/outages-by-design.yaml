@@ -3,7 +3,7 @@ run:
   app/web: {on: [n1, n2], deployment: {spec: {strategy: {type: Recreate}}}}
   app/tool: {on: [n1], deployment: {spec: {strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}}
 cases:
-  neither the rollouts nor the PDB that lets both replicas go count as passed:
+  verify does not list Recreate rollouts or a PDB that allows a full outage as passed:
     ask: [verify]
     verdict: safe
     exit: 0

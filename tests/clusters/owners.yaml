@@ -1,4 +1,4 @@
-# Owners that do not replace what they lose, or otherwise than one would think.
+# Controllers that do not replace an evicted pod, or replace it in an unexpected way.
 nodes: [scaled, ending, ordinal, pinned, failing, ignoring, giving, sparing, complete, suspended, foreign, ahead, spare]
 namespaces: [app]
 run: {}
@@ -7,35 +7,35 @@ cases:
     {ask: [scaled], verdict: safe, outcome: finishes, exit: 0, absent: [orphaned-pod], document: {/evictions/0/replacement/outcome: none}}
   "a ReplicaSet that is being deleted makes none":
     {ask: [ending], verdict: at-risk, outcome: finishes, exit: 1, findings: [orphaned-pod], document: {/evictions/0/replacement/outcome: none}}
-  "an ordinal that a StatefulSet has no more":
+  a StatefulSet does not recreate an ordinal beyond its replicas:
     {ask: [ordinal], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: none}}
-  "a template that names its node":
+  a template with a nodeName returns the replacement to the drained node:
     {ask: [pinned], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-returns: at-risk], document: {/evictions/0/replacement/nodes/0: pinned}}
-  "a Job without a failure left fails":
+  a Job without retries left fails:
     {ask: [failing], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk], document: {/evictions/0/replacement/outcome: none}}
-  "a Job that ignores evictions goes on":
+  a Job whose podFailurePolicy ignores evictions continues:
     {ask: [ignoring], verdict: safe, outcome: finishes, exit: 0, findings: [job-interrupted: info], document: {/evictions/0/replacement/outcome: lands}}
-  "the same Job does not ignore deletions":
+  a Job that ignores evictions does not ignore deletions:
     {ask: [ignoring, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk]}
-  "an index without a failure left is given up":
+  an indexed Job does not replace an index without retries left:
     {ask: [giving], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk], document: {/evictions/0/replacement/outcome: none}}
-  "unless what an eviction ends is no failure":
+  an index without retries left is replaced if the Job ignores evictions:
     {ask: [sparing], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: lands}}
-  "as a deletion is":
+  an index without retries left is not replaced after a deletion:
     {ask: [sparing, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, document: {/evictions/0/replacement/outcome: none}}
-  "a Job that is complete makes none":
+  a complete Job creates no replacement:
     {ask: [complete], verdict: safe, outcome: finishes, exit: 0, findings: [job-interrupted: info], document: {/evictions/0/replacement/outcome: none}}
-  "a Job that is suspended makes none":
+  a suspended Job creates no replacement:
     {ask: [suspended], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: none}}
-  "a Job that somebody else runs":
+  the replacement is unknown for a Job with managedBy:
     {ask: [foreign], outcome: finishes, verdict: safe, exit: 0, document: {/evictions/0/replacement/outcome: unknown}}
-  "a StatefulSet makes each ordinal that it wants again, a ReplicaSet as many pods as it lacks":
+  a StatefulSet recreates each desired ordinal, and a ReplicaSet only the pods that it lacks:
     ask: [spare]
     verdict: safe
     outcome: finishes
     exit: 0
     document: {/evictions/0/pod: ordinal-0, /evictions/0/replacement/outcome: lands, /evictions/1/replacement/outcome: lands, /evictions/2/replacement/outcome: lands, /evictions/3/replacement/outcome: none}
-  "an ordinal behind one that is missing":
+  a StatefulSet pod is not recreated while a lower ordinal is missing:
     {ask: [ahead], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created]}
 ---
 {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: scaled, namespace: app}, spec: {replicas: 2, selector: {matchLabels: {app: scaled}}, template: {metadata: {labels: {app: scaled}}, spec: {containers: [{name: main}]}}}}

@@ -1,4 +1,4 @@
-# Whether a pod is replaced before the next one of its round is evicted is chance.
+# Timing decides whether a pod is replaced before the next pod of its round is evicted.
 nodes: [n1, n2, n3]
 run:
   app/web:
@@ -6,7 +6,7 @@ run:
     spec:
       topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]
 cases:
-  the first of two replacements may find the node not emptied yet, the second has no place:
+  the first of two replacements may be Pending, and the second one always is:
     ask: [n1]
     verdict: safe
     outcome: finishes

@@ -1,4 +1,4 @@
-# Replicas that stood three on one node since an earlier maintenance: their spread lets only two of them return.
+# An earlier maintenance left three replicas on one node. Their spread constraint lets only two of them return.
 nodes: [n1, n2, n3]
 run:
   app/web:
@@ -11,7 +11,7 @@ run:
     on: [n2, n3]
     spec: {containers: [{name: main, resources: {requests: {cpu: "14"}}}]}
 cases:
-  an uncordon brings back only some of them:
+  only some Pending replicas are scheduled after the uncordon:
     ask: [n1]
     verdict: at-risk
     outcome: finishes

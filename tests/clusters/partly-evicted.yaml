@@ -3,7 +3,7 @@ nodes: [n1, n2]
 run:
   app/held: {on: [n1, n1], spec: {nodeSelector: {kubernetes.io/hostname: n1}}}
 cases:
-  after the uncordon those that it left are there as well:
+  the count after the uncordon includes the pods that were not evicted:
     ask: [n1]
     verdict: unsafe
     outcome: hangs

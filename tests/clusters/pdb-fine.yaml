@@ -1,4 +1,4 @@
-# Budgets that hold: nothing is raised about them.
+# Healthy PDBs, which cause no findings.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2, n3]}

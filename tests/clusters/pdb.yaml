@@ -1,4 +1,4 @@
-# What budgets guard and allow, before anything is drained.
+# What PDBs select and allow before any drain.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2, n3]}
@@ -47,24 +47,24 @@ cases:
       /budgets/7/guards: [deployment/one, deployment/two]
       /budgets/6/name: uncomputable
       /budgets/6/canEverAllow: false
-  a gate on it:
+  pdb fails --fail-on unsafe:
     ask: [pdb, -A, --fail-on, unsafe]
     verdict: unsafe
     exit: 1
     findings: [pdb-never-allows: unsafe, pdb-overlap: unsafe, pdb-status-uncomputable: unsafe]
-  what is accepted is no reason to fail:
+  accepted findings do not fail --fail-on:
     ask: [pdb, -A, --fail-on, unsafe, --accept, pdb-never-allows, --accept, pdb-overlap, --accept, pdb-status-uncomputable]
     verdict: at-risk
     exit: 0
     findings: [pdb-never-allows: unsafe, pdb-overlap: unsafe, pdb-status-uncomputable: unsafe]
-  without the budgets nothing is said to be missing:
+  no PDB is reported as missing if PDBs were not read:
     ask: [pdb, -A]
     without: [PodDisruptionBudget]
     verdict: unknown
     exit: 3
     absent: [pdb-missing]
     notAssessed: [which PDBs there are]
-  without a scale the pods tell whether it can ever allow one:
+  without Deployments, the replica count is inferred from the pods:
     ask: [pdb, -A, --accept, pdb-never-allows, --accept, pdb-overlap, --accept, pdb-status-uncomputable]
     without: [Deployment]
     verdict: at-risk

@@ -4,7 +4,7 @@ run:
 cases:
   a tenth of three that may be missing is one, as it is rounded up:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain]}
-  without its Deployments the pods tell how many there are:
+  without Deployments, the replica count is inferred from the pods:
     {ask: [n1], without: [Deployment], verdict: safe, outcome: finishes, exit: 0, assumed: [deployments]}
 ---
 apiVersion: policy/v1

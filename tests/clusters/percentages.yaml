@@ -5,7 +5,7 @@ run:
 cases:
   half of three that must stay are two:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain]}
-  nine tenths of three that must stay are three:
+  minAvailable 90% of three replicas rounds up to three:
     {ask: [n4], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: unsafe]}
 ---
 apiVersion: policy/v1

@@ -1,4 +1,4 @@
-# What the nodes decide: one that can hold replicas, taints of their own, one zone, a cordon, a dead kubelet.
+# How nodes limit placement: a single eligible node, custom taints, a single zone, a cordon and an unreachable node.
 nodes: [n1, n2, n3, n4]
 run:
   lonely/worker:
@@ -24,12 +24,12 @@ run:
     spec: {containers: [{name: main, readinessProbe: {httpGet: {port: 31443}}}]}
 eachFlags: [--release, gpustack-operator, -n, zone]
 cases:
-  one node is all there is:
+  findings are infos if only one node is eligible:
     ask: [placement, -n, lonely]
     verdict: safe
     exit: 0
     findings: [replicas-share-node: info, below-ha-replicas: info, too-few-nodes: info]
-  a replica waits, for a cordoned node or one with a taint:
+  a Pending replica is reported with the cordoned and tainted nodes:
     ask: [placement, -n, waits]
     verdict: at-risk
     exit: 0
@@ -38,7 +38,7 @@ cases:
       /findings/1/remedy/command: kubectl uncordon n2
       /findings/0/code: pdb-missing
       /nodes/0/name: n1
-  all in one zone:
+  replicas that share a zone are an info:
     ask: [placement, -n, zone]
     verdict: safe
     exit: 0
@@ -46,7 +46,7 @@ cases:
     absent: [taint-not-tolerated, replicas-share-node]
     document:
       /nodes/1/cordoned: true
-  a node whose kubelet does not answer:
+  a replica on an unreachable node is not Ready:
     ask: [placement, -n, down]
     verdict: at-risk
     exit: 0

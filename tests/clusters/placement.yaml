@@ -1,4 +1,4 @@
-# Installs side by side, each in a namespace of its own: one without a fault, the others with a few each.
+# Several installations, each in its own namespace. One is healthy, and the others have a few problems each.
 nodes: [n1, n2, n3]
 run:
   well/worker:
@@ -121,22 +121,22 @@ cases:
       /components/1/lossOfZone: [{zone: b, left: 0, unserved: [webhook/single-kueue]}]
       /findings/2/object: {kind: Service, namespace: single, name: webhook}
       /findings/2/remedy/valuesKey: "kueue.controllerManager.replicas: 3"
-  a gate:
+  single replicas fail --fail-on at-risk:
     ask: [placement, -n, single, --fail-on, at-risk]
     verdict: at-risk
     exit: 1
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
-  a gate for worse:
+  single replicas pass --fail-on unsafe:
     ask: [placement, -n, single, --fail-on, unsafe]
     verdict: at-risk
     exit: 0
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
-  accepted findings:
+  accepted findings pass --fail-on at-risk:
     ask: [placement, -n, single, --fail-on, at-risk, --accept, below-ha-replicas, --accept, webhook-single-endpoint=single/webhook]
     verdict: safe
     exit: 0
     findings: [below-ha-replicas: at-risk]
-  replicas that share nodes:
+  replicas that share a node are at-risk:
     ask: [placement, -n, crowded]
     verdict: at-risk
     exit: 0
@@ -144,13 +144,13 @@ cases:
     absent: [below-ha-replicas, replicas-not-ready, spread-without-selector]
     document:
       /components/0/lossOfNode: [{node: n1, left: 0, unserved: []}]
-  settings that do not do what they should:
+  ineffective or harmful settings are reported:
     ask: [placement, -n, careless]
     verdict: at-risk
     exit: 0
     findings: [spread-without-selector: at-risk, strategy-recreate: info, tolerates-everything: at-risk, leader-election-disabled: at-risk, probe-missing: info]
     absent: [taint-not-tolerated, below-ha-replicas, replicas-share-node, spread-skewed]
-  replicas that do not run:
+  each replica that is not running has a state and a reason:
     ask: [placement, -n, broken]
     verdict: at-risk
     exit: 0
@@ -180,7 +180,7 @@ cases:
     exit: 0
     findings: [below-ha-replicas: at-risk]
     absent: [surge-port-collision, strategy-recreate]
-  every workload:
+  "-A lists every workload":
     ask: [placement, -A, -n, well]
     verdict: at-risk
     exit: 0
@@ -188,51 +188,51 @@ cases:
     document:
       /components/0/name: worker
       /components/0/namespace: well
-  more than one install:
+  several installations are a usage error:
     ask: [placement]
     exit: 2
     says: "--release gpustack-operator -n well"
-  no install there:
+  a namespace without an installation lists its own workloads:
     ask: [placement, -n, other]
     verdict: at-risk
     exit: 0
     document: {/install: null, /components/0/namespace: other}
-  without nodes:
+  the verdict is unknown without nodes:
     ask: [placement, -n, well]
     without: [Node]
     verdict: unknown
     exit: 3
     notAssessed: [nodes]
-  without pods:
+  the verdict is unknown without pods:
     ask: [placement, -n, well]
     without: [Pod]
     verdict: unknown
     exit: 3
     notAssessed: [pods]
-  without webhooks:
+  the verdict is unknown without webhook configurations:
     ask: [placement, -n, well]
     without: [MutatingWebhookConfiguration, ValidatingWebhookConfiguration]
     verdict: unknown
     exit: 3
     notAssessed: [webhookconfigurations]
-  without services:
+  the verdict is unknown without Services:
     ask: [placement, -n, well]
     without: [Service]
     verdict: unknown
     exit: 3
     notAssessed: [services]
-  without budgets:
+  the verdict is unknown without PDBs:
     ask: [placement, -n, well]
     without: [PodDisruptionBudget]
     verdict: unknown
     exit: 3
     notAssessed: [poddisruptionbudgets]
-  without what decides nothing:
+  the verdict stays safe without kinds that do not affect it:
     ask: [placement, -n, well]
     without: [Lease, CustomResourceDefinition, APIService, DaemonSet, ReplicaSet, StatefulSet]
     verdict: safe
     exit: 0
-  without deployments:
+  unread Deployments are stated as an assumption:
     ask: [placement, -n, well]
     without: [Deployment]
     verdict: safe

@@ -1,4 +1,4 @@
-# A level that was raised after the pods came: whether their replacements are exempt is not known.
+# The Pod Security level was raised after the pods were created. It is unknown whether their replacements are exempt.
 nodes: [n1, n2, n3]
 run:
   raised/agent: {on: [n1], spec: {hostNetwork: true}}
@@ -10,7 +10,7 @@ cases:
      document: {/findings/0/remedy/command: kubectl gpustack-ha drain-preflight n1 --ignore-daemonsets --delete-emptydir-data --dry-run=server}}
   what meets it comes back:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}
-  so does what no level keeps out:
+  a pod in a privileged namespace is replaced:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}
 ---
 apiVersion: v1

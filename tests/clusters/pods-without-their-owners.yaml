@@ -1,4 +1,4 @@
-# What pods tell of controllers that were not captured.
+# What is inferred from pods about controllers that were not captured.
 nodes: [n1, n2, n3, n4, n5, n6, n7]
 namespaces: [app]
 cases:
@@ -9,13 +9,13 @@ cases:
     outcome: finishes
     exit: 1
     document: {/noWayOut: ["web: its Deployment was not read, so it may have to run alone"]}
-  a pod of a StatefulSet may come back with the revision that is not Ready:
+  a StatefulSet pod may be recreated with the revision that is not Ready:
     {ask: [n2], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: at-risk, outcome: finishes, exit: 1, findings: [replica-never-ready: at-risk]}
   the newer revision is the one that started later, whatever its ordinal:
     {ask: [n3], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: at-risk, outcome: finishes, exit: 1, findings: [replica-never-ready: at-risk]}
   the surge pod of a rollout is no replica that a PDB expects:
     {ask: [n6], without: [ReplicaSet, Deployment, StatefulSet, Job], verdict: safe, outcome: finishes, exit: 0}
-  the label of its pods tells an Argo Rollout:
+  an Argo Rollout is recognized by the label of its pods:
     ask: [n7]
     without: [ReplicaSet, Deployment, StatefulSet, Job]
     verdict: at-risk

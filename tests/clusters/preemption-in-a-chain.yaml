@@ -1,4 +1,4 @@
-# Replacements that make pods of a lower priority give way.
+# Replacements that preempt pods of a lower priority.
 nodes: [n1]
 run:
   app/web: {on: [n1], spec: {priority: 1000, nodeSelector: {for: web}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}
@@ -8,15 +8,15 @@ run:
   app/first: {on: [n5], spec: {priority: 1000, nodeSelector: {hall: h}, containers: [{name: main, resources: {requests: {cpu: "2"}}}]}}
   app/tail: {on: [n6, n6], spec: {priority: 10, nodeSelector: {hall: h}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}
 cases:
-  what gives way stays without a node:
+  the replacement of a preempted pod stays Pending:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk], document: {/evictions/0/round: 1, /findings/0/remedy/text: "add or free a node that can run low, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector", /findings/2/node: n2}}
-  a replacement gives way to another one:
+  one replacement preempts another:
     {ask: [n4], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk], document: {/findings/0/remedy/command: kubectl uncordon n4}}
-  two give way, and one finds another node:
+  two pods are preempted, and one of them fits on another node:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, replacement-preempts: at-risk]}
-  and then the next:
+  preemption carries over to the next drain with --one-by-one:
     {ask: [--one-by-one, n5, n7], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, replacement-preempts: at-risk]}
-  none may be evicted twice:
+  a pod is not evicted twice when two nodes are drained together:
     {ask: [n5, n7], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe, replacement-preempts: at-risk]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: n2, labels: {kubernetes.io/hostname: n2, for: web}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -1,4 +1,4 @@
-# Who has to give way to a replacement, and does not, or not surely.
+# Preemption that is prevented, delayed or uncertain.
 nodes: [n1, n2, n3, n4, n5, away]
 namespaces: [sys, guarded]
 run:
@@ -12,15 +12,15 @@ run:
   guarded/weak: {on: [strong], spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}
   held/weak: {on: [patient], spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}
 cases:
-  what stays on the drained node:
+  the verdict is unknown if a replacement could preempt a pod on the drained node:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [pods of a lower priority on a drained node]}
-  not to one that never preempts:
+  a pod with preemptionPolicy Never does not preempt:
     {ask: [n2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], absent: [replacement-preempts]}
-  not where a webhook refuses its deletion:
+  a pod is not preempted if a webhook rejects its deletion:
     {ask: [n3], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], absent: [replacement-preempts]}
-  not before it is gone:
+  the replacement stays Pending while its victim on an unreachable node cannot stop:
     {ask: [n4], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, replacement-preempts: unsafe]}
-  once it has ended, though somebody may keep its object:
+  the replacement is scheduled when its victim has stopped, even if a finalizer remains:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending], document: {/evictions/0/replacement/outcome: lands}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: heir, labels: {kubernetes.io/hostname: heir, for: heir}}, status: {allocatable: {cpu: "1", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

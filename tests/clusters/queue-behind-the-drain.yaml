@@ -1,10 +1,10 @@
-# A pod that waits for room gets what the drain frees: what was there may not come back with the node.
+# A Pending pod may take the capacity that the drain frees, so evicted pods may not return after the uncordon.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2], spec: {containers: [{name: main, resources: {requests: {cpu: "10"}}}]}}
   tenant/urgent: {on: [n1, n2], spec: {priority: 1000, preemptionPolicy: Never, containers: [{name: main, resources: {requests: {cpu: "4"}}}]}}
 cases:
-  unless its priority is higher:
+  a Pending pod may displace an evicted pod, but not one of a higher priority:
     ask: [n1]
     verdict: at-risk
     outcome: finishes

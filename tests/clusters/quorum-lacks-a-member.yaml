@@ -1,8 +1,8 @@
-# Three members on three nodes, of which a PDB keeps two. The third is not Ready.
+# Three members on three nodes, with a PDB that requires two. The third is not Ready.
 nodes: [n1, n2, n3]
 namespaces: [app]
 cases:
-  the member is repaired first, and a way past the PDB names the quorum:
+  the fix is to repair the member, and a plan that relaxes the PDB warns about the quorum:
     ask: [n1]
     verdict: unsafe
     outcome: hangs
@@ -10,13 +10,13 @@ cases:
     document:
       /findings/0/remedy/text: get db-2 Ready
       /ways/0/downtime: [statefulset db (app) may lose its quorum (1 of 3 pods Ready) until you uncordon the node]
-  the way for another drainer names it, too:
+  the plan for another drainer also warns about the quorum:
     ask: [drain-plan, --by, kured]
     verdict: unsafe
     outcome: hangs
     exit: 1
     document: {/ways/0/downtime: [statefulset db (app) may lose its quorum (1 of 3 pods Ready) until the node is back]}
-  the next node waits until the replacement of that member is Ready:
+  the next node waits until the unready member's replacement is Ready:
     ask: [n3, n1, --one-by-one]
     verdict: safe
     outcome: finishes

@@ -71,7 +71,7 @@ cases:
     document:
       /findings/0/remedy/command: null
       /ways: []
-  there was no majority to lose:
+  no quorum loss is reported if there was no majority before:
     ask: [lost]
     verdict: safe
     outcome: finishes

@@ -1,4 +1,4 @@
-# Three members on three nodes, of which a PDB keeps two.
+# Three members on three nodes, with a PDB that requires two.
 nodes: [n1, n2, n3]
 namespaces: [app]
 cases:

@@ -1,11 +1,11 @@
-# Templates that ask for more than the pods that they replace.
+# Templates that request more than the running pods do.
 nodes: [n1, n2, n3]
 run:
   app/a: {on: [n1], spec: {containers: [{name: main, resources: {requests: {cpu: "2"}}}]}, pod: {spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}
   app/b: {on: [n1], spec: {containers: [{name: main, resources: {requests: {cpu: "2"}}}]}, pod: {spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}
   two/a: {on: [n2], spec: {containers: [{name: main, resources: {requests: {cpu: "3"}}}]}, pod: {spec: {containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}}
 cases:
-  a quota with room for one replacement of two:
+  a quota admits only one of two replacements:
     ask: [n1]
     verdict: unsafe
     outcome: finishes

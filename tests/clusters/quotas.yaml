@@ -5,11 +5,11 @@ run:
   free/web: {on: [n3, n4]}
   enough/web: {on: [n1, n2, n3]}
 cases:
-  whether a quota lets the replacement in decides whether it comes back:
+  the verdict is unknown if it is unclear whether a quota admits the replacement:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [namespace quota]}
-  a limit range that the replacement keeps decides nothing:
+  a LimitRange that the replacement satisfies has no effect:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}
-  that of another namespace decides nothing:
+  a quota or LimitRange of another namespace has no effect:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [not-assessed]}
 ---
 apiVersion: v1

@@ -23,7 +23,7 @@ cases:
       /losses/0/name: game
       /losses/0/after/most: 0
       /losses/0/afterUncordon/least: 1
-  the controller stays on another node:
+  the drain is safe if the gate's controller stays on another node:
     ask: [n3]
     verdict: safe
     outcome: finishes

@@ -1,17 +1,17 @@
-# What lets a budget go where one more replica would not help.
+# Fixes for a blocking PDB where scaling up by one replica would not help.
 nodes: [auto, claim, three, spare]
 run:
   app/auto: {on: [auto]}
   app/claim: {on: [claim], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
   app/three: {on: [three]}
 cases:
-  an autoscaler would take one more replica away, unless it is told:
+  the fix raises minReplicas if an HPA would undo the scaling:
     {ask: [auto], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain],
      document: {/findings/0/remedy/command: "kubectl patch hpa auto -n app --type=merge -p '{\"spec\":{\"minReplicas\":2,\"maxReplicas\":3}}'"}}
-  a volume that all replicas name may be attached to one node alone:
+  the fix relaxes the PDB if the replicas would share a ReadWriteOnce volume:
     {ask: [claim], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain],
      document: {/findings/0/remedy/command: "kubectl patch pdb claim -n app --type=merge -p '{\"spec\":{\"minAvailable\":0,\"maxUnavailable\":null}}'"}}
-  of three budgets one may stay:
+  the fix deletes two of three overlapping PDBs:
     {ask: [three], verdict: unsafe, outcome: fails, exit: 1, findings: [pdb-overlap],
      document: {/findings/0/remedy/command: "kubectl delete pdb three-2 three-3 -n app"}}
 ---

@@ -1,4 +1,4 @@
-# Two pods that are in each other's way: which comes first, or where one goes, is chance.
+# Pairs of replacements that conflict. The result depends on which is scheduled first, or on which node.
 nodes: [d1, d2, d3, d4, d5, d6, d7, d8, d9]
 run:
   ports/a: {on: [d1], spec: {nodeSelector: {is: t1}, containers: [{name: main, ports: [{containerPort: 80, hostPort: 80}]}]}}
@@ -21,23 +21,23 @@ run:
   fill/b: {on: [d9], labels: {tier: x}, spec: {nodeSelector: {is: v9}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: nine, whenUnsatisfiable: DoNotSchedule, nodeAffinityPolicy: Ignore, labelSelector: {matchLabels: {tier: x}}}]}}
   fill/others: {on: [t9, v9], labels: {tier: x}}
 cases:
-  by a host port:
+  two replacements conflict on a host port:
     {ask: [d1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/drain/perNode/0/certainty: certain, /evictions/0/round: 1, /findings/0/remedy/text: "add or free a node that can run a, then check again. The scheduler says: node(s) didn't match Pod's node affinity/selector"}}
-  by the later one's anti-affinity:
+  the second replacement has anti-affinity to the first:
     {ask: [d2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
-  by the earlier one's:
+  the first replacement has anti-affinity to the second:
     {ask: [d3], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
-  by the later one's spread:
+  the spread constraint of the second replacement counts the first:
     {ask: [d4], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk]}
-  by the earlier one's spread:
+  the spread constraint of the first replacement counts the second:
     {ask: [d5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk]}
-  where one lands decides for the one that must be near it:
+  the node of one replacement decides whether another one's affinity is met:
     {ask: [d6], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}}
-  and for the one that must not:
+  the node of one replacement decides whether another one's anti-affinity is met:
     {ask: [d7], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk], document: {/evictions/1/replacement/nodes: [t7]}}
-  and for its port:
+  the node of one replacement decides whether another one's host port is free:
     {ask: [d8], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk, single-replica: at-risk]}
-  and for its spread, beside pods of others:
+  the node of one replacement decides whether another one's spread constraint is met:
     {ask: [d9], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/evictions/1/replacement/outcome: pending, /evictions/1/replacement/certainty: possible}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: t1, labels: {is: t1}}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -10,13 +10,13 @@ run:
   app/web:
     on: [n1, n1]
 cases:
-  the fix names what keeps them off the other node:
+  the fix names the rule that keeps the replicas off the other node:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0
     document:
       /findings/0/remedy/text: "free room on another node, or loosen the pods' scheduling rules. The scheduler says: node(s) didn't satisfy existing pods anti-affinity rules"
-  two replicas that only one node takes are not called one:
+  two replicas with only one eligible node are not called a single replica:
     ask: [placement, -A, --with, "kubectl taint node n2 own=guard:NoSchedule"]
     verdict: safe
     exit: 0

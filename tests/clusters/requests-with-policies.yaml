@@ -1,4 +1,4 @@
-# Which requests of a drain a policy may deny.
+# Requests of a drain that a ValidatingAdmissionPolicy may deny.
 nodes: [n1, n2, n3, n4, n5, spare]
 run:
   evictions/web: {on: [n1, spare]}
@@ -6,19 +6,19 @@ run:
   updates/held: {on: [n3, spare], pod: {metadata: {finalizers: [batch.kubernetes.io/job-tracking]}}}
   ends/web: {on: [n4, spare]}
 cases:
-  its eviction:
+  a policy on evictions makes the outcome unknown:
     {ask: [n1], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [whether the validating admission policy evictions admits the eviction of pods of namespace evictions]}
-  not where it is deleted:
+  a policy on evictions does not apply with --disable-eviction:
     {ask: [n1, --disable-eviction], verdict: safe, outcome: finishes, exit: 0, document: {/notAssessed: []}}
-  nor an update that nobody makes:
+  a policy on pod updates does not apply to a pod without finalizers:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0}
-  but one that removes a finalizer:
+  a policy on pod updates may block the removal of a finalizer:
     {ask: [n3], verdict: unknown, outcome: unknown, exit: 3, document: {/evictions/0/action: stuck, /evictions/0/certainty: possible}}
-  its end:
+  a policy on pod status may block the termination of a pod:
     {ask: [n4], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [whether the validating admission policy ends admits the end of pods of namespace ends]}
-  not where it is deleted at once:
+  a policy on pod status does not apply to a deletion without a grace period:
     {ask: [n4, --disable-eviction, --grace-period=0], verdict: safe, outcome: finishes, exit: 0}
-  nor once it has ended:
+  a policy on pod status does not apply to a completed pod:
     {ask: [n5, --force], verdict: safe, outcome: finishes, exit: 0}
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: done, namespace: ends}, spec: {nodeName: n5, containers: [{name: main}]}, status: {phase: Succeeded}}

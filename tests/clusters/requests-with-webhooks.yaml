@@ -1,4 +1,4 @@
-# Which requests of a drain call a webhook that nobody answers.
+# Requests of a drain that call an unavailable webhook.
 nodes: [n1, n2, n3, n4, n5, n6, n7, n8, n9, spare]
 namespaces: [out]
 run:
@@ -11,27 +11,27 @@ run:
   endpoints/web: {on: [n8, spare]}
   plain/web: {on: [n4, spare]}
 cases:
-  the slices of a Service, by its own pods:
+  a webhook on EndpointSlices is unsafe if its own pod is evicted:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe, single-replica: at-risk]}
-  the status of a budget that an eviction costs:
+  a webhook on PDB status fails an eviction that updates the PDB:
     {ask: [n2], verdict: unsafe, outcome: fails, exit: 1, findings: [webhook-blocks-eviction: unsafe]}
-  but not of one that it does not cost:
+  a webhook on PDB status does not affect the eviction of a Pending pod:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk]}
-  the cordon:
+  a webhook on nodes rejects the cordon:
     {ask: [labelled], verdict: at-risk, outcome: finishes, exit: 1, findings: [webhook-blocks-eviction: at-risk]}
-  of another node:
+  a webhook on nodes does not affect a node that it does not select:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0}
-  the end of a pod:
+  a webhook on pod status blocks the termination of a pod:
     {ask: [n5], verdict: unsafe, outcome: hangs, exit: 1, findings: [webhook-blocks-eviction: unsafe]}
-  not of one that is deleted at once:
+  a webhook on pod status does not affect a deletion without a grace period:
     {ask: [n5, --disable-eviction, --grace-period=0], verdict: safe, outcome: finishes, exit: 0}
-  but of one that is deleted and waited for:
+  a webhook on pod status blocks a graceful deletion:
     {ask: [n5, --disable-eviction], verdict: unsafe, outcome: hangs, exit: 1, findings: [webhook-blocks-eviction: unsafe]}
-  of a finished one:
+  a webhook on pod status does not affect a completed pod:
     {ask: [n9, --force], verdict: safe, outcome: finishes, exit: 0}
-  one that may be called and has no Service:
+  the verdict is unknown for a webhook with matchConditions and no Service:
     {ask: [n7], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [whether webhook maybe.example.com is called for the pods of the drain]}
-  endpoints that somebody wrote:
+  a webhook with a manually managed EndpointSlice stays available:
     {ask: [n8], verdict: safe, outcome: finishes, exit: 0}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: labelled, labels: {kubernetes.io/hostname: labelled, guarded: this}}, status: {allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -14,13 +14,13 @@ run:
     on: [n1]
     deployment: {spec: {strategy: {type: Recreate}}}
 cases:
-  the old pods leave no node for a new one:
+  the rollout stalls if the old pods leave no node for a new one:
     ask: [rollout-preflight, deployment/web, -n, app]
     verdict: unsafe
     exit: 1
     findings: [rollout-stalls: unsafe]
     document: {/rollouts/0/outcome: stalls, /rollouts/0/lowest: 3, /rollouts/0/fix/lowest: 2}
-  a new image with room for the extra pod:
+  a rollout finishes if the surge pod fits:
     ask: [rollout-preflight, -n, app, --with, 'kubectl set image deploy/api *=api:2']
     verdict: safe
     exit: 0
@@ -30,5 +30,5 @@ cases:
     verdict: at-risk
     exit: 0
     findings: [single-replica: at-risk]
-  a workload in another namespace:
+  the error for a workload in another namespace suggests -n:
     {ask: [rollout-preflight, deployment/queue, -n, app], exit: 2, says: add -n jobs}

@@ -1,8 +1,8 @@
-# The first pod of a rollout fits nowhere. The controller waits for it, even once the template is as before.
+# The first pod of a rollout fits on no node. The controller waits for it, even after the template is reverted.
 nodes: [n1, n2, n3]
 namespaces: [db]
 cases:
-  it is deleted when the rollout is undone:
+  the fix undoes the rollout and deletes the Pending pod:
     ask: [n2]
     verdict: at-risk
     outcome: finishes

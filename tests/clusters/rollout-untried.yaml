@@ -1,4 +1,4 @@
-# A StatefulSet that is updated by deletion: the drain makes the first pod of its new template.
+# A StatefulSet with the OnDelete strategy. The drain creates the first pod of its new template.
 nodes: [n1, n2]
 cases:
   whether a pod of the new template becomes Ready is not known yet:

@@ -1,4 +1,4 @@
-# A rollout whose new pod finds no node beside the old ones, and on a third node.
+# Rollouts whose new pod fits on no node while the old pods are running.
 nodes: [n1, n2]
 run:
   app/web:
@@ -33,7 +33,7 @@ cases:
       /findings/3/object: {kind: DaemonSet, namespace: app, name: agent}
       /findings/3/evidence/0: "binds 54323 (declared by container main)"
       /findings/4/severity: info
-  pods that were not read may make no room:
+  no stalled rollout is reported if pods were not read:
     ask: [placement, -A]
     without: [Pod]
     verdict: unknown
@@ -41,7 +41,7 @@ cases:
     notAssessed: [the files hold no pods]
     absent: [rollout-stalls]
 ---
-# A DaemonSet whose new pod comes to the old one's node and needs its port; one that lets the old pod go first.
+# A DaemonSet whose surge pod needs the old pod's host port, and one that deletes the old pod first.
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: app}, spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}, selector: {matchLabels: {app: agent}}, template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54323}]}]}}}, status: {desiredNumberScheduled: 2, numberReady: 2}}
 ---
 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: patient, namespace: app}, spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}, selector: {matchLabels: {app: patient}}, template: {metadata: {labels: {app: patient}}, spec: {containers: [{name: main, ports: [{containerPort: 8080, hostPort: 54324}]}]}}}, status: {desiredNumberScheduled: 2, numberReady: 2}}

@@ -1,4 +1,4 @@
-# Rollouts on two nodes: host ports that old pods still have, declared or only bound.
+# Rollouts on two nodes. Old pods still hold host ports, which they declare or only bind.
 nodes: [n1, n2]
 run:
   edge/declared:
@@ -17,7 +17,7 @@ run:
     labels: {app: csi-nfs-controller}
     spec: {hostNetwork: true, nodeName: "", nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: liveness-probe, args: ["--http-endpoint=localhost:29652"]}]}
 cases:
-  a new pod where the old one still has the port:
+  a surge pod collides with the old pod's host port:
     ask: [placement]
     verdict: at-risk
     exit: 0

@@ -1,4 +1,4 @@
-# The kubelets tell the version. Once web's pod has left n1, there are none, two and two pods.
+# The version comes from the kubelets. After web's pod has left n1, the nodes have 0, 2 and 2 pods.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2, n3], spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {}}]}}

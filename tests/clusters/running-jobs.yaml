@@ -1,7 +1,7 @@
-# The pod of a Job that is for Linux, and a node with Windows to go to.
+# A Job with a Linux pod. The only other node runs Windows.
 nodes: [n1]
 cases:
-  one that lands where it does not run:
+  a Job's replacement is scheduled on a node where it cannot run:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk, job-interrupted]}
 ---
 apiVersion: v1

@@ -1,4 +1,4 @@
-# Nodes on which a replacement does not run, or not for long: n3 is tainted for a maintenance.
+# Nodes on which a replacement does not run, or not for long. n3 has a NoExecute taint for maintenance.
 nodes: [n1, n2, n4, n5, n6]
 run:
   app/web:
@@ -21,9 +21,9 @@ cases:
       /findings/0/evidence/0: "n3: it tolerates the taint maintenance:NoExecute for 60 s, and is then deleted"
   a taint that is tolerated for good:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  one of several nodes has such a taint:
+  the replacement is at risk if one of several nodes has a briefly tolerated taint:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}
-  no time at all:
+  a replacement with negative tolerationSeconds never runs:
     ask: [n6]
     verdict: at-risk
     outcome: finishes

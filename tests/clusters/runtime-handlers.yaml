@@ -1,4 +1,4 @@
-# The container runtimes of n1 and n2 can run pods by nvidia, those of n3 and n6 cannot, and n4, n5 and n7 do not say what theirs can.
+# n1 and n2 have the runtime handler nvidia, n3 and n6 do not, and n4, n5 and n7 list no handlers.
 nodes: [n4, n5, n7]
 run:
   listed/web: {on: [n1, n7], spec: {runtimeClassName: nvidia, nodeSelector: {kubernetes.io/hostname: n3}}}
@@ -17,9 +17,9 @@ cases:
       /findings/0/evidence/0: "n3: the container runtime there has no handler nvidia for RuntimeClass nvidia"
   a node that lists no handlers may have it:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  a list that lacks what runs there tells nothing:
+  handler lists are ignored if the pod already runs on a node that does not list its handler:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  a pod without a runtime class runs by the default handler:
+  a pod without a RuntimeClass uses the default handler:
     {ask: [n5], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
 ---
 {apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: nvidia}, handler: nvidia}

@@ -1,4 +1,4 @@
-# Room is scarce: it matters which of the nodes that take a pod the scheduler prefers.
+# Capacity is scarce, so it matters which feasible node the scheduler scores highest.
 nodes: [n1, n2]
 run:
   one/small: {on: [n1], spec: {nodeSelector: {hall: one}, containers: [{name: main, resources: {requests: {cpu: "1"}}}]}}

@@ -1,4 +1,4 @@
-# Services of one namespace, of one name, and of several ports are told apart.
+# Services that share a namespace or a name, or have several ports, are distinguished.
 nodes: [n1, n2, n3, n4]
 run:
   sys/a: {on: [n1]}
@@ -6,11 +6,11 @@ run:
   other/a: {on: [n4]}
   app/web: {on: [n1, n2, n3]}
 cases:
-  one Service goes, and so do its calls alone:
+  only the webhooks of the drained Service become unavailable:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [webhook-unserved: at-risk], absent: [conversion-webhook-unserved], document: {/unserved/0/name: a, /unserved/0/service: sys/a, /unserved/1/service: sys/a, /unserved/1/until: already}}
-  the other:
+  draining the second Service affects its admission and conversion webhooks:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [webhook-unserved: at-risk, conversion-webhook-unserved: at-risk]}
-  one of the same name elsewhere:
+  a Service of the same name in another namespace is separate:
     {ask: [n4], verdict: at-risk, outcome: finishes, exit: 1, findings: [webhook-unserved: at-risk, webhook-unserved: info], absent: [conversion-webhook-unserved]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: a, namespace: sys}, spec: {selector: {app: a}, ports: [{port: 443}, {port: 444}]}}

@@ -1,4 +1,4 @@
-# Volumes that are attached to one node at a time: one named by the template of a Deployment, one made for a StatefulSet's replica.
+# ReadWriteOnce volumes: one in the template of a Deployment, and one created for a StatefulSet's replica.
 nodes: [n1, n2, n3]
 run:
   app/db: {on: [n1], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}}
@@ -6,7 +6,7 @@ run:
   app/two: {on: [n2, n2], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: disk}}]}}
   app/scaled: {on: [n2]}
 cases:
-  what lacks several kinds is named once:
+  the headline states one assumption for several unread storage kinds:
     ask: [n1]
     without: [PersistentVolumeClaim, PersistentVolume, CSINode]
     verdict: unknown
@@ -14,7 +14,7 @@ cases:
     exit: 3
     document:
       /headline/text: "Draining n1 finishes, provided that the volumes can be used on other nodes. Even then, db has no Ready pod until its replacement is Ready."
-  a budget would hold the drain for ever where the replacement waits for the volume of those that stay:
+  no PDB is suggested for replicas that share a ReadWriteOnce volume:
     ask: [n2]
     verdict: at-risk
     outcome: finishes
@@ -24,7 +24,7 @@ cases:
       /findings/1/remedy/command: 'kubectl patch hpa web-load -n app --type=merge -p ''{"spec":{"minReplicas":2,"maxReplicas":5}}'''
       /findings/0/object/name: two
       /findings/0/remedy/command: null
-  a second replica would wait for the volume of the first:
+  no second replica is suggested if it would share the volume of the first:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
@@ -33,9 +33,9 @@ cases:
     document:
       /findings/0/remedy/text: "drain when the outage is acceptable. db gets no second pod, because another replica would share its volume (claim disk)"
       /findings/0/remedy/command: null
-  without a volume it helps:
+  a restart is suggested for a workload without a volume:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/2/remedy/command: "kubectl cordon n2 && kubectl rollout restart deployment/web -n app && kubectl rollout status deployment/web -n app --timeout=10m"}}
-  a second replica of a StatefulSet would begin with an empty one:
+  no second replica is suggested for a StatefulSet, as its volume would be empty:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/command: null}}
 ---
 apiVersion: apps/v1

@@ -1,4 +1,4 @@
-# n3's kubelet has just fallen silent: its pods are Ready still, as the node controller has not come to them, and serve nothing.
+# n3 has just become unreachable. Its pods serve nothing, but the node controller has not yet marked them as not Ready.
 nodes: [n1, n2, n3]
 namespaces: [shop]
 run:
@@ -6,7 +6,7 @@ run:
   steady/policy: {on: [n1, n2]}
   app/web: {on: [n1, n3]}
 cases:
-  a webhook whose other backend is on a silent node is unserved:
+  a webhook is unavailable if its other backend is on an unreachable node:
     ask: [n1]
     verdict: unsafe
     outcome: finishes

@@ -1,19 +1,19 @@
-# How pods end, and how long that is waited for.
+# How pods terminate, and how long kubectl waits for them.
 nodes: [n1, n2, n3, n4, spare]
 run:
   ends/hook: {on: [n1]}
   ends/web: {on: [n1]}
   slow/web: {on: [n2, n2], spec: {terminationGracePeriodSeconds: 30}, pod: {metadata: {finalizers: [example.com/hold]}}}
 cases:
-  whoever admits what the kubelet writes cannot admit that of its own end:
+  a webhook on pod status blocks the termination of its own pod:
     ask: [n1]
     verdict: unsafe
     outcome: hangs
     exit: 1
     document: {/evictions/0/pod: hook-1-0, /evictions/0/action: stuck, /evictions/0/certainty: certain, /evictions/1/pod: web-1-0, /evictions/1/action: stuck, /evictions/1/certainty: possible}
-  a pod of the second round is not passed over before the time is out:
+  the timeout expires before kubectl skips a Terminating pod of the second round:
     {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=45s], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod: at-risk]}
-  but with a second more:
+  with one more second of timeout, kubectl skips the pod and finishes:
     {ask: [n2, --skip-wait-for-delete-timeout=10, --timeout=46s], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk]}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: hook, namespace: ends}, spec: {selector: {app: hook}, ports: [{port: 443}]}}

@@ -4,5 +4,5 @@ run:
   app/a: {on: [n1], spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: b}}}]}}
   app/b: {on: [n1, n2, n2, n3, n3]}
 cases:
-  pods that another one is spread by are counted until they are evicted:
+  a spread constraint counts another workload's pods until they are evicted:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk], document: {/findings/0/certainty: possible}}

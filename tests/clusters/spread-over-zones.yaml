@@ -4,7 +4,7 @@ run:
     on: [n1, n1]
     spec: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]}
 cases:
-  a zone is called a zone:
+  the finding for a skewed zone spread names the zones:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0

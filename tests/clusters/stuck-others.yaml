@@ -3,7 +3,7 @@ run:
   app/notebook: {on: [expired], pod: {metadata: {annotations: {karpenter.sh/do-not-disrupt: "true"}}}}
   app/web: {on: [free, scaled-down]}
 cases:
-  Karpenter waits for a pod that is marked, and the way on is to delete it:
+  Karpenter waits for a do-not-disrupt pod, and the plan deletes it:
     ask: [stuck]
     verdict: unsafe
     exit: 0

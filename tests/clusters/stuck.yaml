@@ -4,7 +4,7 @@ run:
   app/ledger: {on: [hangs]}
   app/api: {on: [left, free]}
 cases:
-  each node that somebody holds is told apart:
+  stuck distinguishes stuck, forgotten and interrupted drains:
     ask: [stuck]
     verdict: unsafe
     exit: 0
@@ -23,13 +23,13 @@ cases:
       /nodes/2/state: broken-off
       /nodes/2/since: "2026-01-02T00:00:00Z"
       /nodes/2/left/0/why: null
-  it is a gate where that is asked for:
+  stuck fails --fail-on unsafe:
     {ask: [stuck, --fail-on, unsafe], verdict: unsafe, exit: 1, findings: [pdb-blocks-drain: unsafe]}
-  what is accepted is no reason any more:
+  accepted findings do not fail --fail-on:
     ask: [stuck, --fail-on, at-risk, --accept, "pdb-blocks-drain,node-forgotten=empty"]
     verdict: safe
     exit: 0
-  without budgets nobody knows why a pod would stay:
+  the verdict is unknown without PDBs:
     {ask: [stuck], without: [PodDisruptionBudget], verdict: unknown, exit: 3, notAssessed: [budgets]}
 ---
 apiVersion: v1

@@ -6,7 +6,7 @@ run:
 cases:
   who removes a finalizer that we do not know may do so, or not:
     {ask: [n1], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod: at-risk], document: {/drain/certainty: possible}}
-  a possible hang is no more than possible where something was not read:
+  a possible hang is still reported as possible without PDBs:
     ask: [n1]
     without: [PodDisruptionBudget]
     verdict: unknown
@@ -14,19 +14,19 @@ cases:
     exit: 3
     document:
       /headline/text: "Draining n1 may hang, provided that no PDB protects held. Even then, pod app/held-1-0 may stay Terminating. It is unknown which controller removes the finalizer example.com/backup."
-  possible hangs pass where only unsafe fails:
+  a possible hang passes --fail-on unsafe:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0, findings: [finalizer-holds-pod: at-risk]}
   a pod that was Terminating before may never end:
     {ask: [n2], verdict: at-risk, outcome: hangs, exit: 1, findings: [stuck-terminating: at-risk]}
-  without a capture time nobody knows for how long it has been:
+  without a capture time, it is unknown how long a pod has been Terminating:
     {ask: [n2, --skip-wait-for-delete-timeout=60, --delete-emptydir-data=false], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [how long pod ending-1-0 has been Terminating]}
-  kubectl may be told not to wait for what does not end:
+  "--skip-wait-for-delete-timeout skips a pod that stays Terminating":
     {ask: [n1, --skip-wait-for-delete-timeout=60], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod]}
-  but a timeout before that ends the drain:
+  a --timeout that expires before the pod is skipped stops the drain:
     {ask: [n1, --skip-wait-for-delete-timeout=60, --timeout=80s], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod]}
-  and one after it does not:
+  a --timeout that expires after the pod is skipped lets the drain finish:
     {ask: [n1, --skip-wait-for-delete-timeout=60, --timeout=100s], verdict: at-risk, outcome: finishes, exit: 1, findings: [finalizer-holds-pod: at-risk]}
-  a controller that is being deleted makes nothing again:
+  a controller that is being deleted creates no replacement:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [orphaned-pod: at-risk], document: {/evictions/0/replacement/outcome: none}}
 ---
 apiVersion: apps/v1

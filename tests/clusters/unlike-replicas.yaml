@@ -1,9 +1,9 @@
-# Of two replicas a budget selects one, by a label that the other lacks.
+# A PDB selects one of two replicas, by a label that the other lacks.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n1], each: [{metadata: {labels: {app: web, kept: "yes"}}}, {}]}
 cases:
-  the one that the budget selects is stuck:
+  only the replica that the PDB selects is stuck:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, document: {/evictions/0/pod: web-1-0, /evictions/0/action: stuck, /evictions/1/action: evict}}
 ---
 apiVersion: policy/v1

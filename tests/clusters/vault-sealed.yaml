@@ -1,9 +1,9 @@
-# One of three is sealed since it was evicted: the others are all that Vault has.
+# One of three Vault servers has been sealed since its eviction, so Vault needs both others.
 nodes: [a, b, c]
 namespaces: [vault]
 run: {}
 cases:
-  who waits for somebody's hands comes first, not the budget:
+  the fix is to get the sealed server Ready, not to relax the PDB:
     ask: [b]
     verdict: unsafe
     outcome: hangs

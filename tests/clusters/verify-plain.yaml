@@ -1,20 +1,20 @@
-# `verify` on a cluster without GPUStack: the general rules, of every workload, in a few lines.
+# `verify` on a cluster without GPUStack summarizes the general checks of all workloads.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2], labels: {app: web}}
   app/cache: {on: [n1]}
 cases:
-  a plain cluster:
+  verify checks all workloads of a cluster without GPUStack:
     ask: [verify]
     verdict: safe
     exit: 0
     findings: [install-not-found: info, pdb-missing: info]
     document: {/install: null, /survivesAnyNode: null, /survives: "app/cache has only one replica", /checks/0/component: 2 workloads, /checks/0/state: ok}
-  what few files leave open is told once:
+  verify summarizes the checks as unknown for a partial capture:
     {ask: [verify], without: [Lease, EndpointSlice], verdict: unknown, exit: 3, document: {/checks/0/component: 2 workloads, /checks/0/state: unknown}}
-  an API server may run where no pod shows it:
+  control-plane is unknown without EndpointSlices, as an API server may have no pod:
     {ask: [control-plane], without: [EndpointSlice], verdict: unknown, exit: 3, notAssessed: [the files hold no endpointslices.discovery.k8s.io]}
-  a namespace, where no install is anywhere:
+  verify accepts a namespace without an installation:
     {ask: [verify, -n, app], verdict: safe, exit: 0}
-  a release that is not there:
+  an unknown release is an error:
     {ask: [verify, --release, other], exit: 3, says: there is no GPUStack installation of release other}

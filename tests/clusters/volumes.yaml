@@ -14,14 +14,14 @@ cases:
     document:
       /evictions/0/action: evict
       /evictions/1/action: stuck
-  without a budget they leave together:
+  with --disable-eviction, pods that share a volume move together:
     ask: [n1, --disable-eviction]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [eviction-bypasses-budget: at-risk, single-replica: at-risk]
     absent: [volume-pinned, not-assessed]
-  a node whose pods have no volumes asks for none of this:
+  storage kinds are not needed for pods without volumes:
     ask: [n2]
     verdict: at-risk
     outcome: finishes
@@ -29,35 +29,35 @@ cases:
     findings: [single-replica: at-risk]
     without: [PersistentVolumeClaim, PersistentVolume, StorageClass, CSINode, CSIDriver, VolumeAttachment, ResourceClaim, DeviceClass]
     absent: [not-assessed]
-  claims that were not read:
+  the verdict is unknown without PersistentVolumeClaims:
     ask: [n1, --disable-eviction]
     verdict: unknown
     outcome: finishes
     exit: 3
     without: [PersistentVolumeClaim]
     notAssessed: [persistentvolumeclaims]
-  volumes that were not read:
+  the verdict is unknown without PersistentVolumes:
     ask: [n1, --disable-eviction]
     verdict: unknown
     outcome: finishes
     exit: 3
     without: [PersistentVolume]
     notAssessed: [persistentvolumes]
-  limits that were not read:
+  the verdict is unknown without the volume limits of CSINodes:
     ask: [n1, --disable-eviction]
     verdict: unknown
     outcome: finishes
     exit: 3
     without: [CSINode]
     notAssessed: [csinodes]
-  a driver that was not read may attach nothing:
+  the outcome is unknown without CSIDrivers, as the volume may need no attachment:
     ask: [n1]
     verdict: unknown
     outcome: unknown
     exit: 3
     without: [CSIDriver]
     notAssessed: [csidrivers]
-  attachments matter where there is a limit:
+  VolumeAttachments are not needed if no node has a volume limit:
     ask: [n1, --disable-eviction]
     verdict: at-risk
     outcome: finishes

@@ -1,9 +1,9 @@
-# Others make way on n2 for a pod that waits.
+# A Pending pod is nominated for n2, where its victim is Terminating.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1], spec: {containers: [{name: main, resources: {requests: {cpu: "2"}}}]}}
 cases:
-  the place is another one's:
+  the verdict is unknown if a nominated pod may take the capacity:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [where the replacement of deployment/app/web fits]}
 ---
 apiVersion: v1

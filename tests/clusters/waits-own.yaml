@@ -1,11 +1,11 @@
-# A pod under a budget that was made a moment ago: it has a node and is Ready when kubectl asks again.
+# A PDB with a newly created pod, which is scheduled and Ready when kubectl retries the eviction.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  the drain waits for it:
+  the drain waits for the new pod and finishes:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain], document: {/evictions/0/action: evict}}
-  one whose container is about to start may be Ready soon, or never:
+  the drain may hang if a pod of the PDB is still in ContainerCreating:
     {ask: [n3], verdict: at-risk, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
 ---
 apiVersion: v1

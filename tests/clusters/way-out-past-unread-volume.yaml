@@ -3,7 +3,7 @@ nodes: [n1, n2]
 run:
   app/web: {on: [n1], spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
 cases:
-  the worst case of the way is not told as certain:
+  the plan reports its worst-case downtime as possible, not certain:
     ask: [n1]
     without: [PersistentVolumeClaim, PersistentVolume]
     verdict: unsafe

@@ -1,4 +1,4 @@
-# What is advised before a drain that goes wrong as it is.
+# Plans for drains that would hang or cause an outage.
 nodes: [n1, n2, n3, n4, n5, spare]
 namespaces: [held]
 run:
@@ -20,7 +20,7 @@ cases:
         - kubectl rollout status deployment/tolerant -n app --timeout=10m
       /ways/0/after/1: kubectl patch deployment tolerant -n app --type=merge -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
       /ways/0/verdict: safe
-  a webhook that judges evictions is asked by a dry run:
+  the plan tests an eviction webhook with a server-side dry run:
     ask: [n2]
     verdict: at-risk
     outcome: hangs
@@ -28,7 +28,7 @@ cases:
     document:
       /ways/0/before: [kubectl drain n2 --ignore-daemonsets --delete-emptydir-data --dry-run=server --timeout=20s]
       /ways/0/steps: [drain if the dry run passes]
-  who should answer a webhook is repaired first:
+  the fix is to repair the backend of an unavailable webhook:
     ask: [n3]
     verdict: unsafe
     outcome: hangs
@@ -36,13 +36,13 @@ cases:
     document:
       /findings/0/remedy/text: "get a pod behind Service guard/repairer Ready"
       /ways/0/steps: ["drain without waiting for Terminating pods"]
-  another replica of what names its node would run there, too:
+  a workload with a nodeName gets no extra replica:
     ask: [n4]
     verdict: at-risk
     outcome: finishes
     exit: 1
     document: {/ways/0/before: []}
-  a Job is not suspended whose pods may stay Terminating:
+  the plan does not suspend a Job whose pods may stay Terminating:
     ask: [n5]
     verdict: at-risk
     outcome: hangs

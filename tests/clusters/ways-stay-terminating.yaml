@@ -1,10 +1,10 @@
-# Pods that end but are never deleted: kubectl can go on without them.
+# Pods that stay Terminating. kubectl can skip waiting for them.
 nodes: [n1, n2, n3]
 run:
   app/web: {on: [n4, n1]}
   held/api: {on: [n1], pod: {metadata: {finalizers: [example.com/keep]}}}
 cases:
-  nobody stops the pods of a silent node, and its drain goes on without them:
+  the plan skips waiting for the pods of an unreachable node:
     ask: [n4]
     verdict: unsafe
     outcome: hangs
@@ -13,7 +13,7 @@ cases:
       /ways/0/drainCommand: kubectl drain n4 --ignore-daemonsets --delete-emptydir-data --skip-wait-for-delete-timeout=60
       /ways/0/outcome: finishes
       /ways/0/certainty: certain
-  the same helps against a finalizer that nobody may remove:
+  the plan skips waiting for a pod with an unknown finalizer:
     ask: [n1, --pod-selector, app=api]
     verdict: at-risk
     outcome: hangs

@@ -6,7 +6,7 @@ run:
   scaled/auto: {on: [n1, n2]}
   pinned/gpu: {on: [n1], spec: {nodeSelector: {kubernetes.io/hostname: n1}}}
 cases:
-  a drain that hangs for want of a replica gets one first, and nothing goes down:
+  the plan adds a replica to unblock a PDB without downtime:
     ask: [n1, --pod-selector, app=web]
     verdict: unsafe
     outcome: hangs
@@ -26,7 +26,7 @@ cases:
     outcome: finishes
     exit: 1
     document: {/ways/0/downtime: [], /ways/0/before/1: kubectl rollout restart deployment/api -n one}
-  of two budgets over a pod one selects nothing meanwhile, and the other is counted anew:
+  the plan disables one of two overlapping PDBs and forces a recount of the other:
     ask: [n1, --pod-selector, app=shop]
     verdict: unsafe
     outcome: fails
@@ -35,7 +35,7 @@ cases:
       /ways/0/before/0: "kubectl patch pdb first -n both --type=merge -p '{\"spec\":{\"selector\":{\"matchLabels\":{\"gpustack-ha/no-pod\":\"\"}}}}'"
       /ways/0/before/1: kubectl annotate pdb second -n both gpustack-ha/recount=
       /ways/0/after/2: kubectl annotate pdb second -n both gpustack-ha/recount-
-  what an autoscaler sets is set by its bounds:
+  the plan scales an autoscaled workload through the bounds of its HPA:
     ask: [n1, --pod-selector, app=auto]
     verdict: unsafe
     outcome: hangs
@@ -43,7 +43,7 @@ cases:
     document:
       /ways/0/before/1: "kubectl patch hpa auto -n scaled --type=merge -p '{\"spec\":{\"maxReplicas\":3,\"minReplicas\":3}}'"
       /ways/0/after/1: "kubectl patch hpa auto -n scaled --type=merge -p '{\"spec\":{\"maxReplicas\":2,\"minReplicas\":1}}'"
-  where no other node takes a second one, that is the reason:
+  the result explains that a second replica fits on no other node:
     ask: [n1, --pod-selector, app=gpu]
     verdict: unsafe
     outcome: finishes

@@ -1,10 +1,10 @@
-# A webhook that leaves out namespaces by name, on another node: its selector can be decided without their labels.
+# A webhook on another node that excludes namespaces by name. Its selector can be evaluated without their labels.
 nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2]}
   hooks/hook: {on: [n2], labels: {app: hook}, spec: {containers: [{name: main, ports: [{containerPort: 8443}]}]}}
 cases:
-  nobody needs to read the namespaces:
+  a selector on the namespace name needs no Namespace objects:
     ask: [n1]
     without: [Namespace]
     verdict: safe

@@ -14,7 +14,7 @@ run:
   other-kind/hook: {on: [other-kind]}
   other-kind/web: {on: [other-kind, spare]}
 cases:
-  a replacement may miss a change that is not read:
+  a replacement may miss an unknown mutation:
     ask: [identity]
     verdict: at-risk
     outcome: finishes
@@ -22,7 +22,7 @@ cases:
     findings: [webhook-unserved: at-risk]
     document:
       /ways/0/verdict: safe
-  accepting the outage of the webhook does not hide that:
+  accepting the webhook's outage does not hide the missed mutation:
     ask: [identity, --accept, single-replica]
     verdict: at-risk
     outcome: finishes
@@ -41,7 +41,7 @@ cases:
     outcome: finishes
     exit: 1
     findings: [webhook-unserved: at-risk]
-  the only sidecar of the evicted pod is that of another injector:
+  a sidecar of another injector is not attributed to the webhook:
     ask: [opt-in]
     verdict: at-risk
     outcome: finishes

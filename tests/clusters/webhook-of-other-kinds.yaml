@@ -1,10 +1,10 @@
-# A webhook for certificates, of which no Service was captured: no pod waits for its answer.
+# A webhook for certificates, whose Service was not captured. No pod depends on it.
 nodes: [n1, n2]
 run:
   certs/hook: {on: [n1, n2]}
   app/web: {on: [n1, n2]}
 cases:
-  whoever answers it changes no drain:
+  a webhook for other kinds does not need Services or EndpointSlices to be read:
     {ask: [n1], without: [Service, EndpointSlice], verdict: safe, exit: 0, outcome: finishes, absent: [not-assessed]}
 ---
 apiVersion: admissionregistration.k8s.io/v1

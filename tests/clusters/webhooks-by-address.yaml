@@ -1,4 +1,4 @@
-# Webhooks that are called by an address: of a node, of a pod, and of neither.
+# Webhooks that are called by URL, with the address of a node, of a pod, or of neither.
 nodes: [spare]
 run:
   app/web: {on: [hit, other, port, pod, spare]}
@@ -8,15 +8,15 @@ run:
   sys/pod: {on: [pod], pod: {status: {podIP: 198.51.100.1}}}
   sys/unready: {on: [spare], unready: true, pod: {status: {podIP: 198.51.100.2}}}
 cases:
-  a pod on the host's network answers at the address of its node:
+  a hostNetwork pod serves a webhook at the address of its node:
     {ask: [hit], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe], document: {/unserved/0/name: at-node, /unserved/0/until: never}}
-  not at that of another node:
+  a hostNetwork pod does not serve a webhook at the address of another node:
     {ask: [other], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [webhook-unserved]}
-  nor at another port:
+  a hostNetwork pod does not serve a webhook at another port:
     {ask: [port], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [webhook-unserved]}
-  a pod answers at its own address:
+  a pod serves a webhook at its pod IP:
     {ask: [pod], verdict: unsafe, outcome: finishes, exit: 1, findings: [webhook-unserved: unsafe]}
-  one that is not Ready answers nowhere:
+  an unready pod serves no webhook:
     {ask: [spare], verdict: safe, outcome: finishes, exit: 0, absent: [webhook-unserved]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: hit}, status: {addresses: [{type: InternalIP, address: 192.0.2.1}], allocatable: {cpu: "16", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

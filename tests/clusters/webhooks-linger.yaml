@@ -1,9 +1,9 @@
-# The last backend of a webhook may answer until after the other pods of its round are gone, or stop before.
+# The last backend of a webhook may stop before or after the other pods of its round are deleted.
 nodes: [n1, n2]
 run:
   app/hook: {on: [n1]}
 cases:
-  a StatefulSet makes its pod anew when the old one is gone, which the webhook may still admit:
+  the webhook may still admit a StatefulSet pod that is recreated after the old one is deleted:
     ask: [n1]
     verdict: unsafe
     outcome: finishes

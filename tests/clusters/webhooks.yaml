@@ -14,9 +14,9 @@ cases:
     outcome: finishes
     exit: 1
     findings: [webhook-unserved: unsafe]
-  without them nobody knows:
+  the verdict is unknown without EndpointSlices:
     {ask: [n1], without: [EndpointSlice], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [endpointslices, app/written]}
-  without Services neither:
+  the verdict is unknown without Services:
     {ask: [n1], without: [Service], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [app/written]}
 ---
 apiVersion: v1
