@@ -63,18 +63,18 @@ fn pod_key(pod: &Pod) -> PodKey {
 
 impl DryRunResults {
     /// Records whether admission allows the pod's eviction.
-    pub fn record_eviction(&mut self, pod: &Pod, answer: Result<(), Denial>) {
-        self.evictions.insert(pod_key(pod), answer);
+    pub fn record_eviction(&mut self, pod: &Pod, result: Result<(), Denial>) {
+        self.evictions.insert(pod_key(pod), result);
     }
 
     /// Records the result of creating the pod's replacement.
-    pub fn record_replacement(&mut self, pod: &Pod, answer: CreationResult) {
-        self.replacements.insert(pod_key(pod), answer);
+    pub fn record_replacement(&mut self, pod: &Pod, result: CreationResult) {
+        self.replacements.insert(pod_key(pod), result);
     }
 
     /// Returns whether admission allows the pod's eviction, or `None` if there is no result.
     pub fn eviction(&self, pod: &Pod) -> Option<Result<(), &Denial>> {
-        self.evictions.get(&pod_key(pod)).map(|answer| answer.as_ref().copied())
+        self.evictions.get(&pod_key(pod)).map(|result| result.as_ref().copied())
     }
 
     /// Returns the result of creating the pod's replacement, if there is one.

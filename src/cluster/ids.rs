@@ -9,8 +9,8 @@ macro_rules! ids {
         pub struct $name(usize);
 
         impl From<usize> for $name {
-            fn from(place: usize) -> Self {
-                Self(place)
+            fn from(index: usize) -> Self {
+                Self(index)
             }
         }
 

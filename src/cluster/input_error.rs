@@ -28,12 +28,12 @@ pub struct InputError {
 }
 
 impl InputError {
-    pub(super) fn new(what: impl Into<String>) -> Self {
+    pub(super) fn new(message: impl Into<String>) -> Self {
         Self {
             input: String::new(),
             position: None,
             document: None,
-            message: what.into(),
+            message: message.into(),
             excerpt: None,
             hint: None,
         }
@@ -59,24 +59,26 @@ impl InputError {
         if self.input.is_empty() { self.with_input(input) } else { self }
     }
 
-    pub(super) fn at(mut self, place: Position) -> Self {
-        self.position.get_or_insert(place);
+    pub(super) fn at(mut self, position: Position) -> Self {
+        self.position.get_or_insert(position);
         self
     }
 
     /// Attaches the source line of the error from `text`, which begins at `start` in the input.
     /// Does nothing if the line is not in `text`, or if there already is an excerpt.
     pub(super) fn with_excerpt(mut self, text: &str, start: Position) -> Self {
-        let Some(place) = self.position.filter(|_| self.excerpt.is_none()) else {
+        let Some(position) = self.position.filter(|_| self.excerpt.is_none()) else {
             return self;
         };
-        let Some(line) =
-            place.line.checked_sub(start.line).and_then(|index| text.lines().nth(index as usize))
+        let Some(line) = position
+            .line
+            .checked_sub(start.line)
+            .and_then(|index| text.lines().nth(index as usize))
         else {
             return self;
         };
-        let offset = if place.line == start.line { start.column } else { 1 };
-        let column = place.column.saturating_sub(offset) as usize;
+        let offset = if position.line == start.line { start.column } else { 1 };
+        let column = position.column.saturating_sub(offset) as usize;
         if line.chars().nth(column.saturating_sub(1)).is_none() {
             return self;
         }
@@ -99,16 +101,16 @@ impl InputError {
 impl fmt::Display for InputError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "cannot read {}", self.input)?;
-        if let Some(place) = self.position {
-            write!(formatter, ", line {}, column {}", place.line, place.column)?;
+        if let Some(position) = self.position {
+            write!(formatter, ", line {}, column {}", position.line, position.column)?;
         }
         if let Some(document) = self.document {
             write!(formatter, " (document {document})")?;
         }
         write!(formatter, ": {}", self.message)?;
-        if let (Some(excerpt), Some(place)) = (&self.excerpt, self.position) {
+        if let (Some(excerpt), Some(position)) = (&self.excerpt, self.position) {
             let (line, column) = &**excerpt;
-            let number = place.line.to_string();
+            let number = position.line.to_string();
             write!(
                 formatter,
                 "\n  {number} | {line}\n  {:width$} | {:>caret$}",

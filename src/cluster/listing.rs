@@ -129,10 +129,10 @@ impl<T: Object> Listing<T> {
 
     /// Returns the objects for modification, and invalidates the lookup indexes.
     fn items_mut(&mut self) -> &mut Vec<T> {
-        let read = Arc::make_mut(&mut self.storage);
-        read.by_node.take();
-        read.by_key.take();
-        &mut read.items
+        let storage = Arc::make_mut(&mut self.storage);
+        storage.by_node.take();
+        storage.by_key.take();
+        &mut storage.items
     }
 
     /// Replaces all objects and keeps the coverage.
@@ -204,9 +204,9 @@ impl<T: Object> Listing<T> {
         if items.is_sorted_by(|a, b| sort_key(a) < sort_key(b)) {
             return;
         }
-        let swaps = sorting_swaps(&|place| sort_key(&items[place]), items.len());
-        for (place, other) in swaps.into_iter().enumerate() {
-            items.swap(place, other);
+        let swaps = sorting_swaps(&|index| sort_key(&items[index]), items.len());
+        for (index, other) in swaps.into_iter().enumerate() {
+            items.swap(index, other);
         }
         items.dedup_by(|a, b| sort_key(a) == sort_key(b));
     }
@@ -263,7 +263,7 @@ impl<T: CopyOnWrite> Listing<T> {
             match self.storage.items.binary_search_by(|item| sort_key(item).cmp(&sort_key(&object)))
             {
                 // The key is unchanged, so the order and the lookup indexes stay valid.
-                Ok(place) => Arc::make_mut(&mut self.storage).items[place] = object,
+                Ok(index) => Arc::make_mut(&mut self.storage).items[index] = object,
                 Err(_) => added.push(object),
             }
         }
@@ -357,9 +357,9 @@ impl Listing<Pod> {
     /// Backup tools strip the status. An empty phase reveals this, because the API server sets a
     /// phase on every pod (`pkg/registry/core/pod/strategy.go`, PrepareForCreate).
     pub fn presume_ready(&mut self) -> bool {
-        let without = |pod: &&mut Pod| pod.node().is_some() && pod.status.phase.is_empty();
+        let lacks_status = |pod: &&mut Pod| pod.node().is_some() && pod.status.phase.is_empty();
         let mut any = false;
-        for pod in self.items_mut().iter_mut().filter(without) {
+        for pod in self.items_mut().iter_mut().filter(lacks_status) {
             pod.status.phase = "Running".into();
             let ready =
                 Condition { kind: "Ready".into(), status: "True".into(), ..Condition::default() };
@@ -383,11 +383,11 @@ impl Listing<PodDisruptionBudget> {
 /// The function is not generic, so the sort is compiled once for all kinds.
 fn sorting_swaps<'k>(key: &dyn Fn(usize) -> (&'k str, &'k str), count: usize) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).rev().collect();
-    order.sort_by_key(|place| key(*place));
-    for place in 0..count {
+    order.sort_by_key(|index| key(*index));
+    for index in 0..count {
         // An earlier swap moved this element, so follow it to its current index.
-        while order[place] < place {
-            order[place] = order[order[place]];
+        while order[index] < index {
+            order[index] = order[order[index]];
         }
     }
     order

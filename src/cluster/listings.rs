@@ -120,11 +120,11 @@ macro_rules! declare_listings {
 
             /// Returns the namespaces that contain at least one object.
             pub fn namespaces(&self) -> std::collections::BTreeSet<&str> {
-                let mut found = std::collections::BTreeSet::new();
+                let mut namespaces = std::collections::BTreeSet::new();
                 $(if $namespaced {
-                    found.extend(self.$field.loaded().iter().map(|object| Object::meta(object).namespace.as_str()));
+                    namespaces.extend(self.$field.loaded().iter().map(|object| Object::meta(object).namespace.as_str()));
                 })*
-                found
+                namespaces
             }
 
             /// Sorts every listing, keeps the last of any duplicates, and converts PDBs to

@@ -29,12 +29,12 @@ const BLOCK_SIZE: usize = 64;
 
 type OverlayBlock = [u32; BLOCK_SIZE];
 
-fn arena_get<T>(all: &boxcar::Vec<T>, number: u32) -> Option<&T> {
-    all.get(number.checked_sub(1)? as usize)
+fn arena_get<T>(arena: &boxcar::Vec<T>, number: u32) -> Option<&T> {
+    arena.get(number.checked_sub(1)? as usize)
 }
 
-fn arena_push<T>(all: &boxcar::Vec<T>, new: T) -> u32 {
-    u32::try_from(all.push(new) + 1).unwrap_or(0)
+fn arena_push<T>(arena: &boxcar::Vec<T>, new: T) -> u32 {
+    u32::try_from(arena.push(new) + 1).unwrap_or(0)
 }
 
 impl PodOverlay {
@@ -46,18 +46,18 @@ impl PodOverlay {
     pub(super) fn insert(&mut self, pods: BTreeMap<usize, Pod>) {
         let new: Vec<(usize, u32)> =
             pods.into_iter().map(|(index, pod)| (index, arena_push(&self.pods, pod))).collect();
-        for near in new.chunk_by(|(one, _), (other, _)| one / BLOCK_SIZE == other / BLOCK_SIZE) {
-            let place = near[0].0 / BLOCK_SIZE;
-            if self.blocks.len() <= place {
-                self.blocks.resize(place + 1, 0);
+        for entries in new.chunk_by(|(one, _), (other, _)| one / BLOCK_SIZE == other / BLOCK_SIZE) {
+            let block_index = entries[0].0 / BLOCK_SIZE;
+            if self.blocks.len() <= block_index {
+                self.blocks.resize(block_index + 1, 0);
             }
-            let mut block = arena_get(&self.block_arena, self.blocks[place])
+            let mut block = arena_get(&self.block_arena, self.blocks[block_index])
                 .copied()
                 .unwrap_or([0; BLOCK_SIZE]);
-            for (index, pod) in near {
+            for (index, pod) in entries {
                 block[index % BLOCK_SIZE] = *pod;
             }
-            self.blocks[place] = arena_push(&self.block_arena, block);
+            self.blocks[block_index] = arena_push(&self.block_arena, block);
         }
     }
 }

@@ -117,12 +117,12 @@ impl Listing<Pod> {
     /// Returns the id of the pod with this namespace and name.
     pub fn id_of(&self, namespace: &str, name: &str) -> Option<PodId> {
         let items = &self.storage.items;
-        let place = match items.binary_search_by(|pod| sort_key(pod).cmp(&(namespace, name))) {
+        let candidate = match items.binary_search_by(|pod| sort_key(pod).cmp(&(namespace, name))) {
             Ok(index) => index,
             // A replacement's name sorts directly after the name of the pod that it replaced.
             Err(after) => after.checked_sub(1)?,
         };
-        (sort_key(self.nth(place)) == (namespace, name)).then_some(place.into())
+        (sort_key(self.nth(candidate)) == (namespace, name)).then_some(candidate.into())
     }
 
     /// Returns the pods bound to a node.
@@ -195,50 +195,52 @@ impl Listing<Pod> {
         gone: impl IntoIterator<Item = PodId>,
         new: Vec<(PodId, Pod)>,
     ) -> Option<BTreeSet<PodId>> {
-        let mut empty: BTreeSet<usize> = gone.into_iter().map(usize::from).collect();
-        let mut others: BTreeMap<usize, Pod> = BTreeMap::new();
-        let mut more = Vec::new();
-        for (place, pod) in new {
-            let place = usize::from(place);
-            let next = self.storage.items.get(place + 1);
+        let mut vacant: BTreeSet<usize> = gone.into_iter().map(usize::from).collect();
+        let mut replacements: BTreeMap<usize, Pod> = BTreeMap::new();
+        let mut appended = Vec::new();
+        for (index, pod) in new {
+            let index = usize::from(index);
+            let next = self.storage.items.get(index + 1);
             let in_order = || next.is_none_or(|next| sort_key(&pod) < sort_key(next));
-            match empty.contains(&place) && in_order()
-                || sort_key(self.nth(place)) == sort_key(&pod)
+            match vacant.contains(&index) && in_order()
+                || sort_key(self.nth(index)) == sort_key(&pod)
             {
                 true => {
-                    empty.remove(&place);
-                    others.insert(place, pod);
+                    vacant.remove(&index);
+                    replacements.insert(index, pod);
                 }
-                false => more.push(pod),
+                false => appended.push(pod),
             }
         }
-        let places = others.keys().copied().map(PodId::from).collect();
-        let in_place = empty.is_empty() && more.is_empty();
-        self.apply_replacements(others);
+        let changed_ids = replacements.keys().copied().map(PodId::from).collect();
+        let in_place = vacant.is_empty() && appended.is_empty();
+        self.apply_replacements(replacements);
         if !in_place {
-            let left = self.loaded().enumerate().filter(|(place, _)| !empty.contains(place));
-            let mut all = Vec::with_capacity(self.storage.items.len() + more.len());
-            all.extend(left.map(|(_, pod)| pod.clone()).chain(more));
+            let kept = self.loaded().enumerate().filter(|(index, _)| !vacant.contains(index));
+            let mut all = Vec::with_capacity(self.storage.items.len() + appended.len());
+            all.extend(kept.map(|(_, pod)| pod.clone()).chain(appended));
             self.replace_all(all);
         }
-        in_place.then_some(places)
+        in_place.then_some(changed_ids)
     }
 
-    fn apply_replacements(&mut self, others: BTreeMap<usize, Pod>) {
+    fn apply_replacements(&mut self, replacements: BTreeMap<usize, Pod>) {
         // For each affected node: whether any pod leaves it, and the indexes of arriving pods.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
-        for (place, pod) in &others {
-            nodes.entry(self.nth(*place).node_name.clone()).or_default().0 = true;
-            nodes.entry(pod.node_name.clone()).or_default().1.extend(u32::try_from(*place));
+        for (index, pod) in &replacements {
+            nodes.entry(self.nth(*index).node_name.clone()).or_default().0 = true;
+            nodes.entry(pod.node_name.clone()).or_default().1.extend(u32::try_from(*index));
         }
         nodes.remove("");
         for (node, (some_leave, mut pods)) in nodes {
             let before = self.indexes_on(&node).iter().copied();
-            pods.extend(before.filter(|pod| !some_leave || !others.contains_key(&(*pod as usize))));
+            pods.extend(
+                before.filter(|pod| !some_leave || !replacements.contains_key(&(*pod as usize))),
+            );
             pods.sort_unstable();
             self.overlay.by_node.insert_mut(node, Arc::new(pods));
         }
-        self.overlay.insert(others);
+        self.overlay.insert(replacements);
     }
 }
 
@@ -304,16 +306,16 @@ mod tests {
             let mut changed = listing(pods.iter().map(|(name, node)| pod(name, *node)));
             for (drained, to) in drains {
                 let gone: Vec<String> = pods.iter().filter(|(_, node)| **node == drained).map(|(name, _)| name.clone()).collect();
-                let places: Vec<PodId> = gone.iter().map(|name| changed.id_of("n", name).unwrap()).collect();
+                let ids: Vec<PodId> = gone.iter().map(|name| changed.id_of("n", name).unwrap()).collect();
                 pods.retain(|name, _| !gone.contains(name));
                 let new: Vec<(String, u8)> = gone.iter().map(|name| format!("{name}+")).zip(to).collect();
-                let others = places.iter().zip(&new).map(|(place, (name, to))| (*place, pod(name, *to)));
-                changed.replace_pods(places.clone(), others.collect());
+                let others = ids.iter().zip(&new).map(|(id, (name, to))| (*id, pod(name, *to)));
+                changed.replace_pods(ids.clone(), others.collect());
                 pods.extend(new);
-                let anew = listing(pods.iter().map(|(name, node)| pod(name, *node)));
-                prop_assert_eq!(names(changed.loaded()), names(anew.loaded()));
+                let rebuilt = listing(pods.iter().map(|(name, node)| pod(name, *node)));
+                prop_assert_eq!(names(changed.loaded()), names(rebuilt.loaded()));
                 for node in ["1", "2", "3"] {
-                    prop_assert_eq!(names(changed.loaded_on_node(node)), names(anew.loaded_on_node(node)));
+                    prop_assert_eq!(names(changed.loaded_on_node(node)), names(rebuilt.loaded_on_node(node)));
                 }
                 for name in pods.keys() {
                     prop_assert!(changed.find("n", name).is_some());

@@ -38,8 +38,8 @@ impl ProgressLine {
     /// Enables status lines if the terminal supports them. They stay off during shell completion
     /// and watches, which do not leave the terminal free.
     pub fn enable() {
-        let able = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
-        ENABLED.store(able && io::stderr().is_terminal(), Ordering::Relaxed);
+        let supported = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
+        ENABLED.store(supported && io::stderr().is_terminal(), Ordering::Relaxed);
     }
 
     /// Disables status lines.
@@ -47,16 +47,16 @@ impl ProgressLine {
         ENABLED.store(false, Ordering::Relaxed);
     }
 
-    /// Shows `what` with the time elapsed since `since`. The text is not escaped.
-    pub fn new(what: impl Into<String>, since: Instant) -> Self {
+    /// Shows `message` with the time elapsed since `since`. The text is not escaped.
+    pub fn new(message: impl Into<String>, since: Instant) -> Self {
         if !ENABLED.load(Ordering::Relaxed) {
             return Self { stop: None, thread: None };
         }
-        let what = what.into();
+        let message = message.into();
         let (stop, stopped) = mpsc::channel();
         let id = NEXT_ID.fetch_add(1, Ordering::Relaxed);
         lock_active().push(id);
-        let thread = thread::Builder::new().spawn(move || draw(id, &what, since, &stopped)).ok();
+        let thread = thread::Builder::new().spawn(move || draw(id, &message, since, &stopped)).ok();
         if thread.is_none() {
             lock_active().retain(|other| *other != id);
         }
@@ -74,7 +74,7 @@ impl Drop for ProgressLine {
     }
 }
 
-fn draw(id: u64, what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
+fn draw(id: u64, message: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
     let mut pause = INITIAL_DELAY.saturating_sub(since.elapsed());
     while stopped.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
         pause = REDRAW_INTERVAL;
@@ -83,7 +83,7 @@ fn draw(id: u64, what: &str, since: Instant, stopped: &mpsc::Receiver<()>) {
         }
         signals::listen(Signal::Interrupt);
         let mut drawn = lock_drawn();
-        let line = format_line(what, since.elapsed(), terminal_width());
+        let line = format_line(message, since.elapsed(), terminal_width());
         let mut out = io::stderr().lock();
         *drawn = write!(out, "{CLEAR_LINE}{line}").and_then(|()| out.flush()).is_ok();
     }
@@ -112,11 +112,11 @@ fn terminal_width() -> usize {
 }
 
 /// Formats the status line, truncated so that it does not wrap.
-fn format_line(what: &str, elapsed: Duration, columns: usize) -> String {
+fn format_line(message: &str, elapsed: Duration, columns: usize) -> String {
     let time = format!(", {} s", elapsed.as_secs());
     let room = columns.saturating_sub(time.chars().count() + 1);
-    let what: String = what.chars().take(room).collect();
-    format!("{what}{time}")
+    let message: String = message.chars().take(room).collect();
+    format!("{message}{time}")
 }
 
 /// Clears the status line, so that other output can be printed.

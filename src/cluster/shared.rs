@@ -156,9 +156,10 @@ impl<T: Pooled> Shared<T> {
     }
 
     /// Looks up encoded bytes in the decode cache, and counts the hit or miss.
-    fn lookup_cached(form: u64, text: &[u8]) -> Option<Self> {
+    fn lookup_cached(encoding_tag: u64, text: &[u8]) -> Option<Self> {
         T::decode_cache().with_borrow_mut(|cache| {
-            let known = cache.values.get(&form).and_then(|values| values.get(text)).cloned();
+            let known =
+                cache.values.get(&encoding_tag).and_then(|values| values.get(text)).cloned();
             match known {
                 Some(_) => cache.hits = cache.hits.saturating_add(1),
                 None => cache.misses = cache.misses.saturating_add(1),
@@ -167,14 +168,14 @@ impl<T: Pooled> Shared<T> {
         })
     }
 
-    fn insert_cached(&self, form: u64, text: &[u8]) {
+    fn insert_cached(&self, encoding_tag: u64, text: &[u8]) {
         T::decode_cache().with_borrow_mut(|cache| {
             if cache.bytes > MAX_CACHE_BYTES {
                 cache.values.clear();
                 cache.bytes = 0;
             }
             cache.bytes += text.len();
-            cache.values.entry(form).or_default().insert(text.into(), self.clone());
+            cache.values.entry(encoding_tag).or_default().insert(text.into(), self.clone());
         });
     }
 }
@@ -354,14 +355,16 @@ impl<'de, T: Pooled + DeserializeOwned> Visitor<'de> for SharedVisitor<T> {
     /// bytes and the value. The value is decoded only on a cache miss.
     fn visit_seq<A: SeqAccess<'de>>(self, mut parts: A) -> Result<Shared<T>, A::Error> {
         let missing = || A::Error::custom("a value without its parts");
-        let form = parts.next_element::<u64>()?.ok_or_else(missing)?;
-        let text =
-            match parts.next_element_seed(CacheLookup(form, PhantomData))?.ok_or_else(missing)? {
-                Ok(known) => return Ok(known),
-                Err(text) => text,
-            };
+        let encoding_tag = parts.next_element::<u64>()?.ok_or_else(missing)?;
+        let text = match parts
+            .next_element_seed(CacheLookup(encoding_tag, PhantomData))?
+            .ok_or_else(missing)?
+        {
+            Ok(known) => return Ok(known),
+            Err(text) => text,
+        };
         let value = parts.next_element::<T>()?.map(Shared::new).ok_or_else(missing)?;
-        value.insert_cached(form, &text);
+        value.insert_cached(encoding_tag, &text);
         Ok(value)
     }
 }

@@ -94,15 +94,15 @@ pub fn listen(signal: Signal) {
     if signal.is_ignored() {
         return;
     }
-    let (ready, listens) = mpsc::channel();
+    let (ready, registered) = mpsc::channel();
     // Use a dedicated thread, because the main thread may be in a long computation.
-    let waits = move || -> io::Result<()> {
+    let run_listener = move || -> io::Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(receive_signals(signal, ready))
     };
-    if thread::Builder::new().spawn(waits).is_ok() {
+    if thread::Builder::new().spawn(run_listener).is_ok() {
         // An error means that the listener failed to start, so the default action applies.
-        let _ = listens.recv();
+        let _ = registered.recv();
     }
 }
 

@@ -26,7 +26,7 @@ impl CredentialSource {
     pub(super) async fn prefetch(&self) -> Result<(), ConnectError> {
         match self {
             Self::Plugin(plugin) => plugin.credential().await.map(|_| ()),
-            Self::Oidc(login) => login.id_token().await.map(|_| ()),
+            Self::Oidc(session) => session.id_token().await.map(|_| ()),
         }
     }
 
@@ -46,20 +46,20 @@ impl CredentialSource {
     ) -> Result<http::Response<Body>, BoxError> {
         match self {
             Self::Plugin(plugin) => {
-                let printed = plugin.credential().await?;
-                if let Some(token) = &printed.token {
+                let credential = plugin.credential().await?;
+                if let Some(token) = &credential.token {
                     request.headers_mut().insert(AUTHORIZATION, bearer_header(token)?);
                 }
                 let response = client.send(request).await?;
                 if response.status() == StatusCode::UNAUTHORIZED {
-                    plugin.invalidate(&printed);
+                    plugin.invalidate(&credential);
                 }
                 Ok(response)
             }
-            Self::Oidc(login) => {
+            Self::Oidc(session) => {
                 request
                     .headers_mut()
-                    .insert(AUTHORIZATION, bearer_header(&login.id_token().await?)?);
+                    .insert(AUTHORIZATION, bearer_header(&session.id_token().await?)?);
                 Ok(client.send(request).await?)
             }
         }

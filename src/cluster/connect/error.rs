@@ -348,7 +348,7 @@ pub(super) fn without_password(url: &str) -> String {
     match url.split_once("://") {
         Some((scheme, rest)) => {
             let authority = rest.find(['/', '?']).unwrap_or(rest.len());
-            let host = rest[..authority].rfind('@').map_or(0, |found| found + 1);
+            let host = rest[..authority].rfind('@').map_or(0, |index| index + 1);
             format!("{scheme}://{}", &rest[host..])
         }
         None => url.to_owned(),

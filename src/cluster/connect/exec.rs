@@ -77,8 +77,8 @@ impl ExecPlugin {
         quiet: bool,
     ) -> Arc<Self> {
         let key = json!([config, cluster, quiet]);
-        let mut known = lock(&PLUGINS);
-        if let Some((_, plugin)) = known.iter().find(|(other, _)| *other == key) {
+        let mut plugins = lock(&PLUGINS);
+        if let Some((_, plugin)) = plugins.iter().find(|(other, _)| *other == key) {
             return plugin.clone();
         }
         let plugin = Arc::new(Self {
@@ -88,7 +88,7 @@ impl ExecPlugin {
             cached_credential: Mutex::default(),
             run_lock: Mutex::default(),
         });
-        known.push((key, plugin.clone()));
+        plugins.push((key, plugin.clone()));
         plugin
     }
 
@@ -96,8 +96,8 @@ impl ExecPlugin {
     pub(super) async fn credential(
         self: &Arc<Self>,
     ) -> Result<Arc<PluginCredential>, ConnectError> {
-        if let Some(printed) = self.unexpired_credential() {
-            return Ok(printed);
+        if let Some(credential) = self.unexpired_credential() {
+            return Ok(credential);
         }
         let plugin = self.clone();
         let run = tokio::task::spawn_blocking(move || plugin.renew());
@@ -105,25 +105,27 @@ impl ExecPlugin {
     }
 
     fn unexpired_credential(&self) -> Option<Arc<PluginCredential>> {
-        let printed = lock(&self.cached_credential).clone();
-        printed.filter(|printed| printed.expires.is_none_or(|expires| Timestamp::now() < expires))
+        let credential = lock(&self.cached_credential).clone();
+        credential.filter(|credential| {
+            credential.expires.is_none_or(|expires| Timestamp::now() < expires)
+        })
     }
 
     fn renew(&self) -> Result<Arc<PluginCredential>, ConnectError> {
-        let _alone = lock(&self.run_lock);
-        if let Some(printed) = self.unexpired_credential() {
-            return Ok(printed);
+        let _guard = lock(&self.run_lock);
+        if let Some(credential) = self.unexpired_credential() {
+            return Ok(credential);
         }
-        let printed = Arc::new(self.run()?);
-        *lock(&self.cached_credential) = Some(printed.clone());
-        Ok(printed)
+        let credential = Arc::new(self.run()?);
+        *lock(&self.cached_credential) = Some(credential.clone());
+        Ok(credential)
     }
 
     /// Discards a credential that the server rejected, so that the next request runs the plugin
     /// again.
-    pub(super) fn invalidate(&self, printed: &Arc<PluginCredential>) {
+    pub(super) fn invalidate(&self, credential: &Arc<PluginCredential>) {
         let mut last = lock(&self.cached_credential);
-        if last.as_ref().is_some_and(|last| Arc::ptr_eq(last, printed)) {
+        if last.as_ref().is_some_and(|last| Arc::ptr_eq(last, credential)) {
             *last = None;
         }
     }
@@ -151,9 +153,9 @@ impl ExecPlugin {
         let config = &self.config;
         let name = config.command.clone().unwrap_or_default();
         let interactive = self.may_prompt()?;
-        let mut asked = json!({"kind": "ExecCredential", "apiVersion": config.api_version, "spec": {"interactive": interactive}});
+        let mut exec_info = json!({"kind": "ExecCredential", "apiVersion": config.api_version, "spec": {"interactive": interactive}});
         if let Some(cluster) = &self.cluster {
-            asked["spec"]["cluster"] = json!(cluster);
+            exec_info["spec"]["cluster"] = json!(cluster);
         }
         let variables = config.env.iter().flatten();
         let output = Command::new(&name)
@@ -162,7 +164,7 @@ impl ExecPlugin {
                 variables
                     .filter_map(|variable| Some((variable.get("name")?, variable.get("value")?))),
             )
-            .env("KUBERNETES_EXEC_INFO", asked.to_string())
+            .env("KUBERNETES_EXEC_INFO", exec_info.to_string())
             .stdin(if interactive { Stdio::inherit() } else { Stdio::null() })
             // Pass stderr through, because plugins print login instructions there.
             .stderr(if self.quiet { Stdio::null() } else { Stdio::inherit() })
@@ -181,9 +183,9 @@ impl ExecPlugin {
         let credential: ExecCredential = serde_saphyr::from_slice(&output.stdout)
             .map_err(|_| self.failure("it did not print an ExecCredential"))?;
         let status = credential.status.unwrap_or_default();
-        let given = |text: Option<String>| text.filter(|text| !text.is_empty());
+        let non_empty = |text: Option<String>| text.filter(|text| !text.is_empty());
         let certificate =
-            match (given(status.client_certificate_data), given(status.client_key_data)) {
+            match (non_empty(status.client_certificate_data), non_empty(status.client_key_data)) {
                 (None, None) => None,
                 (Some(certificate), Some(key)) => {
                     Some(Arc::new(certified_key(&certificate, &key).map_err(|error| {
@@ -192,7 +194,7 @@ impl ExecPlugin {
                 }
                 _ => return Err(self.failure("it printed a certificate or a key, and not both")),
             };
-        let token = given(status.token);
+        let token = non_empty(status.token);
         if token.is_none() && certificate.is_none() {
             return Err(self.failure("it printed no credential"));
         }

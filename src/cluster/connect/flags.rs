@@ -135,13 +135,13 @@ impl ConnectionFlags {
                 push_flag(&mut words, flag, &path.to_string_lossy());
             }
         }
-        let before = [
+        let identity_flags = [
             ("--context", &self.context),
             ("--cluster", &self.cluster),
             ("--user", &self.user),
             ("--as", &self.as_user),
         ];
-        for (flag, value) in before {
+        for (flag, value) in identity_flags {
             if let Some(value) = value.as_ref().filter(|value| !value.is_empty()) {
                 push_flag(&mut words, flag, value);
             }
@@ -152,7 +152,7 @@ impl ConnectionFlags {
         for extra in &self.as_user_extra {
             push_flag(&mut words, "--as-user-extra", extra);
         }
-        let after = [
+        let other_flags = [
             ("--as-uid", &self.as_uid),
             ("--server", &self.server),
             ("--username", &self.username),
@@ -161,7 +161,7 @@ impl ConnectionFlags {
             ("--client-key", &self.client_key),
             ("--tls-server-name", &self.tls_server_name),
         ];
-        for (flag, value) in after {
+        for (flag, value) in other_flags {
             if let Some(value) = value {
                 push_flag(&mut words, flag, value);
             }

@@ -60,28 +60,28 @@ fn load(
         }
         _ => environment.home.iter().map(|home| home.join(".kube").join("config")).collect(),
     };
-    let mut found = MergedKubeconfig::default();
+    let mut loaded = MergedKubeconfig::default();
     for path in paths {
         match read(&path) {
             Ok(mut file) => {
                 file.resolve_paths(path.parent().unwrap_or(Path::new("")));
                 let users =
                     file.users.iter().flatten().map(|named| (named.name.clone(), path.clone()));
-                found.user_origins.extend(users);
-                found.merged.merge(file);
-                found.tried_paths.push((path, true));
+                loaded.user_origins.extend(users);
+                loaded.merged.merge(file);
+                loaded.tried_paths.push((path, true));
             }
             // kubectl ignores missing files in `KUBECONFIG`, but requires the one in
             // `--kubeconfig`.
             Err(ConnectError::ReadKubeconfig { source, .. })
                 if flags.kubeconfig.is_none() && source.kind() == std::io::ErrorKind::NotFound =>
             {
-                found.tried_paths.push((path, false));
+                loaded.tried_paths.push((path, false));
             }
             Err(error) => return Err(error),
         }
     }
-    Ok(found)
+    Ok(loaded)
 }
 
 /// Returns the in-cluster configuration of a pod's service account. It is the fallback if no server
@@ -111,21 +111,23 @@ pub(super) fn resolve(
     flags: &ConnectionFlags,
     environment: &Environment,
 ) -> Result<ResolvedConfig, ConnectError> {
-    let MergedKubeconfig { merged: kubeconfig, tried_paths: looked, user_origins: origins } =
+    let MergedKubeconfig { merged: kubeconfig, tried_paths, user_origins: origins } =
         load(flags, environment)?;
     let names = kubeconfig.names();
-    let given = |flag: &Option<String>| flag.clone().filter(|value| !value.is_empty());
-    let nothing = || ConnectError::NoKubeconfig {
-        looked: looked.iter().map(|(path, _)| path.display().to_string()).collect(),
+    let non_empty = |flag: &Option<String>| flag.clone().filter(|value| !value.is_empty());
+    let no_kubeconfig_error = || ConnectError::NoKubeconfig {
+        looked: tried_paths.iter().map(|(path, _)| path.display().to_string()).collect(),
     };
-    if [&flags.context, &flags.cluster, &flags.user].into_iter().any(|flag| given(flag).is_some())
-        && !looked.iter().any(|(_, found)| *found)
+    if [&flags.context, &flags.cluster, &flags.user]
+        .into_iter()
+        .any(|flag| non_empty(flag).is_some())
+        && !tried_paths.iter().any(|(_, exists)| *exists)
     {
-        return Err(nothing());
+        return Err(no_kubeconfig_error());
     }
 
-    let asked = given(&flags.context);
-    let mut context_name = asked.clone().or_else(|| kubeconfig.current_context.clone());
+    let context_flag = non_empty(&flags.context);
+    let mut context_name = context_flag.clone().or_else(|| kubeconfig.current_context.clone());
     let context = match &context_name {
         None => Context::default(),
         Some(name) => kubeconfig
@@ -138,36 +140,38 @@ pub(super) fn resolve(
                 what: KubeconfigEntry::Context,
                 name: name.clone(),
                 known: names.contexts.clone(),
-                asked: asked.is_some(),
+                asked: context_flag.is_some(),
             })?,
     };
 
-    let asked = given(&flags.cluster);
-    let cluster_name = asked.clone().or(context.cluster).unwrap_or_default();
+    let cluster_flag = non_empty(&flags.cluster);
+    let cluster_name = cluster_flag.clone().or(context.cluster).unwrap_or_default();
     let cluster = kubeconfig
         .clusters
         .iter()
         .flatten()
         .find(|named| named.name == cluster_name)
         .and_then(|named| named.cluster.clone());
-    if cluster.is_none() && !cluster_name.is_empty() && (asked.is_some() || flags.server.is_none())
+    if cluster.is_none()
+        && !cluster_name.is_empty()
+        && (cluster_flag.is_some() || flags.server.is_none())
     {
         return Err(ConnectError::UnknownName {
             what: KubeconfigEntry::Cluster,
             name: cluster_name,
             known: names.clusters,
-            asked: asked.is_some(),
+            asked: cluster_flag.is_some(),
         });
     }
-    let asked = given(&flags.user);
-    let user_name = asked.clone().or(context.user).unwrap_or_default();
+    let user_flag = non_empty(&flags.user);
+    let user_name = user_flag.clone().or(context.user).unwrap_or_default();
     let user = kubeconfig
         .users
         .iter()
         .flatten()
         .find(|named| named.name == user_name)
         .and_then(|named| named.auth_info.clone());
-    if user.is_none() && asked.is_some() {
+    if user.is_none() && user_flag.is_some() {
         return Err(ConnectError::UnknownName {
             what: KubeconfigEntry::User,
             name: user_name,
@@ -178,14 +182,14 @@ pub(super) fn resolve(
     // As in client-go, a context that names an undefined user has no credentials.
     let (mut cluster, mut user) = (cluster.unwrap_or_default(), user.unwrap_or_default());
 
-    let server = given(&flags.server);
+    let server = non_empty(&flags.server);
     let has_server =
         server.is_some() || cluster.server.as_ref().is_some_and(|server| !server.is_empty());
     if !has_server {
         (cluster, user) = match in_cluster_config(environment) {
-            Some(found) => {
+            Some(in_cluster) => {
                 context_name = None;
-                found
+                in_cluster
             }
             None if context_name.is_some() || !cluster_name.is_empty() => {
                 return Err(ConnectError::Settings(format!(
@@ -193,12 +197,12 @@ pub(super) fn resolve(
                 )));
             }
             None if names.contexts.is_empty() && names.clusters.is_empty() => {
-                return Err(nothing());
+                return Err(no_kubeconfig_error());
             }
             None => {
-                let files = looked
+                let files = tried_paths
                     .iter()
-                    .filter(|(_, found)| *found)
+                    .filter(|(_, exists)| *exists)
                     .map(|(path, _)| path.display().to_string())
                     .collect();
                 return Err(ConnectError::NoCurrentContext { files, known: names.contexts });
@@ -208,7 +212,7 @@ pub(super) fn resolve(
 
     // Apply the flag overrides, as client-go's getCluster and getAuthInfo do.
     if flags.tls_server_name.is_some() || server.is_some() {
-        cluster.tls_server_name = given(&flags.tls_server_name);
+        cluster.tls_server_name = non_empty(&flags.tls_server_name);
     }
     cluster.tls_server_name = cluster.tls_server_name.filter(|name| !name.is_empty());
     cluster.server = server.or(cluster.server);
@@ -237,7 +241,7 @@ pub(super) fn resolve(
         ));
     }
 
-    if let Some(token) = given(&flags.token) {
+    if let Some(token) = non_empty(&flags.token) {
         // As in client-go, `--token` overrides other sources of an Authorization header.
         (user.username, user.password, user.token_file, user.exec, user.auth_provider) =
             (None, None, None, None, None);
@@ -250,9 +254,9 @@ pub(super) fn resolve(
     if flags.client_key.is_some() {
         (user.client_key, user.client_key_data) = (flags.client_key.clone(), None);
     }
-    if given(&flags.username).is_some() || given(&flags.password).is_some() {
-        user.username = given(&flags.username).or(user.username);
-        user.password = given(&flags.password).map(Into::into).or(user.password);
+    if non_empty(&flags.username).is_some() || non_empty(&flags.password).is_some() {
+        user.username = non_empty(&flags.username).or(user.username);
+        user.password = non_empty(&flags.password).map(Into::into).or(user.password);
     }
     if inline_token(&user).is_some_and(|token| !token.is_empty())
         && (user.username.is_some() || user.password.is_some())
@@ -304,12 +308,12 @@ pub(super) fn resolve(
 /// Applies the impersonation flags. Each flag overrides only its own field, as in `merge`
 /// (`clientcmd/merge.go`).
 fn apply_impersonation(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(), ConnectError> {
-    let or = |flag: &Option<String>, field: &mut Option<String>| {
+    let override_field = |flag: &Option<String>, field: &mut Option<String>| {
         let given = flag.clone().or(field.take());
         *field = given.filter(|value| !value.is_empty());
     };
-    or(&flags.as_user, &mut user.impersonate);
-    or(&flags.as_uid, &mut user.impersonate_uid);
+    override_field(&flags.as_user, &mut user.impersonate);
+    override_field(&flags.as_uid, &mut user.impersonate_uid);
     if !flags.as_group.is_empty() {
         user.impersonate_groups = Some(flags.as_group.clone());
     }
@@ -319,10 +323,10 @@ fn apply_impersonation(user: &mut AuthInfo, flags: &ConnectionFlags) -> Result<(
     }
     user.impersonate_user_extra.get_or_insert_default().extend(extra);
 
-    let more = user.impersonate_uid.is_some()
+    let needs_user = user.impersonate_uid.is_some()
         || user.impersonate_groups.as_ref().is_some_and(|groups| !groups.is_empty())
         || user.impersonate_user_extra.as_ref().is_some_and(|extra| !extra.is_empty());
-    if user.impersonate.is_none() && more {
+    if user.impersonate.is_none() && needs_user {
         return Err(ConnectError::Settings(
             "a UID, groups or extra fields to impersonate need a user: --as".to_owned(),
         ));
@@ -374,9 +378,9 @@ fn set_token(user: &mut AuthInfo, token: &str) {
 /// precedence, and the inline token is the fallback if the file is unusable
 /// (`k8s.io/client-go/transport/round_trippers.go`, bearerAuthRoundTripper).
 fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
-    let material = |message: String| ConnectError::CredentialData { what: "the token", message };
-    let mut written = inline_token(user).filter(|token| !token.is_empty());
-    if written.is_none() {
+    let token_error = |message: String| ConnectError::CredentialData { what: "the token", message };
+    let mut selected = inline_token(user).filter(|token| !token.is_empty());
+    if selected.is_none() {
         user.token = None;
     }
     user.token_file = user.token_file.take().filter(|path| !path.is_empty());
@@ -390,19 +394,19 @@ fn check_token(user: &mut AuthInfo) -> Result<(), ConnectError> {
             // client-go trims the trailing newline, but kube would send the file unchanged.
             Ok(text) if text.trim().len() < text.len() => {
                 set_token(user, text.trim());
-                written = Some(text.trim().to_owned());
+                selected = Some(text.trim().to_owned());
             }
             Ok(text) => {
                 user.token = None;
-                written = Some(text);
+                selected = Some(text);
             }
-            Err(_) if written.is_some() => user.token_file = None,
-            Err(why) => return Err(material(format!("{path}: {why}"))),
+            Err(_) if selected.is_some() => user.token_file = None,
+            Err(why) => return Err(token_error(format!("{path}: {why}"))),
         }
     }
-    match written {
+    match selected {
         // kube panics on a token that is not a valid header value.
-        Some(token) if http::HeaderValue::try_from(&token).is_err() => Err(material(
+        Some(token) if http::HeaderValue::try_from(&token).is_err() => Err(token_error(
             "it holds a line break or another character that cannot be sent".to_owned(),
         )),
         _ => Ok(()),

@@ -67,8 +67,9 @@ impl Kuberc {
             };
         }
         let named = flag.or(variable.map(Path::new));
-        let usual = || environment.home.as_ref().map(|home| home.join(".kube").join("kuberc"));
-        let Some(file) = named.map(Path::to_owned).or_else(usual) else {
+        let default_path =
+            || environment.home.as_ref().map(|home| home.join(".kube").join("kuberc"));
+        let Some(file) = named.map(Path::to_owned).or_else(default_path) else {
             return Ok(Self::default());
         };
         match parse_settings(&file) {
@@ -99,10 +100,10 @@ impl Kuberc {
         let allowed = match (policy, list) {
             ("" | "AllowAll", None) => true,
             ("Allowlist", Some(list)) => {
-                let found = which::which(command).ok();
+                let resolved = which::which(command).ok();
                 list.iter().any(|allowed| {
                     allowed.command == command
-                        || (found.is_some() && which::which(&allowed.command).ok() == found)
+                        || (resolved.is_some() && which::which(&allowed.command).ok() == resolved)
                 })
             }
             // `DenyAll` and invalid policies allow no plugin.

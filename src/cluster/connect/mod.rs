@@ -170,9 +170,9 @@ impl Connection {
         let address = server.parse().map_err(|error| {
             ConnectError::Settings(format!("the API server's URL is invalid: {error}"))
         })?;
-        let described = ExecAuthCluster::try_from(&cluster).map_err(kubeconfig_error)?;
+        let cluster_info = ExecAuthCluster::try_from(&cluster).map_err(kubeconfig_error)?;
         let mut config = Config::new(address);
-        config.root_cert = described
+        config.root_cert = cluster_info
             .certificate_authority_data
             .as_deref()
             .map(tls::parse_certificates)
@@ -196,10 +196,10 @@ impl Connection {
                 Kuberc::read(flags.kuberc.as_deref(), environment)?
                     .check_plugin_allowed(command)?;
                 let exec = user.exec.take().unwrap_or_default();
-                let described = exec.provide_cluster_info.then_some(described);
+                let cluster_info = exec.provide_cluster_info.then_some(cluster_info);
                 Some(CredentialSource::Plugin(ExecPlugin::get_or_create(
                     exec,
-                    described,
+                    cluster_info,
                     environment.quiet,
                 )))
             }
@@ -388,16 +388,18 @@ fn auth_method(user: &AuthInfo) -> AuthMethod {
 }
 
 fn kubeconfig_error(error: KubeconfigError) -> ConnectError {
-    let material = |what, error: &LoadDataError| ConnectError::CredentialData {
+    let data_error = |what, error: &LoadDataError| ConnectError::CredentialData {
         what,
         message: load_error(error),
     };
     match error {
         KubeconfigError::LoadCertificateAuthority(error) => {
-            material("the certificate authority", &error)
+            data_error("the certificate authority", &error)
         }
-        KubeconfigError::LoadClientCertificate(error) => material("the client certificate", &error),
-        KubeconfigError::LoadClientKey(error) => material("the client certificate's key", &error),
+        KubeconfigError::LoadClientCertificate(error) => {
+            data_error("the client certificate", &error)
+        }
+        KubeconfigError::LoadClientKey(error) => data_error("the client certificate's key", &error),
         error => ConnectError::Settings(sanitize(&error.to_string())),
     }
 }

@@ -93,10 +93,10 @@ impl OidcSession {
             required_setting(settings, "client-id")?,
         );
         let secret = non_empty_setting(settings, "client-secret").unwrap_or_default();
-        let discovery =
+        let discovery_url =
             format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-        let found: Discovery =
-            self.request_json(settings, &discovery, Request::new(Body::empty())).await?;
+        let discovery: Discovery =
+            self.request_json(settings, &discovery_url, Request::new(Body::empty())).await?;
 
         // Issuers expect the client credentials either in a Basic header or in the form, so try
         // both (`golang.org/x/oauth2/internal/token.go`, RetrieveToken).
@@ -108,12 +108,12 @@ impl OidcSession {
         if let Ok(value) = format!("Basic {login}").parse() {
             request.headers_mut().insert(AUTHORIZATION, value);
         }
-        if let Ok(tokens) = self.request_json(settings, &found.token_endpoint, request).await {
+        if let Ok(tokens) = self.request_json(settings, &discovery.token_endpoint, request).await {
             return Ok(tokens);
         }
         let mut pairs = [&pairs[..], &[("client_id", client), ("client_secret", secret)]].concat();
         pairs.retain(|(_, value)| !value.is_empty());
-        self.request_json(settings, &found.token_endpoint, form_request(&pairs)).await
+        self.request_json(settings, &discovery.token_endpoint, form_request(&pairs)).await
     }
 
     /// Sends a request to the issuer and parses the JSON response.
@@ -123,20 +123,23 @@ impl OidcSession {
         url: &str,
         mut request: Request<Body>,
     ) -> Result<T, ConnectError> {
-        let at = without_password(url);
-        let unusable = |error: String| oidc_error(format!("{at}: {error}"));
-        let mut parts =
-            url.parse::<http::Uri>().map_err(|error| unusable(error.to_string()))?.into_parts();
+        let shown_url = without_password(url);
+        let request_error = |error: String| oidc_error(format!("{shown_url}: {error}"));
+        let mut parts = url
+            .parse::<http::Uri>()
+            .map_err(|error| request_error(error.to_string()))?
+            .into_parts();
         // The client appends each request's path to its base URL, so split the URL into the two.
         let path = parts.path_and_query.replace(http::uri::PathAndQuery::from_static("/"));
         *request.uri_mut() = path.map(http::Uri::from).unwrap_or_default();
-        let mut config =
-            Config::new(http::Uri::from_parts(parts).map_err(|error| unusable(error.to_string()))?);
+        let mut config = Config::new(
+            http::Uri::from_parts(parts).map_err(|error| request_error(error.to_string()))?,
+        );
         config.connect_timeout = Some(CONNECT_TIMEOUT);
         config.root_cert =
             issuer_ca(settings)?.as_deref().map(tls::parse_certificates).transpose()?;
         config.proxy_url = match proxy::environment_proxy(url, &self.environment) {
-            Some(url) => Some(proxy::parse_proxy_url(&url).map_err(unusable)?),
+            Some(url) => Some(proxy::parse_proxy_url(&url).map_err(request_error)?),
             None => None,
         };
         if config.cluster_url.scheme_str() == Some("http") {
@@ -148,16 +151,16 @@ impl OidcSession {
             let status = response.status();
             Ok::<_, kube::Error>((status, response.into_body().collect().await?.to_bytes()))
         };
-        let answer = tokio::time::timeout(CONNECT_TIMEOUT, exchange).await;
-        let (status, body) = answer
-            .map_err(|_| unusable(format!("no answer within {CONNECT_TIMEOUT:?}")))?
-            .map_err(|error| unusable(super::root_cause(&error)))?;
+        let response = tokio::time::timeout(CONNECT_TIMEOUT, exchange).await;
+        let (status, body) = response
+            .map_err(|_| request_error(format!("no answer within {CONNECT_TIMEOUT:?}")))?
+            .map_err(|error| request_error(super::root_cause(&error)))?;
         if !status.is_success() {
             // An error response contains no token, so it is safe to show (RFC 6749, section 5.2).
-            return Err(unusable(format!("{status}: {}", String::from_utf8_lossy(&body))));
+            return Err(request_error(format!("{status}: {}", String::from_utf8_lossy(&body))));
         }
         serde_json::from_slice(&body)
-            .map_err(|_| unusable("it does not answer like an issuer of tokens".to_owned()))
+            .map_err(|_| request_error("it does not answer like an issuer of tokens".to_owned()))
     }
 }
 
@@ -183,16 +186,16 @@ fn form_request(pairs: &[(&str, &str)]) -> Request<Body> {
 
 /// Returns the issuer's CA certificates as PEM, if any are configured.
 fn issuer_ca(settings: &ProviderConfig) -> Result<Option<Vec<u8>>, ConnectError> {
-    let material = |message: String| ConnectError::CredentialData {
+    let ca_error = |message: String| ConnectError::CredentialData {
         what: "the issuer's certificate authority",
         message,
     };
     if let Some(data) = non_empty_setting(settings, "idp-certificate-authority-data") {
-        return STANDARD.decode(data).map(Some).map_err(|error| material(error.to_string()));
+        return STANDARD.decode(data).map(Some).map_err(|error| ca_error(error.to_string()));
     }
     match non_empty_setting(settings, "idp-certificate-authority") {
         Some(path) => {
-            std::fs::read(path).map(Some).map_err(|error| material(format!("{path}: {error}")))
+            std::fs::read(path).map(Some).map_err(|error| ca_error(format!("{path}: {error}")))
         }
         None => Ok(None),
     }

@@ -76,49 +76,52 @@ fn token(user: &AuthInfo) -> String {
 #[test]
 fn context_flag_overrides_current_context() {
     let (dir, environment) = home_with_kubeconfig(CONFIG);
-    let found = resolve_ok(&flags(), &environment);
-    assert_eq!(found.context.as_deref(), Some("prod"));
-    assert_eq!(found.cluster.server.as_deref(), Some("https://prod.example:6443"));
+    let resolved = resolve_ok(&flags(), &environment);
+    assert_eq!(resolved.context.as_deref(), Some("prod"));
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://prod.example:6443"));
     assert_eq!(
-        found.cluster.certificate_authority,
+        resolved.cluster.certificate_authority,
         some(dir.path().join(".kube/ca.crt").to_string_lossy())
     );
-    assert_eq!(token(&found.user), "from-file");
+    assert_eq!(token(&resolved.user), "from-file");
 
-    let found =
+    let resolved =
         resolve_ok(&ConnectionFlags { context: some("development"), ..flags() }, &environment);
-    assert_eq!(found.cluster.server.as_deref(), Some("https://dev.example/k8s/clusters/c-1"));
-    assert_eq!(auth_method(&found.user), AuthMethod::Exec("no-such-plugin-of-ours".to_owned()));
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://dev.example/k8s/clusters/c-1"));
+    assert_eq!(auth_method(&resolved.user), AuthMethod::Exec("no-such-plugin-of-ours".to_owned()));
 
-    let found = resolve_ok(
+    let resolved = resolve_ok(
         &ConnectionFlags { cluster: some("dev"), user: some("admin"), ..flags() },
         &environment,
     );
-    assert_eq!(found.context.as_deref(), Some("prod"));
-    assert_eq!(found.cluster.insecure_skip_tls_verify, Some(true));
-    assert_eq!(token(&found.user), "from-file");
+    assert_eq!(resolved.context.as_deref(), Some("prod"));
+    assert_eq!(resolved.cluster.insecure_skip_tls_verify, Some(true));
+    assert_eq!(token(&resolved.user), "from-file");
 }
 
 #[test]
 fn flags_override_kubeconfig_like_kubectl() {
     let (_dir, environment) = home_with_kubeconfig(CONFIG);
-    let found = resolve_ok(
+    let resolved = resolve_ok(
         &ConnectionFlags { server: some("https://1.2.3.4"), token: some("given"), ..flags() },
         &environment,
     );
-    assert_eq!(found.cluster.server.as_deref(), Some("https://1.2.3.4"));
-    assert_eq!(found.cluster.tls_server_name, None, "--server alone clears the kubeconfig's name");
-    assert!(found.cluster.certificate_authority.is_some());
-    assert_eq!(token(&found.user), "given");
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://1.2.3.4"));
+    assert_eq!(
+        resolved.cluster.tls_server_name, None,
+        "--server alone clears the kubeconfig's name"
+    );
+    assert!(resolved.cluster.certificate_authority.is_some());
+    assert_eq!(token(&resolved.user), "given");
 
-    let found =
+    let resolved =
         resolve_ok(&ConnectionFlags { insecure_skip_tls_verify: true, ..flags() }, &environment);
-    assert_eq!(found.cluster.certificate_authority, None);
-    let found = resolve_ok(
+    assert_eq!(resolved.cluster.certificate_authority, None);
+    let resolved = resolve_ok(
         &ConnectionFlags { context: some("development"), token: some("given"), ..flags() },
         &environment,
     );
-    assert_eq!(auth_method(&found.user), AuthMethod::Token, "a token beats the plugin");
+    assert_eq!(auth_method(&resolved.user), AuthMethod::Token, "a token beats the plugin");
     let both = ConnectionFlags {
         insecure_skip_tls_verify: true,
         certificate_authority: some("ca.crt"),
@@ -131,25 +134,25 @@ fn flags_override_kubeconfig_like_kubectl() {
     ));
 
     // Credentials are never sent over plain HTTP.
-    let found = resolve_ok(
+    let resolved = resolve_ok(
         &ConnectionFlags { server: some("http://localhost:8001"), as_user: some("a"), ..flags() },
         &environment,
     );
-    assert_eq!(auth_method(&found.user), AuthMethod::None);
-    assert_eq!(found.user.impersonate.as_deref(), Some("a"));
+    assert_eq!(auth_method(&resolved.user), AuthMethod::None);
+    assert_eq!(resolved.user.impersonate.as_deref(), Some("a"));
     // Without a scheme, the TLS settings decide between http and https.
-    let found =
+    let resolved =
         resolve_ok(&ConnectionFlags { server: some("1.2.3.4:6443"), ..flags() }, &environment);
-    assert_eq!(found.cluster.server.as_deref(), Some("https://1.2.3.4:6443"));
-    let nowhere = Environment::default();
-    let found =
-        resolve_ok(&ConnectionFlags { server: some("localhost:8080"), ..flags() }, &nowhere);
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://1.2.3.4:6443"));
+    let no_environment = Environment::default();
+    let resolved =
+        resolve_ok(&ConnectionFlags { server: some("localhost:8080"), ..flags() }, &no_environment);
     assert_eq!(
-        (found.cluster.server.as_deref(), found.context),
+        (resolved.cluster.server.as_deref(), resolved.context),
         (Some("http://localhost:8080"), None)
     );
     assert!(matches!(
-        resolve_err(&ConnectionFlags { server: some("ftp://x"), ..flags() }, &nowhere),
+        resolve_err(&ConnectionFlags { server: some("ftp://x"), ..flags() }, &no_environment),
         ConnectError::Settings(_)
     ));
 }
@@ -177,10 +180,10 @@ fn the_first_of_several_files_wins() {
         home: Some("/nonexistent".into()),
         ..Environment::default()
     };
-    let found = resolve_ok(&flags(), &environment);
-    assert_eq!(found.context.as_deref(), Some("x"));
-    assert_eq!(found.cluster.server.as_deref(), Some("https://first"));
-    assert_eq!(token(&found.user), "t");
+    let resolved = resolve_ok(&flags(), &environment);
+    assert_eq!(resolved.context.as_deref(), Some("x"));
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://first"));
+    assert_eq!(token(&resolved.user), "t");
 
     // `--kubeconfig` replaces all other files.
     let error =
@@ -253,9 +256,10 @@ fn undefined_kubeconfig_names_are_errors() {
     assert!(error.to_string().contains("cluster named \"gone\""), "{error}");
     let error = resolve_err(&ConnectionFlags { user: some("admim"), ..flags() }, &environment);
     assert_eq!(error.hint().unwrap(), "did you mean \"admin\"?");
-    let nowhere = Environment { home: Some("/nonexistent".into()), ..Environment::default() };
+    let no_environment =
+        Environment { home: Some("/nonexistent".into()), ..Environment::default() };
     assert!(matches!(
-        resolve_err(&ConnectionFlags { context: some("prod"), ..flags() }, &nowhere),
+        resolve_err(&ConnectionFlags { context: some("prod"), ..flags() }, &no_environment),
         ConnectError::NoKubeconfig { .. }
     ));
     let (_dir, environment) = home_with_kubeconfig(&CONFIG.replace("current-context: prod", ""));
@@ -418,14 +422,14 @@ fn a_pod_uses_its_service_account() {
     );
     write(&dir, "token", "t");
     write(&dir, "ca.crt", "");
-    let found = resolve_ok(&ConnectionFlags { as_user: some("a"), ..flags() }, &pod);
-    assert_eq!(found.cluster.server.as_deref(), Some("https://[fd00::1]:443"));
+    let resolved = resolve_ok(&ConnectionFlags { as_user: some("a"), ..flags() }, &pod);
+    assert_eq!(resolved.cluster.server.as_deref(), Some("https://[fd00::1]:443"));
     assert_eq!(
-        auth_method(&found.user),
+        auth_method(&resolved.user),
         AuthMethod::TokenFile(dir.path().join("token").to_string_lossy().into())
     );
-    assert!(found.cluster.certificate_authority.is_some());
-    assert_eq!(found.user.impersonate.as_deref(), Some("a"));
+    assert!(resolved.cluster.certificate_authority.is_some());
+    assert_eq!(resolved.user.impersonate.as_deref(), Some("a"));
     // A kubeconfig takes precedence.
     let (_home, mut environment) = home_with_kubeconfig(CONFIG);
     (environment.service_host, environment.service_port) = (pod.service_host, pod.service_port);
@@ -488,11 +492,14 @@ fn passwords_and_control_characters_are_not_shown() {
 
 #[test]
 fn tokens_are_trimmed_and_validated() {
-    let nowhere = Environment::default();
+    let no_environment = Environment::default();
     let to =
         |token: &str| ConnectionFlags { server: some("https://h"), token: some(token), ..flags() };
-    assert!(matches!(resolve_err(&to("a\nb"), &nowhere), ConnectError::CredentialData { .. }));
-    assert_eq!(token(&resolve_ok(&to("ab"), &nowhere).user), "ab");
+    assert!(matches!(
+        resolve_err(&to("a\nb"), &no_environment),
+        ConnectError::CredentialData { .. }
+    ));
+    assert_eq!(token(&resolve_ok(&to("ab"), &no_environment).user), "ab");
 
     let (dir, environment) =
         home_with_kubeconfig(&CONFIG.replace("token: from-file", "tokenFile: t"));
@@ -504,9 +511,9 @@ fn tokens_are_trimmed_and_validated() {
     write(&dir, ".kube/t", "abc\n");
     assert_eq!(token(&resolve_ok(&flags(), &environment).user), "abc");
     write(&dir, ".kube/t", "abc");
-    let found = resolve_ok(&flags(), &environment).user;
+    let resolved = resolve_ok(&flags(), &environment).user;
     assert!(
-        matches!(auth_method(&found), AuthMethod::TokenFile(_)),
+        matches!(auth_method(&resolved), AuthMethod::TokenFile(_)),
         "a file that may be renewed is left to kube"
     );
 }
@@ -586,7 +593,7 @@ fn tls_server_for(
         .unwrap();
     let config = Arc::new(config);
     let seen = Arc::new(Mutex::new(Vec::new()));
-    let noted = seen.clone();
+    let recorded = seen.clone();
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     std::thread::spawn(move || {
@@ -597,7 +604,7 @@ fn tls_server_for(
                 stream,
             );
             let Some(request) = read_request(&mut stream) else { continue };
-            noted.lock().unwrap().push(request);
+            recorded.lock().unwrap().push(request);
             let _ = stream.write_all(answer.as_bytes());
             stream.conn.send_close_notify();
             let _ = stream.flush();
@@ -666,12 +673,12 @@ fn flags_for_server(server: String) -> ConnectionFlags {
 
 #[tokio::test]
 async fn unreachable_server_is_reported() {
-    let nowhere = Environment::default();
+    let no_environment = Environment::default();
     for scheme in ["http", "https"] {
         let server = format!("{scheme}://127.0.0.1:{}", closed_port());
         let error = connect_error(
             &ConnectionFlags { insecure_skip_tls_verify: true, ..flags_for_server(server.clone()) },
-            &nowhere,
+            &no_environment,
         )
         .await;
         assert!(
@@ -686,7 +693,7 @@ async fn unreachable_server_is_reported() {
     // A 64-character label is invalid, so no DNS query is sent.
     let error = connect_error(
         &flags_for_server(format!("http://{}.invalid:6443", "x".repeat(64))),
-        &nowhere,
+        &no_environment,
     )
     .await;
     assert!(matches!(error, ConnectError::Unreachable { how: Unreachable::Dns, .. }), "{error:?}");
@@ -695,7 +702,7 @@ async fn unreachable_server_is_reported() {
     let mut flags = flags_for_server(format!("https://{}", silent.local_addr().unwrap()));
     flags.insecure_skip_tls_verify = true;
     flags.request_timeout = RequestTimeout(Some(Duration::from_millis(300)));
-    let error = connect_error(&flags, &nowhere).await;
+    let error = connect_error(&flags, &no_environment).await;
     assert!(
         matches!(error, ConnectError::Unreachable { how: Unreachable::Timeout, .. }),
         "{error:?}"
@@ -705,7 +712,7 @@ async fn unreachable_server_is_reported() {
 #[tokio::test]
 async fn server_certificates_are_verified() {
     let dir = TempDir::new().unwrap();
-    let nowhere = Environment::default();
+    let no_environment = Environment::default();
     let server = tls_server("localhost", false, VERSION);
     let own = write(&dir, "own.crt", &server.certificate).to_string_lossy().into_owned();
     let other = write(&dir, "other.crt", &tls_server("localhost", false, VERSION).certificate)
@@ -715,26 +722,27 @@ async fn server_certificates_are_verified() {
         certificate_authority: some(authority),
         ..flags_for_server(format!("https://{host}:{}", server.port))
     };
-    let how = |error: ConnectError| match error {
+    let tls_failure = |error: ConnectError| match error {
         ConnectError::Tls { how, message, .. } => (how, message),
         other => panic!("{other:?}"),
     };
 
-    assert_eq!(server_version(&at("localhost", &own), &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&at("localhost", &own), &no_environment).await.unwrap(), "v1.36.3");
     assert_eq!(
-        how(connect_error(&at("localhost", &other), &nowhere).await).0,
+        tls_failure(connect_error(&at("localhost", &other), &no_environment).await).0,
         TlsFailure::UnknownAuthority
     );
-    let (wrong, message) = how(connect_error(&at("127.0.0.1", &own), &nowhere).await);
+    let (wrong, message) =
+        tls_failure(connect_error(&at("127.0.0.1", &own), &no_environment).await);
     assert_eq!(wrong, TlsFailure::WrongName);
     assert!(message.contains("127.0.0.1") && message.contains("localhost"), "{message}");
     let named = ConnectionFlags { tls_server_name: some("localhost"), ..at("127.0.0.1", &own) };
-    assert_eq!(server_version(&named, &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&named, &no_environment).await.unwrap(), "v1.36.3");
     let insecure = ConnectionFlags {
         insecure_skip_tls_verify: true,
         ..flags_for_server(format!("https://127.0.0.1:{}", server.port))
     };
-    assert_eq!(server_version(&insecure, &nowhere).await.unwrap(), "v1.36.3");
+    assert_eq!(server_version(&insecure, &no_environment).await.unwrap(), "v1.36.3");
 
     let expired = tls_server("localhost", true, VERSION);
     let own = write(&dir, "expired.crt", &expired.certificate).to_string_lossy().into_owned();
@@ -742,39 +750,42 @@ async fn server_certificates_are_verified() {
         certificate_authority: Some(own.clone()),
         ..flags_for_server(format!("https://localhost:{}", expired.port))
     };
-    assert_eq!(how(connect_error(&flags, &nowhere).await).0, TlsFailure::Expired);
+    assert_eq!(tls_failure(connect_error(&flags, &no_environment).await).0, TlsFailure::Expired);
 
     let flags = ConnectionFlags {
         certificate_authority: Some(own),
         ..flags_for_server(format!("https://localhost:{}", plain_server(VERSION)))
     };
-    assert_eq!(how(connect_error(&flags, &nowhere).await).0, TlsFailure::NotTls);
+    assert_eq!(tls_failure(connect_error(&flags, &no_environment).await).0, TlsFailure::NotTls);
 
     let missing = ConnectionFlags {
         certificate_authority: some("/nonexistent/ca.crt"),
         ..flags_for_server("https://localhost".to_owned())
     };
-    let error = connect_error(&missing, &nowhere).await;
+    let error = connect_error(&missing, &no_environment).await;
     assert!(
         matches!(error, ConnectError::CredentialData { .. })
             && error.to_string().contains("/nonexistent/ca.crt"),
         "{error}"
     );
-    for (text, said) in [
+    for (text, expected_text) in [
         ("nonsense", "no certificate"),
         ("-----BEGIN CERTIFICATE-----\n!\n-----END", "broken"),
         ("-----BEGIN CERTIFICATE-----\nYQ==\n", "broken"),
     ] {
         let authority = write(&dir, "bad.crt", text).to_string_lossy().into_owned();
-        let error = connect_error(&at("localhost", &authority), &nowhere).await;
+        let error = connect_error(&at("localhost", &authority), &no_environment).await;
         assert!(
             matches!(error, ConnectError::CredentialData { .. })
-                && error.to_string().contains(said),
+                && error.to_string().contains(expected_text),
             "{error}"
         );
     }
     let half = ConnectionFlags { client_certificate: some("/nonexistent/c"), ..insecure };
-    assert!(matches!(connect_error(&half, &nowhere).await, ConnectError::CredentialData { .. }));
+    assert!(matches!(
+        connect_error(&half, &no_environment).await,
+        ConnectError::CredentialData { .. }
+    ));
 }
 
 #[tokio::test]
@@ -838,7 +849,7 @@ async fn missing_or_failing_plugin_is_reported() {
     );
     assert_eq!(error.hint().unwrap(), "see https://example.com");
 
-    for (script, said) in [
+    for (script, expected_text) in [
         ("exit 3", "exit status: 3"),
         ("echo s3cret", "did not print an ExecCredential"),
         (
@@ -850,7 +861,7 @@ async fn missing_or_failing_plugin_is_reported() {
         let error = connect_error(&flags(), &environment).await;
         let message = error.to_string();
         assert!(
-            matches!(error, ConnectError::ExecFailed { .. }) && message.contains(said),
+            matches!(error, ConnectError::ExecFailed { .. }) && message.contains(expected_text),
             "{message}"
         );
         assert!(
@@ -887,17 +898,20 @@ async fn client_certificates_are_presented() {
         client_key: path("c.key", &key.serialize_pem()),
         ..without.clone()
     };
-    let nowhere = Environment::default();
-    assert_eq!(server_version(&with, &nowhere).await.unwrap(), "v1.36.3");
-    let error = connect_error(&without, &nowhere).await;
+    let no_environment = Environment::default();
+    assert_eq!(server_version(&with, &no_environment).await.unwrap(), "v1.36.3");
+    let error = connect_error(&without, &no_environment).await;
     assert!(
         matches!(error, ConnectError::Tls { how: TlsFailure::ClientCertificate, .. }),
         "{error:?}"
     );
     let half = ConnectionFlags { client_key: None, ..with.clone() };
-    assert!(connect_error(&half, &nowhere).await.to_string().contains("both"));
+    assert!(connect_error(&half, &no_environment).await.to_string().contains("both"));
     let garbage = ConnectionFlags { client_certificate: path("bad.crt", "nonsense"), ..with };
-    assert!(matches!(connect_error(&garbage, &nowhere).await, ConnectError::CredentialData { .. }));
+    assert!(matches!(
+        connect_error(&garbage, &no_environment).await,
+        ConnectError::CredentialData { .. }
+    ));
 
     // A plugin may print a certificate too.
     let credential = serde_json::json!({
@@ -922,7 +936,7 @@ async fn proxy_failures_are_reported() {
     let denies = plain_server("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
     let asks =
         plain_server("HTTP/1.1 407 Proxy Authentication Required\r\nContent-Length: 0\r\n\r\n");
-    for (proxy, said) in [
+    for (proxy, expected_text) in [
         (format!("http://user:s3cret@127.0.0.1:{}", closed_port()), "refused"),
         (format!("socks5://127.0.0.1:{}", closed_port()), "cannot be reached"),
         (format!("http://127.0.0.1:{denies}"), "the proxy refused"),
@@ -934,7 +948,7 @@ async fn proxy_failures_are_reported() {
         let error = connect_error(&flags(), &environment).await;
         let message = error.to_string();
         assert!(
-            matches!(error, ConnectError::Proxy { .. }) && message.contains(said),
+            matches!(error, ConnectError::Proxy { .. }) && message.contains(expected_text),
             "{proxy}: {error:?}"
         );
         assert!(!message.contains("s3cret"), "{message}");
@@ -944,7 +958,7 @@ async fn proxy_failures_are_reported() {
 
 #[tokio::test]
 async fn non_kubernetes_endpoint_is_reported() {
-    let nowhere = Environment::default();
+    let no_environment = Environment::default();
     for answer in [
         "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\nConnection: close\r\n\r\n<html>",
         "HTTP/1.1 302 Found\r\nLocation: /login\r\nConnection: close\r\n\r\n",
@@ -954,7 +968,7 @@ async fn non_kubernetes_endpoint_is_reported() {
     ] {
         let error = connect_error(
             &flags_for_server(format!("http://127.0.0.1:{}", plain_server(answer))),
-            &nowhere,
+            &no_environment,
         )
         .await;
         assert!(matches!(error, ConnectError::NotKubernetes { .. }), "{answer}: {error:?}");

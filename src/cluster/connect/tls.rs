@@ -48,18 +48,19 @@ fn is_usable_root(certificate: &CertificateDer<'static>) -> bool {
 
 /// Builds the rustls configuration for a server.
 pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectError> {
-    let unusable = |error: String| ConnectError::CredentialData {
+    let settings_error = |error: String| ConnectError::CredentialData {
         what: "the TLS settings",
         message: sanitize(&error),
     };
     let mut tls = config.rustls_client_config().map_err(|error| match error {
         kube::Error::InferKubeconfig(error) => super::kubeconfig_error(error),
-        error => unusable(error.to_string()),
+        error => settings_error(error.to_string()),
     })?;
     let roots = config.root_cert.as_deref().unwrap_or_default();
     if !config.accept_invalid_certs && !roots.is_empty() {
-        let trusted = RootPoolVerifier::new(roots).map_err(|error| unusable(error.to_string()))?;
-        tls.dangerous().set_certificate_verifier(Arc::new(trusted));
+        let verifier =
+            RootPoolVerifier::new(roots).map_err(|error| settings_error(error.to_string()))?;
+        tls.dangerous().set_certificate_verifier(Arc::new(verifier));
     }
     Ok(tls)
 }

@@ -165,9 +165,9 @@ pub(super) fn read_zip(
         let method = record.compression_method();
         let deflated = method == CompressionMethod::DEFLATE;
         if record.flags().is_encrypted() || !deflated && method != CompressionMethod::STORE {
-            let what =
+            let message =
                 "the zip archive is encrypted, or compressed with another method than deflate";
-            return Err(InputError::new(what).with_hint(UNPACK_HINT));
+            return Err(InputError::new(message).with_hint(UNPACK_HINT));
         }
         let entry = archive.get_entry(record.wayfinder()).map_err(damaged_archive_error)?;
         let content: Box<dyn Read> = match deflated {

@@ -95,16 +95,16 @@ impl CaptureExtent {
 /// Determines which pods a capture covers. `complete` overrides weak signs, but not those of a
 /// capture that can never be complete.
 pub(super) fn pod_extent(
-    held: &CaptureLayout,
+    layout: &CaptureLayout,
     objects: &Listings,
     complete: bool,
 ) -> CaptureExtent {
     if !has_kubelets(objects) {
         return CaptureExtent::Whole;
     }
-    match extent_from_lists(held, objects, complete) {
+    match extent_from_lists(layout, objects, complete) {
         CaptureExtent::Whole if lacks_pods(objects) => CaptureExtent::Partial,
-        reach => reach,
+        extent => extent,
     }
 }
 
@@ -150,18 +150,22 @@ fn has_budget_without_pods(objects: &Listings) -> bool {
 /// pods. At least two nodes must run them.
 fn has_unexpectedly_empty_node(objects: &Listings, daemons: &BTreeSet<&str>) -> bool {
     let used: BTreeSet<&str> = objects.pods.loaded().iter().filter_map(Pod::node).collect();
-    let open = |node: &&Node| node.is_ready() && node.spec.taints.is_empty();
-    let mut nodes =
-        objects.nodes.loaded().iter().filter(open).map(|node| node.metadata.name.as_str());
+    let is_schedulable = |node: &&Node| node.is_ready() && node.spec.taints.is_empty();
+    let mut nodes = objects
+        .nodes
+        .loaded()
+        .iter()
+        .filter(is_schedulable)
+        .map(|node| node.metadata.name.as_str());
     daemons.len() > 1
         && nodes.clone().any(|node| !used.contains(node))
         && nodes.all(|node| daemons.contains(node) || !used.contains(node))
 }
 
-fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -> CaptureExtent {
+fn extent_from_lists(layout: &CaptureLayout, objects: &Listings, complete: bool) -> CaptureExtent {
     let lists: Vec<&ListSummary> =
-        held.lists.iter().filter(|list| list.contains_kind(Kind::Pod)).collect();
-    if let Some(node) = selected_node(held, &lists, objects) {
+        layout.lists.iter().filter(|list| list.contains_kind(Kind::Pod)).collect();
+    if let Some(node) = selected_node(layout, &lists, objects) {
         return CaptureExtent::Node(node);
     }
     let spans = |list: &&ListSummary| {
@@ -170,22 +174,22 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
     if lists.iter().any(spans) {
         return CaptureExtent::Whole;
     }
-    if held.events > 0 {
-        let whole = match is_cluster_dump(held) {
+    if layout.events > 0 {
+        let whole = match is_cluster_dump(layout) {
             true => dumps_all_namespaces(&lists),
-            false => complete || held.events >= BUILT_IN_NAMESPACES,
+            false => complete || layout.events >= BUILT_IN_NAMESPACES,
         };
         return match whole {
             true => CaptureExtent::Whole,
             false => CaptureExtent::Namespaces(namespaces(objects)),
         };
     }
-    if is_selected_namespaces(held, &lists, objects) {
+    if is_selected_namespaces(layout, &lists, objects) {
         return CaptureExtent::Namespaces(namespaces(objects));
     }
     let typed = lists.iter().any(|list| list.typed == Some(Kind::Pod));
     let namespaces = namespaces(objects);
-    if let Some(namespace) = selected_namespace(held, &lists, objects) {
+    if let Some(namespace) = selected_namespace(layout, &lists, objects) {
         return CaptureExtent::Namespaces(vec![namespace]);
     }
     if complete || typed {
@@ -194,9 +198,10 @@ fn extent_from_lists(held: &CaptureLayout, objects: &Listings, complete: bool) -
     if namespaces.len() == 1 {
         return CaptureExtent::Namespaces(namespaces);
     }
-    let single = held.single.contains(&Kind::Pod);
-    let each = lists.iter().map(|list| list.namespace.clone()).collect::<Option<Vec<String>>>();
-    each.filter(|_| !single).map_or(CaptureExtent::Whole, CaptureExtent::Namespaces)
+    let single = layout.single.contains(&Kind::Pod);
+    let list_namespaces =
+        lists.iter().map(|list| list.namespace.clone()).collect::<Option<Vec<String>>>();
+    list_namespaces.filter(|_| !single).map_or(CaptureExtent::Whole, CaptureExtent::Namespaces)
 }
 
 /// Returns whether a cluster dump was taken with `--all-namespaces`, or comes with a list of all
@@ -213,7 +218,7 @@ fn dumps_all_namespaces(pod_lists: &[&ListSummary]) -> bool {
 /// Returns the namespace if the pods come from `kubectl get` without `-A`. Real nodes also run
 /// system pods, so started pods of only one other namespace cannot be all.
 fn selected_namespace(
-    held: &CaptureLayout,
+    layout: &CaptureLayout,
     lists: &[&ListSummary],
     objects: &Listings,
 ) -> Option<String> {
@@ -221,7 +226,7 @@ fn selected_namespace(
     let namespace = pods.iter().next()?.metadata.namespace.as_str();
     let selected = namespace != "kube-system"
         && !objects.nodes.loaded().is_empty()
-        && !held.single.contains(&Kind::Pod)
+        && !layout.single.contains(&Kind::Pod)
         && lists.iter().all(|list| list.typed.is_none())
         && pods.iter().all(|pod| pod.metadata.namespace.as_str() == namespace)
         && pods.iter().any(|pod| pod.status.start_time.get().is_some());
@@ -233,9 +238,9 @@ fn selected_namespace(
 pub(super) fn has_kubelets(objects: &Listings) -> bool {
     let kubelet = |node: &Node| !node.status.node_info.container_runtime_version.is_empty();
     // Without Node objects, look for `startTime`, which a kubelet sets when it accepts a pod.
-    let taken = |pod: &Pod| pod.status.start_time.get().is_some();
+    let is_accepted = |pod: &Pod| pod.status.start_time.get().is_some();
     match objects.nodes.loaded() {
-        [] => objects.pods.loaded().iter().any(taken),
+        [] => objects.pods.loaded().iter().any(is_accepted),
         nodes => nodes.iter().any(kubelet),
     }
 }
@@ -247,13 +252,13 @@ pub(super) fn has_kubelets(objects: &Listings) -> bool {
 /// of all pods on an unresponsive node (`pkg/controller/util/node/controller_utils.go`,
 /// MarkPodsNotReady).
 pub(super) fn nodes_from_pods(objects: &Listings) -> Vec<Node> {
-    let mut answers: BTreeMap<&str, bool> = BTreeMap::new();
+    let mut ready_by_node: BTreeMap<&str, bool> = BTreeMap::new();
     for pod in objects.pods.loaded() {
         if let Some(node) = pod.node() {
-            *answers.entry(node).or_default() |= pod.is_ready();
+            *ready_by_node.entry(node).or_default() |= pod.is_ready();
         }
     }
-    answers.into_iter().map(|(name, is_ready)| placeholder_node(name, is_ready)).collect()
+    ready_by_node.into_iter().map(|(name, is_ready)| placeholder_node(name, is_ready)).collect()
 }
 
 fn placeholder_node(name: &str, is_ready: bool) -> Node {
@@ -269,9 +274,9 @@ fn placeholder_node(name: &str, is_ready: bool) -> Node {
 
 /// Returns whether the capture is from `kubectl cluster-info dump`. Other tools put the events of
 /// all namespaces in one list.
-pub(super) fn is_cluster_dump(held: &CaptureLayout) -> bool {
-    let pods = held.lists.iter().filter(|list| list.typed == Some(Kind::Pod));
-    held.events > 0 && pods.count() >= held.events.min(2)
+pub(super) fn is_cluster_dump(layout: &CaptureLayout) -> bool {
+    let pods = layout.lists.iter().filter(|list| list.typed == Some(Kind::Pod));
+    layout.events > 0 && pods.count() >= layout.events.min(2)
 }
 
 /// Returns whether `kubectl cluster-info dump` includes `kind`.
@@ -290,22 +295,23 @@ pub(super) fn namespaces(objects: &Listings) -> Vec<String> {
 /// (if that number is known). A support bundle has a list for every namespace, so it does not
 /// match.
 fn is_selected_namespaces(
-    held: &CaptureLayout,
+    layout: &CaptureLayout,
     lists: &[&ListSummary],
     objects: &Listings,
 ) -> bool {
-    let each = lists.iter().all(|list| {
+    let one_per_namespace = lists.iter().all(|list| {
         list.typed == Some(Kind::Pod) && (list.namespace.is_some() || list.kinds.is_empty())
     });
-    if lists.len() > 1 && each {
-        let listed = held.lists.iter().any(|list| list.typed == Some(Kind::Namespace));
+    if lists.len() > 1 && one_per_namespace {
+        let listed = layout.lists.iter().any(|list| list.typed == Some(Kind::Namespace));
         return !listed || lists.len() < objects.namespaces.loaded().len();
     }
-    let release = |pod: &str| pod.starts_with("openshift-") || pod.starts_with("kube-");
+    let is_platform =
+        |namespace: &str| namespace.starts_with("openshift-") || namespace.starts_with("kube-");
     let mut pods = objects.pods.loaded().iter().map(|pod| pod.metadata.namespace.as_str());
     lists.is_empty()
         && pods.clone().any(|namespace| namespace.starts_with("openshift-"))
-        && pods.all(release)
+        && pods.all(is_platform)
 }
 
 /// Returns the node if the pods were captured with a `spec.nodeName` field selector.
@@ -313,13 +319,13 @@ fn is_selected_namespaces(
 /// All listed pods must be on one node although another node is Ready. One of them must be a
 /// DaemonSet pod or a mirror pod, since other nodes would have such pods too.
 fn selected_node(
-    held: &CaptureLayout,
+    layout: &CaptureLayout,
     lists: &[&ListSummary],
     objects: &Listings,
 ) -> Option<String> {
     let node = lists.first()?.node.clone()?;
-    let alone = lists.iter().all(|list| list.node.as_ref() == Some(&node))
-        && !held.single.contains(&Kind::Pod)
+    let on_one_node = lists.iter().all(|list| list.node.as_ref() == Some(&node))
+        && !layout.single.contains(&Kind::Pod)
         && objects
             .nodes
             .loaded()
@@ -329,5 +335,5 @@ fn selected_node(
     let daemon = pods.any(|pod| {
         pod.metadata.controller().is_some_and(|owner| matches!(&*owner.kind, "DaemonSet" | "Node"))
     });
-    (alone && daemon).then_some(node)
+    (on_one_node && daemon).then_some(node)
 }

@@ -14,12 +14,12 @@ use crate::cluster::snapshot::Scope;
 pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
     for &kind in Kind::ALL {
         if let Some(meta) = objects.metas(kind).find(|meta| meta.name.starts_with('-')) {
-            let what = format!(
+            let message = format!(
                 "{} {}: metadata.name begins with `-`",
                 kind.info().kind,
                 sanitize(&meta.name)
             );
-            return Err(InputError::new(what).with_hint(super::INVALID_OBJECT_HINT));
+            return Err(InputError::new(message).with_hint(super::INVALID_OBJECT_HINT));
         }
     }
     Ok(())
@@ -84,16 +84,16 @@ pub(super) fn namespaces_lacking_claims(objects: &Listings) -> BTreeSet<&str> {
     let claims = objects.metas(Kind::PersistentVolumeClaim);
     let claims =
         BTreeSet::from_iter(claims.map(|meta| (meta.namespace.as_str(), meta.name.as_str())));
-    let mut lacking = BTreeSet::new();
+    let mut namespaces = BTreeSet::new();
     for pod in objects.pods.loaded().iter().filter(|pod| pod.status.phase == "Running") {
         let namespace = pod.metadata.namespace.as_str();
         let mut mounted =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
         if mounted.any(|source| !claims.contains(&(namespace, source.claim_name.as_str()))) {
-            lacking.insert(namespace);
+            namespaces.insert(namespace);
         }
     }
-    lacking
+    namespaces
 }
 
 /// Returns whether the volume of a Bound claim is not in the files. A claim whose volume was
@@ -123,13 +123,13 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
         return Ok(());
     };
     let meta = &deployment.metadata;
-    let what = format!(
+    let message = format!(
         "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} has \
             ready ones",
         meta.namespace,
         sanitize(&meta.name)
     );
-    Err(InputError::new(what).with_hint(super::CAPTURE_HINT))
+    Err(InputError::new(message).with_hint(super::CAPTURE_HINT))
 }
 
 /// Returns the kinds that are absent from the files although objects refer to them, through an
@@ -137,11 +137,11 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
 pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
-    let mut named: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
+    let mut references: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {
         for owner in &meta.owner_references {
             if let Some(kind) = Kind::from_type_meta(&owner.api_version, &owner.kind) {
-                named.entry(kind).or_default().insert((&meta.namespace, &owner.name));
+                references.entry(kind).or_default().insert((&meta.namespace, &owner.name));
             }
         }
     }
@@ -150,23 +150,23 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
         if let (Some(owner), true) =
             (pod.metadata.controller(), pod.metadata.labels.contains_key("pod-template-hash"))
         {
-            let names = named.entry(Kind::Deployment).or_default();
+            let names = references.entry(Kind::Deployment).or_default();
             names.insert((&pod.metadata.namespace, &owner.name));
         }
         let claims =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
         for claim in claims.filter(|_| !pod.is_finished()) {
             for kind in [Kind::PersistentVolumeClaim, Kind::PersistentVolume] {
-                let names = named.entry(kind).or_default();
+                let names = references.entry(kind).or_default();
                 names.insert((&pod.metadata.namespace, &claim.claim_name));
             }
         }
     }
-    let thorough = is_thorough(objects, &named);
-    let lacking = named
+    let thorough = is_thorough(objects, &references);
+    let missing = references
         .into_iter()
         .filter(|(kind, names)| !thorough || *kind == Kind::DaemonSet && names.len() > 1);
-    lacking.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
+    missing.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
 }
 
 /// Returns whether the garbage collector is deleting every pod that has a controller.
@@ -180,10 +180,10 @@ fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
 /// That takes a capture with PriorityClasses, which few people ask for, and either some controller
 /// or a single missing one. A cluster with real kubelets has too many workloads for a whole kind to
 /// vanish while its pods run.
-fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
+fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let referenced: usize =
-        controllers.iter().filter_map(|kind| named.get(kind)).map(BTreeSet::len).sum();
+        controllers.iter().filter_map(|kind| references.get(kind)).map(BTreeSet::len).sum();
     objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
         && (referenced < 2

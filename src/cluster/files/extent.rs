@@ -28,9 +28,9 @@ impl CoverageEvidence {
     /// Records the coverage of the kinds that appear in the files. One object implies that its
     /// whole kind was captured, unless the capture shows signs of being partial.
     pub(super) fn record_present_kinds(&self, snapshot: &mut Snapshot) {
-        let running = captures::has_kubelets(&snapshot.objects);
+        let has_kubelets = captures::has_kubelets(&snapshot.objects);
         for &kind in &self.present_kinds {
-            let mut extent = self.extent(kind, snapshot, running);
+            let mut extent = self.extent(kind, snapshot, has_kubelets);
             let mut reason = extent.not_read_reason();
             for omission in self.omissions_of(kind) {
                 extent = narrow_extent(extent, &omission.effect, kind, snapshot);
@@ -41,7 +41,9 @@ impl CoverageEvidence {
                     snapshot.objects.record_coverage(kind, Scope::Cluster, Ok(()));
                     continue;
                 }
-                CaptureExtent::Namespaces(part) => part.into_iter().map(Scope::Namespace).collect(),
+                CaptureExtent::Namespaces(namespaces) => {
+                    namespaces.into_iter().map(Scope::Namespace).collect()
+                }
                 CaptureExtent::Node(node) => vec![Scope::Node(node)],
                 CaptureExtent::Partial => Vec::new(),
             };
@@ -53,14 +55,13 @@ impl CoverageEvidence {
         }
     }
 
-    /// Returns the extent of a kind that the objects and their layout show. `running` says whether
-    /// the cluster has real kubelets.
-    fn extent(&self, kind: Kind, snapshot: &Snapshot, running: bool) -> CaptureExtent {
+    /// Returns the extent of a kind that the objects and their layout show.
+    fn extent(&self, kind: Kind, snapshot: &Snapshot, has_kubelets: bool) -> CaptureExtent {
         let objects = &snapshot.objects;
         if kind == Kind::Pod {
             return captures::pod_extent(&self.layout, objects, snapshot.complete);
         }
-        if !running {
+        if !has_kubelets {
             return CaptureExtent::Whole;
         }
         if kind == Kind::PriorityClass && contradictions::lacks_priority_classes(objects)
@@ -71,26 +72,30 @@ impl CoverageEvidence {
         if !kind.info().namespaced {
             return CaptureExtent::Whole;
         }
-        let listed = self.in_single_namespaces(kind).filter(|part| {
+        let listed = self.in_single_namespaces(kind).filter(|namespaces| {
             !self.layout.single.contains(&kind)
-                && contradictions::has_owner_outside_namespaces(objects, kind, part)
+                && contradictions::has_owner_outside_namespaces(objects, kind, namespaces)
         });
-        let lacking = match kind {
+        let incomplete = match kind {
             Kind::PersistentVolumeClaim => contradictions::namespaces_lacking_claims(objects),
             _ => contradictions::namespaces_lacking_owners(objects, kind, snapshot.complete),
         };
-        if listed.is_none() && lacking.is_empty() {
+        if listed.is_none() && incomplete.is_empty() {
             return CaptureExtent::Whole;
         }
-        let mut part = listed.unwrap_or_else(|| captures::namespaces(objects));
-        part.retain(|namespace| !lacking.contains(namespace.as_str()));
-        CaptureExtent::Namespaces(part)
+        let mut namespaces = listed.unwrap_or_else(|| captures::namespaces(objects));
+        namespaces.retain(|namespace| !incomplete.contains(namespace.as_str()));
+        CaptureExtent::Namespaces(namespaces)
     }
 
     /// Records for each kind that is absent from the files whether it is empty or was not read.
-    /// The kinds in `lacking` are known to exist in the cluster.
-    pub(super) fn record_absent_kinds(&self, snapshot: &mut Snapshot, lacking: &BTreeSet<Kind>) {
-        let running = captures::has_kubelets(&snapshot.objects);
+    /// The kinds in `known_to_exist` never count as empty.
+    pub(super) fn record_absent_kinds(
+        &self,
+        snapshot: &mut Snapshot,
+        known_to_exist: &BTreeSet<Kind>,
+    ) {
+        let has_kubelets = captures::has_kubelets(&snapshot.objects);
         let dump = captures::is_cluster_dump(&self.layout);
         // Every cluster has two built-in PriorityClasses (`pkg/apis/scheduling/v1/helpers.go`). If
         // the files have none, assume that RuntimeClasses were not captured either.
@@ -100,7 +105,7 @@ impl CoverageEvidence {
         let untried = Kind::ALL.iter().filter(|kind| !snapshot.objects.was_attempted(**kind));
         for kind in untried.copied().collect::<Vec<_>>() {
             // A saved snapshot has objects of an unread kind if it was made from a truncated file.
-            let exists = lacking.contains(&kind) || snapshot.objects.count(kind) > 0;
+            let exists = known_to_exist.contains(&kind) || snapshot.objects.count(kind) > 0;
             let omitted =
                 self.omissions_of(kind).max_by_key(|omission| omission.kinds.contains(&kind));
             let reason = match kind {
@@ -111,11 +116,11 @@ impl CoverageEvidence {
                     Some(NotReadReason::IncompleteCapture)
                 }
                 // Every kubelet renews a Lease (`pkg/kubelet/kubelet.go`, since 1.14).
-                Kind::Lease if running => Some(NotReadReason::IncompleteCapture),
+                Kind::Lease if has_kubelets => Some(NotReadReason::IncompleteCapture),
                 // The API server registers its own APIs as APIServices
                 // (`kube-aggregator/pkg/controllers/autoregister`). If none of these kinds is
                 // present, they were not captured.
-                _ if CALLOUT_KINDS.contains(&kind) && running && !callouts => {
+                _ if CALLOUT_KINDS.contains(&kind) && has_kubelets && !callouts => {
                     Some(NotReadReason::IncompleteCapture)
                 }
                 _ if exists && snapshot.complete => Some(NotReadReason::IncompleteCapture),
@@ -123,7 +128,7 @@ impl CoverageEvidence {
                     Some(NotReadReason::LeftOut)
                 }
                 // Real nodes run at least the pods of their network plugin or of DNS.
-                Kind::Pod if running => Some(NotReadReason::LeftOut),
+                Kind::Pod if has_kubelets => Some(NotReadReason::LeftOut),
                 _ if !snapshot.complete => Some(NotReadReason::NotInFiles),
                 _ => None,
             };
@@ -167,15 +172,15 @@ impl CoverageEvidence {
     }
 
     fn omissions_of(&self, kind: Kind) -> impl Iterator<Item = &Omission> {
-        let stated = self.present_kinds.contains(&kind);
-        self.omissions.iter().filter(move |omission| omission.affects(kind, stated))
+        let is_present = self.present_kinds.contains(&kind);
+        self.omissions.iter().filter(move |omission| omission.affects(kind, is_present))
     }
 
     /// Returns the namespaces in which `kind` was captured, if every list of it covers a single
     /// namespace.
     fn in_single_namespaces(&self, kind: Kind) -> Option<Vec<String>> {
-        let those = self.layout.lists.iter().filter(|list| list.kinds.contains(&kind));
-        those.map(|list| list.namespace.clone()).collect()
+        let lists = self.layout.lists.iter().filter(|list| list.kinds.contains(&kind));
+        lists.map(|list| list.namespace.clone()).collect()
     }
 }
 
@@ -187,16 +192,16 @@ fn narrow_extent(
     snapshot: &Snapshot,
 ) -> CaptureExtent {
     let OmissionEffect::SomeNamespaces { denied } = effect else { return CaptureExtent::Partial };
-    let mut part = match extent {
+    let mut namespaces = match extent {
         CaptureExtent::Whole if kind.info().namespaced => {
             let seen = snapshot.objects.metas(kind).map(|meta| meta.namespace.as_str());
             BTreeSet::from_iter(seen).into_iter().map(str::to_owned).collect()
         }
-        CaptureExtent::Namespaces(part) => part,
+        CaptureExtent::Namespaces(namespaces) => namespaces,
         CaptureExtent::Whole | CaptureExtent::Node(_) | CaptureExtent::Partial => {
             return CaptureExtent::Partial;
         }
     };
-    part.retain(|namespace| Some(namespace) != denied.as_ref());
-    CaptureExtent::Namespaces(part)
+    namespaces.retain(|namespace| Some(namespace) != denied.as_ref());
+    CaptureExtent::Namespaces(namespaces)
 }

@@ -106,12 +106,12 @@ impl<R: Read> Scanner<R> {
                 super::limit_exceeded("object", self.limits.object as u64).at(self.position)
             );
         }
-        let place = self.position;
+        let position = self.position;
         let next = self.fill()?;
         let text = next.get(..count).unwrap_or(next);
         out.push_str(text);
         let taken = text.len();
-        self.position = place.advanced_by(text.as_bytes());
+        self.position = position.advanced_by(text.as_bytes());
         self.reader.consume(taken);
         Ok(())
     }
@@ -150,10 +150,10 @@ impl<R: Read> Scanner<R> {
         let start = out.len();
         let (mut depth, mut string, mut escaped) = (0_usize, false, false);
         loop {
-            let place = self.position;
+            let position = self.position;
             let buffer = self.fill()?;
             if buffer.is_empty() {
-                return Err(truncated_error("a value").at(place));
+                return Err(truncated_error("a value").at(position));
             }
             let mut end = None;
             for (index, byte) in buffer.bytes().enumerate() {
@@ -255,14 +255,14 @@ impl<R: Read> Scanner<R> {
     /// Reads one top-level object. The items of a list are streamed, and only its other fields are
     /// buffered.
     fn read_document(&mut self, sink: &mut Sink<'_>) -> Result<(), InputError> {
-        let mut whole = JsonText::new(self.position);
-        match self.read_fields(sink, &mut whole) {
-            Ok(items) => sink.add_document(whole, items),
+        let mut document = JsonText::new(self.position);
+        match self.read_fields(sink, &mut document) {
+            Ok(items) => sink.add_document(document, items),
             // A missing quote or bracket consumes the rest of the input. Report the syntax error,
             // whose position is more useful than the end of the file.
-            Err(error) => Err(match whole.syntax_error() {
+            Err(error) => Err(match document.syntax_error() {
                 Some(syntax) if self.peek().is_ok_and(|byte| byte.is_none()) => syntax,
-                _ => whole.attach_excerpt(error),
+                _ => document.attach_excerpt(error),
             }),
         }
     }
@@ -270,42 +270,42 @@ impl<R: Read> Scanner<R> {
     fn read_fields(
         &mut self,
         sink: &mut Sink<'_>,
-        whole: &mut JsonText,
+        document: &mut JsonText,
     ) -> Result<Option<Vec<JsonText>>, InputError> {
         let mut items = None;
-        self.take_bytes(1, &mut whole.text)?;
+        self.take_bytes(1, &mut document.text)?;
         loop {
-            self.take_whitespace(&mut whole.text)?;
+            self.take_whitespace(&mut document.text)?;
             match self.peek()? {
                 None => return Err(truncated_error("an object").at(self.position)),
                 Some(b'}') => {
-                    self.take_bytes(1, &mut whole.text)?;
+                    self.take_bytes(1, &mut document.text)?;
                     return Ok(items);
                 }
-                Some(b',' | b':') => self.take_bytes(1, &mut whole.text)?,
+                Some(b',' | b':') => self.take_bytes(1, &mut document.text)?,
                 Some(_) => {
-                    let key = whole.text.len();
-                    self.take_value(&mut whole.text)?;
-                    if whole.text.len() == key {
+                    let key = document.text.len();
+                    self.take_value(&mut document.text)?;
+                    if document.text.len() == key {
                         return Err(InputError::new("expected a field or the end of the object")
                             .at(self.position)
                             .with_hint(super::SYNTAX_HINT));
                     }
-                    if &whole.text[key..] != r#""items""# {
+                    if &document.text[key..] != r#""items""# {
                         continue;
                     }
-                    self.take_whitespace(&mut whole.text)?;
+                    self.take_whitespace(&mut document.text)?;
                     if self.peek()? != Some(b':') {
                         continue;
                     }
-                    self.take_bytes(1, &mut whole.text)?;
-                    self.take_whitespace(&mut whole.text)?;
+                    self.take_bytes(1, &mut document.text)?;
+                    self.take_whitespace(&mut document.text)?;
                     if self.peek()? == Some(b'[') {
                         items.get_or_insert_default();
-                        let around = whole.list_context();
-                        self.read_items(sink, &around, items.get_or_insert_default())?;
-                        whole.text.push_str("[]");
-                        whole.cuts.push((whole.text.len(), self.position));
+                        let context = document.list_context();
+                        self.read_items(sink, &context, items.get_or_insert_default())?;
+                        document.text.push_str("[]");
+                        document.cuts.push((document.text.len(), self.position));
                     } else if self.fill()?.starts_with("null") {
                         // Go encodes a nil slice as `null`.
                         items.get_or_insert_default();
@@ -316,14 +316,14 @@ impl<R: Read> Scanner<R> {
     }
 
     /// Feeds the items of an array to the sink. Items that must wait for the list's kind go to
-    /// `held`.
+    /// `deferred`.
     fn read_items(
         &mut self,
         sink: &mut Sink<'_>,
-        around: &ListContext,
-        held: &mut Vec<JsonText>,
+        context: &ListContext,
+        deferred: &mut Vec<JsonText>,
     ) -> Result<(), InputError> {
-        let mut waiting = 0;
+        let mut deferred_bytes = 0;
         self.take_bytes(1, &mut String::new())?;
         let mut first = true;
         loop {
@@ -342,14 +342,14 @@ impl<R: Read> Scanner<R> {
                         describe_byte(byte)
                     ))
                     .at(self.position);
-                    let place = self.position;
+                    let position = self.position;
                     return Err(error
                         .with_hint(super::SYNTAX_HINT)
-                        .with_excerpt(self.fill()?, place));
+                        .with_excerpt(self.fill()?, position));
                 }
             }
             first = false;
-            if self.try_buffered_item(sink, around)? {
+            if self.try_buffered_item(sink, context)? {
                 continue;
             }
             let mut item = JsonText::new(self.position);
@@ -364,16 +364,16 @@ impl<R: Read> Scanner<R> {
                     return Err(item.syntax_error().unwrap_or_else(|| item.attach_excerpt(error)));
                 }
             }
-            if let Some(item) = sink.add_item(item, around)? {
-                waiting += item.text.len();
-                if waiting > self.limits.object {
+            if let Some(item) = sink.add_item(item, context)? {
+                deferred_bytes += item.text.len();
+                if deferred_bytes > self.limits.object {
                     return Err(super::limit_exceeded(
                         "list whose items come before its kind",
                         self.limits.object as u64,
                     )
                     .with_hint("put `kind` and `apiVersion` before `items`"));
                 }
-                held.push(item);
+                deferred.push(item);
             }
         }
     }
@@ -383,14 +383,14 @@ impl<R: Read> Scanner<R> {
     fn try_buffered_item(
         &mut self,
         sink: &mut Sink<'_>,
-        around: &ListContext,
+        context: &ListContext,
     ) -> Result<bool, InputError> {
-        let place = self.position;
+        let position = self.position;
         let buffer = self.fill()?;
-        let Some(length) = sink.try_add_leading_item(buffer, around) else {
+        let Some(length) = sink.try_add_leading_item(buffer, context) else {
             return Ok(false);
         };
-        self.position = place.advanced_by(&buffer.as_bytes()[..length]);
+        self.position = position.advanced_by(&buffer.as_bytes()[..length]);
         self.reader.consume(length);
         self.charge_bytes(length)?;
         Ok(true)
@@ -435,15 +435,15 @@ impl JsonText {
             message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
         let lines = self.text.split_inclusive('\n').take(error.line().saturating_sub(1));
         let offset = lines.map(str::len).sum::<usize>() + error.column().saturating_sub(1);
-        let wrong = InputError::new(format!("not JSON: {}", sanitize(message)))
+        let input_error = InputError::new(format!("not JSON: {}", sanitize(message)))
             .with_hint(super::SYNTAX_HINT);
-        self.attach_excerpt(wrong.at(self.position_at(offset)))
+        self.attach_excerpt(input_error.at(self.position_at(offset)))
     }
 
     /// Attaches the source line to an error, unless the line was in a removed `items` array.
     fn attach_excerpt(&self, error: InputError) -> InputError {
-        let Some(place) = error.position else { return error };
-        let next = self.cuts.partition_point(|(_, start)| *start <= place);
+        let Some(position) = error.position else { return error };
+        let next = self.cuts.partition_point(|(_, start)| *start <= position);
         let (from, start) = next.checked_sub(1).map_or((0, self.start), |last| self.cuts[last]);
         let to = self.cuts.get(next).map_or(self.text.len(), |(offset, _)| *offset);
         error.with_excerpt(&self.text[from..to], start)

@@ -127,7 +127,7 @@ fn read_with_limits(
 ) -> Result<Snapshot, InputError> {
     let mut snapshot = Snapshot { source: SnapshotSource::Files, complete, ..Snapshot::default() };
     let listings = &mut snapshot.objects;
-    let (mut stated, mut held) = (BTreeSet::new(), CaptureLayout::default());
+    let (mut present_kinds, mut layout) = (BTreeSet::new(), CaptureLayout::default());
     let (mut saved, mut endpoint) = (None, None);
     let mut omissions = BTreeSet::new();
     for input in inputs {
@@ -138,12 +138,12 @@ fn read_with_limits(
             .map_err(|error| error.with_input(&name))?;
         endpoint = sink.summary.endpoint.take().or(endpoint);
         omissions.append(&mut sink.summary.omissions);
-        stated.append(&mut sink.summary.present_kinds);
-        held.lists.append(&mut sink.summary.layout.lists);
-        held.single.append(&mut sink.summary.layout.single);
-        held.events += sink.summary.unsupported.get(EVENTS).copied().unwrap_or_default();
-        let (foreign, frame) = (sink.summary.skipped, sink.summary.saved.take());
-        snapshot.skipped_inputs += foreign;
+        present_kinds.append(&mut sink.summary.present_kinds);
+        layout.lists.append(&mut sink.summary.layout.lists);
+        layout.single.append(&mut sink.summary.layout.single);
+        layout.events += sink.summary.unsupported.get(EVENTS).copied().unwrap_or_default();
+        let (skipped, frame) = (sink.summary.skipped, sink.summary.saved.take());
+        snapshot.skipped_inputs += skipped;
         if let Some(frame) = frame
             && saved.replace(frame).is_some()
         {
@@ -151,7 +151,7 @@ fn read_with_limits(
         }
     }
     let names: Vec<String> = inputs.iter().map(|input| input_name(input)).collect();
-    if stated.is_empty() && saved.is_none() {
+    if present_kinds.is_empty() && saved.is_none() {
         let why = match omissions.first() {
             Some(omission) if names == [omission.file.clone()] => {
                 format!("the file {}", omission.cause)
@@ -164,7 +164,7 @@ fn read_with_limits(
             .with_hint(CAPTURE_HINT));
     }
     snapshot.objects.default_namespace();
-    let evidence = CoverageEvidence { present_kinds: stated, layout: held, omissions };
+    let evidence = CoverageEvidence { present_kinds, layout, omissions };
     evidence.record_present_kinds(&mut snapshot);
     let from_kubectl = captures::has_kubelets(&snapshot.objects) && saved.is_none();
     if snapshot.objects.pods.presume_ready() {
@@ -174,7 +174,7 @@ fn read_with_limits(
             given: false,
         });
     }
-    let named = match evidence.present_kinds.contains(&Kind::Node) || saved.is_some() {
+    let placeholder_nodes = match evidence.present_kinds.contains(&Kind::Node) || saved.is_some() {
         true => Vec::new(),
         false => captures::nodes_from_pods(&snapshot.objects),
     };
@@ -182,20 +182,21 @@ fn read_with_limits(
         frame.apply_to(&mut snapshot);
     }
     snapshot.control_plane_endpoint = endpoint.or(snapshot.control_plane_endpoint);
-    let of_input = |error: InputError| error.with_input(&names.join(", "));
-    contradictions::check_names(&snapshot.objects).map_err(of_input)?;
+    let with_inputs = |error: InputError| error.with_input(&names.join(", "));
+    contradictions::check_names(&snapshot.objects).map_err(with_inputs)?;
     if complete {
-        snapshot.contradiction = contradictions::check_pods(&snapshot.objects).err().map(of_input);
+        snapshot.contradiction =
+            contradictions::check_pods(&snapshot.objects).err().map(with_inputs);
         snapshot.complete = snapshot.contradiction.is_none();
     }
-    let mut lacking = contradictions::missing_kinds(&snapshot.objects);
-    lacking.extend((!named.is_empty()).then_some(Kind::Node));
-    evidence.record_absent_kinds(&mut snapshot, &lacking);
+    let mut known_to_exist = contradictions::missing_kinds(&snapshot.objects);
+    known_to_exist.extend((!placeholder_nodes.is_empty()).then_some(Kind::Node));
+    evidence.record_absent_kinds(&mut snapshot, &known_to_exist);
     if from_kubectl && let Some(assumed) = evidence.assume_no_other_pdbs(&snapshot) {
         snapshot.assumptions.insert(0, assumed);
     }
     snapshot.omissions = evidence.relevant_omissions();
-    named.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
+    placeholder_nodes.into_iter().for_each(|node| snapshot.objects.nodes.insert(node));
     snapshot.objects.sort_and_dedup();
     Ok(snapshot)
 }
@@ -236,14 +237,16 @@ fn read_stream(
     if beginning.starts_with(b"\xef\xbb\xbf") {
         beginning.drain(..3);
     }
-    let whole = (beginning.len() as u64) < SNIFF_BYTES - 3;
+    let fully_buffered = (beginning.len() as u64) < SNIFF_BYTES - 3;
     if !starts_as_json(&beginning) {
         return read_yaml(beginning, reader, limits, sink);
     }
     match json::read(TextReader::new(beginning.clone(), &mut *reader), limits, sink) {
         // Text that starts with a brace may also be flow-style YAML, or JSON documents separated by
         // `---`.
-        Err(error) if whole => read_yaml(beginning, io::empty(), limits, sink).map_err(|_| error),
+        Err(error) if fully_buffered => {
+            read_yaml(beginning, io::empty(), limits, sink).map_err(|_| error)
+        }
         outcome => outcome,
     }
 }
@@ -323,25 +326,25 @@ fn wrong_type_error(
     let metadata = object.get("metadata");
     let part = |name| sanitize(metadata.map_or("", |metadata| metadata.string_field(name)));
     let (namespace, name) = (part("namespace"), part("name"));
-    let mut what = match (object.string_field("kind"), kind) {
+    let mut subject = match (object.string_field("kind"), kind) {
         ("", Some(kind)) => kind.info().kind.to_owned(),
         ("", None) => "object".to_owned(),
         (kind, _) => sanitize(kind),
     };
     if !name.is_empty() {
-        what.push(' ');
+        subject.push(' ');
         if !namespace.is_empty() {
-            what.push_str(&namespace);
-            what.push('/');
+            subject.push_str(&namespace);
+            subject.push('/');
         }
-        what.push_str(&name);
+        subject.push_str(&name);
     }
     let hint = if mismatch.is_fixed_by_quoting() {
         "text that looks like a number, true or false needs quotes"
     } else {
         INVALID_OBJECT_HINT
     };
-    InputError::new(format!("{what}: {mismatch}")).with_hint(hint)
+    InputError::new(format!("{subject}: {mismatch}")).with_hint(hint)
 }
 
 /// Fails if an input was empty or had only unsupported kinds.

@@ -103,10 +103,11 @@ impl Omission {
         (!kinds.is_empty()).then_some(Self { file, cause, kinds, effect })
     }
 
-    /// Returns whether objects of `kind` may be missing. `stated` says whether any file has some.
-    pub(super) fn affects(&self, kind: Kind, stated: bool) -> bool {
+    /// Returns whether objects of `kind` may be missing. `is_present` says whether any file has
+    /// some.
+    pub(super) fn affects(&self, kind: Kind, is_present: bool) -> bool {
         (self.kinds.is_empty() || self.kinds.contains(&kind))
-            && !(stated && self.effect == OmissionEffect::IfAbsent)
+            && !(is_present && self.effect == OmissionEffect::IfAbsent)
     }
 
     /// Returns the file and the cause as one clause.

@@ -125,17 +125,17 @@ struct ShapeOfStatus {
 
 impl Shape {
     fn infer_head(&self) -> Head {
-        let of = |api_version: &str, kind: &str| Head {
+        let head = |api_version: &str, kind: &str| Head {
             api_version: Some(api_version.to_owned()),
             kind: Some(kind.to_owned()),
         };
         let Self { spec, status } = self;
         if spec.containers.is_some() {
-            of("v1", "Pod")
+            head("v1", "Pod")
         } else if status.node_info.is_some() {
-            of("v1", "Node")
+            head("v1", "Node")
         } else if spec.min_available.is_some() || spec.max_unavailable.is_some() {
-            of("policy/v1", "PodDisruptionBudget")
+            head("policy/v1", "PodDisruptionBudget")
         } else {
             Head::default()
         }
@@ -201,14 +201,14 @@ enum DocumentClass {
 
 fn classify(head: &Head) -> Result<DocumentClass, InputError> {
     let (api_version, kind) = (head.api_version(), head.kind());
-    let what = match (api_version, kind) {
+    let message = match (api_version, kind) {
         ("", "") => Some("no apiVersion and no kind: not a Kubernetes object".to_owned()),
         (_, "") => Some("no kind: not a Kubernetes object".to_owned()),
         ("", _) => Some(format!("{} without apiVersion", sanitize(kind))),
         _ => None,
     };
-    if let Some(what) = what {
-        return Err(InputError::new(what).with_hint(MISSING_KIND_HINT));
+    if let Some(message) = message {
+        return Err(InputError::new(message).with_hint(MISSING_KIND_HINT));
     }
     if kind == "Status" && api_version == "v1" {
         return Err(InputError::new("an API server's error (kind Status) in place of objects")
@@ -319,8 +319,8 @@ impl<'a> Sink<'a> {
         if self.object_count() <= self.max_objects {
             return Ok(());
         }
-        let what = format!("over the limit of {} objects for one input", self.max_objects);
-        Err(InputError::new(what).with_hint("capture one cluster, and each object once"))
+        let message = format!("over the limit of {} objects for one input", self.max_objects);
+        Err(InputError::new(message).with_hint("capture one cluster, and each object once"))
     }
 
     pub(super) fn record_omission(&mut self, omission: Omission) {
@@ -417,10 +417,10 @@ impl<'a> Sink<'a> {
         if old.self_link.is_some() && old.items.is_some() {
             return Err(document.with_position(old_dump_error()));
         }
-        let says_its_kind = !head.kind().is_empty() && !head.api_version().is_empty();
+        let has_type_meta = !head.kind().is_empty() && !head.api_version().is_empty();
         // Skip unrelated documents in a directory. One that already yielded objects is a truncated
         // list, and fails below.
-        if self.is_directory && !says_its_kind && self.loaded.is_empty() {
+        if self.is_directory && !has_type_meta && self.loaded.is_empty() {
             self.summary.skipped += 1;
             self.skip_untyped(&head, &document);
             items.iter().flatten().for_each(|item| self.skip_untyped(&Head::default(), item));
@@ -489,14 +489,14 @@ impl<'a> Sink<'a> {
                         self.typed = Some(kind);
                     }
                 }
-                let around = match ListContext::from_head(&head) {
+                let context = match ListContext::from_head(&head) {
                     ListContext::Unknown => ListContext::Untyped,
-                    around => around,
+                    context => context,
                 };
                 items
                     .into_iter()
                     .flatten()
-                    .try_for_each(|item| self.add_item(item, &around).map(|_| ()))
+                    .try_for_each(|item| self.add_item(item, &context).map(|_| ()))
             }
         }
     }
@@ -521,11 +521,11 @@ impl<'a> Sink<'a> {
     pub(super) fn try_add_leading_item(
         &mut self,
         text: &str,
-        around: &ListContext,
+        context: &ListContext,
     ) -> Option<usize> {
         self.check_count().ok()?;
         let mut head = Head::from_leading_fields(text);
-        if let ListContext::Typed(typed) = around
+        if let ListContext::Typed(typed) = context
             && head.is_empty()
         {
             head = typed.clone();
@@ -541,12 +541,12 @@ impl<'a> Sink<'a> {
     pub(super) fn add_item<I: RawObject>(
         &mut self,
         item: I,
-        around: &ListContext,
+        context: &ListContext,
     ) -> Result<Option<I>, InputError> {
         self.check_count()?;
         let mut head: Head = item.deserialize_part()?;
         if head.is_empty() {
-            match around {
+            match context {
                 ListContext::Unknown => return Ok(Some(item)),
                 ListContext::Typed(typed) => head = typed.clone(),
                 ListContext::Untyped => {

@@ -603,15 +603,15 @@ fn single_namespace_list_does_not_cover_the_cluster() {
 fn pdbs_from_one_namespace_are_assumed_complete() {
     let budget =
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: b, namespace: app}}";
-    let supposed = |text: &str| {
+    let assumptions = |text: &str| {
         load(text).unwrap().assumptions.into_iter().map(|assumed| assumed.what).collect::<Vec<_>>()
     };
     assert_eq!(
-        supposed(&kubectl_get_output(budget)),
+        assumptions(&kubectl_get_output(budget)),
         ["there are no PDBs outside of namespace app"]
     );
     let other = budget.replace("namespace: app", "namespace: kube-system");
-    assert!(supposed(&kubectl_get_output(&format!("{budget}, {other}"))).is_empty());
+    assert!(assumptions(&kubectl_get_output(&format!("{budget}, {other}"))).is_empty());
     let all = [
         "{apiVersion: v1, kind: Service, metadata: {name: s, namespace: app}}",
         "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: r, namespace: app}}",
@@ -1138,7 +1138,7 @@ fn capture_with_generic_list(items: &[String]) -> String {
 
 #[test]
 fn partial_pod_captures_are_detected() {
-    let reach = |text: &str, complete: bool| {
+    let pods_on_node = |text: &str, complete: bool| {
         let snapshot = if complete { load_as_complete(text) } else { load(text).unwrap() };
         snapshot.pods.on_node("n").map(Iterator::count).map_err(|missing| missing.reason)
     };
@@ -1149,20 +1149,20 @@ fn partial_pod_captures_are_detected() {
     // A must-gather has one list for each selected namespace.
     let inspected = capture_with_pods(&[&dns, &sdn]);
     for complete in [false, true] {
-        assert_eq!(reach(&inspected, complete), Err(NotReadReason::OneNamespace));
+        assert_eq!(pods_on_node(&inspected, complete), Err(NotReadReason::OneNamespace));
     }
     // A support bundle has one for every namespace, empty ones included.
-    assert_eq!(reach(&support_bundle(&dns, &sdn, &["default", "dns", "sdn"]), false), Ok(2));
+    assert_eq!(pods_on_node(&support_bundle(&dns, &sdn, &["default", "dns", "sdn"]), false), Ok(2));
     assert_eq!(
-        reach(&support_bundle(&dns, &sdn, &["default", "dns", "sdn", "shop"]), false),
+        pods_on_node(&support_bundle(&dns, &sdn, &["default", "dns", "sdn", "shop"]), false),
         Err(NotReadReason::OneNamespace)
     );
     // Individual pods that are all in OpenShift's namespaces indicate an Insights archive.
     let single = ["openshift-dns", "openshift-sdn"].map(|namespace| daemon_set_pod(namespace, "n"));
     let single =
         capture_with_pods(&[&single[0], &single[1], &daemon_set_pod("openshift-dns", "m")]);
-    assert_eq!(reach(&single, false), Err(NotReadReason::OneNamespace));
-    assert_eq!(reach(&single.replace("openshift-sdn", "shop"), false), Ok(2));
+    assert_eq!(pods_on_node(&single, false), Err(NotReadReason::OneNamespace));
+    assert_eq!(pods_on_node(&single.replace("openshift-sdn", "shop"), false), Ok(2));
     // `--field-selector spec.nodeName=n` leaves the pods of other nodes out.
     let selected =
         capture_with_generic_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "n")]);
@@ -1173,7 +1173,7 @@ fn partial_pod_captures_are_detected() {
         assert_eq!(snapshot.pods.all().unwrap_err().reason, NotReadReason::OneNode);
     }
     assert_eq!(
-        reach(
+        pods_on_node(
             &capture_with_generic_list(&[daemon_set_pod("dns", "n"), daemon_set_pod("sdn", "m")]),
             false
         ),

@@ -33,15 +33,15 @@ impl<R: Read> TextReader<R> {
     }
 
     /// Returns the unconsumed text, and refills the buffer if needed. The result is empty only at
-    /// the end of the input. `place` is the current position, for errors.
-    pub(super) fn fill(&mut self, place: Position) -> Result<&str, InputError> {
+    /// the end of the input. `position` is the current position, for errors.
+    pub(super) fn fill(&mut self, position: Position) -> Result<&str, InputError> {
         if self.consumed >= self.text.len() {
             let mut bytes = std::mem::take(&mut self.text).into_bytes();
             bytes.clear();
             bytes.append(&mut self.rest);
             self.consumed = 0;
             let read = self.reader.by_ref().take(CHUNK_BYTES).read_to_end(&mut bytes);
-            read.map_err(|error| super::io_error(&error).at(place))?;
+            read.map_err(|error| super::io_error(&error).at(position))?;
             if self.lenient {
                 blank_invalid_utf8(&mut bytes);
             }
@@ -51,7 +51,7 @@ impl<R: Read> TextReader<R> {
                     let valid = error.utf8_error().valid_up_to();
                     let mut bytes = error.into_bytes();
                     if valid == 0 {
-                        return Err(encoding::invalid_encoding_error(&bytes, 0, place));
+                        return Err(encoding::invalid_encoding_error(&bytes, 0, position));
                     }
                     self.rest = bytes.split_off(valid);
                     String::from_utf8(bytes).unwrap_or_default()

@@ -72,7 +72,7 @@ impl Walker<'_, '_> {
     /// Returns the paths of all files below a directory. Follows symlinks to files, but not to
     /// directories.
     fn files_below(&mut self, root: &Path) -> Result<Vec<PathBuf>, InputError> {
-        let mut found = Vec::new();
+        let mut paths = Vec::new();
         let mut pending = vec![root.to_owned()];
         while let Some(directory) = pending.pop() {
             let failed = |error: io::Error| io_error(&error).with_input(&input_name(&directory));
@@ -83,7 +83,7 @@ impl Walker<'_, '_> {
                 if entry.file_type().map_err(failed)?.is_dir() {
                     pending.extend((entry.file_name() != ".git").then_some(path));
                 } else if path.is_file() {
-                    found.push(path);
+                    paths.push(path);
                 } else if path.is_dir() && !resolves_below(&path, root) {
                     self.skip_unknown(&input_name(&path), "a link to a directory");
                 } else if !path.exists() && is_manifest_name(&input_name(&path)) {
@@ -92,15 +92,17 @@ impl Walker<'_, '_> {
             }
         }
         // The last of two equal objects wins, so a backup such as `pdb.yaml.bak` goes first.
-        found.sort_by_cached_key(|path| (is_manifest_name(&input_name(path)), path.clone()));
-        Ok(found)
+        paths.sort_by_cached_key(|path| (is_manifest_name(&input_name(path)), path.clone()));
+        Ok(paths)
     }
 
     fn count_file(&mut self) -> Result<(), InputError> {
         self.files += 1;
         if self.files > self.limits.files {
-            let what = format!("over the limit of {} files for one input", self.limits.files);
-            return Err(InputError::new(what).with_hint("pass only the folders that hold objects"));
+            let message = format!("over the limit of {} files for one input", self.limits.files);
+            return Err(
+                InputError::new(message).with_hint("pass only the folders that hold objects")
+            );
         }
         Ok(())
     }
@@ -136,8 +138,10 @@ impl Walker<'_, '_> {
         reader: &mut dyn Read,
     ) -> Result<(), InputError> {
         if self.depth == MAX_CONTAINER_DEPTH {
-            let what = format!("archives nested more than {MAX_CONTAINER_DEPTH} deep");
-            return Err(InputError::new(what).with_hint("unpack it, and pass the result with -f"));
+            let message = format!("archives nested more than {MAX_CONTAINER_DEPTH} deep");
+            return Err(
+                InputError::new(message).with_hint("unpack it, and pass the result with -f")
+            );
         }
         let (limits, budget) = (self.limits, self.budget);
         let (nested, objects) = (self.sink.is_directory, self.sink.object_count());
@@ -204,11 +208,11 @@ impl Walker<'_, '_> {
             }
             return Ok(());
         };
-        let whole = (beginning.len() as u64) < SNIFF_BYTES;
+        let fully_buffered = (beginning.len() as u64) < SNIFF_BYTES;
         // Every object has an `apiVersion`, or a `selfLink` in old dumps. Unsupported kinds may be
         // invalid: redaction tools leave duplicate keys in custom resources.
-        let speaks = ["apiVersion", "selfLink"].iter().any(|field| text.contains(field));
-        let unrelated = !speaks || whole && has_only_unsupported_kinds(&text);
+        let has_object_fields = ["apiVersion", "selfLink"].iter().any(|field| text.contains(field));
+        let unrelated = !has_object_fields || fully_buffered && has_only_unsupported_kinds(&text);
         if loaded || manifest && !unrelated {
             return Err(error);
         }

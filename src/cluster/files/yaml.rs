@@ -58,7 +58,7 @@ fn count_newlines(text: &str) -> u32 {
 /// block scalars (YAML 1.2, 9.1.2). A second top-level `apiVersion` also starts a document, because
 /// kubectl prints no marker and people append its output to one file.
 fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
-    let mut found = Vec::new();
+    let mut documents = Vec::new();
     let (mut start, mut offset) = (0, 0);
     let (mut marked, mut content) = (false, false);
     // `flow`: the document is in flow style, so nested keys may start a line. `versioned`: its
@@ -80,7 +80,7 @@ fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
         if let Some(line) = TerminalLine::parse(bare).filter(|_| !logs) {
             sink.add_terminal_line(line);
             if content {
-                found.push(start..offset);
+                documents.push(start..offset);
             }
             (start, offset) = (end, end);
             (marked, content, flow, versioned) = (false, false, false, false);
@@ -92,7 +92,7 @@ fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
         let appended = version && versioned;
         if begins.is_some() && (marked || content) || ends || appended {
             if content {
-                found.push(start..offset);
+                documents.push(start..offset);
             }
             start = if ends { end } else { offset };
             (marked, content, flow, versioned) = (false, false, false, false);
@@ -112,9 +112,9 @@ fn split_documents(text: &str, sink: &mut Sink<'_>) -> Vec<Range<usize>> {
         offset = end;
     }
     if content {
-        found.push(start..offset);
+        documents.push(start..offset);
     }
-    found
+    documents
 }
 
 fn parser_options() -> Options {
@@ -164,12 +164,12 @@ fn parse(text: &str, start: Position, sink: &mut Sink<'_>) -> Result<(), InputEr
     let Some((fields, items)) = items else { return Ok(()) };
     sink.summary.documents += 1;
     let line = 1 + text.lines().take_while(|line| is_empty_line(line)).count() as u64;
-    let whole = LocatedValue {
+    let document = LocatedValue {
         node: SpannedValue { line, column: 1, data: ValueData::Object(fields) },
         text,
         start,
     };
-    sink.add_document(whole, items)
+    sink.add_document(document, items)
 }
 
 /// Converts a parser error into an input error. Rewords messages that would mention parser options.
@@ -178,7 +178,7 @@ fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> Inp
     while let Error::AliasError { error, .. } = cause {
         cause = error;
     }
-    let wrong = match cause {
+    let input_error = match cause {
         Error::SerdeInvalidType { unexpected, expected, .. } => {
             let found = match (unexpected.as_str(), unexpected.strip_prefix("string ")) {
                 ("sequence", _) => "a list".to_owned(),
@@ -208,23 +208,23 @@ fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> Inp
             InputError::new(format!("not YAML: {}", sanitize(message)))
         }
     };
-    let place = error
+    let position = error
         .location()
         .filter(|location| location.line() > 0)
         .map_or(start, |location| start.resolve_relative(location.line(), location.column()));
     // The cause may be on the reported line or on an adjacent one.
-    let lines = text.lines().skip((place.line - start.line).saturating_sub(1) as usize).take(3);
-    let wrong = match lines.filter_map(paste_artifact_hint).next() {
-        Some(hint) => wrong.with_hint(hint),
-        None if matches!(cause, Error::DuplicateMappingKey { .. }) && place.column == 1 => {
-            wrong.with_hint("does a second object begin here? Put a line `---` before it")
+    let lines = text.lines().skip((position.line - start.line).saturating_sub(1) as usize).take(3);
+    let input_error = match lines.filter_map(paste_artifact_hint).next() {
+        Some(hint) => input_error.with_hint(hint),
+        None if matches!(cause, Error::DuplicateMappingKey { .. }) && position.column == 1 => {
+            input_error.with_hint("does a second object begin here? Put a line `---` before it")
         }
-        None if text.ends_with('\n') => wrong.with_hint(super::SYNTAX_HINT),
-        None => wrong.with_hint(
+        None if text.ends_with('\n') => input_error.with_hint(super::SYNTAX_HINT),
+        None => input_error.with_hint(
             "the input may be cut, as it does not end with a line break: capture the objects again",
         ),
     };
-    wrong.at(place).with_excerpt(text, start)
+    input_error.at(position).with_excerpt(text, start)
 }
 
 /// Returns a hint if the line has an artifact of an editor, a chat or a web page.
@@ -308,7 +308,7 @@ impl<'de, 't> Visitor<'de> for DocumentVisitor<'t, '_, '_> {
             sink: &mut *self.sink,
             failed: self.failed,
             has_no_break_spaces: self.has_no_break_spaces,
-            around: ListContext::Untyped,
+            context: ListContext::Untyped,
         };
         items.visit_seq(sequence)?;
         self.sink.summary.documents += 1;
@@ -327,14 +327,14 @@ impl<'de, 't> Visitor<'de> for DocumentVisitor<'t, '_, '_> {
                     data: ValueData::Object(fields.clone()),
                 })
                 .unwrap_or_default();
-                let around = ListContext::from_head(&head);
+                let context = ListContext::from_head(&head);
                 items = map.next_value_seed(ItemsVisitor {
                     text: self.text,
                     start: self.start,
                     sink: self.sink,
                     failed: self.failed,
                     has_no_break_spaces: self.has_no_break_spaces,
-                    around,
+                    context,
                 })?;
             } else {
                 let mut value: SpannedValue = map.next_value()?;
@@ -357,7 +357,7 @@ struct ItemsVisitor<'t, 's, 'l> {
     sink: &'s mut Sink<'l>,
     failed: &'s mut Option<InputError>,
     has_no_break_spaces: bool,
-    around: ListContext,
+    context: ListContext,
 }
 
 impl<'de, 't> DeserializeSeed<'de> for ItemsVisitor<'t, '_, '_> {
@@ -381,7 +381,7 @@ impl<'de, 't> Visitor<'de> for ItemsVisitor<'t, '_, '_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<Self::Value, A::Error> {
-        let mut held = Vec::new();
+        let mut deferred = Vec::new();
         while let Some(mut node) = sequence.next_element::<SpannedValue>()? {
             node.restore_overflowed_numbers(self.text);
             if self.has_no_break_spaces && node.any_key_contains(NO_BREAK_SPACE) {
@@ -389,16 +389,16 @@ impl<'de, 't> Visitor<'de> for ItemsVisitor<'t, '_, '_> {
             }
             match self
                 .sink
-                .add_item(LocatedValue { node, text: self.text, start: self.start }, &self.around)
+                .add_item(LocatedValue { node, text: self.text, start: self.start }, &self.context)
             {
-                Ok(item) => held.extend(item),
+                Ok(item) => deferred.extend(item),
                 Err(error) => {
                     *self.failed = Some(error);
                     return Err(A::Error::custom("told apart"));
                 }
             }
         }
-        Ok(Some(held))
+        Ok(Some(deferred))
     }
 }
 

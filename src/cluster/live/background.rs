@@ -31,31 +31,31 @@ pub(super) struct PendingPage {
 
 impl BackgroundDecoder {
     pub(super) fn new(kind: Kind) -> Self {
-        let (text, arriving) = mpsc::sync_channel(MAX_QUEUED_CHUNKS);
-        let (tell, token) = oneshot::channel();
-        let page = tokio::task::spawn_blocking(move || decode_chunks(kind, &arriving, tell));
+        let (text, chunks) = mpsc::sync_channel(MAX_QUEUED_CHUNKS);
+        let (token_sender, token) = oneshot::channel();
+        let page = tokio::task::spawn_blocking(move || decode_chunks(kind, &chunks, token_sender));
         Self { kind, text, pending_page: PendingPage { token, page } }
     }
 }
 
 fn decode_chunks(
     kind: Kind,
-    arriving: &mpsc::Receiver<Bytes>,
-    tell: oneshot::Sender<Option<String>>,
+    chunks: &mpsc::Receiver<Bytes>,
+    token_sender: oneshot::Sender<Option<String>>,
 ) -> Result<ListPage, RequestError> {
-    let (mut decoder, mut tell) = (ListDecoder::new(kind), Some(tell));
-    while let Ok(bytes) = arriving.recv() {
+    let (mut decoder, mut token_sender) = (ListDecoder::new(kind), Some(token_sender));
+    while let Ok(bytes) = chunks.recv() {
         decoder.push_chunk(&bytes).map_err(RequestError::Malformed)?;
         if let Some(token) = decoder.continue_token()
-            && let Some(tell) = tell.take()
+            && let Some(token_sender) = token_sender.take()
         {
             // The reader may have abandoned the list.
-            let _ = tell.send(token.clone());
+            let _ = token_sender.send(token.clone());
         }
     }
     let page = decoder.finish()?;
-    if let Some(tell) = tell {
-        let _ = tell.send(page.continue_token.clone());
+    if let Some(token_sender) = token_sender {
+        let _ = token_sender.send(page.continue_token.clone());
     }
     Ok(page)
 }

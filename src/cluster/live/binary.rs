@@ -44,17 +44,17 @@ pub(super) fn decode_object<'de, T: Deserialize<'de>>(
     bytes: &'de [u8],
 ) -> Option<(String, T)> {
     let mut rest = bytes.strip_prefix(MAGIC)?;
-    let (mut kind, mut found) = (String::new(), None);
+    let (mut kind, mut object) = (String::new(), None);
     while !rest.is_empty() {
         match read_field(&mut rest).ok()? {
             (1, Payload::Bytes(bytes)) => kind = kind_of(bytes).ok()?,
             (2, Payload::Bytes(bytes)) => {
-                found = Some(T::deserialize(message_deserializer(message, bytes)).ok()?)
+                object = Some(T::deserialize(message_deserializer(message, bytes)).ok()?)
             }
             _ => {}
         }
     }
-    Some((kind, found?))
+    Some((kind, object?))
 }
 
 /// The decoder's position in the response.

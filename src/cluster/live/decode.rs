@@ -43,9 +43,9 @@ pub(super) struct BufferedJson<T> {
 }
 
 impl<T> BufferedJson<T> {
-    /// Creates a receiver that accepts at most `largest` bytes.
-    pub(super) fn with_limit(largest: usize) -> Self {
-        Self { text: Vec::new(), max_bytes: largest, output: std::marker::PhantomData }
+    /// Creates a receiver that accepts at most `max_bytes` bytes.
+    pub(super) fn with_limit(max_bytes: usize) -> Self {
+        Self { text: Vec::new(), max_bytes, output: std::marker::PhantomData }
     }
 }
 
@@ -90,7 +90,7 @@ pub(super) struct ListPage {
 /// Decodes a page as JSON or protobuf, depending on its first byte.
 pub(super) struct ListDecoder {
     kind: Kind,
-    form: PageEncoding,
+    encoding: PageEncoding,
 }
 
 enum PageEncoding {
@@ -111,12 +111,12 @@ pub(super) fn list_accept_header(kind: Kind) -> String {
 
 impl ListDecoder {
     pub(super) fn new(kind: Kind) -> Self {
-        Self { kind, form: PageEncoding::Unknown }
+        Self { kind, encoding: PageEncoding::Unknown }
     }
 
     /// Returns the continue token once it is known. `Some(None)` marks the last page.
     pub(super) fn continue_token(&self) -> Option<&Option<String>> {
-        match &self.form {
+        match &self.encoding {
             PageEncoding::Unknown => None,
             PageEncoding::Json(decoder) => decoder.continue_token(),
             PageEncoding::Binary(decoder) => decoder.continue_token(),
@@ -132,13 +132,13 @@ impl BodyReceiver for ListDecoder {
     }
 
     fn push_chunk(&mut self, bytes: &Bytes) -> Result<(), String> {
-        if let (PageEncoding::Unknown, Some(first)) = (&self.form, bytes.first()) {
-            self.form = match self.kind == Kind::Pod && MAGIC.first() == Some(first) {
+        if let (PageEncoding::Unknown, Some(first)) = (&self.encoding, bytes.first()) {
+            self.encoding = match self.kind == Kind::Pod && MAGIC.first() == Some(first) {
                 true => PageEncoding::Binary(BinaryDecoder::new()),
                 false => PageEncoding::Json(JsonDecoder::new(self.kind)),
             };
         }
-        match &mut self.form {
+        match &mut self.encoding {
             PageEncoding::Unknown => Ok(()),
             PageEncoding::Json(decoder) => decoder.push_chunk(bytes),
             PageEncoding::Binary(decoder) => decoder.push_chunk(bytes),
@@ -146,7 +146,7 @@ impl BodyReceiver for ListDecoder {
     }
 
     fn finish(self) -> Result<ListPage, RequestError> {
-        match self.form {
+        match self.encoding {
             PageEncoding::Unknown => JsonDecoder::new(self.kind).finish(),
             PageEncoding::Json(decoder) => decoder.finish(),
             PageEncoding::Binary(decoder) => decoder.finish(),

@@ -91,7 +91,7 @@ impl ApiReader {
             .get_with_retries("/apis", BufferedJson::<Groups>::default)
             .await
             .ok()
-            .filter(|answer| answer.kind == "APIGroupList");
+            .filter(|response| response.kind == "APIGroupList");
         let group =
             groups.ok_or_else(failed)?.groups.into_iter().find(|group| group.name == info.group);
         for Version { version } in group.into_iter().flat_map(|group| group.versions) {
@@ -101,17 +101,17 @@ impl ApiReader {
                 .get_with_retries(&path, BufferedJson::<Resources>::default)
                 .await
                 .ok()
-                .filter(|answer| {
-                    answer.kind == "APIResourceList" && answer.group_version == group_version
+                .filter(|response| {
+                    response.kind == "APIResourceList" && response.group_version == group_version
                 })
                 .ok_or_else(failed)?
                 .resources;
-            let found = resources.is_empty()
+            let may_serve = resources.is_empty()
                 || resources.iter().any(|resource| resource.name == info.plural);
-            if found && version == info.version {
+            if may_serve && version == info.version {
                 return Err(failed());
             }
-            if found {
+            if may_serve {
                 let version = sanitize(&group_version);
                 return Err(format!(
                     "the server has {} in {version}, not in {}",

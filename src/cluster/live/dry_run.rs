@@ -130,9 +130,9 @@ impl ApiReader {
     pub async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
         let mut attempt = 0;
         loop {
-            let answer =
+            let response =
                 self.send(ReadOnlyRequest::DryRun(dry_run), BufferedJson::<Value>::default()).await;
-            let fault = match answer {
+            let fault = match response {
                 Ok(stored) => return DryRunOutcome::Admitted(stored),
                 // Do not retry a rejection by the API server, because admission would repeat it.
                 Err(RequestError::Refused(refusal)) if refusal.from_api_server => {
@@ -171,20 +171,22 @@ impl ApiReader {
 fn classify_refusal(refusal: &ErrorResponse) -> DryRunOutcome {
     let message = refusal.message.as_str();
     // Drop the prefix with the pod's name, which is generated anew for each request.
-    let said = message.split_once(" is forbidden: ").map_or(message, |(_, why)| why).to_owned();
+    let reason = message.split_once(" is forbidden: ").map_or(message, |(_, why)| why).to_owned();
     let several_budgets = message.contains("more than one PodDisruptionBudget");
     match refusal.status.as_u16() {
         404 => DryRunOutcome::Gone,
         409 => DryRunOutcome::TemporarilyBlocked,
-        403 if said.contains(" cannot create resource ") || said.contains(" cannot delete ") => {
-            DryRunOutcome::Forbidden(said)
+        403 if reason.contains(" cannot create resource ")
+            || reason.contains(" cannot delete ") =>
+        {
+            DryRunOutcome::Forbidden(reason)
         }
-        403 if said.starts_with("exceeded quota: ") => DryRunOutcome::TemporarilyBlocked,
+        403 if reason.starts_with("exceeded quota: ") => DryRunOutcome::TemporarilyBlocked,
         429 if refusal.blocked_by_pdb => DryRunOutcome::TemporarilyBlocked,
         500 if several_budgets => DryRunOutcome::TemporarilyBlocked,
         // `k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go`
-        400 if message.contains("does not support dry run") => DryRunOutcome::Skipped(said),
-        status => DryRunOutcome::Denied(Denial { status, message: said }),
+        400 if message.contains("does not support dry run") => DryRunOutcome::Skipped(reason),
+        status => DryRunOutcome::Denied(Denial { status, message: reason }),
     }
 }
 
@@ -222,7 +224,7 @@ mod tests {
             DryRunOutcome::Denied(Denial { status, message: message.to_owned() })
         };
         let webhook = "admission webhook \"guard.example\" denied the request: not now";
-        for (status, budget, message, meaning) in [
+        for (status, budget, message, expected) in [
             (429, true, "Cannot evict pod as it would violate the pod's disruption budget.", DryRunOutcome::TemporarilyBlocked),
             (429, false, webhook, denied(429, webhook)),
             (500, false, webhook, denied(500, webhook)),
@@ -234,7 +236,7 @@ mod tests {
             (400, false, "admission webhook \"old.example\" does not support dry run", DryRunOutcome::Skipped("admission webhook \"old.example\" does not support dry run".to_owned())),
             (404, false, "pods \"web-1\" not found", DryRunOutcome::Gone),
         ] {
-            assert_eq!(classify(status, budget, message), meaning, "{message}");
+            assert_eq!(classify(status, budget, message), expected, "{message}");
         }
     }
 }

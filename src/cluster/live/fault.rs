@@ -77,7 +77,7 @@ impl RequestError {
             Self::Refused(ErrorResponse { status, retry_after, .. })
                 if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>
             {
-                Some(retry_after.map_or(backoff, |asked| asked.min(retry_backoff.max)))
+                Some(retry_after.map_or(backoff, |requested| requested.min(retry_backoff.max)))
             }
             _ => None,
         }

@@ -29,10 +29,10 @@ impl ApiReader {
     pub async fn control_plane_endpoint(&self) -> Option<String> {
         let selector = percent_encode(&format!("metadata.name={CONFIG_MAP_NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");
-        let found: ConfigMaps = self
+        let config_maps: ConfigMaps = self
             .get_with_retries(&path, || BufferedJson::with_limit(MAX_RESPONSE_BYTES))
             .await
             .ok()?;
-        found.items.iter().find_map(ConfigMap::control_plane_endpoint)
+        config_maps.items.iter().find_map(ConfigMap::control_plane_endpoint)
     }
 }

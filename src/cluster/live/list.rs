@@ -104,11 +104,11 @@ impl ApiReader {
     ) -> Result<Listings, RequestError> {
         let base = list_path(kind, scope, selector);
         let mut restarts = 0;
-        'anew: loop {
+        'restart: loop {
             let first = self.get_with_retries(&base, || ListDecoder::new(kind)).await?;
             let mut next = first.continue_token.clone();
-            let mut gathered = PageAccumulator::default();
-            gathered.add(first)?;
+            let mut pages = PageAccumulator::default();
+            pages.add(first)?;
             let mut decoding: VecDeque<(String, JoinHandle<Result<ListPage, RequestError>>)> =
                 VecDeque::new();
             for _ in 1..MAX_PAGES {
@@ -128,20 +128,20 @@ impl ApiReader {
                     if decoding.is_empty() {
                         next.clone_from(&page.continue_token);
                     }
-                    gathered.add(page)?;
+                    pages.add(page)?;
                 }
                 let Some(token) = next else {
-                    let objects = gathered.count;
+                    let objects = pages.count;
                     self.record_stats(&base, &RequestStats { objects, ..RequestStats::default() });
                     if selector.is_none() {
-                        gathered.list.record_coverage(kind, scope.clone(), Ok(()));
+                        pages.list.record_coverage(kind, scope.clone(), Ok(()));
                     }
-                    return Ok(gathered.list);
+                    return Ok(pages.list);
                 };
                 let path = format!("{base}&continue={}", percent_encode(&token));
-                let begun =
+                let pending =
                     match self.get_with_retries(&path, || BackgroundDecoder::new(kind)).await {
-                        Ok(begun) => begun,
+                        Ok(pending) => pending,
                         // The 410 response offers a token to continue at a newer resource version.
                         // That could miss objects that moved in between, so restart instead.
                         Err(fault) if fault.response_with_status(StatusCode::GONE).is_some() => {
@@ -153,12 +153,12 @@ impl ApiReader {
                                 return Err(RequestError::Malformed(message));
                             }
                             restarts += 1;
-                            continue 'anew;
+                            continue 'restart;
                         }
                         Err(fault) => return Err(fault),
                     };
-                decoding.push_back((path, begun.page));
-                next = begun.token.await.unwrap_or_default();
+                decoding.push_back((path, pending.page));
+                next = pending.token.await.unwrap_or_default();
                 if next.as_ref() == Some(&token) {
                     return Err(RequestError::Malformed(
                         "the server repeats a continue token, so the list would never end"
@@ -178,15 +178,15 @@ impl ApiReader {
 struct PageAccumulator {
     list: Listings,
     count: u64,
-    empty: u32,
+    consecutive_empty: u32,
 }
 
 impl PageAccumulator {
     fn add(&mut self, page: ListPage) -> Result<(), RequestError> {
         self.list.merge(page.objects);
         self.count += page.count as u64;
-        self.empty = if page.count == 0 { self.empty + 1 } else { 0 };
-        if self.empty == MAX_EMPTY_PAGES {
+        self.consecutive_empty = if page.count == 0 { self.consecutive_empty + 1 } else { 0 };
+        if self.consecutive_empty == MAX_EMPTY_PAGES {
             let message =
                 format!("the server sends empty pages without end ({MAX_EMPTY_PAGES} in a row)");
             return Err(RequestError::Malformed(message));

@@ -50,9 +50,9 @@ pub struct ApiReader {
     request_count: AtomicU64,
     bytes_received: AtomicU64,
     server_reached: AtomicBool,
-    date: OnceLock<Timestamp>,
-    began: Instant,
-    lists: Mutex<Vec<RequestStats>>,
+    server_time: OnceLock<Timestamp>,
+    created_at: Instant,
+    stats: Mutex<Vec<RequestStats>>,
 }
 
 impl ApiReader {
@@ -65,9 +65,9 @@ impl ApiReader {
             request_count: AtomicU64::new(0),
             bytes_received: AtomicU64::new(0),
             server_reached: AtomicBool::new(false),
-            date: OnceLock::new(),
-            began: Instant::now(),
-            lists: Mutex::default(),
+            server_time: OnceLock::new(),
+            created_at: Instant::now(),
+            stats: Mutex::default(),
         }
     }
 
@@ -82,7 +82,7 @@ impl ApiReader {
 
     /// Returns the API server's time, from the `Date` header of its first response.
     pub fn observed_at(&self) -> Option<Timestamp> {
-        self.date.get().copied()
+        self.server_time.get().copied()
     }
 
     /// Returns whether an API server has responded and accepted the credentials.

@@ -30,8 +30,8 @@ pub(super) fn without_pagination(path: &str) -> Cow<'_, str> {
     let Some((path, query)) = path.split_once('?') else {
         return Cow::Borrowed(path);
     };
-    let of_page = |part: &&str| part.starts_with("limit=") || part.starts_with("continue=");
-    let rest: Vec<&str> = query.split('&').filter(|part| !of_page(part)).collect();
+    let is_pagination = |part: &&str| part.starts_with("limit=") || part.starts_with("continue=");
+    let rest: Vec<&str> = query.split('&').filter(|part| !is_pagination(part)).collect();
     match rest.is_empty() {
         true => Cow::Borrowed(path),
         false => Cow::Owned(format!("{path}?{}", rest.join("&"))),

@@ -41,13 +41,13 @@ impl ApiReader {
     /// Sends one request and reads the whole response, within the request timeout.
     pub(super) async fn send<R: BodyReceiver>(
         &self,
-        sent: ReadOnlyRequest<'_>,
+        outgoing: ReadOnlyRequest<'_>,
         receiver: R,
     ) -> Result<R::Output, RequestError> {
         let started = Instant::now();
         let mut seen = (None, 0);
-        let path = sent.path();
-        let exchange = self.exchange(sent, receiver, &mut seen);
+        let path = outgoing.path();
+        let exchange = self.exchange(outgoing, receiver, &mut seen);
         let result = match self.connection.timeout {
             Some(limit) => tokio::time::timeout(limit, exchange)
                 .await
@@ -65,7 +65,7 @@ impl ApiReader {
             let milliseconds = time.as_millis();
             crate::tell!(
                 "{} {}{path} {status}, {bytes} bytes in {milliseconds} ms",
-                sent.method(),
+                outgoing.method(),
                 self.connection.server
             );
         }
@@ -74,19 +74,19 @@ impl ApiReader {
 
     async fn exchange<R: BodyReceiver>(
         &self,
-        sent: ReadOnlyRequest<'_>,
+        outgoing: ReadOnlyRequest<'_>,
         mut receiver: R,
         seen: &mut (Option<StatusCode>, u64),
     ) -> Result<R::Output, RequestError> {
         let agent = concat!("kubectl-gpustack_ha/", env!("CARGO_PKG_VERSION"));
-        let request = sent
+        let request = outgoing
             .http_request(|request| {
                 request
                     .header(header::ACCEPT, receiver.accept_header())
                     .header(header::USER_AGENT, agent)
             })
             .map_err(|error| {
-                RequestError::Malformed(format!("cannot ask for {}: {error}", sent.path()))
+                RequestError::Malformed(format!("cannot ask for {}: {error}", outgoing.path()))
             })?;
         let response = self
             .connection
@@ -97,7 +97,7 @@ impl ApiReader {
         let status = response.status();
         seen.0 = Some(status);
         if let Some(date) = http_date(response.headers()) {
-            self.date.get_or_init(|| date);
+            self.server_time.get_or_init(|| date);
         }
         let (head, mut body) = response.into_parts();
         if !status.is_success() {
@@ -106,11 +106,11 @@ impl ApiReader {
                 .await);
         }
         if !["application/json", MEDIA_TYPE].contains(&media_type(&head.headers).as_str()) {
-            let sent = head.headers.get(header::CONTENT_TYPE).map_or_else(
+            let content_type = head.headers.get(header::CONTENT_TYPE).map_or_else(
                 || "no content type".into(),
                 |value| String::from_utf8_lossy(value.as_bytes()),
             );
-            let message = format!("it answers {} instead of JSON", sanitize(&sent));
+            let message = format!("it answers {} instead of JSON", sanitize(&content_type));
             return Err(self.not_an_api_server(message));
         }
         self.server_reached.store(true, Ordering::Relaxed);
@@ -162,18 +162,18 @@ impl ApiReader {
         }
         // Pod requests accept protobuf, so their errors may be protobuf too.
         let from_api_server = match binary::decode_object::<Status>(&STATUS, &text) {
-            Some((kind, answer)) => Some(Status { kind, ..answer }),
+            Some((kind, parsed)) => Some(Status { kind, ..parsed }),
             None => serde_json::from_slice::<Status>(&text).ok(),
         };
-        let from_api_server = from_api_server.filter(|answer| answer.kind == "Status");
-        let named = from_api_server
+        let from_api_server = from_api_server.filter(|parsed| parsed.kind == "Status");
+        let names_object = from_api_server
             .as_ref()
-            .and_then(|answer| answer.details.as_ref()?.name.as_ref())
+            .and_then(|parsed| parsed.details.as_ref()?.name.as_ref())
             .is_some_and(|name| !name.is_empty());
         // `k8s.io/api/policy/v1/types.go`, DisruptionBudgetCause
-        let budget = from_api_server
+        let blocked_by_pdb = from_api_server
             .iter()
-            .filter_map(|answer| answer.details.as_ref())
+            .filter_map(|parsed| parsed.details.as_ref())
             .flat_map(|details| &details.causes)
             .any(|cause| cause.reason == "DisruptionBudget");
         let message = match &from_api_server {
@@ -213,8 +213,8 @@ impl ApiReader {
             status,
             message,
             from_api_server,
-            names_object: named,
-            blocked_by_pdb: budget,
+            names_object,
+            blocked_by_pdb,
             retry_after,
         })
     }

@@ -70,7 +70,7 @@ impl ApiReader {
         // `buffered` keeps the request order, so the same copy of a duplicate object always wins.
         let mut lists = futures::stream::iter(wanted.iter().map(|part| self.read_scope(part)))
             .buffered(MAX_CONCURRENT_LISTS);
-        let mut refused = None;
+        let mut impersonation_error = None;
         while let Some((kind, scope, outcome)) = lists.next().await {
             match outcome {
                 Ok(list) => into.objects.merge(list),
@@ -85,12 +85,12 @@ impl ApiReader {
                         scope.clone(),
                         Err(NotRead { kind, scope, reason }),
                     );
-                    refused = Some(error);
+                    impersonation_error = Some(error);
                 }
                 Err(ListError::Connect(error)) => return Err(error),
             }
         }
-        if let Some(error) = refused
+        if let Some(error) = impersonation_error
             && !self.server_reached()
         {
             return Err(error);
@@ -103,8 +103,8 @@ impl ApiReader {
     }
 
     /// Shows a status line, unless requests are being logged.
-    fn show_progress(&self, what: String) -> Option<ProgressLine> {
-        (self.verbosity == 0).then(|| ProgressLine::new(what, self.began))
+    fn show_progress(&self, message: String) -> Option<ProgressLine> {
+        (self.verbosity == 0).then(|| ProgressLine::new(message, self.created_at))
     }
 
     async fn read_scope(

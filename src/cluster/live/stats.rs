@@ -29,11 +29,11 @@ impl ApiReader {
     }
 
     fn lock_stats(&self) -> MutexGuard<'_, Vec<RequestStats>> {
-        self.lists.lock().unwrap_or_else(PoisonError::into_inner)
+        self.stats.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Adds `took` to the statistics of the list at `path`.
-    pub(super) fn record_stats(&self, path: &str, took: &RequestStats) {
+    /// Adds `delta` to the statistics of the list at `path`.
+    pub(super) fn record_stats(&self, path: &str, delta: &RequestStats) {
         let path = without_pagination(path);
         let mut lists = self.lock_stats();
         let index = lists.iter().position(|list| list.path == path).unwrap_or_else(|| {
@@ -42,10 +42,10 @@ impl ApiReader {
             lists.len() - 1
         });
         let list = &mut lists[index];
-        list.requests += took.requests;
-        list.objects += took.objects;
-        list.bytes += took.bytes;
-        list.time += took.time;
+        list.requests += delta.requests;
+        list.objects += delta.objects;
+        list.bytes += delta.bytes;
+        list.time += delta.time;
     }
 
     /// Returns the total number of requests sent.

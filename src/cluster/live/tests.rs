@@ -57,15 +57,15 @@ fn pod_list_response(names: &[&str], token: &str) -> MockResponse {
 fn mock_server(
     answer: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static,
 ) -> (ApiReader, Arc<Mutex<Vec<String>>>) {
-    let asked = Arc::new(Mutex::new(Vec::new()));
-    let (noted, answer) = (asked.clone(), Arc::new(answer));
+    let requests = Arc::new(Mutex::new(Vec::new()));
+    let (recorded, answer) = (requests.clone(), Arc::new(answer));
     let service = tower::service_fn(move |request: Request<Body>| {
         assert_eq!(request.method(), http::Method::GET, "nothing but GET is ever sent");
         let path = request.uri().to_string();
         let index = {
-            let mut noted = noted.lock().unwrap();
-            noted.push(path.clone());
-            noted.len() - 1
+            let mut recorded = recorded.lock().unwrap();
+            recorded.push(path.clone());
+            recorded.len() - 1
         };
         let (code, headers, body) = answer(index, &path);
         let mut response = Response::builder().status(code);
@@ -75,7 +75,7 @@ fn mock_server(
         let response = response.body(Body::from(body.into_bytes()));
         async move { response }
     });
-    (reader(Client::new(service, "default")), asked)
+    (reader(Client::new(service, "default")), requests)
 }
 
 fn reader(client: Client) -> ApiReader {
@@ -150,14 +150,14 @@ async fn failure_message(reader: &ApiReader) -> String {
 
 #[tokio::test]
 async fn pages_are_followed_to_the_last() {
-    let (reader, asked) = mock_server(|index, _| match index {
+    let (reader, requests) = mock_server(|index, _| match index {
         0 => pod_list_response(&["a", "b"], "next/=&"),
         1 => pod_list_response(&[], "other"),
         _ => pod_list_response(&["c"], ""),
     });
     assert_eq!(listed_pod_names(&reader).await, ["a", "b", "c"]);
     assert_eq!(
-        *asked.lock().unwrap(),
+        *requests.lock().unwrap(),
         [
             "/api/v1/pods?limit=2000",
             "/api/v1/pods?limit=2000&continue=next%2F%3D%26",
@@ -184,7 +184,7 @@ async fn truncated_page_is_retried() {
     // Truncate once before the continue token and once after it.
     for length in [20, 110] {
         let seen = Mutex::new(BTreeSet::new());
-        let (reader, asked) = mock_server(move |_, path| {
+        let (reader, requests) = mock_server(move |_, path| {
             let (code, headers, mut body) = numbered_page(path);
             if seen.lock().unwrap().insert(path.to_owned()) {
                 body.truncate(length);
@@ -193,7 +193,7 @@ async fn truncated_page_is_retried() {
         });
         let expected: Vec<String> = (0..8).map(|page| format!("pod-{page}")).collect();
         assert_eq!(listed_pod_names(&reader).await, expected);
-        assert_eq!(asked.lock().unwrap().len(), 16);
+        assert_eq!(requests.lock().unwrap().len(), 16);
     }
     let (reader, _) = mock_server(move |_, path| {
         let (code, headers, mut body) = numbered_page(path);
@@ -205,7 +205,7 @@ async fn truncated_page_is_retried() {
 
 #[tokio::test]
 async fn requests_carry_scope_and_selector() {
-    let (reader, asked) = mock_server(|_, _| pod_list_response(&["a"], ""));
+    let (reader, requests) = mock_server(|_, _| pod_list_response(&["a"], ""));
     let node = Scope::Node("cp-1".to_owned());
     let list = reader.list(Kind::Pod, &node, None).await.unwrap();
     assert!(list.pods.on_node("cp-1").is_ok());
@@ -215,7 +215,7 @@ async fn requests_carry_scope_and_selector() {
     assert_eq!(list.count(Kind::Pod), 1);
     assert!(!list.was_attempted(Kind::Pod), "a part of a list is not the list");
     assert_eq!(
-        *asked.lock().unwrap(),
+        *requests.lock().unwrap(),
         [
             "/api/v1/pods?limit=2000&fieldSelector=spec.nodeName%3Dcp-1",
             "/api/v1/namespaces/..%2F..%2Fx%20y/pods?limit=2000&labelSelector=a%3Db%2Cc%20in%20%28d%29"
@@ -271,16 +271,18 @@ async fn rejected_credentials_are_fatal() {
 
 #[tokio::test]
 async fn denied_impersonation_is_fatal_unless_some_list_succeeds() {
-    let no = || status_response(403, "forbidden: User 'b' cannot impersonate-on:user-info:get");
+    let denied = || status_response(403, "forbidden: User 'b' cannot impersonate-on:user-info:get");
     let wanted = [(Kind::Node, Scope::Cluster), (Kind::Pod, Scope::Cluster)];
-    let (reader, _) = mock_server(move |_, _| no());
+    let (reader, _) = mock_server(move |_, _| denied());
     let mut snapshot = reader.start_snapshot(&[]).await.unwrap();
     let error = reader.read(&wanted, &mut snapshot).await.unwrap_err();
     assert!(matches!(error, ConnectError::Impersonation { .. }), "{error:?}");
 
     let (reader, _) =
         mock_server(
-            move |_, path| if path.contains("pods") { pod_list_response(&["a"], "") } else { no() },
+            move |_, path| {
+                if path.contains("pods") { pod_list_response(&["a"], "") } else { denied() }
+            },
         );
     let mut snapshot = reader.start_snapshot(&[]).await.unwrap();
     reader.read(&wanted, &mut snapshot).await.unwrap();
@@ -371,16 +373,16 @@ async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
 
 #[tokio::test]
 async fn expired_list_is_restarted() {
-    let (reader, asked) = mock_server(|index, _| match index {
+    let (reader, requests) = mock_server(|index, _| match index {
         0 => pod_list_response(&["gone"], "t1"),
         1 => status_response(410, "too old"),
         2 => pod_list_response(&["a"], "t2"),
         _ => pod_list_response(&["b"], ""),
     });
     assert_eq!(listed_pod_names(&reader).await, ["a", "b"]);
-    assert_eq!(asked.lock().unwrap()[2], "/api/v1/pods?limit=2000");
+    assert_eq!(requests.lock().unwrap()[2], "/api/v1/pods?limit=2000");
 
-    let (reader, asked) = mock_server(|_, path| {
+    let (reader, requests) = mock_server(|_, path| {
         if path.contains("continue") {
             status_response(410, "too old")
         } else {
@@ -388,7 +390,7 @@ async fn expired_list_is_restarted() {
         }
     });
     assert!(failure_message(&reader).await.contains("expired"));
-    assert_eq!(asked.lock().unwrap().len(), 2 * (MAX_RESTARTS as usize + 1));
+    assert_eq!(requests.lock().unwrap().len(), 2 * (MAX_RESTARTS as usize + 1));
 }
 
 #[tokio::test]
@@ -425,23 +427,23 @@ async fn server_errors_are_retried_up_to_a_limit() {
         if index < 2 { status_response(500, "etcd") } else { pod_list_response(&["a"], "") }
     });
     assert_eq!(listed_pod_names(&reader).await, ["a"]);
-    let (reader, asked) = mock_server(|_, _| status_response(500, "etcd is down"));
+    let (reader, requests) = mock_server(|_, _| status_response(500, "etcd is down"));
     assert!(failure_message(&reader).await.contains("etcd is down"));
-    assert_eq!(asked.lock().unwrap().len(), MAX_RETRIES as usize + 1);
+    assert_eq!(requests.lock().unwrap().len(), MAX_RETRIES as usize + 1);
     let (reader, _) = mock_server(|_, _| (503, vec![], "<html>no backend</html>".to_owned()));
     assert!(matches!(reader.start_snapshot(&[]).await, Err(ConnectError::Unreachable { .. })));
 }
 
 #[tokio::test]
 async fn a_bad_request_is_not_repeated() {
-    let (reader, asked) = mock_server(|_, _| status_response(400, "unable to parse selector"));
+    let (reader, requests) = mock_server(|_, _| status_response(400, "unable to parse selector"));
     assert!(failure_message(&reader).await.contains("unable to parse"));
-    assert_eq!(asked.lock().unwrap().len(), 1);
+    assert_eq!(requests.lock().unwrap().len(), 1);
 }
 
 #[tokio::test]
 async fn malformed_list_is_rejected() {
-    for (body, said) in [
+    for (body, expected_text) in [
         ("", "ends after 0"),
         ("{", "ends after 0"),
         ("nonsense", "not a JSON list"),
@@ -465,7 +467,7 @@ async fn malformed_list_is_rejected() {
     ] {
         let (reader, _) = mock_server(move |_, _| json_response(body));
         let message = failure_message(&reader).await;
-        assert!(message.contains(said), "{body}: {message}");
+        assert!(message.contains(expected_text), "{body}: {message}");
     }
     let deep = format!(
         r#"{{"kind":"PodList","other":{0}{1},"items":[{{"spec":{0}{1}}}]}}"#,
@@ -496,9 +498,9 @@ async fn html_response_is_rejected() {
 
 #[tokio::test]
 async fn endless_list_is_aborted() {
-    let (reader, asked) = mock_server(|_, _| pod_list_response(&[], "again"));
+    let (reader, requests) = mock_server(|_, _| pod_list_response(&[], "again"));
     assert!(failure_message(&reader).await.contains("repeats"));
-    assert_eq!(asked.lock().unwrap().len(), 2);
+    assert_eq!(requests.lock().unwrap().len(), 2);
     let (reader, _) = mock_server(|index, _| pod_list_response(&[], &index.to_string()));
     assert!(failure_message(&reader).await.contains("empty pages"));
 }

@@ -166,14 +166,16 @@ impl<'de> Deserialize<'de> for RelevantEntries {
 impl<'de> Deserialize<'de> for ManagedFields {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let RelevantEntries(entries) = nullable(deserializer)?;
-        let of = |entry: &Entry| {
+        let removed_index = |entry: &Entry| {
             REMOVED_HPA_VERSIONS.iter().position(|removed| *removed == entry.api_version)
         };
-        let still = |old: &&Entry| {
-            !entries.iter().any(|entry| entry.manager == old.manager && of(entry).is_none())
+        let is_still_used = |old: &&Entry| {
+            !entries
+                .iter()
+                .any(|entry| entry.manager == old.manager && removed_index(entry).is_none())
         };
-        let old = entries.iter().filter(|entry| of(entry).is_some()).find(still);
-        let removed = old.and_then(of).and_then(|index| u8::try_from(index).ok());
+        let old = entries.iter().filter(|entry| removed_index(entry).is_some()).find(is_still_used);
+        let removed = old.and_then(removed_index).and_then(|index| u8::try_from(index).ok());
         let cordons = entries.iter().filter(|entry| entry.fields.spec.unschedulable.is_some());
         let cordon = cordons
             .max_by_key(|entry| entry.time)
@@ -232,9 +234,9 @@ mod tests {
         let labels = r#"{"manager": "kubelet", "apiVersion": "v1", "time": "2026-01-02T00:00:00Z", "fieldsV1": {"f:metadata": {"f:labels": {}}, "f:spec": null}}"#;
         let cordon = r#"{"manager": "kubectl", "apiVersion": "v1", "time": "2026-01-01T00:00:00Z", "fieldsV1": {"f:spec": {"f:unschedulable": {}}}}"#;
         let managed = read(&format!("[{labels}, {cordon}]"));
-        let found = managed.cordon().unwrap();
-        assert_eq!(found.manager, "kubectl");
-        assert_eq!(found.time.get().unwrap().to_string(), "2026-01-01T00:00:00Z");
+        let record = managed.cordon().unwrap();
+        assert_eq!(record.manager, "kubectl");
+        assert_eq!(record.time.get().unwrap().to_string(), "2026-01-01T00:00:00Z");
         assert_eq!(read(&serde_json::to_string(&managed).unwrap()), managed);
         assert_eq!(read(&format!("[{labels}]")), ManagedFields::default());
     }

@@ -82,25 +82,25 @@ fn deserialize_annotations<'de, D: Deserializer<'de>>(
         }
 
         fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<StringMap, A::Error> {
-            let mut read = StringMap::new();
+            let mut annotations = StringMap::new();
             while let Some(AnnotationKey(name)) = map.next_key()? {
                 match name {
                     Some(LAST_APPLIED_ANNOTATION) => {
                         let manifest: String = map.next_value()?;
                         let mut parts = REMOVED_HPA_VERSIONS.iter().chain([&SETS_REPLICAS]);
                         if let Some(part) = parts.find(|part| manifest.contains(**part)) {
-                            read.insert(LAST_APPLIED_ANNOTATION.into(), (*part).into());
+                            annotations.insert(LAST_APPLIED_ANNOTATION.into(), (*part).into());
                         }
                     }
                     Some(name) => {
-                        read.insert(name.into(), map.next_value()?);
+                        annotations.insert(name.into(), map.next_value()?);
                     }
                     None => {
                         map.next_value::<IgnoredAny>()?;
                     }
                 }
             }
-            Ok(read)
+            Ok(annotations)
         }
     }
 
@@ -298,8 +298,8 @@ impl From<ObjectMeta> for Meta {
 }
 
 impl From<Meta> for ObjectMeta {
-    fn from(held: Meta) -> Self {
-        Self { name: held.name, namespace: held.namespace, ..(*held.others).clone() }
+    fn from(meta: Meta) -> Self {
+        Self { name: meta.name, namespace: meta.namespace, ..(*meta.others).clone() }
     }
 }
 

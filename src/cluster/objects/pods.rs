@@ -212,22 +212,22 @@ impl From<WrittenStatus> for PodStatus {
 }
 
 impl From<PodStatus> for WrittenStatus {
-    fn from(held: PodStatus) -> Self {
-        let shared = (*held.shared).clone();
+    fn from(status: PodStatus) -> Self {
+        let shared = (*status.shared).clone();
         Self {
             phase: shared.phase,
-            conditions: TimedConditions { list: shared.conditions, times: held.times },
+            conditions: TimedConditions { list: shared.conditions, times: status.times },
             container_statuses: TimedContainers {
                 list: shared.container_statuses,
-                started: held.times.containers_started,
+                started: status.times.containers_started,
             },
             init_container_statuses: TimedContainers {
                 list: shared.init_container_statuses,
                 ..TimedContainers::default()
             },
             nominated_node_name: shared.nominated_node_name,
-            pod_ip: held.pod_ip,
-            start_time: held.start_time,
+            pod_ip: status.pod_ip,
+            start_time: status.start_time,
             resources: shared.resources,
             allocated_resources: shared.allocated_resources,
         }

@@ -60,8 +60,8 @@ pub trait Slim {
     /// The serialized field names, at most 64.
     const KEYS: &[&str];
 
-    /// Reads the next value of `map` into the field at index `place` of `KEYS`.
-    fn read<'de, A: MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error>;
+    /// Reads the next value of `map` into the field named `KEYS[index]`.
+    fn read<'de, A: MapAccess<'de>>(&mut self, index: usize, map: &mut A) -> Result<(), A::Error>;
 }
 
 /// A visitor that fills a struct from a map.
@@ -76,8 +76,8 @@ impl<'de, T: Slim> Visitor<'de> for Fill<T> {
 
     fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<T, A::Error> {
         let mut seen = 0;
-        while let Some(place) = next_field(&mut map, T::KEYS, &mut seen)? {
-            self.0.read(place, &mut map)?;
+        while let Some(index) = next_field(&mut map, T::KEYS, &mut seen)? {
+            self.0.read(index, &mut map)?;
         }
         Ok(self.0)
     }
@@ -90,15 +90,15 @@ fn next_field<'de, A: MapAccess<'de>>(
     seen: &mut u64,
 ) -> Result<Option<usize>, A::Error> {
     while let Some(known) = map.next_key_seed(KeyIndexSeed(keys))? {
-        let Some(place) = known else {
+        let Some(index) = known else {
             map.next_value::<IgnoredAny>()?;
             continue;
         };
-        if *seen & 1 << place != 0 {
-            return Err(de::Error::duplicate_field(keys[place]));
+        if *seen & 1 << index != 0 {
+            return Err(de::Error::duplicate_field(keys[index]));
         }
-        *seen |= 1 << place;
-        return Ok(Some(place));
+        *seen |= 1 << index;
+        return Ok(Some(index));
     }
     Ok(None)
 }
@@ -192,8 +192,8 @@ macro_rules! slim {
                 const NAME: &str = stringify!($name);
                 const KEYS: &[&str] = &[$(CamelCase::of([$($key,)? stringify!($field)][0]).as_str(),)*];
 
-                fn read<'de, A: serde::de::MapAccess<'de>>(&mut self, place: usize, map: &mut A) -> Result<(), A::Error> {
-                    match FIELDS[place] { $(Field::$field => slim::read::<A, slim::first_type!($($via,)? $ty), _>(map, &mut self.$field),)* }
+                fn read<'de, A: serde::de::MapAccess<'de>>(&mut self, index: usize, map: &mut A) -> Result<(), A::Error> {
+                    match FIELDS[index] { $(Field::$field => slim::read::<A, slim::first_type!($($via,)? $ty), _>(map, &mut self.$field),)* }
                 }
             }
 

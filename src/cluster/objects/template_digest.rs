@@ -86,9 +86,9 @@ impl Serialize for TemplateDigest {
 impl Listings {
     /// Marks the digests that an older snapshot lacked as unknown.
     pub fn forget_computed_digests(&mut self) {
-        forget_computed(&mut self.deployments, |it| &mut it.spec.template);
-        forget_computed(&mut self.stateful_sets, |it| &mut it.spec.template);
-        forget_computed(&mut self.daemon_sets, |it| &mut it.spec.template);
+        forget_computed(&mut self.deployments, |workload| &mut workload.spec.template);
+        forget_computed(&mut self.stateful_sets, |workload| &mut workload.spec.template);
+        forget_computed(&mut self.daemon_sets, |workload| &mut workload.spec.template);
     }
 }
 
@@ -98,7 +98,9 @@ fn forget_computed<T: CopyOnWrite>(
 ) {
     listing.sort_and_dedup();
     let mut workloads = listing.loaded().to_vec();
-    workloads.iter_mut().for_each(|it| template(it).metadata.digest.forget_if_computed());
+    workloads
+        .iter_mut()
+        .for_each(|workload| template(workload).metadata.digest.forget_if_computed());
     listing.upsert_all(workloads);
 }
 
@@ -114,17 +116,17 @@ impl From<DigestedTemplate> for PodTemplate {
 
 impl<'de> Deserialize<'de> for DigestedTemplate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let mut whole = Value::deserialize(deserializer)?;
+        let mut json = Value::deserialize(deserializer)?;
         let mut template =
-            shared::from_parsed(|| PodTemplate::deserialize(&whole)).map_err(D::Error::custom)?;
+            shared::from_parsed(|| PodTemplate::deserialize(&json)).map_err(D::Error::custom)?;
         if template.metadata.digest.value.is_empty() {
-            if let Some(spec) = whole.get_mut("spec").and_then(Value::as_object_mut) {
+            if let Some(spec) = json.get_mut("spec").and_then(Value::as_object_mut) {
                 let is_kept =
                     |key: &str| PodSpec::KEYS.contains(&key) && !PARTLY_KEPT.contains(&key);
                 spec.retain(|key, _| !is_kept(key));
             }
             // Half of the bits are enough to notice a change, and say less about the content.
-            let value = format!("{:08x}", digest(&whole, "", "").unwrap_or(0) >> 32);
+            let value = format!("{:08x}", digest(&json, "", "").unwrap_or(0) >> 32);
             template.metadata.digest = TemplateDigest { value, computed: true };
         }
         Ok(Self(template))

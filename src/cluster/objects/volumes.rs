@@ -137,9 +137,9 @@ impl<'a> IntoIterator for &'a Volumes {
 
 impl<'de> Deserialize<'de> for Volumes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Read;
+        struct VolumesVisitor;
 
-        impl<'de> Visitor<'de> for Read {
+        impl<'de> Visitor<'de> for VolumesVisitor {
             type Value = Vec<Volume>;
 
             fn expecting(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -158,7 +158,7 @@ impl<'de> Deserialize<'de> for Volumes {
             }
         }
 
-        deserializer.deserialize_seq(Read).map(|volumes| Self(volumes.into()))
+        deserializer.deserialize_seq(VolumesVisitor).map(|volumes| Self(volumes.into()))
     }
 }
 

@@ -133,8 +133,8 @@ impl<'de> EncodedValue<'de> {
     fn find_field(self, number: u32) -> Result<Option<Payload<'de>>, Error> {
         let mut rest = self.as_bytes()?;
         while !rest.is_empty() {
-            let (found, payload) = read_field(&mut rest)?;
-            if found == number {
+            let (field_number, payload) = read_field(&mut rest)?;
+            if field_number == number {
                 return Ok(Some(payload));
             }
         }
@@ -213,7 +213,7 @@ impl<'de> Deserializer<'de> for EncodedValue<'de> {
     ) -> Result<V::Value, Error> {
         match name {
             super::shared::SHARED_MARKER => {
-                visitor.visit_seq(SharedParts { whole: self, given: 0 })
+                visitor.visit_seq(SharedParts { whole: self, parts_given: 0 })
             }
             // Pass `nodeName` separately from the spec, so that pods on different nodes can share
             // one spec.
@@ -247,7 +247,7 @@ thread_local! {
 
 struct SharedParts<'de> {
     whole: EncodedValue<'de>,
-    given: u8,
+    parts_given: u8,
 }
 
 impl<'de> SeqAccess<'de> for SharedParts<'de> {
@@ -257,15 +257,15 @@ impl<'de> SeqAccess<'de> for SharedParts<'de> {
         &mut self,
         seed: T,
     ) -> Result<Option<T::Value>, Error> {
-        self.given += 1;
-        match self.given {
+        self.parts_given += 1;
+        match self.parts_given {
             1 => seed.deserialize(U64Deserializer::new(self.whole.value.schema_id())),
             2 => {
-                let mut kept = KEY_BUFFER.take();
-                kept.clear();
-                write_cache_key(self.whole.value, self.whole.as_bytes()?, &mut kept)?;
-                let result = seed.deserialize(BytesDeserializer::new(&kept));
-                KEY_BUFFER.set(kept);
+                let mut key = KEY_BUFFER.take();
+                key.clear();
+                write_cache_key(self.whole.value, self.whole.as_bytes()?, &mut key)?;
+                let result = seed.deserialize(BytesDeserializer::new(&key));
+                KEY_BUFFER.set(key);
                 result
             }
             _ => seed.deserialize(self.whole),

@@ -56,15 +56,15 @@ fn true_condition(kind: &str) -> Json {
 }
 
 /// Collects the paths of all scalar values.
-fn collect_leaf_paths(json: &Json, place: &str, found: &mut Vec<String>) {
+fn collect_leaf_paths(json: &Json, path: &str, paths: &mut Vec<String>) {
     match json {
         Json::Object(fields) => fields.iter().for_each(|(name, json)| {
-            collect_leaf_paths(json, &format!("{place}/{}", name.replace('/', "~1")), found)
+            collect_leaf_paths(json, &format!("{path}/{}", name.replace('/', "~1")), paths)
         }),
         Json::Array(items) => (0..)
             .zip(items)
-            .for_each(|(index, json)| collect_leaf_paths(json, &format!("{place}/{index}"), found)),
-        _ => found.push(place.to_owned()),
+            .for_each(|(index, json)| collect_leaf_paths(json, &format!("{path}/{index}"), paths)),
+        _ => paths.push(path.to_owned()),
     }
 }
 
@@ -77,21 +77,21 @@ fn a_pod_is_the_same_in_both_encodings() {
     let mut json = full_object(&POD);
     assert_eq!(round_trip(&json), serde_json::from_value(json.clone()).unwrap());
     // The decode cache is warm now, and must not hide any change.
-    let mut places = Vec::new();
-    collect_leaf_paths(&json, "", &mut places);
-    for place in places {
-        let leaf = json.pointer_mut(&place).unwrap();
+    let mut leaf_paths = Vec::new();
+    collect_leaf_paths(&json, "", &mut leaf_paths);
+    for path in leaf_paths {
+        let leaf = json.pointer_mut(&path).unwrap();
         let other = match leaf {
             Json::Number(_) => json!(8),
             Json::Bool(_) => json!(false),
-            _ if ["Timestamp", "Time", "At"].iter().any(|end| place.ends_with(end)) => {
+            _ if ["Timestamp", "Time", "At"].iter().any(|end| path.ends_with(end)) => {
                 json!("2026-01-02T10:00:00Z")
             }
             _ => json!("In"),
         };
         let before = std::mem::replace(leaf, other);
-        assert_eq!(round_trip(&json), serde_json::from_value(json.clone()).unwrap(), "{place}");
-        *json.pointer_mut(&place).unwrap() = before;
+        assert_eq!(round_trip(&json), serde_json::from_value(json.clone()).unwrap(), "{path}");
+        *json.pointer_mut(&path).unwrap() = before;
     }
     // Skipped fields do not affect the result.
     json["spec"]["unread"] = json!({"some": [1, "text", {"more": true}]});
@@ -112,21 +112,21 @@ fn no_field_of_a_pod_is_missing_in_the_tables() {
     let (mut set, mut unset) = (BTreeSet::new(), BTreeSet::new());
     for line in pod.lines().map(|line| line.trim().trim_end_matches(',')) {
         let (within, holder) = open.last().unwrap().clone();
-        let (place, value) = match line.split_once(": ") {
+        let (path, value) = match line.split_once(": ") {
             Some((field, value)) => (format!("{within}.{field}"), value),
             None => (holder, line),
         };
         if value.ends_with(['{', '(', '[']) {
             if !value.ends_with('(') {
-                set.insert(place.clone());
+                set.insert(path.clone());
             }
-            open.push((value.strip_suffix(" {").unwrap_or(&within).to_owned(), place));
+            open.push((value.strip_suffix(" {").unwrap_or(&within).to_owned(), path));
         } else if ["}", ")", "]"].contains(&value) {
             open.pop();
         } else if ["None", "[]", "{}", "\"\"", "0", "false", "Unknown"].contains(&value) {
-            unset.insert(place);
+            unset.insert(path);
         } else {
-            set.insert(place);
+            set.insert(path);
         }
     }
     let missing: Vec<_> = unset.difference(&set).collect();

@@ -39,8 +39,8 @@ fn reads_bare_array_of_objects() {
     for (text, nodes, budgets) in [(items, 1, 1), (yaml, 0, 0)] {
         let snapshot = load(text).unwrap();
         assert_eq!(pod_names(&snapshot), ["x/p", "x/q"]);
-        let found = (snapshot.nodes.loaded().len(), snapshot.budgets.loaded().len());
-        assert_eq!(found, (nodes, budgets), "{text}");
+        let counts = (snapshot.nodes.loaded().len(), snapshot.budgets.loaded().len());
+        assert_eq!(counts, (nodes, budgets), "{text}");
     }
     assert!(error_text(r#"[{"metadata": {"name": "x"}}]"#).contains("not a Kubernetes object"));
 }
@@ -81,20 +81,23 @@ fn single_page_of_a_list_is_rejected() {
 
 #[test]
 fn missing_pods_are_detected_from_other_objects() {
-    let lacks = |more: &str| {
+    let pod_reason = |more: &str| {
         not_read_reason(&load_as_complete(&list(&format!("{NODES}{more}"))), Kind::Pod)
     };
     let daemons = pod("d1", "a", ("DaemonSet", "d")) + &pod("d3", "c", ("DaemonSet", "d"));
     let web = pod("w1", "b", ("ReplicaSet", "web-5d"));
-    assert_eq!(lacks(&format!("{daemons}{web}")), None);
+    assert_eq!(pod_reason(&format!("{daemons}{web}")), None);
     // An empty node is suspicious if the others run DaemonSet pods, unless a taint explains it.
-    assert_eq!(lacks(&daemons), Some(NotReadReason::Truncated));
-    assert_eq!(lacks(&format!("{daemons}{}", pod("d2", "b", ("DaemonSet", "d")))), None);
+    assert_eq!(pod_reason(&daemons), Some(NotReadReason::Truncated));
+    assert_eq!(pod_reason(&format!("{daemons}{}", pod("d2", "b", ("DaemonSet", "d")))), None);
     let deployment = "\n- {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: \
         w1}, status: {readyReplicas: 1}}";
-    assert_eq!(lacks(&format!("{deployment}{daemons}{web}")), None);
+    assert_eq!(pod_reason(&format!("{deployment}{daemons}{web}")), None);
     let other = pod("w1", "b", ("ReplicaSet", "api-5d"));
-    assert_eq!(lacks(&format!("{deployment}{daemons}{other}")), Some(NotReadReason::Truncated));
+    assert_eq!(
+        pod_reason(&format!("{deployment}{daemons}{other}")),
+        Some(NotReadReason::Truncated)
+    );
 }
 
 #[test]
