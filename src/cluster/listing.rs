@@ -90,7 +90,7 @@ impl Object for Pod {
 /// The objects of one kind, sorted by namespace and name, and the scopes that were read.
 ///
 /// An unread scope never looks like an empty list. Accessors such as `all` and `in_namespace`
-/// return [`NotRead`] for it. The `seen*` accessors skip that check.
+/// return [`NotRead`] for it. The `loaded*` accessors skip that check.
 #[derive(Clone, Debug)]
 pub struct Listing<T> {
     kind: Kind,

@@ -86,7 +86,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Returns whether a Job or StatefulSet was inferred from its pods instead of being read.
+    /// Returns whether a workload was inferred instead of being read.
     pub fn is_inferred(&self, kind: Kind, namespace: &str, name: &str) -> bool {
         self.inferred.contains(&(kind, namespace.to_owned(), name.to_owned()))
     }

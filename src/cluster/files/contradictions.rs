@@ -177,8 +177,9 @@ fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
 
 /// Returns whether owners of an absent kind were probably deleted, rather than left out.
 ///
-/// That takes a capture with PriorityClasses, which few people ask for, and either some controller
-/// or a single missing one. A cluster with real kubelets has too many workloads for a whole kind to
+/// The capture must include PriorityClasses, which few people request. It must also include some
+/// controller kind, refer to at most one controller, or have controllers only on terminating pods.
+/// A cluster with real kubelets never qualifies: it has too many workloads for a whole kind to
 /// vanish while its pods run.
 fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];

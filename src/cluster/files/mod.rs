@@ -349,7 +349,7 @@ fn wrong_type_error(
 
 /// Fails if an input was empty or had only unsupported kinds.
 fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputError> {
-    // The other inputs may still give an answer, which then names this one.
+    // The other inputs may be enough for a result, which then reports this input's omissions.
     if !summary.omissions.is_empty() {
         return Ok(());
     }

@@ -30,7 +30,7 @@ const SHORT_NAMES: [(&str, Kind); 16] = [
 /// The effect of an omission on the objects of the same kind in other files.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum OmissionEffect {
-    /// Nothing. It only counts if no file holds the kind.
+    /// They are unaffected. The omission counts only if no file holds the kind.
     IfAbsent,
     /// They are complete only for their own namespaces, except for `denied`.
     SomeNamespaces { denied: Option<String> },
@@ -38,7 +38,7 @@ pub(super) enum OmissionEffect {
     Partial,
 }
 
-/// One piece of evidence.
+/// Evidence from one file that objects are missing.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Omission {
     /// The name of the file that shows it.

@@ -72,6 +72,8 @@ impl ApiReader {
         result
     }
 
+    /// Sends a request and streams its body to `receiver`. Records the status and the number of
+    /// bytes in `seen`, so that the caller still has them after a timeout.
     async fn exchange<R: BodyReceiver>(
         &self,
         outgoing: ReadOnlyRequest<'_>,
@@ -124,7 +126,7 @@ impl ApiReader {
         receiver.finish()
     }
 
-    /// Converts a non-2xx response into a fault.
+    /// Converts a non-2xx response into a [`RequestError`].
     async fn error_from_response(
         &self,
         status: StatusCode,
@@ -219,7 +221,7 @@ impl ApiReader {
         })
     }
 
-    /// Returns the fault for a response that is not from an API server. It is fatal before the
+    /// Returns the error for a response that is not from an API server. It is fatal before the
     /// first valid response, and fails only the current list afterwards.
     fn not_an_api_server(&self, message: String) -> RequestError {
         if self.server_reached() {

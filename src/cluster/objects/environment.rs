@@ -45,7 +45,8 @@ impl<'de> Deserialize<'de> for ContainerEnv {
     }
 }
 
-/// Any value in or of `env`. No shape is an error, because people often redact this field.
+/// The `env` field, or a value nested in it. Any type is accepted, because people often redact
+/// this field.
 enum EnvValue {
     Null,
     Scalar(CompactString),

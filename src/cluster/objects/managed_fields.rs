@@ -43,8 +43,8 @@ impl ManagedFields {
         REMOVED_HPA_VERSIONS.get(usize::from(self.0.as_ref()?.removed?)).copied()
     }
 
-    /// Returns the fields of a workload's pod spec, and `strategy`, that others
-    /// than its creator have set. `None` if that is not known.
+    /// Returns the pod spec fields, and `strategy`, that were set by managers other than the
+    /// workload's creator. Returns `None` if that is not known.
     pub fn edited_fields(&self) -> Option<&BTreeSet<String>> {
         self.0.as_ref()?.edited.as_ref()
     }

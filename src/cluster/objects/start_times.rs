@@ -64,7 +64,7 @@ fn to_time(second: UnixSeconds) -> Time {
 }
 
 slim! {
-    /// A pod's condition as it is written.
+    /// A pod's condition in its serialized form.
     struct WrittenCondition {
         kind as "type": Shared<String>,
         status: Shared<String>,
@@ -80,7 +80,7 @@ slim! {
         last_transition_time: Time,
     }
 
-    /// A container's status as it is written.
+    /// A container's status in its serialized form.
     struct WrittenContainer {
         name: String,
         ready: bool,
@@ -95,7 +95,7 @@ slim! {
         state: WrittenState,
     }
 
-    /// A container's state as it is written.
+    /// A container's state in its serialized form.
     struct WrittenState {
         waiting: Option<ContainerWaiting>,
         running: ContainerRunning,

@@ -14,13 +14,13 @@ use crate::cluster::shared;
 use super::slim::Slim;
 use super::{PodSpec, PodTemplate};
 
-/// Stands for the digest of a template that was read from a snapshot without digests.
+/// Placeholder for the digest of a template that was read from a snapshot without digests.
 const UNKNOWN: &str = "unknown";
 
 /// Fields of a pod spec that are kept only in part.
 const PARTLY_KEPT: [&str; 4] = ["containers", "initContainers", "securityContext", "volumes"];
 
-/// Fields that do not count: snapshots hold them, or no manifest sets them.
+/// Fields that are not hashed, because snapshots keep them or no manifest sets them.
 const SKIPPED: [&str; 9] = [
     "args",
     "command",
@@ -125,7 +125,7 @@ impl<'de> Deserialize<'de> for DigestedTemplate {
                     |key: &str| PodSpec::KEYS.contains(&key) && !PARTLY_KEPT.contains(&key);
                 spec.retain(|key, _| !is_kept(key));
             }
-            // Half of the bits are enough to notice a change, and say less about the content.
+            // Half of the bits are enough to notice a change, and reveal less about the content.
             let value = format!("{:08x}", digest(&json, "", "").unwrap_or(0) >> 32);
             template.metadata.digest = TemplateDigest { value, computed: true };
         }
@@ -133,8 +133,8 @@ impl<'de> Deserialize<'de> for DigestedTemplate {
     }
 }
 
-/// Hashes the value of a field, or returns `None` if it is as good as absent. `image` is that of
-/// the enclosing container.
+/// Hashes the value of a field, or returns `None` if it is empty or the default. `image` is the
+/// image of the enclosing container.
 fn digest(value: &Value, field: &str, image: &str) -> Option<u64> {
     match value {
         Value::Object(fields) => {
