@@ -94,16 +94,16 @@ impl TrialResult {
     /// Returns whether the verdict was `unsafe` although the real drain did no harm.
     fn is_false_alarm(&self) -> bool {
         // A predicted outage that no probe covered may have really happened.
-        let unasked = self.document["unserved"].as_array().into_iter().flatten().any(|row| {
-            let asked = |probe: &crate::observed::ProbeReality| {
+        let unprobed = self.document["unserved"].as_array().into_iter().flatten().any(|row| {
+            let covers_row = |probe: &crate::observed::ProbeReality| {
                 row["what"] == probe.what && row["name"] == probe.name
             };
-            row["until"] != "already" && !self.reality.probes.iter().any(asked)
+            row["until"] != "already" && !self.reality.probes.iter().any(covers_row)
         });
         self.document["verdict"] == "unsafe"
             && !self.had_problem()
             && self.reality.without_ready.is_empty()
-            && !unasked
+            && !unprobed
     }
 
     fn is_unfinished(&self) -> bool {
@@ -123,34 +123,34 @@ impl TrialResult {
 
     /// Returns whether the prediction missed a problem that the drain left behind.
     fn missed_damage(&self) -> bool {
-        let untold = ["replacements", "after.pending", "refused", "nothing of it is Ready"];
-        self.problems.iter().any(|problem| untold.iter().any(|word| problem.contains(word)))
+        let markers = ["replacements", "after.pending", "refused", "nothing of it is Ready"];
+        self.problems.iter().any(|problem| markers.iter().any(|word| problem.contains(word)))
     }
 
     /// Reruns the preflight on a kept capture. Returns the time it took and the updated result.
     fn rerun_preflight(file: &Path) -> (Duration, Self) {
         let text = fs::read_to_string(file).expect("a kept result");
-        let mut found: Self = serde_json::from_str(&text).expect("a result");
+        let mut result: Self = serde_json::from_str(&text).expect("a result");
         let start = Instant::now();
-        let answer = preflight::run_on_capture(&file.with_extension("yaml"), &found.reality);
-        let took = start.elapsed();
-        (found.document, found.problems) = match answer {
+        let prediction = preflight::run_on_capture(&file.with_extension("yaml"), &result.reality);
+        let elapsed = start.elapsed();
+        (result.document, result.problems) = match prediction {
             Ok(document) => {
-                let problems = compare::compare(&document, &found.reality);
+                let problems = compare::compare(&document, &result.reality);
                 (document, problems)
             }
             Err(problem) => (Value::Null, vec![problem]),
         };
-        (took, found)
+        (elapsed, result)
     }
 
     /// Parses one line of a results file, and repeats the comparison with the current rules.
     fn parse_and_compare(line: &str) -> Self {
-        let mut found: Self = serde_json::from_str(line).expect("a result");
-        if !found.document.is_null() {
-            found.problems = compare::compare(&found.document, &found.reality);
+        let mut result: Self = serde_json::from_str(line).expect("a result");
+        if !result.document.is_null() {
+            result.problems = compare::compare(&result.document, &result.reality);
         }
-        found
+        result
     }
 }
 
@@ -163,18 +163,19 @@ pub struct Results(Arc<Mutex<BySeed>>);
 
 impl Results {
     /// Adds the result file of a trial, and returns whether the state should be kept for review.
-    pub fn add(&self, seed: u64, result: &Path) -> bool {
-        let mut found: Option<TrialResult> =
-            fs::read_to_string(result).ok().and_then(|text| serde_json::from_str(&text).ok());
-        if let Some(found) = &mut found {
-            (found.generator, found.seed) = (random::GENERATOR_VERSION, seed);
-            append_result(found);
-            keep_result(found);
+    pub fn add(&self, seed: u64, file: &Path) -> bool {
+        let mut result: Option<TrialResult> =
+            fs::read_to_string(file).ok().and_then(|text| serde_json::from_str(&text).ok());
+        if let Some(result) = &mut result {
+            (result.generator, result.seed) = (random::GENERATOR_VERSION, seed);
+            append_result(result);
+            keep_result(result);
         }
-        let dull =
-            |found: &TrialResult| found.class() <= Accuracy::WithinRange && !found.is_false_alarm();
-        let notable = !found.as_ref().is_some_and(dull);
-        self.0.lock().expect("rows").insert((random::GENERATOR_VERSION, seed), found);
+        let is_accurate = |result: &TrialResult| {
+            result.class() <= Accuracy::WithinRange && !result.is_false_alarm()
+        };
+        let notable = !result.as_ref().is_some_and(is_accurate);
+        self.0.lock().expect("rows").insert((random::GENERATOR_VERSION, seed), result);
         notable
     }
 
@@ -183,12 +184,12 @@ impl Results {
     pub fn read(files: &str) -> Self {
         let text =
             |file: &str| fs::read_to_string(file).unwrap_or_else(|error| panic!("{file}: {error}"));
-        let judged = |file: &str| match Path::new(file).is_dir() {
+        let load = |file: &str| match Path::new(file).is_dir() {
             true => rerun_captures(Path::new(file)),
             false => text(file).lines().map(TrialResult::parse_and_compare).collect(),
         };
-        let all = files.split(',').flat_map(judged);
-        let all = all.map(|found| ((found.generator, found.seed), Some(found)));
+        let all = files.split(',').flat_map(load);
+        let all = all.map(|result| ((result.generator, result.seed), Some(result)));
         Self(Arc::new(Mutex::new(all.collect())))
     }
 
@@ -198,39 +199,44 @@ impl Results {
         if rows.is_empty() {
             return;
         }
-        for ((generator, seed), found) in rows.iter() {
-            let Some(found) = found else {
+        for ((generator, seed), result) in rows.iter() {
+            let Some(result) = result else {
                 println!("seed {seed}: not played");
                 continue;
             };
-            if found.problems.is_empty()
-                && !found.is_false_alarm()
-                && found.class() != Accuracy::Unknown
+            if result.problems.is_empty()
+                && !result.is_false_alarm()
+                && result.class() != Accuracy::Unknown
             {
                 continue;
             }
             println!(
                 "seed {seed} of generator {generator}: {}, predicted {} {}, really {}",
-                found.document["verdict"],
-                found.document["drain"]["outcome"],
-                found.document["drain"]["certainty"],
-                found.reality.outcome
+                result.document["verdict"],
+                result.document["drain"]["outcome"],
+                result.document["drain"]["certainty"],
+                result.reality.outcome
             );
-            found.problems.iter().for_each(|problem| println!("    {problem}"));
-            if found.is_false_alarm() {
+            result.problems.iter().for_each(|problem| println!("    {problem}"));
+            if result.is_false_alarm() {
                 println!("    a false alarm");
             }
         }
         let generators: BTreeSet<u32> = rows.keys().map(|(generator, _)| *generator).collect();
         let each = generators.iter().map(Some).filter(|_| generators.len() > 1);
         for wanted in each.chain([None]) {
-            let of = |(generator, _): &&(u32, u64)| wanted.is_none_or(|wanted| wanted == generator);
+            let is_wanted =
+                |(generator, _): &&(u32, u64)| wanted.is_none_or(|wanted| wanted == generator);
             let all: Vec<Option<&TrialResult>> =
-                rows.keys().filter(of).map(|key| rows[key].as_ref()).collect();
-            let played: Vec<&TrialResult> = all.iter().filter_map(|found| *found).collect();
+                rows.keys().filter(is_wanted).map(|key| rows[key].as_ref()).collect();
+            let completed: Vec<&TrialResult> = all.iter().filter_map(|result| *result).collect();
             let title =
                 wanted.map_or_else(String::new, |generator| format!("generator {generator}: "));
-            println!("\n{title}{}\n{}", format_classes(&all, &played), format_targets(&played));
+            println!(
+                "\n{title}{}\n{}",
+                format_classes(&all, &completed),
+                format_targets(&completed)
+            );
         }
         println!("files of what is worth a look: target/random/");
     }
@@ -244,46 +250,44 @@ fn has_unknown(document: &Value) -> bool {
         || replacements.into_iter().any(|entry| entry["replacement"]["outcome"] == "unknown")
 }
 
-fn count<T: Copy>(all: &[T], of: impl Fn(T) -> bool) -> usize {
-    all.iter().filter(|one| of(**one)).count()
+fn count<T: Copy>(all: &[T], predicate: impl Fn(T) -> bool) -> usize {
+    all.iter().filter(|item| predicate(**item)).count()
 }
 
 /// Formats the number of states in each class, for the preflight and for kubectl's dry run.
-fn format_classes(all: &[Option<&TrialResult>], played: &[&TrialResult]) -> String {
+fn format_classes(all: &[Option<&TrialResult>], completed: &[&TrialResult]) -> String {
     let class = |wanted: Accuracy| {
-        count(all, |found| found.map_or(Accuracy::NotRun, TrialResult::class) == wanted).to_string()
+        count(all, |result| result.map_or(Accuracy::NotRun, TrialResult::class) == wanted)
+            .to_string()
     };
-    let ended = count(played, |found| found.dry_run && !found.had_problem())
-        + count(played, |found| !found.dry_run && found.is_unfinished());
-    let blind = count(played, |found| found.dry_run && found.had_problem());
-    let alarms = count(played, |found| !found.dry_run && !found.is_unfinished());
-    let version = |field: &str| {
-        let versions: BTreeSet<&str> = played
-            .iter()
-            .filter_map(|found| found.document.pointer(field).and_then(Value::as_str))
-            .collect();
-        versions.into_iter().collect::<Vec<_>>().join(", ")
-    };
+    let dry_run_right = count(completed, |result| result.dry_run && !result.had_problem())
+        + count(completed, |result| !result.dry_run && result.is_unfinished());
+    let dry_run_missed = count(completed, |result| result.dry_run && result.had_problem());
+    let dry_run_alarms = count(completed, |result| !result.dry_run && !result.is_unfinished());
     let rows = [
-        ("right", class(Accuracy::Right), ended.to_string()),
+        ("right", class(Accuracy::Right), dry_run_right.to_string()),
         ("hedged, reality inside", class(Accuracy::WithinRange), "-".to_owned()),
         ("hedged, reality outside", class(Accuracy::OutsideRange), "-".to_owned()),
-        ("wrong", class(Accuracy::Wrong), (blind + alarms).to_string()),
+        ("wrong", class(Accuracy::Wrong), (dry_run_missed + dry_run_alarms).to_string()),
         ("unknown", class(Accuracy::Unknown), "-".to_owned()),
         ("not played", class(Accuracy::NotRun), class(Accuracy::NotRun)),
         (
             "**false safe**",
-            count(played, TrialResult::is_false_safe).to_string(),
-            blind.to_string(),
+            count(completed, TrialResult::is_false_safe).to_string(),
+            dry_run_missed.to_string(),
         ),
-        ("false alarm", count(played, TrialResult::is_false_alarm).to_string(), alarms.to_string()),
+        (
+            "false alarm",
+            count(completed, TrialResult::is_false_alarm).to_string(),
+            dry_run_alarms.to_string(),
+        ),
     ];
     let mut text = format!(
         "{} states, version {}, Kubernetes {}\n\n| | `drain-preflight` | `kubectl drain \
             --dry-run=server` |\n|---|---|---|\n",
         all.len(),
-        version("/toolVersion"),
-        version("/cluster/serverVersion")
+        distinct_values(completed, "/toolVersion"),
+        distinct_values(completed, "/cluster/serverVersion")
     );
     for (name, preflight, dry_run) in rows {
         text += &format!("| {name} | {preflight} | {dry_run} |\n");
@@ -291,67 +295,83 @@ fn format_classes(all: &[Option<&TrialResult>], played: &[&TrialResult]) -> Stri
     text
 }
 
+/// Joins the distinct strings that the documents have at the JSON pointer `field`.
+fn distinct_values(completed: &[&TrialResult], field: &str) -> String {
+    let values: BTreeSet<&str> = completed
+        .iter()
+        .filter_map(|result| result.document.pointer(field).and_then(Value::as_str))
+        .collect();
+    values.into_iter().collect::<Vec<_>>().join(", ")
+}
+
 /// Formats the accuracy targets and the measured values.
-fn format_targets(played: &[&TrialResult]) -> String {
+fn format_targets(completed: &[&TrialResult]) -> String {
     // Skip the states for which the preflight printed no document.
-    let played: Vec<&TrialResult> =
-        played.iter().copied().filter(|found| !found.document.is_null()).collect();
-    let played = played.as_slice();
-    let plain: Vec<&TrialResult> = played
+    let completed: Vec<&TrialResult> =
+        completed.iter().copied().filter(|result| !result.document.is_null()).collect();
+    let completed = completed.as_slice();
+    let certain: Vec<&TrialResult> = completed
         .iter()
         .copied()
-        .filter(|found| !compare::has_uncertain_prediction(&found.document))
+        .filter(|result| !compare::has_uncertain_prediction(&result.document))
         .collect();
     let hangs: Vec<&TrialResult> =
-        played.iter().copied().filter(|found| found.reality.outcome == "hangs").collect();
-    let left: Vec<&TrialResult> =
-        played.iter().copied().filter(|found| found.left_damage()).collect();
+        completed.iter().copied().filter(|result| result.reality.outcome == "hangs").collect();
+    let damaged: Vec<&TrialResult> =
+        completed.iter().copied().filter(|result| result.left_damage()).collect();
     let bad: Vec<&TrialResult> =
-        played.iter().copied().filter(|found| found.had_problem()).collect();
+        completed.iter().copied().filter(|result| result.had_problem()).collect();
     let measures = [
         (
             "right of those that told only what is certain",
             "at least 99 %",
-            count(&plain, |found| found.problems.is_empty()),
-            plain.len(),
+            count(&certain, |result| result.problems.is_empty()),
+            certain.len(),
         ),
         (
             "the pods that hold up a drain named exactly",
             "at least 97 %",
-            count(&hangs, |found| compare::blockers_match_exactly(&found.document, &found.reality)),
+            count(&hangs, |result| {
+                compare::blockers_match_exactly(&result.document, &result.reality)
+            }),
             hangs.len(),
         ),
         (
             "what a finished drain leaves behind was told",
             "all",
-            count(&left, |found| !found.missed_damage()),
-            left.len(),
+            count(&damaged, |result| !result.missed_damage()),
+            damaged.len(),
         ),
         (
             "hedged",
             "at most 8 %",
-            count(played, |found| compare::has_uncertain_prediction(&found.document)),
-            played.len(),
+            count(completed, |result| compare::has_uncertain_prediction(&result.document)),
+            completed.len(),
         ),
         (
             "of these, hedged how the drain ends",
             "",
-            count(played, |found| found.document["drain"]["certainty"] == "possible"),
-            played.len(),
+            count(completed, |result| result.document["drain"]["certainty"] == "possible"),
+            completed.len(),
         ),
-        ("false alarms", "at most 1 %", count(played, TrialResult::is_false_alarm), played.len()),
-        ("false `safe`", "none", count(played, TrialResult::is_false_safe), played.len()),
+        (
+            "false alarms",
+            "at most 1 %",
+            count(completed, TrialResult::is_false_alarm),
+            completed.len(),
+        ),
+        ("false `safe`", "none", count(completed, TrialResult::is_false_safe), completed.len()),
         (
             "the drain did not finish",
             "at least a third",
-            count(played, TrialResult::is_unfinished),
-            played.len(),
+            count(completed, TrialResult::is_unfinished),
+            completed.len(),
         ),
         (
             "something went wrong, and the dry run found nothing",
             "at least a quarter",
-            count(&bad, |found| found.dry_run),
-            played.len(),
+            count(&bad, |result| result.dry_run),
+            completed.len(),
         ),
     ];
     let mut text = "| measure | wanted | found |\n|---|---|---|\n".to_owned();
@@ -372,19 +392,19 @@ fn rerun_captures(folder: &Path) -> Vec<TrialResult> {
         fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry").path()).collect();
     files.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
-    let (left, asked) = (Mutex::new(files), Mutex::new(Vec::new()));
+    let (queue, results) = (Mutex::new(files), Mutex::new(Vec::new()));
     std::thread::scope(|scope| {
         for _ in 0..std::thread::available_parallelism().map_or(2, usize::from) {
             scope.spawn(|| {
-                while let Some(file) = { left.lock().expect("files").pop() } {
-                    let found = TrialResult::rerun_preflight(&file);
-                    asked.lock().expect("answers").push(found);
+                while let Some(file) = { queue.lock().expect("files").pop() } {
+                    let result = TrialResult::rerun_preflight(&file);
+                    results.lock().expect("answers").push(result);
                 }
             });
         }
     });
     let (mut times, all): (Vec<Duration>, Vec<TrialResult>) =
-        asked.into_inner().expect("answers").into_iter().unzip();
+        results.into_inner().expect("answers").into_iter().unzip();
     times.sort();
     if let Some(longest) = times.last() {
         let median = times[times.len() / 2];
@@ -394,17 +414,17 @@ fn rerun_captures(folder: &Path) -> Vec<TrialResult> {
 }
 
 /// Writes a result next to its capture in the `KEEP` directory, if that is set.
-fn keep_result(found: &TrialResult) {
+fn keep_result(result: &TrialResult) {
     if let Some(folder) = std::env::var_os("KEEP") {
-        let file = Path::new(&folder).join(format!("random-{}.json", found.seed));
-        fs::write(file, serde_json::to_string(found).expect("JSON")).expect("the kept result");
+        let file = Path::new(&folder).join(format!("random-{}.json", result.seed));
+        fs::write(file, serde_json::to_string(result).expect("JSON")).expect("the kept result");
     }
 }
 
 /// Appends a result to the `RESULTS` file, from which a table over many runs can be built.
-fn append_result(found: &TrialResult) {
+fn append_result(result: &TrialResult) {
     if let Some(path) = std::env::var_os("RESULTS") {
-        let line = serde_json::to_string(found).expect("JSON") + "\n";
+        let line = serde_json::to_string(result).expect("JSON") + "\n";
         let file = OpenOptions::new().create(true).append(true).open(path);
         file.and_then(|mut file| file.write_all(line.as_bytes())).expect("the file of results");
     }

@@ -23,7 +23,7 @@ pub struct Api {
     kinds: RefCell<HashMap<String, (String, bool)>>,
     kubeconfig: PathBuf,
     /// Watch caches, by list path.
-    mirrors: RefCell<HashMap<String, WatchCache>>,
+    caches: RefCell<HashMap<String, WatchCache>>,
 }
 
 /// An error from the API server. The code is 0 if there was no response.
@@ -52,7 +52,7 @@ impl Api {
             client,
             kinds: RefCell::default(),
             kubeconfig: kubeconfig.to_owned(),
-            mirrors: RefCell::default(),
+            caches: RefCell::default(),
         }
     }
 
@@ -89,9 +89,9 @@ impl Api {
                     let items = list["items"].as_array_mut();
                     return items.map(std::mem::take).unwrap_or_default();
                 }
-                Err(refusal) => assert!(
+                Err(error) => assert!(
                     start.elapsed() < Duration::from_secs(10),
-                    "cannot list {path}: {refusal:?}"
+                    "cannot list {path}: {error:?}"
                 ),
             }
             std::thread::sleep(Duration::from_millis(200));
@@ -100,25 +100,27 @@ impl Api {
 
     /// Lists objects from a local watch cache, which the first call starts. Use this for polling.
     pub fn list_cached(&self, path: &str) -> Vec<Arc<Value>> {
-        self.with_mirror(path, WatchCache::objects)
+        self.with_cache(path, WatchCache::objects)
     }
 
     /// Returns when any of these lists last changed.
     pub fn last_changed(&self, paths: &[&str]) -> Instant {
-        let times = paths.iter().map(|path| self.with_mirror(path, WatchCache::last_changed));
+        let times = paths.iter().map(|path| self.with_cache(path, WatchCache::last_changed));
         times.max().expect("a list")
     }
 
-    fn with_mirror<T>(&self, path: &str, of: impl Fn(&WatchCache) -> T) -> T {
-        let mut mirrors = self.mirrors.borrow_mut();
-        of(mirrors
-            .entry(path.to_owned())
-            .or_insert_with(|| WatchCache::start(&self.kubeconfig, path)))
+    fn with_cache<T>(&self, path: &str, read: impl Fn(&WatchCache) -> T) -> T {
+        let mut caches = self.caches.borrow_mut();
+        read(
+            caches
+                .entry(path.to_owned())
+                .or_insert_with(|| WatchCache::start(&self.kubeconfig, path)),
+        )
     }
 
-    /// Calls `seen` for each added, modified or deleted object until the server ends the watch. Its
-    /// second argument is true for a deletion.
-    pub fn watch(&self, path: &str, mut seen: impl FnMut(Value, bool)) {
+    /// Calls `on_event` for each added, modified or deleted object until the server ends the watch.
+    /// Its second argument is true for a deletion.
+    pub fn watch(&self, path: &str, mut on_event: impl FnMut(Value, bool)) {
         let request = http::Request::builder().uri(path).body(Vec::new()).expect("a request");
         self.runtime.block_on(async {
             let Ok(events) = self.client.request_events::<Value>(request).await else {
@@ -127,8 +129,10 @@ impl Api {
             let mut events = std::pin::pin!(events);
             while let Ok(Some(event)) = events.try_next().await {
                 match event {
-                    WatchEvent::Added(object) | WatchEvent::Modified(object) => seen(object, false),
-                    WatchEvent::Deleted(object) => seen(object, true),
+                    WatchEvent::Added(object) | WatchEvent::Modified(object) => {
+                        on_event(object, false)
+                    }
+                    WatchEvent::Deleted(object) => on_event(object, true),
                     WatchEvent::Bookmark(_) => {}
                     // The resource version is too old, so the caller has to list again.
                     WatchEvent::Error(_) => return,

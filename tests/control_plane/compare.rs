@@ -59,12 +59,12 @@ pub fn check_reality(expect: &Expect, reality: &Reality) -> Vec<String> {
 /// Returns the differences between the state's `expect` and the document.
 pub fn check_expectations(expect: &Expect, document: &Value) -> Vec<String> {
     let mut problems = Vec::new();
-    for (what, stated, found) in [
+    for (what, stated, actual) in [
         ("verdict", &expect.verdict, &document["verdict"]),
         ("drain.outcome", &expect.outcome, &document["drain"]["outcome"]),
     ] {
-        if found != stated {
-            problems.push(format!("the state expects {what} {stated}; the document has {found}"));
+        if actual != stated {
+            problems.push(format!("the state expects {what} {stated}; the document has {actual}"));
         }
     }
     problems.extend(check_codes(&expect.findings, &expect.absent, document));
@@ -77,11 +77,11 @@ pub fn check_expectations(expect: &Expect, document: &Value) -> Vec<String> {
 }
 
 /// Reports required finding codes that are missing, and forbidden ones that are present.
-pub fn check_codes(there: &[String], absent: &[String], document: &Value) -> Vec<String> {
+pub fn check_codes(required: &[String], absent: &[String], document: &Value) -> Vec<String> {
     let codes: BTreeSet<&str> =
         items(&document["findings"]).filter_map(|finding| finding["code"].as_str()).collect();
     let kind = &document["kind"];
-    let missing = there.iter().filter(|code| !codes.contains(code.as_str()));
+    let missing = required.iter().filter(|code| !codes.contains(code.as_str()));
     let present = absent.iter().filter(|code| codes.contains(code.as_str()));
     missing
         .map(|code| format!("the state expects the finding {code}; the {kind} has {codes:?}"))
@@ -95,62 +95,88 @@ pub fn check_codes(there: &[String], absent: &[String], document: &Value) -> Vec
 pub fn compare(document: &Value, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
     compare_outcomes(document, reality, &mut problems);
-    let followed = document["drain"]["certainty"] == "certain"
+    let as_predicted = document["drain"]["certainty"] == "certain"
         && (document["drain"]["outcome"] == reality.outcome
             || hang_timed_out(text(&document["drain"]["outcome"]), &reality.outcome, reality));
-    compare_evictions(document, reality, followed, &mut problems);
+    compare_evictions(document, reality, as_predicted, &mut problems);
     compare_blockers(document, reality, &mut problems);
     check_failures_predicted(document, reality, &mut problems);
-    compare_pending_count(document, reality, followed, &mut problems);
+    compare_pending_count(document, reality, as_predicted, &mut problems);
     compare_outages(document, reality, &mut problems);
     compare_leaders(document, reality, &mut problems);
-    compare_aftermath(document, reality, followed, &mut problems);
-    compare_after_uncordon(document, reality, followed, &mut problems);
+    compare_aftermath(document, reality, as_predicted, &mut problems);
+    compare_after_uncordon(document, reality, as_predicted, &mut problems);
     check_false_safe(document, reality, &mut problems);
     problems
 }
 
 /// Returns whether a predicted hang showed up as a failure because of `--timeout`. The real drain
 /// cannot distinguish a hang from being too slow.
-fn hang_timed_out(predicted: &str, really: &str, reality: &Reality) -> bool {
+fn hang_timed_out(predicted: &str, actual: &str, reality: &Reality) -> bool {
     predicted == "hangs"
-        && really == "fails"
+        && actual == "fails"
         && reality.flags.iter().any(|flag| flag.starts_with("--timeout"))
 }
 
 fn compare_outcomes(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
-    let mut check = |what: &str, predicted: &Value, really: &str| {
-        let outcome = predicted["outcome"].as_str().unwrap_or_default();
-        let rank = |outcome: &str| OUTCOMES.iter().position(|known| *known == outcome);
-        let agrees = match predicted["certainty"].as_str() {
-            _ if outcome == "unknown" => true,
-            Some("possible") => rank(really) <= rank(outcome),
-            _ => really == outcome,
-        };
-        if !agrees && !hang_timed_out(outcome, really, reality) {
-            problems.push(format!(
-                "{what}: predicted {outcome} ({}, {}); really {really}",
-                predicted["certainty"], predicted["why"]
-            ));
-        }
-    };
-    check("drain", &document["drain"], &reality.outcome);
+    compare_outcome("drain", &document["drain"], &reality.outcome, reality, problems);
     for node in &reality.per_node {
         match items(&document["drain"]["perNode"]).find(|predicted| predicted["node"] == node.node)
         {
             Some(predicted)
                 if predicted["outcome"] != "not-reached" && node.outcome != "not-reached" =>
             {
-                check(&format!("node {}", node.node), predicted, &node.outcome)
+                compare_outcome(
+                    &format!("node {}", node.node),
+                    predicted,
+                    &node.outcome,
+                    reality,
+                    problems,
+                )
             }
             Some(predicted)
                 if predicted["certainty"] == "certain" && predicted["outcome"] != node.outcome =>
             {
-                check(&format!("node {}", node.node), predicted, &node.outcome);
+                compare_outcome(
+                    &format!("node {}", node.node),
+                    predicted,
+                    &node.outcome,
+                    reality,
+                    problems,
+                );
             }
             Some(_) => {}
-            None => check(&format!("node {}", node.node), &Value::Null, &node.outcome),
+            None => compare_outcome(
+                &format!("node {}", node.node),
+                &Value::Null,
+                &node.outcome,
+                reality,
+                problems,
+            ),
         }
+    }
+}
+
+/// Compares the predicted outcome of the drain, or of one node, with the real one.
+fn compare_outcome(
+    what: &str,
+    predicted: &Value,
+    actual: &str,
+    reality: &Reality,
+    problems: &mut Vec<String>,
+) {
+    let outcome = predicted["outcome"].as_str().unwrap_or_default();
+    let rank = |outcome: &str| OUTCOMES.iter().position(|known| *known == outcome);
+    let agrees = match predicted["certainty"].as_str() {
+        _ if outcome == "unknown" => true,
+        Some("possible") => rank(actual) <= rank(outcome),
+        _ => actual == outcome,
+    };
+    if !agrees && !hang_timed_out(outcome, actual, reality) {
+        problems.push(format!(
+            "{what}: predicted {outcome} ({}, {}); really {actual}",
+            predicted["certainty"], predicted["why"]
+        ));
     }
 }
 
@@ -164,7 +190,7 @@ struct Counts {
 fn compare_evictions(
     document: &Value,
     reality: &Reality,
-    followed: bool,
+    as_predicted: bool,
     problems: &mut Vec<String>,
 ) {
     let mut real: BTreeMap<&str, Counts> = BTreeMap::new();
@@ -173,7 +199,7 @@ fn compare_evictions(
     // Workloads whose predicted action is only the worst case.
     let mut hedged: BTreeSet<&str> = BTreeSet::new();
     // Workloads for which the number of evicted pods is uncertain.
-    let mut open: BTreeSet<&str> = BTreeSet::new();
+    let mut uncertain_count: BTreeSet<&str> = BTreeSet::new();
     for pod in &reality.pods {
         let Some(entry) = eviction_row(document, pod) else {
             if pod.fate != Fate::Kept {
@@ -208,13 +234,13 @@ fn compare_evictions(
         }) += 1;
         // The real drain may have evicted a different one of several identical pods, so predictions
         // are counted per workload.
-        let sent = ["evict", "delete"].contains(&action) || !entry["round"].is_null();
-        let may_be_sent = !sent && entry["certainty"] == "possible";
-        if sent || may_be_sent {
+        let evicted = ["evict", "delete"].contains(&action) || !entry["round"].is_null();
+        let may_be_evicted = !evicted && entry["certainty"] == "possible";
+        if evicted || may_be_evicted {
             replacements.entry(&pod.workload).or_default().push(&entry["replacement"]);
         }
-        if may_be_sent {
-            open.insert(&pod.workload);
+        if may_be_evicted {
+            uncertain_count.insert(&pod.workload);
         }
     }
     for entry in items(&document["evictions"]) {
@@ -229,7 +255,7 @@ fn compare_evictions(
             ));
         }
     }
-    if followed {
+    if as_predicted {
         for (workload, predicted) in &predicted {
             let better =
                 |real: &Counts| hedged.contains(workload) && real.remaining <= predicted.remaining;
@@ -246,7 +272,13 @@ fn compare_evictions(
             replacements.iter().filter(|(workload, _)| is_built_in(workload))
         {
             let real = reality.replacements.get(*workload).unwrap_or(&none);
-            compare_replacements(workload, predicted, real, open.contains(workload), problems);
+            compare_replacements(
+                workload,
+                predicted,
+                real,
+                uncertain_count.contains(workload),
+                problems,
+            );
         }
     }
 }
@@ -269,13 +301,13 @@ fn is_built_in(workload: &str) -> bool {
 const REPLACEMENTS: [&str; 7] =
     ["none", "lands", "gated", "pending", "not-created", "crash-loops", "not-running"];
 
-/// Compares the predicted replacements of a workload with the real ones. `open` means that the
-/// number of evicted pods is uncertain.
+/// Compares the predicted replacements of a workload with the real ones. `uncertain_count` means
+/// that the number of evicted pods is uncertain.
 fn compare_replacements(
     workload: &str,
     predicted: &[&Value],
     real: &Replacements,
-    open: bool,
+    uncertain_count: bool,
     problems: &mut Vec<String>,
 ) {
     if predicted.iter().any(|replacement| replacement["outcome"] == "unknown") {
@@ -285,7 +317,7 @@ fn compare_replacements(
         predicted.iter().filter(|replacement| replacement["outcome"] == outcome).count()
     };
     let running = real.landed.len() + real.never_ready.len();
-    let really = [
+    let actual = [
         ("lands", running),
         ("gated", real.gated),
         ("pending", real.pending),
@@ -293,11 +325,11 @@ fn compare_replacements(
         ("crash-loops", real.crash_looping.len()),
         ("not-running", real.not_running.len()),
     ];
-    let certain = !open
+    let certain = !uncertain_count
         && predicted.iter().all(|replacement| {
             replacement["outcome"] == "none" || replacement["certainty"] == "certain"
         });
-    for (outcome, seen) in really {
+    for (outcome, seen) in actual {
         let rank = |name: &str| REPLACEMENTS.iter().position(|known| *known == name);
         let worse: usize = REPLACEMENTS
             .iter()
@@ -340,29 +372,37 @@ fn compare_replacements(
 /// identical pods is affected.
 type ByWorkload<'a> = BTreeMap<&'a str, usize>;
 
-fn by_workload(reality: &Reality, of: impl Fn(&PodReality) -> bool) -> ByWorkload<'_> {
+fn by_workload(reality: &Reality, predicate: impl Fn(&PodReality) -> bool) -> ByWorkload<'_> {
     let mut counts = BTreeMap::new();
-    for pod in reality.pods.iter().filter(|pod| of(pod)) {
+    for pod in reality.pods.iter().filter(|pod| predicate(pod)) {
         *counts.entry(pod.workload.as_str()).or_default() += 1;
     }
     counts
 }
 
-fn is_subset(few: &ByWorkload<'_>, many: &ByWorkload<'_>) -> bool {
-    few.iter().all(|(workload, count)| many.get(workload).is_some_and(|most| count <= most))
+fn is_subset(subset: &ByWorkload<'_>, superset: &ByWorkload<'_>) -> bool {
+    subset.iter().all(|(workload, count)| superset.get(workload).is_some_and(|most| count <= most))
 }
 
 /// Returns whether exactly the predicted pods block a drain that hangs.
 pub fn blockers_match_exactly(document: &Value, reality: &Reality) -> bool {
-    let stays = |actions: &'static [&'static str]| {
-        by_workload(reality, |pod| {
-            eviction_row(document, pod)
-                .is_some_and(|entry| actions.contains(&text(&entry["action"])))
-        })
-    };
-    let (stuck, left) = (stays(&["stuck"]), stays(&["stuck", "fail"]));
+    let (stuck, left) = (
+        pods_with_action(document, reality, &["stuck"]),
+        pods_with_action(document, reality, &["stuck", "fail"]),
+    );
     is_subset(&by_workload(reality, |pod| reality.is_stuck(pod)), &stuck)
         && by_workload(reality, |pod| reality.still_exists(pod)) == left
+}
+
+/// Counts the pods whose predicted action is one of `actions`.
+fn pods_with_action<'a>(
+    document: &Value,
+    reality: &'a Reality,
+    actions: &[&str],
+) -> ByWorkload<'a> {
+    by_workload(reality, |pod| {
+        eviction_row(document, pod).is_some_and(|entry| actions.contains(&text(&entry["action"])))
+    })
 }
 
 /// Checks the prediction of which pods block a drain that hangs.
@@ -391,41 +431,45 @@ fn eviction_row<'a>(document: &'a Value, pod: &PodReality) -> Option<&'a Value> 
 /// Checks that every replacement that is Pending, crashing or not created was predicted, even if
 /// the prediction is otherwise uncertain.
 fn check_failures_predicted(document: &Value, reality: &Reality, problems: &mut Vec<String>) {
-    // Preemption victims have no eviction row. A finding names their workload instead.
-    let named = |workload: &str| {
-        items(&document["findings"]).any(|finding| {
-            let object = &finding["object"];
-            let key = format!(
-                "{}/{}/{}",
-                text(&object["kind"]),
-                text(&object["namespace"]),
-                text(&object["name"])
-            );
-            text(&finding["code"]).starts_with("replacement-") && key == workload
-        })
-    };
     for (workload, new) in &reality.replacements {
-        if !reality.pods.iter().any(|pod| pod.workload == *workload) && named(workload) {
+        // Preemption victims have no eviction row. A finding names their workload instead.
+        if !reality.pods.iter().any(|pod| pod.workload == *workload)
+            && has_replacement_finding(document, workload)
+        {
             continue;
         }
-        let told = predicted_replacements(document, reality, workload);
-        let really = [
+        let predicted = predicted_replacements(document, reality, workload);
+        let actual = [
             ("gated", new.gated),
             ("pending", new.pending),
             ("not-created", new.not_created),
             ("crash-loops", new.crash_looping.len()),
             ("not-running", new.not_running.len()),
         ];
-        for (outcome, seen) in really {
+        for (outcome, seen) in actual {
             let rank = |name: &str| REPLACEMENTS.iter().position(|known| *known == name);
-            let covers = |told: &&&str| **told == "unknown" || rank(told) >= rank(outcome);
-            if told.iter().filter(covers).count() < seen {
+            let covers =
+                |predicted: &&&str| **predicted == "unknown" || rank(predicted) >= rank(outcome);
+            if predicted.iter().filter(covers).count() < seen {
                 problems.push(format!(
-                    "{workload}: replacements told {told:?}; really {seen} {outcome}"
+                    "{workload}: replacements told {predicted:?}; really {seen} {outcome}"
                 ));
             }
         }
     }
+}
+
+fn has_replacement_finding(document: &Value, workload: &str) -> bool {
+    items(&document["findings"]).any(|finding| {
+        let object = &finding["object"];
+        let key = format!(
+            "{}/{}/{}",
+            text(&object["kind"]),
+            text(&object["namespace"]),
+            text(&object["name"])
+        );
+        text(&finding["code"]).starts_with("replacement-") && key == workload
+    })
 }
 
 /// Returns the predicted minimum and maximum number of Pending replacements.
@@ -439,13 +483,13 @@ pub fn predicted_pending_range(document: &Value) -> (usize, usize) {
 fn compare_pending_count(
     document: &Value,
     reality: &Reality,
-    followed: bool,
+    as_predicted: bool,
     problems: &mut Vec<String>,
 ) {
-    let really: usize = reality.replacements.values().map(|new| new.pending).sum();
+    let actual: usize = reality.replacements.values().map(|new| new.pending).sum();
     let (least, most) = predicted_pending_range(document);
-    if really > most || (followed && really < least) {
-        problems.push(format!("pods without room: predicted {least} to {most}; really {really}"));
+    if actual > most || (as_predicted && actual < least) {
+        problems.push(format!("pods without room: predicted {least} to {most}; really {actual}"));
     }
 }
 
@@ -470,15 +514,16 @@ fn compare_leaders(document: &Value, reality: &Reality, problems: &mut Vec<Strin
         .collect();
     for (lease, holder) in real {
         let namespace = lease.split('/').next().unwrap_or_default();
-        let goes = |pod: &PodReality| {
+        let is_evicted = |pod: &PodReality| {
             pod.name == *holder && pod.namespace == namespace && pod.fate != Fate::Kept
         };
-        let told = listed.get(lease).copied();
-        if (told.is_none() && reality.pods.iter().any(goes))
-            || told.is_some_and(|told| !told.split(" or ").any(|one| one == holder))
+        let predicted = listed.get(lease).copied();
+        if (predicted.is_none() && reality.pods.iter().any(is_evicted))
+            || predicted.is_some_and(|predicted| !predicted.split(" or ").any(|one| one == holder))
         {
-            problems
-                .push(format!("lease {lease}: predicted leader {told:?}; really {holder} goes"));
+            problems.push(format!(
+                "lease {lease}: predicted leader {predicted:?}; really {holder} goes"
+            ));
         }
     }
     for lease in listed.keys().filter(|lease| !real.contains_key(*lease)) {
@@ -490,7 +535,7 @@ fn compare_leaders(document: &Value, reality: &Reality, problems: &mut Vec<Strin
 fn compare_aftermath(
     document: &Value,
     reality: &Reality,
-    followed: bool,
+    as_predicted: bool,
     problems: &mut Vec<String>,
 ) {
     let after = &document["after"];
@@ -503,13 +548,13 @@ fn compare_aftermath(
         .filter(|(_, new)| new.pending > 0)
         .map(|(workload, _)| workload.to_lowercase())
         .collect();
-    let told = names("pending");
-    if !pending.is_subset(&told)
-        || (followed && !has_uncertain_prediction(document) && pending != told)
+    let predicted = names("pending");
+    if !pending.is_subset(&predicted)
+        || (as_predicted && !has_uncertain_prediction(document) && pending != predicted)
     {
-        problems.push(format!("after.pending: predicted {told:?}; really {pending:?}"));
+        problems.push(format!("after.pending: predicted {predicted:?}; really {pending:?}"));
     }
-    if !followed {
+    if !as_predicted {
         return;
     }
     // Only the PDBs of the drained pods are compared.
@@ -520,9 +565,10 @@ fn compare_aftermath(
         })
         .collect();
     let exhausted: BTreeSet<&String> = reality.exhausted_budgets.intersection(&concerned).collect();
-    let told = names("exhaustedBudgets");
-    if let Some(budget) = exhausted.iter().find(|budget| !told.contains(**budget)) {
-        problems.push(format!("after.exhaustedBudgets: predicted {told:?}; really also {budget}"));
+    let predicted = names("exhaustedBudgets");
+    if let Some(budget) = exhausted.iter().find(|budget| !predicted.contains(**budget)) {
+        problems
+            .push(format!("after.exhaustedBudgets: predicted {predicted:?}; really also {budget}"));
     }
     let gone: BTreeSet<&str> = reality
         .pods
@@ -649,29 +695,34 @@ fn compare_outages(document: &Value, reality: &Reality, problems: &mut Vec<Strin
 fn compare_after_uncordon(
     document: &Value,
     reality: &Reality,
-    followed: bool,
+    as_predicted: bool,
     problems: &mut Vec<String>,
 ) {
-    for (workload, really) in reality.after_uncordon.iter().flatten() {
-        let same = |loss: &&Value| {
-            let [kind, namespace, name] =
-                ["kind", "namespace", "name"].map(|field| text(&loss[field]));
-            format!("{kind}/{namespace}/{name}") == *workload
+    for (workload, actual) in reality.after_uncordon.iter().flatten() {
+        let Some(loss) = items(&document["losses"]).find(|loss| loss_key(loss) == *workload) else {
+            continue;
         };
-        let Some(loss) = items(&document["losses"]).find(same) else { continue };
-        let count = |of: &Value| of.as_u64().and_then(|count| usize::try_from(count).ok());
-        let told = &loss["afterUncordon"];
-        let (Some(least), Some(most)) = (count(&told["least"]), count(&told["most"])) else {
+        let count = |value: &Value| value.as_u64().and_then(|count| usize::try_from(count).ok());
+        let predicted = &loss["afterUncordon"];
+        let (Some(least), Some(most)) = (count(&predicted["least"]), count(&predicted["most"]))
+        else {
             problems.push(format!("{workload}: no afterUncordon"));
             continue;
         };
-        let really = (*really).min(count(&loss["before"]).unwrap_or(0));
-        if really < least || (followed && !has_uncertain_prediction(document) && really > most) {
+        let actual = (*actual).min(count(&loss["before"]).unwrap_or(0));
+        if actual < least || (as_predicted && !has_uncertain_prediction(document) && actual > most)
+        {
             problems.push(format!(
-                "{workload}: predicted {least} to {most} Ready after the uncordon; really {really}"
+                "{workload}: predicted {least} to {most} Ready after the uncordon; really {actual}"
             ));
         }
     }
+}
+
+/// Returns `Kind/namespace/name` for a row of `losses`.
+fn loss_key(loss: &Value) -> String {
+    let [kind, namespace, name] = ["kind", "namespace", "name"].map(|field| text(&loss[field]));
+    format!("{kind}/{namespace}/{name}")
 }
 
 /// Checks for the one error that is never acceptable: the verdict was `safe`, but the real drain
@@ -690,10 +741,11 @@ pub fn check_false_safe(document: &Value, reality: &Reality, problems: &mut Vec<
     );
     for (workload, new) in &reality.replacements {
         // A workload that stays up may lack a replica, if that was predicted.
-        let goes_on = reality.short.contains(workload) && !reality.without_ready.contains(workload);
-        let told =
-            goes_on && predicted_replacements(document, reality, workload).contains(&"not-created");
-        if !new.crash_looping.is_empty() || (new.not_created > 0 && !told) {
+        let stays_up =
+            reality.short.contains(workload) && !reality.without_ready.contains(workload);
+        let predicted = stays_up
+            && predicted_replacements(document, reality, workload).contains(&"not-created");
+        if !new.crash_looping.is_empty() || (new.not_created > 0 && !predicted) {
             wrong.push(format!("{workload} is left with {new:?}"));
         }
     }

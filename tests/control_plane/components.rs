@@ -55,8 +55,8 @@ fn build() -> Result<PathBuf, String> {
     let module = go_module();
     let cache = cache_root()?.join("kubectl-gpustack_ha/control-plane");
     let finished = cache.join(cache_key(&module)?);
-    let there = || PROGRAMS.iter().all(|program| finished.join(program).is_file());
-    if there() {
+    let is_built = || PROGRAMS.iter().all(|program| finished.join(program).is_file());
+    if is_built() {
         return Ok(finished);
     }
     fs::create_dir_all(&cache)
@@ -65,7 +65,7 @@ fn build() -> Result<PathBuf, String> {
     let lock = File::create(cache.join("lock"))
         .map_err(|error| format!("cannot lock {}: {error}", cache.display()))?;
     lock.lock().map_err(|error| format!("cannot lock {}: {error}", cache.display()))?;
-    if there() {
+    if is_built() {
         return Ok(finished);
     }
     eprintln!(

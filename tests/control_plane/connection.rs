@@ -32,9 +32,9 @@ pub fn trial() -> Trial {
 /// Tries each kubeconfig and returns the problems found.
 pub fn run_trial(_: &Path, components: &Path) -> Vec<String> {
     let cluster = Cluster::start(components);
-    let words = "create clusterrolebinding accounts --clusterrole=cluster-admin \
+    let args = "create clusterrolebinding accounts --clusterrole=cluster-admin \
         --group=system:serviceaccounts";
-    let bound = cluster.run_kubectl(&words.split(' ').map(str::to_owned).collect::<Vec<_>>());
+    let bound = cluster.run_kubectl(&args.split(' ').map(str::to_owned).collect::<Vec<_>>());
     assert!(bound.status.success(), "{bound:?}");
     let home = Home {
         folder: tempfile::tempdir().expect("a folder"),
@@ -101,10 +101,10 @@ impl Home {
         fs::write(self.file("config"), config.to_string()).expect("a kubeconfig");
     }
 
-    fn run(&self, program: &Path, words: &[&str]) -> Output {
+    fn run(&self, program: &Path, args: &[&str]) -> Output {
         let path = std::env::var("PATH").unwrap_or_default();
         Command::new(program)
-            .args(words)
+            .args(args)
             .env_clear()
             .env("PATH", format!("{}:{path}", self.components.display()))
             .env("HOME", self.folder.path())
@@ -114,12 +114,12 @@ impl Home {
             .expect("a command")
     }
 
-    fn kubectl(&self, words: &[&str]) -> Output {
-        self.run(&self.components.join("kubectl"), words)
+    fn kubectl(&self, args: &[&str]) -> Output {
+        self.run(&self.components.join("kubectl"), args)
     }
 
-    fn run_plugin(&self, words: &[&str]) -> Output {
-        self.run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), words)
+    fn run_plugin(&self, args: &[&str]) -> Output {
+        self.run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), args)
     }
 
     /// Runs kubectl and the plugin with requests that require authorization.
@@ -134,15 +134,13 @@ impl Home {
     fn test_auth_methods(&self, cluster: &Cluster) -> Vec<String> {
         let http = listen(http_proxy);
         let socks = listen(socks_proxy);
-        let by = |key: &str, value: String| {
-            let mut cluster = self.cluster();
-            cluster[key] = json!(value);
-            cluster
-        };
         let token = json!({"token": "admin"});
-        let acting = json!({"token": "admin", "as": "jane", "as-groups": ["system:masters"]});
-        let pinned =
-            by("certificate-authority", cluster.file_path("server.pem").display().to_string());
+        let impersonating =
+            json!({"token": "admin", "as": "jane", "as-groups": ["system:masters"]});
+        let pinned = self.cluster_with(
+            "certificate-authority",
+            cluster.file_path("server.pem").display().to_string(),
+        );
         fs::write(self.file("token"), "admin\n").expect("a token");
         fs::write(self.file("nothing"), "").expect("a file");
         let renewed = json!({"token": "x", "tokenFile": self.file("token")});
@@ -158,34 +156,40 @@ impl Home {
             ("the server's own certificate", pinned, &token, &[], true),
             (
                 "a proxy with a password",
-                by("proxy-url", format!("http://me:p%40ss@{http}")),
+                self.cluster_with("proxy-url", format!("http://me:p%40ss@{http}")),
                 &token,
                 &[],
                 true,
             ),
             (
                 "a proxy with a wrong password",
-                by("proxy-url", format!("http://me:no@{http}")),
+                self.cluster_with("proxy-url", format!("http://me:no@{http}")),
                 &token,
                 &[],
                 false,
             ),
             (
                 "a SOCKS proxy with a password",
-                by("proxy-url", format!("socks5://me:p%40ss@{socks}")),
+                self.cluster_with("proxy-url", format!("socks5://me:p%40ss@{socks}")),
                 &token,
                 &[],
                 true,
             ),
             (
                 "a SOCKS proxy with a wrong password",
-                by("proxy-url", format!("socks5://me:no@{socks}")),
+                self.cluster_with("proxy-url", format!("socks5://me:no@{socks}")),
                 &token,
                 &[],
                 false,
             ),
-            ("groups to act as", self.cluster(), &acting, &[], true),
-            ("another user in the same groups", self.cluster(), &acting, &["--as=joe"], true),
+            ("groups to act as", self.cluster(), &impersonating, &[], true),
+            (
+                "another user in the same groups",
+                self.cluster(),
+                &impersonating,
+                &["--as=joe"],
+                true,
+            ),
             ("another user alone", self.cluster(), &token, &["--as=joe"], false),
             (
                 "a context without a cluster",
@@ -214,6 +218,13 @@ impl Home {
         problems
     }
 
+    /// Returns the cluster entry of the kubeconfig with one field set.
+    fn cluster_with(&self, key: &str, value: String) -> Value {
+        let mut cluster = self.cluster();
+        cluster[key] = json!(value);
+        cluster
+    }
+
     /// Tests exec credential plugins. The plugin must run once, and its messages must be shown.
     fn test_exec_plugins(&self) -> Vec<String> {
         let script = self.file("plugin");
@@ -224,40 +235,37 @@ impl Home {
         );
         fs::write(&script, text).expect("a script");
         fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).expect("a program");
-        let what = |told: &Value| {
-            let (spec, cluster) = (&told["spec"], &told["spec"]["cluster"]);
-            [&spec["interactive"], &cluster["server"], &cluster["certificate-authority-data"]]
-                .map(Value::to_string)
-        };
         let mut problems = Vec::new();
         for (mode, reach) in [("Never", true), ("IfAvailable", true), ("Always", false)] {
             let _ = fs::remove_file(self.file("runs"));
             let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": mode, "provideClusterInfo": true});
             self.write_kubeconfig(&self.cluster(), &json!({"exec": exec}));
-            let said = self.run_both(&[]);
-            problems.extend(said.check_reached(mode, reach));
+            let outputs = self.run_both(&[]);
+            problems.extend(outputs.check_reached(mode, reach));
             if !reach {
                 continue;
             }
-            if said.errors().iter().any(|errors| !errors.contains("https://login.example")) {
-                problems.push(format!("{mode}: where to log in is hidden: {:?}", said.errors()));
+            if outputs.errors().iter().any(|errors| !errors.contains("https://login.example")) {
+                problems.push(format!("{mode}: where to log in is hidden: {:?}", outputs.errors()));
             }
             let runs = fs::read_to_string(self.file("runs")).unwrap_or_default();
-            let told: Vec<Value> = runs
+            let exec_infos: Vec<Value> = runs
                 .lines()
                 .filter(|line| !line.is_empty())
                 .map(|line| serde_json::from_str(line).expect("JSON"))
                 .collect();
-            if told.len() != 2 || what(&told[0]) != what(&told[1]) {
-                problems.push(format!("{mode}: the plugin was told {told:#?}"));
+            if exec_infos.len() != 2
+                || exec_info_fields(&exec_infos[0]) != exec_info_fields(&exec_infos[1])
+            {
+                problems.push(format!("{mode}: the plugin was told {exec_infos:#?}"));
             }
         }
         // A watch reconnects repeatedly, but must log in only once.
         let _ = fs::remove_file(self.file("runs"));
         let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": "Never"});
         self.write_kubeconfig(&self.cluster(), &json!({"exec": exec}));
-        let words = ["4", env!("CARGO_BIN_EXE_kubectl-gpustack_ha"), "leases", "-A", "-w"];
-        let watched = self.run(Path::new("timeout"), &words);
+        let args = ["4", env!("CARGO_BIN_EXE_kubectl-gpustack_ha"), "leases", "-A", "-w"];
+        let watched = self.run(Path::new("timeout"), &args);
         let runs = fs::read_to_string(self.file("runs")).unwrap_or_default();
         if runs.lines().filter(|line| !line.is_empty()).count() != 1 {
             problems
@@ -269,17 +277,21 @@ impl Home {
             Preference\ncredentialPluginPolicy: DenyAll\n";
         fs::write(self.file(".kube/kuberc"), preferences).expect("preferences");
         problems.extend(self.run_both(&[]).check_reached("a forbidden plugin", false));
-        let heedless = |program: &Path, words: &[&str]| {
+        let without_kuberc = |program: &Path, args: &[&str]| {
             let program = program.display().to_string();
-            self.run(Path::new("env"), &[&["KUBECTL_KUBERC=false", &program], words].concat())
+            self.run(Path::new("env"), &[&["KUBECTL_KUBERC=false", &program], args].concat())
         };
-        let said = Outputs {
-            plugin: heedless(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["pdb", "-A"]),
-            kubectl: heedless(&self.components.join("kubectl"), &["get", "nodes"]),
+        let outputs = Outputs {
+            plugin: without_kuberc(
+                Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")),
+                &["pdb", "-A"],
+            ),
+            kubectl: without_kuberc(&self.components.join("kubectl"), &["get", "nodes"]),
         };
         // kubectl 1.38 no longer has the KUBECTL_KUBERC switch.
         if !components::version().expect("a version").starts_with("v1.38") {
-            problems.extend(said.check_reached("a plugin that unheeded preferences forbid", true));
+            problems
+                .extend(outputs.check_reached("a plugin that unheeded preferences forbid", true));
         }
         fs::remove_file(self.file(".kube/kuberc")).expect("preferences");
         problems
@@ -319,27 +331,27 @@ impl Home {
         });
         let cluster = json!({"server": format!("https://{address}"), "certificate-authority": self.file("own.pem")});
         self.write_kubeconfig(&cluster, &json!({"token": "any"}));
-        let said = Outputs {
+        let outputs = Outputs {
             plugin: self.run_plugin(&["version"]),
             kubectl: self.kubectl(&["get", "--raw", "/version"]),
         };
-        let unknown = !String::from_utf8_lossy(&said.plugin.stdout).contains("1.36.3");
-        let problem = unknown.then(|| format!("its own authority: {:?}", said.errors()));
-        said.check_reached("its own authority", true).into_iter().chain(problem).collect()
+        let unknown = !String::from_utf8_lossy(&outputs.plugin.stdout).contains("1.36.3");
+        let problem = unknown.then(|| format!("its own authority: {:?}", outputs.errors()));
+        outputs.check_reached("its own authority", true).into_iter().chain(problem).collect()
     }
 
     /// Tests an OIDC issuer with single-use refresh tokens. kubectl must still be logged in after
     /// the plugin has refreshed the token.
     fn test_oidc(&self, cluster: &Cluster) -> Vec<String> {
-        let made = cluster.run_kubectl(&["create", "token", "default"].map(str::to_owned));
-        let valid = String::from_utf8_lossy(&made.stdout).trim().to_owned();
+        let created = cluster.run_kubectl(&["create", "token", "default"].map(str::to_owned));
+        let valid = String::from_utf8_lossy(&created.stdout).trim().to_owned();
         // {"alg":"none"}.{"exp":1}.
         let expired = "eyJhbGciOiJub25lIn0.eyJleHAiOjF9.";
         let next = Arc::new(Mutex::new(0));
         let issued = next.clone();
-        let own = TcpListener::bind("127.0.0.1:0").expect("a port");
-        let address = own.local_addr().expect("an address");
-        serve(own, move |mut stream| {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let address = listener.local_addr().expect("an address");
+        serve(listener, move |mut stream| {
             let Some(request) = HttpRequest::read(&mut stream) else { return };
             let endpoints = json!({"issuer": format!("http://{address}"), "token_endpoint": format!("http://{address}/token")});
             let answer = if request.path != "/token" {
@@ -364,9 +376,9 @@ impl Home {
             &json!({"auth-provider": {"name": "oidc", "config": settings}}),
         );
         let mut problems = Vec::new();
-        for turn in 1..=2 {
+        for round in 1..=2 {
             problems
-                .extend(self.run_both(&[]).check_reached(&format!("a login, turn {turn}"), true));
+                .extend(self.run_both(&[]).check_reached(&format!("a login, turn {round}"), true));
             // Expire the token for the next round.
             let text = fs::read_to_string(self.file("config")).expect("a kubeconfig");
             let mut config: Value = serde_saphyr::from_str(&text).expect("a kubeconfig");
@@ -386,20 +398,27 @@ impl Home {
     }
 }
 
-/// Starts a server on loopback that passes each connection to `answer`, and returns its address.
-pub fn listen(answer: impl Fn(TcpStream) + Send + Sync + 'static) -> String {
+/// Returns the fields of `KUBERNETES_EXEC_INFO` that kubectl and the plugin must set alike.
+fn exec_info_fields(info: &Value) -> [String; 3] {
+    let (spec, cluster) = (&info["spec"], &info["spec"]["cluster"]);
+    [&spec["interactive"], &cluster["server"], &cluster["certificate-authority-data"]]
+        .map(Value::to_string)
+}
+
+/// Starts a server on loopback that passes each connection to `handler`, and returns its address.
+pub fn listen(handler: impl Fn(TcpStream) + Send + Sync + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = listener.local_addr().expect("an address").to_string();
-    serve(listener, answer);
+    serve(listener, handler);
     address
 }
 
-fn serve(listener: TcpListener, answer: impl Fn(TcpStream) + Send + Sync + 'static) {
-    let answer = Arc::new(answer);
+fn serve(listener: TcpListener, handler: impl Fn(TcpStream) + Send + Sync + 'static) {
+    let handler = Arc::new(handler);
     thread::spawn(move || {
         for stream in listener.incoming().flatten() {
-            let answer = answer.clone();
-            thread::spawn(move || answer(stream));
+            let handler = handler.clone();
+            thread::spawn(move || handler(stream));
         }
     });
 }
@@ -449,8 +468,8 @@ pub fn relay(near: TcpStream, target: &str) {
         let _ = std::io::copy(&mut from, &mut to);
         let _ = to.shutdown(std::net::Shutdown::Write);
     };
-    let there = (near.try_clone().expect("a socket"), far.try_clone().expect("a socket"));
-    let other = thread::spawn(move || copy(there));
+    let outbound = (near.try_clone().expect("a socket"), far.try_clone().expect("a socket"));
+    let other = thread::spawn(move || copy(outbound));
     copy((far, near));
     let _ = other.join();
 }
@@ -469,33 +488,35 @@ fn http_proxy(mut stream: TcpStream) {
 
 /// Handles a connection as a SOCKS 5 proxy with the same credentials (RFC 1928, RFC 1929).
 fn socks_proxy(mut stream: TcpStream) {
+    if let Some((stream, target)) = socks_handshake(&mut stream) {
+        relay(stream, &target);
+    }
+}
+
+/// Authenticates a SOCKS client, and returns its connection and the address that it requests.
+fn socks_handshake(stream: &mut TcpStream) -> Option<(TcpStream, String)> {
     let mut take = |count: usize| {
         let mut bytes = vec![0; count];
         stream.read_exact(&mut bytes).ok().map(|()| (bytes, stream.try_clone().expect("a socket")))
     };
-    let mut talk = || {
-        let (greeting, _) = take(2)?;
-        let (_, mut answer) = take(usize::from(greeting[1]))?;
-        answer.write_all(&[5, 2]).ok()?;
-        let (head, _) = take(2)?;
-        let (user, _) = take(usize::from(head[1]))?;
-        let (length, _) = take(1)?;
-        let (password, mut answer) = take(usize::from(length[0]))?;
-        let known = user == b"me" && password == b"p@ss";
-        answer.write_all(&[1, u8::from(!known)]).ok()?;
-        let (request, _) = take(4).filter(|_| known)?;
-        let host = match request[3] {
-            1 => take(4)?.0.iter().map(u8::to_string).collect::<Vec<_>>().join("."),
-            _ => {
-                let (length, _) = take(1)?;
-                String::from_utf8(take(usize::from(length[0]))?.0).ok()?
-            }
-        };
-        let (port, mut answer) = take(2)?;
-        answer.write_all(&[5, 0, 0, 1, 0, 0, 0, 0, 0, 0]).ok()?;
-        Some((answer, format!("{host}:{}", u16::from_be_bytes([port[0], port[1]]))))
+    let (greeting, _) = take(2)?;
+    let (_, mut answer) = take(usize::from(greeting[1]))?;
+    answer.write_all(&[5, 2]).ok()?;
+    let (head, _) = take(2)?;
+    let (user, _) = take(usize::from(head[1]))?;
+    let (length, _) = take(1)?;
+    let (password, mut answer) = take(usize::from(length[0]))?;
+    let known = user == b"me" && password == b"p@ss";
+    answer.write_all(&[1, u8::from(!known)]).ok()?;
+    let (request, _) = take(4).filter(|_| known)?;
+    let host = match request[3] {
+        1 => take(4)?.0.iter().map(u8::to_string).collect::<Vec<_>>().join("."),
+        _ => {
+            let (length, _) = take(1)?;
+            String::from_utf8(take(usize::from(length[0]))?.0).ok()?
+        }
     };
-    if let Some((stream, target)) = talk() {
-        relay(stream, &target);
-    }
+    let (port, mut answer) = take(2)?;
+    answer.write_all(&[5, 0, 0, 1, 0, 0, 0, 0, 0, 0]).ok()?;
+    Some((answer, format!("{host}:{}", u16::from_be_bytes([port[0], port[1]]))))
 }

@@ -59,8 +59,8 @@ fn run_isolated_trial(name: &str) -> Result<(), Failed> {
 /// Asks, lets the drainer do its work, and returns what was predicted wrongly.
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-    Harness::run(&file, components, |scene| {
-        compare_with_drainer(scene, name.to_str().expect("a name"))
+    Harness::run(&file, components, |harness| {
+        compare_with_drainer(harness, name.to_str().expect("a name"))
     })
 }
 
@@ -81,30 +81,30 @@ fn compare_with_drainer(Harness { cluster, api, .. }: &Harness, name: &str) -> V
             .expect("the budget");
     }
     let drainer = drainers::find_by_name(by).expect("a drainer");
-    let mut stand_in = SimulatedDrainer { drainer, cluster, api, new };
-    stand_in.wait_until_settled();
-    let asked = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
-    let predicted = run_plugin(cluster, &asked);
+    let mut simulated = SimulatedDrainer { drainer, cluster, api, new };
+    simulated.wait_until_settled();
+    let args = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
+    let predicted = run_plugin(cluster, &args);
     // The same of one node, for which less is read.
-    let alone = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
-    let happened = stand_in.run();
-    println!("{happened:#?}");
-    let mut problems = happened.compare(&predicted);
-    let outcomes = [&alone, &predicted].map(|document| str_at(document, "/drain/outcome"));
+    let single_node = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
+    let observed = simulated.run();
+    println!("{observed:#?}");
+    let mut problems = observed.compare(&predicted);
+    let outcomes = [&single_node, &predicted].map(|document| str_at(document, "/drain/outcome"));
     if by != name && outcomes[0] != "finishes" || by == name && outcomes[0] != outcomes[1] {
-        problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], alone["findings"]));
+        problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], single_node["findings"]));
     }
     // The cordon came from kubectl, on behalf of the drainer.
-    problems.extend(check_stuck(cluster, &POOL, &happened, "kubectl"));
+    problems.extend(check_stuck(cluster, &POOL, &observed, "kubectl"));
     if !problems.is_empty() {
         println!("{}", serde_json::to_string_pretty(&predicted).expect("a document"));
     }
     problems
 }
 
-pub fn run_plugin(cluster: &Cluster, words: &[&str]) -> Value {
+pub fn run_plugin(cluster: &Cluster, args: &[&str]) -> Value {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .args(words)
+        .args(args)
         .args(["-o", "json"])
         .env("KUBECONFIG", &cluster.kubeconfig)
         .output()
@@ -145,22 +145,21 @@ pub struct ObservedRun {
 impl ObservedRun {
     pub fn compare(&self, predicted: &Value) -> Vec<String> {
         let mut problems = Vec::new();
-        let mut check = |what: &str, told: String, real: String| {
-            if told != real {
-                problems.push(format!("{what}: predicted {told}, but it was {real}"));
-            }
-        };
-        let ends = self.refused || self.stopped.is_some() || !self.skipped.is_empty();
+        let incomplete = self.refused || self.stopped.is_some() || !self.skipped.is_empty();
         let finishes = str_at(predicted, "/drain/outcome") == "finishes";
-        check("whether it goes through", finishes.to_string(), (!ends).to_string());
+        problems.extend(mismatch(
+            "whether it goes through",
+            finishes.to_string(),
+            (!incomplete).to_string(),
+        ));
         let steps: Vec<&Value> = predicted["steps"].as_array().into_iter().flatten().collect();
-        let held = |step: &&Value| step["outcome"] != "finishes" || step["forced"] != 0;
+        let is_blocked = |step: &&Value| step["outcome"] != "finishes" || step["forced"] != 0;
         let first = [self.stopped, self.skipped.first().copied(), self.forced.first().copied()];
-        check(
+        problems.extend(mismatch(
             "the first node with a pod that may not go",
-            format!("{:?}", steps.iter().position(held)),
+            format!("{:?}", steps.iter().position(is_blocked)),
             format!("{:?}", first.into_iter().flatten().min()),
-        );
+        ));
         let number = |pointer: &str| predicted.pointer(pointer).and_then(Value::as_i64);
         let done = (number("/done/least"), number("/done/most"));
         if done.0 > Some(self.done) || done.1 < Some(self.done) {
@@ -174,21 +173,25 @@ impl ObservedRun {
     }
 }
 
+fn mismatch(what: &str, predicted: String, real: String) -> Option<String> {
+    (predicted != real).then(|| format!("{what}: predicted {predicted}, but it was {real}"))
+}
+
 /// Whether `stuck` tells of the node at which it stopped, and who holds it.
 pub fn check_stuck(
     cluster: &Cluster,
     nodes: &[&str],
-    happened: &ObservedRun,
+    observed: &ObservedRun,
     by: &str,
 ) -> Option<String> {
-    let stopped = nodes[happened.stopped?];
+    let stopped = nodes[observed.stopped?];
     let document = run_plugin(cluster, &["stuck"]);
     let mut nodes = document["nodes"].as_array().into_iter().flatten();
     let node = nodes.find(|node| node["node"] == stopped);
-    let told = node.is_some_and(|node| {
+    let reported = node.is_some_and(|node| {
         node["state"] == "stuck" && node["by"] == by && node["since"].is_string()
     });
-    (!told).then(|| format!("stuck does not tell of {stopped}, held by {by}: {document:#}"))
+    (!reported).then(|| format!("stuck does not tell of {stopped}, held by {by}: {document:#}"))
 }
 
 /// How many pods have no node.
@@ -207,42 +210,46 @@ struct SimulatedDrainer<'a> {
 
 impl SimulatedDrainer<'_> {
     fn run(&mut self) -> ObservedRun {
-        let mut happened =
+        let mut observed =
             ObservedRun { refused: self.refuses_to_start(), ..ObservedRun::default() };
-        if happened.refused {
-            return happened;
+        if observed.refused {
+            return observed;
         }
-        let (goes, all) = (self.drainer.old_node == OldNodeFate::Gone, self.drainer.cordons_all);
-        if all {
+        let (deletes_node, cordons_all) =
+            (self.drainer.old_node == OldNodeFate::Gone, self.drainer.cordons_all);
+        if cordons_all {
             self.add_node();
             POOL.iter().for_each(|node| drop(self.kubectl(&["cordon", node])));
         }
         for (index, node) in POOL.into_iter().enumerate() {
-            if self.drainer.new_node == NewNodeTiming::First && !all && (goes || index == 0) {
+            if self.drainer.new_node == NewNodeTiming::First
+                && !cordons_all
+                && (deletes_node || index == 0)
+            {
                 self.add_node();
             }
             self.wait_until_settled();
             if !self.drain(node, "--timeout=12s") {
                 match self.drainer.on_timeout {
                     TimeoutAction::Never | TimeoutAction::Fails | TimeoutAction::Refuses => {
-                        happened.stopped = Some(index);
+                        observed.stopped = Some(index);
                         break;
                     }
                     TimeoutAction::Skips => {
-                        happened.skipped.push(index);
+                        observed.skipped.push(index);
                         self.kubectl(&["uncordon", node]);
                         continue;
                     }
                     TimeoutAction::ForcesDeletion => {
-                        happened.forced.push(index);
+                        observed.forced.push(index);
                         assert!(self.drain(node, "--disable-eviction"), "{node} is not free");
                     }
                 }
             }
-            happened.done += 1;
-            if goes {
+            observed.done += 1;
+            if deletes_node {
                 self.kubectl(&["delete", "node", node]);
-                if all && !self.new.is_empty() {
+                if cordons_all && !self.new.is_empty() {
                     self.add_node();
                 }
             } else {
@@ -250,8 +257,8 @@ impl SimulatedDrainer<'_> {
             }
         }
         self.wait_until_settled();
-        happened.pending = count_pending(self.api);
-        happened
+        observed.pending = count_pending(self.api);
+        observed
     }
 
     fn refuses_to_start(&self) -> bool {
@@ -272,16 +279,16 @@ impl SimulatedDrainer<'_> {
         }
     }
 
-    fn drain(&self, node: &str, more: &str) -> bool {
+    fn drain(&self, node: &str, flag: &str) -> bool {
         let flags = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
-        let words: Vec<&str> = ["drain", node, more].into_iter().chain(flags).collect();
-        self.kubectl(&words).status.success()
+        let args: Vec<&str> = ["drain", node, flag].into_iter().chain(flags).collect();
+        self.kubectl(&args).status.success()
     }
 
-    fn kubectl(&self, words: &[&str]) -> Output {
-        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let output = self.cluster.run_kubectl(&words);
-        println!("{words:?}: {}", output.status);
+    fn kubectl(&self, args: &[&str]) -> Output {
+        let args: Vec<String> = args.iter().map(|word| (*word).to_owned()).collect();
+        let output = self.cluster.run_kubectl(&args);
+        println!("{args:?}: {}", output.status);
         output
     }
 

@@ -24,13 +24,13 @@ pub fn trial() -> Trial {
 
 /// Runs the preflight with and without the flag, and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        scene.run_steps();
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        harness.run_steps();
         wait_for_policy(api);
         let before = pods(api);
-        let asked = DryRunTrial { cluster, problems: Vec::new() };
-        let mut problems = asked.run_all_checks();
+        let trial = DryRunTrial { cluster, problems: Vec::new() };
+        let mut problems = trial.run_all_checks();
         if before != pods(api) {
             problems.push("pods were changed".to_owned());
         }
@@ -46,10 +46,10 @@ fn wait_for_policy(api: &Api) {
     let started = Instant::now();
     loop {
         match api.post("/api/v1/namespaces/app/pods?dryRun=All", &pod) {
-            Ok(made) if str_at(&made, "/spec/nodeSelector/pool") == "none" => return,
-            answer => assert!(
+            Ok(created) if str_at(&created, "/spec/nodeSelector/pool") == "none" => return,
+            response => assert!(
                 started.elapsed() < Duration::from_secs(30),
-                "the policy does not come into force: {answer:?}"
+                "the policy does not come into force: {response:?}"
             ),
         }
         std::thread::sleep(Duration::from_millis(200));
@@ -72,9 +72,9 @@ struct DryRunTrial<'a> {
 }
 
 impl DryRunTrial<'_> {
-    fn run_plugin(&self, words: &[&str]) -> Output {
+    fn run_plugin(&self, args: &[&str]) -> Output {
         Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-            .args(words)
+            .args(args)
             .arg("--kubeconfig")
             .arg(&self.cluster.kubeconfig)
             .stdin(Stdio::null())
@@ -82,8 +82,8 @@ impl DryRunTrial<'_> {
             .expect("the binary")
     }
 
-    fn document(&self, words: &[&str]) -> Value {
-        let output = self.run_plugin(&[words, &["-o", "json"]].concat());
+    fn document(&self, args: &[&str]) -> Value {
+        let output = self.run_plugin(&[args, &["-o", "json"]].concat());
         let document = serde_json::from_slice(&output.stdout);
         document.unwrap_or_else(|_| {
             crate::outcome::exit_with_wrong_result(format!(
@@ -96,10 +96,10 @@ impl DryRunTrial<'_> {
     /// Records a problem for each JSON pointer that does not have the wanted value.
     fn expect(&mut self, what: &str, document: &Value, wanted: &[(&str, Value)]) {
         for (pointer, wanted) in wanted {
-            let found = document.pointer(pointer).unwrap_or(&Value::Null);
-            if found != wanted {
+            let actual = document.pointer(pointer).unwrap_or(&Value::Null);
+            if actual != wanted {
                 self.problems.push(format!(
-                    "{what}: {pointer} is {found}, not {wanted}; {}",
+                    "{what}: {pointer} is {actual}, not {wanted}; {}",
                     document["findings"]
                 ));
             }
@@ -107,7 +107,7 @@ impl DryRunTrial<'_> {
     }
 
     fn run_all_checks(mut self) -> Vec<String> {
-        let of = |document: &Value, pod: &str| {
+        let eviction_row = |document: &Value, pod: &str| {
             let rows = document["evictions"].as_array().cloned().unwrap_or_default();
             rows.into_iter().find(|row| str_at(row, "/pod").starts_with(pod)).unwrap_or_default()
         };
@@ -119,10 +119,10 @@ impl DryRunTrial<'_> {
         );
         // The webhook's denial fails the drain. The node selector that the policy adds leaves the
         // replacement Pending.
-        let told = self.document(&["drain-preflight", "n1", server]);
+        let result = self.document(&["drain-preflight", "n1", server]);
         self.expect(
             "asked",
-            &told,
+            &result,
             &[
                 ("/verdict", json!("unsafe")),
                 ("/drain/outcome", json!("fails")),
@@ -130,37 +130,45 @@ impl DryRunTrial<'_> {
             ],
         );
         let refusal = "admission webhook \"guard.example.org\" denied the request";
-        if !told["findings"].to_string().replace('\\', "").contains(refusal) {
-            self.problems.push(format!("no refusal in the server's words: {}", told["findings"]));
+        if !result["findings"].to_string().replace('\\', "").contains(refusal) {
+            self.problems.push(format!("no refusal in the server's words: {}", result["findings"]));
         }
-        self.expect("asked", &of(&told, "web-"), &[("/replacement/outcome", json!("pending"))]);
+        self.expect(
+            "asked",
+            &eviction_row(&result, "web-"),
+            &[("/replacement/outcome", json!("pending"))],
+        );
 
         // A rejection that is caused only by the current state must not change the prediction.
-        let told = self.document(&["drain-preflight", "n3", server]);
-        self.expect("for now", &told, &[("/drain/outcome", json!("hangs"))]);
-        self.expect("for now", &of(&told, "solo-"), &[("/replacement/outcome", json!("lands"))]);
-        if told["findings"].to_string().contains("webhook-blocks-eviction") {
-            self.problems.push(format!("a budget is no webhook: {}", told["findings"]));
+        let result = self.document(&["drain-preflight", "n3", server]);
+        self.expect("for now", &result, &[("/drain/outcome", json!("hangs"))]);
+        self.expect(
+            "for now",
+            &eviction_row(&result, "solo-"),
+            &[("/replacement/outcome", json!("lands"))],
+        );
+        if result["findings"].to_string().contains("webhook-blocks-eviction") {
+            self.problems.push(format!("a budget is no webhook: {}", result["findings"]));
         }
 
         // The command that an `unknown` result suggests must give a definite verdict.
-        let open = self.document(&["drain-preflight", "n2"]);
-        self.expect("pod security", &open, &[("/verdict", json!("unknown"))]);
-        let command = str_at(&open, "/findings/0/remedy/command").split(' ').skip(2);
-        let told = self.document(&Vec::from_iter(
+        let undecided = self.document(&["drain-preflight", "n2"]);
+        self.expect("pod security", &undecided, &[("/verdict", json!("unknown"))]);
+        let command = str_at(&undecided, "/findings/0/remedy/command").split(' ').skip(2);
+        let result = self.document(&Vec::from_iter(
             command.take_while(|word| !word.starts_with("--kubeconfig")),
         ));
-        self.expect("pod security", &told, &[("/verdict", json!("unsafe"))]);
-        if !told["findings"].to_string().contains("violates PodSecurity") {
-            self.problems.push(format!("no rejection by Pod Security: {}", told["findings"]));
+        self.expect("pod security", &result, &[("/verdict", json!("unsafe"))]);
+        if !result["findings"].to_string().contains("violates PodSecurity") {
+            self.problems.push(format!("no rejection by Pod Security: {}", result["findings"]));
         }
 
         // The printed RBAC rules must suffice. Without them, the result names the missing
         // permission and is otherwise the same.
         for (user, flag) in [("trier", Some(server)), ("reader", None)] {
-            let mut words = vec!["drain-preflight", "--explain-rbac"];
-            words.extend(flag);
-            let roles = String::from_utf8(self.run_plugin(&words).stdout).expect("text");
+            let mut args = vec!["drain-preflight", "--explain-rbac"];
+            args.extend(flag);
+            let roles = String::from_utf8(self.run_plugin(&args).stdout).expect("text");
             self.grant(user, &roles.replace("gpustack-ha-drain-preflight", user));
         }
         let verdict = |document: &Value| document["drain"].clone();
@@ -196,13 +204,13 @@ impl DryRunTrial<'_> {
         let apply = format!("apply -f {}", file.display());
         let bind = format!("create clusterrolebinding {user} --clusterrole={user} --user={user}");
         for line in [apply, bind] {
-            let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-            let output = self.cluster.run_kubectl(&words);
+            let args: Vec<String> = line.split(' ').map(str::to_owned).collect();
+            let output = self.cluster.run_kubectl(&args);
             assert!(output.status.success(), "{line}: {output:?}");
         }
         let started = Instant::now();
-        let words = ["get", "nodes", "--as", user].map(str::to_owned);
-        while !self.cluster.run_kubectl(&words).status.success() {
+        let args = ["get", "nodes", "--as", user].map(str::to_owned);
+        while !self.cluster.run_kubectl(&args).status.success() {
             assert!(started.elapsed() < Duration::from_secs(20), "{user} gets no rights");
             std::thread::sleep(Duration::from_millis(100));
         }

@@ -19,7 +19,7 @@ use crate::harness::{self, Harness};
 use crate::settling;
 
 /// The environment variable that passes the state file to the namespaced child process.
-pub const DURATIONS: &str = "CONTROL_PLANE_DURATIONS";
+pub const DURATIONS_ENV_VAR: &str = "CONTROL_PLANE_DURATIONS";
 
 /// Start delays of the measurement, in seconds. Each gets a Deployment and a StatefulSet.
 const DELAYS: [u32; 12] = [2, 3, 4, 6, 8, 12, 16, 22, 30, 40, 50, 60];
@@ -29,7 +29,7 @@ const PODS: &str = "/api/v1/pods";
 const DEADLINE: Duration = Duration::from_secs(240);
 
 pub fn trial() -> Trial {
-    harness::trial("durations", DURATIONS, "tests/control_plane/durations/empty.yaml")
+    harness::trial("durations", DURATIONS_ENV_VAR, "tests/control_plane/durations/empty.yaml")
 }
 
 /// One outage, in seconds.
@@ -51,12 +51,12 @@ impl Outage {
 }
 
 /// Drains the nodes in turn, and returns what is wrong.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     let is_whole = std::env::var_os("DURATIONS").is_some();
     let (delays, nodes): (&[u32], &[&str]) =
         if is_whole { (&DELAYS, &["n1", "n2", "n1"]) } else { (&[8], &["n1"]) };
-    Harness::run(file, components, |scene| {
-        let run = Run { scene, components, workloads: create(scene, delays) };
+    Harness::run(file, components, |harness| {
+        let run = Run { harness, components, workloads: create(harness, delays) };
         run.grant();
         let mut outages = Vec::new();
         for node in nodes {
@@ -89,18 +89,18 @@ fn ignored_delays(outages: &[Outage]) -> Vec<String> {
     wrong.map(|it| format!("{} is predicted as {:?}", it.workload, it.predicted)).collect()
 }
 
-fn kubectl(scene: &Harness, line: &str) -> Output {
-    scene.cluster.run_kubectl(&Vec::from_iter(line.split(' ').map(str::to_owned)))
+fn kubectl(harness: &Harness, line: &str) -> Output {
+    harness.cluster.run_kubectl(&Vec::from_iter(line.split(' ').map(str::to_owned)))
 }
 
-fn must(scene: &Harness, line: &str) {
-    let output = kubectl(scene, line);
+fn run_kubectl_checked(harness: &Harness, line: &str) {
+    let output = kubectl(harness, line);
     assert!(output.status.success(), "{line}: {output:?}");
 }
 
 /// Starts single replicas on n1, and returns the start delay of each.
-fn create(scene: &Harness, delays: &[u32]) -> BTreeMap<String, u32> {
-    must(scene, "cordon n2");
+fn create(harness: &Harness, delays: &[u32]) -> BTreeMap<String, u32> {
+    run_kubectl_checked(harness, "cordon n2");
     let mut workloads = BTreeMap::new();
     for delay in delays {
         for kind in ["Deployment", "StatefulSet"] {
@@ -112,16 +112,16 @@ fn create(scene: &Harness, delays: &[u32]) -> BTreeMap<String, u32> {
             let workload = json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": name},
                 "spec": {"selector": {"matchLabels": {"app": name}}, "template": template}});
             let path = format!("/apis/apps/v1/namespaces/default/{}s", kind.to_lowercase());
-            scene.api.post(&path, &workload).expect("a workload");
+            harness.api.post(&path, &workload).expect("a workload");
             workloads.insert(name, *delay);
         }
     }
     let started = Instant::now();
-    while workloads.keys().any(|name| serving_node(&scene.api, name).is_none()) {
+    while workloads.keys().any(|name| serving_node(&harness.api, name).is_none()) {
         assert!(started.elapsed() < DEADLINE, "the workloads do not start");
         thread::sleep(Duration::from_millis(200));
     }
-    must(scene, "uncordon n2");
+    run_kubectl_checked(harness, "uncordon n2");
     workloads
 }
 
@@ -134,19 +134,19 @@ fn serving_node(api: &Api, workload: &str) -> Option<String> {
 }
 
 struct Run<'a> {
-    scene: &'a Harness,
+    harness: &'a Harness,
     components: &'a Path,
     workloads: BTreeMap<String, u32>,
 }
 
 impl Run<'_> {
-    fn plugin(&self, words: &[&str]) -> Command {
+    fn plugin(&self, args: &[&str]) -> Command {
         let path = std::env::var("PATH").unwrap_or_default();
         let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         command
-            .args(words)
+            .args(args)
             .arg("--kubeconfig")
-            .arg(&self.scene.cluster.kubeconfig)
+            .arg(&self.harness.cluster.kubeconfig)
             .env("PATH", format!("{}:{path}", self.components.display()))
             .stdin(Stdio::null());
         command
@@ -154,15 +154,15 @@ impl Run<'_> {
 
     fn grant(&self) {
         let role = self.plugin(&["drain", "--explain-rbac"]).output().expect("the binary").stdout;
-        let file = self.scene.cluster.file_path("role.yaml");
+        let file = self.harness.cluster.file_path("role.yaml");
         fs::write(&file, role).expect("the role");
-        must(self.scene, &format!("apply -f {}", file.display()));
-        must(
-            self.scene,
+        run_kubectl_checked(self.harness, &format!("apply -f {}", file.display()));
+        run_kubectl_checked(
+            self.harness,
             "create clusterrolebinding sre --clusterrole=gpustack-ha-drain --user=sre",
         );
         let started = Instant::now();
-        while !kubectl(self.scene, "get nodes --as sre").status.success() {
+        while !kubectl(self.harness, "get nodes --as sre").status.success() {
             assert!(started.elapsed() < DEADLINE, "the role does not come into force");
             thread::sleep(Duration::from_millis(100));
         }
@@ -183,7 +183,7 @@ impl Run<'_> {
         if !output.status.success() || measured.len() < self.workloads.len() {
             return Err(format!("the drain of {node} does not move every pod: {output:?}"));
         }
-        must(self.scene, &format!("uncordon {node}"));
+        run_kubectl_checked(self.harness, &format!("uncordon {node}"));
         let outages = measured.into_iter().map(|(workload, measured)| Outage {
             delay: self.workloads[&workload],
             predicted: predicted(&document, &workload),
@@ -199,7 +199,7 @@ impl Run<'_> {
         let started = Instant::now();
         while measured.len() < self.workloads.len() && started.elapsed() < DEADLINE {
             for name in self.workloads.keys() {
-                let serving = serving_node(&self.scene.api, name);
+                let serving = serving_node(&self.harness.api, name);
                 if serving.as_deref() == Some(node) {
                     continue;
                 }

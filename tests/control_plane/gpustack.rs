@@ -35,7 +35,7 @@ pub struct Workers {
 
 impl Workers {
     pub fn reconcile(&mut self, api: &Api, pods: &[&Value]) {
-        let there = |key: &(String, String)| {
+        let find_pod = |key: &(String, String)| {
             pods.iter()
                 .find(|pod| namespace(pod) == key.0 && str_at(pod, "/metadata/name") == key.1)
         };
@@ -46,20 +46,20 @@ impl Workers {
             }
         }
         for (key, model) in &self.models {
-            if there(key).is_none() {
+            if find_pod(key).is_none() {
                 self.broken.entry(instance_key(model)).or_insert_with(Instant::now);
             }
         }
-        let mut whole = Vec::new();
+        let mut recovered = Vec::new();
         for (broken, since) in &self.broken {
             let members = || self.models.iter().filter(|(_, model)| instance_key(model) == *broken);
-            let missing = members().filter(|(key, _)| there(key).is_none());
+            let missing = members().filter(|(key, _)| find_pod(key).is_none());
             let missing: Vec<&Value> = missing.map(|(_, model)| model).collect();
             if missing.is_empty() {
-                whole.push(broken.clone());
+                recovered.push(broken.clone());
                 continue;
             }
-            let old = members().filter_map(|(key, _)| there(key));
+            let old = members().filter_map(|(key, _)| find_pod(key));
             let old: Vec<_> = old.filter(|pod| predates_breakage(pod, *since)).collect();
             for pod in old.iter().filter(|pod| settling::is_active(pod)) {
                 let _ = api.delete(&pod_path(pod), &json!({}));
@@ -67,13 +67,13 @@ impl Workers {
             if old.is_empty() && since.elapsed() >= POLL_DELAY {
                 for model in missing.into_iter().filter(|model| has_worker(pods, model)) {
                     let pods = format!("/api/v1/namespaces/{}/pods", namespace(model));
-                    if let Err(refusal) = api.post(&pods, model) {
-                        println!("a model is not started again: {}", refusal.message);
+                    if let Err(error) = api.post(&pods, model) {
+                        println!("a model is not started again: {}", error.message);
                     }
                 }
             }
         }
-        self.broken.retain(|instance, _| !whole.contains(instance));
+        self.broken.retain(|instance, _| !recovered.contains(instance));
         RECREATION_PENDING.store(!self.broken.is_empty(), Ordering::Relaxed);
     }
 }
@@ -145,15 +145,9 @@ pub fn follow_advice_and_reboot(components: &Path, api: &Api, document: &Value) 
     else {
         return vec!["no way out is printed".to_owned()];
     };
-    let rest =
+    let settle =
         || settling::settle(api, Duration::from_secs(12), Duration::from_secs(60), all_recreated);
     let pods = || api.list("/api/v1/pods");
-    let models = || -> BTreeMap<String, String> {
-        let pods = pods();
-        let running =
-            pods.iter().filter(|pod| is_model(pod) && str_at(pod, "/status/phase") == "Running");
-        running.map(|pod| (pod_path(pod), str_at(pod, "/metadata/uid").to_owned())).collect()
-    };
     let mut problems = Vec::new();
     // If the finding predicts that a GPUStack worker takes over the node, it must run there now.
     let taken = str_at(finding, "/message").split("GPUStack's worker takes ").nth(1);
@@ -162,7 +156,7 @@ pub fn follow_advice_and_reboot(components: &Path, api: &Api, document: &Value) 
     {
         problems.push(format!("no worker of GPUStack's runs on {node}"));
     }
-    let before = models();
+    let before = running_models(api);
     let path = format!("{}:{}", components.display(), std::env::var("PATH").unwrap_or_default());
     let output = Command::new("sh")
         .args(["-c", command])
@@ -170,33 +164,45 @@ pub fn follow_advice_and_reboot(components: &Path, api: &Api, document: &Value) 
         .stdin(Stdio::null())
         .output()
         .expect("a shell");
-    rest();
+    settle();
     println!("{command}\n{}", String::from_utf8_lossy(&output.stdout));
     if !output.status.success() {
-        let said = String::from_utf8_lossy(&output.stderr);
-        problems.push(format!("the printed way out ends with {}: {said}", output.status));
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        problems.push(format!("the printed way out ends with {}: {stderr}", output.status));
     }
-    if models() != before {
-        problems.push(format!("the printed way out took models: {before:?}, then {:?}", models()));
+    if running_models(api) != before {
+        problems.push(format!(
+            "the printed way out took models: {before:?}, then {:?}",
+            running_models(api)
+        ));
     }
     let waiting = |pod: &&Value| str_at(pod, "/spec/nodeName").is_empty();
     if let Some(pod) = pods().iter().find(waiting) {
         problems.push(format!("{} has no node after the way out", str_at(pod, "/metadata/name")));
     }
-    let told: Vec<&Value> = document["models"].as_array().into_iter().flatten().collect();
-    if told.is_empty() {
+    let predicted_models: Vec<&Value> =
+        document["models"].as_array().into_iter().flatten().collect();
+    if predicted_models.is_empty() {
         return problems;
     }
-    for model in told {
+    for model in predicted_models {
         let pods = format!("/api/v1/namespaces/{}/pods", str_at(model, "/namespace"));
         let pod = format!("{pods}/{}", str_at(model, "/pod"));
         let _ = api.delete(&pod, &json!({"gracePeriodSeconds": 0}));
     }
     std::thread::sleep(POLL_DELAY);
-    rest();
-    let after = models();
+    settle();
+    let after = running_models(api);
     if !after.keys().eq(before.keys()) || after == before {
         problems.push(format!("after the reboot {after:?} run, and before it {before:?}"));
     }
     problems
+}
+
+/// Returns the UID of each running model pod, by its API path.
+fn running_models(api: &Api) -> BTreeMap<String, String> {
+    let pods = api.list("/api/v1/pods");
+    let running =
+        pods.iter().filter(|pod| is_model(pod) && str_at(pod, "/status/phase") == "Running");
+    running.map(|pod| (pod_path(pod), str_at(pod, "/metadata/uid").to_owned())).collect()
 }

@@ -23,19 +23,19 @@ impl Harness {
     pub fn run(
         file: &Path,
         components: &Path,
-        play: impl FnOnce(&Self) -> Vec<String>,
+        check: impl FnOnce(&Self) -> Vec<String>,
     ) -> Vec<String> {
         let state = State::read(file);
         let mut cluster = Cluster::start(components);
         let api = Api::new(&cluster.kubeconfig);
         let kubelets = Kubelets::start(&cluster, &state);
         load::load(&state, &api, &mut cluster);
-        let scene = Self { cluster, api, state, kubelets };
-        let problems = play(&scene);
+        let harness = Self { cluster, api, state, kubelets };
+        let problems = check(&harness);
         if !problems.is_empty() {
-            println!("{}", scene.cluster.log_tails());
+            println!("{}", harness.cluster.log_tails());
         }
-        scene.kubelets.stop();
+        harness.kubelets.stop();
         problems
     }
 

@@ -37,9 +37,9 @@ pub fn trial() -> Trial {
 
 /// Runs the examples before and after the budget is changed, and returns what is wrong.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        scene.run_steps();
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        harness.run_steps();
         let (sender, pushed) = channel();
         let gateway = TcpListener::bind("127.0.0.1:9091").expect("a free port");
         std::thread::spawn(move || start_pushgateway(&gateway, &sender));
@@ -97,8 +97,8 @@ pub fn command_as_pod(
 ) -> Command {
     let folder = cluster.file_path(account);
     fs::create_dir_all(&folder).expect("a folder");
-    let words = ["create", "token", account, "-n", namespace].map(str::to_owned);
-    let token = cluster.run_kubectl(&words);
+    let args = ["create", "token", account, "-n", namespace].map(str::to_owned);
+    let token = cluster.run_kubectl(&args);
     assert!(token.status.success(), "{}", String::from_utf8_lossy(&token.stderr));
     let authority = fs::read_to_string(cluster.file_path("ca.pem")).expect("the authority");
     for (name, content) in [
@@ -130,19 +130,19 @@ struct Examples<'a> {
 }
 
 impl Examples<'_> {
-    fn kubectl(&self, words: &[&str]) -> String {
-        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let output = self.cluster.run_kubectl(&words);
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success(), "kubectl {}: {said}", words.join(" "));
+    fn kubectl(&self, args: &[&str]) -> String {
+        let args: Vec<String> = args.iter().map(|word| (*word).to_owned()).collect();
+        let output = self.cluster.run_kubectl(&args);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "kubectl {}: {stderr}", args.join(" "));
         String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
     }
 
-    fn wait_for<T>(&self, what: &str, found: impl Fn() -> Option<T>) -> T {
+    fn wait_for<T>(&self, what: &str, poll: impl Fn() -> Option<T>) -> T {
         let started = Instant::now();
         loop {
-            if let Some(found) = found() {
-                return found;
+            if let Some(value) = poll() {
+                return value;
             }
             assert!(
                 started.elapsed() < Duration::from_secs(60),
@@ -162,18 +162,18 @@ impl Examples<'_> {
     }
 
     /// Runs the binary with these arguments as a pod with the account would.
-    fn run(&self, namespace: &str, account: &str, words: &[&str]) -> Output {
+    fn run(&self, namespace: &str, account: &str, args: &[&str]) -> Output {
         let mut command = command_as_pod(self.cluster, namespace, account, Path::new(BINARY));
-        command.args(words).output().expect("unshare")
+        command.args(args).output().expect("unshare")
     }
 
     /// Runs the pod's container, and looks for lines in what it pushes.
     fn check_metrics(&mut self, pod: &Value, wanted: &[&str]) {
         let container = &pod["spec"]["containers"][0];
-        let words = container["args"].as_array().expect("arguments");
-        let words: Vec<&str> = words.iter().filter_map(Value::as_str).collect();
-        let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &words);
-        let said = format!(
+        let args = container["args"].as_array().expect("arguments");
+        let args: Vec<&str> = args.iter().filter_map(Value::as_str).collect();
+        let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &args);
+        let printed = format!(
             "{}{}",
             String::from_utf8_lossy(&output.stdout),
             String::from_utf8_lossy(&output.stderr)
@@ -182,7 +182,7 @@ impl Examples<'_> {
         let missing = wanted.iter().any(|line| !metrics.lines().any(|known| known == *line));
         if !output.status.success() || missing || metrics.contains("unknown") {
             let status = output.status;
-            self.problems.push(format!("{status}, wanted {wanted:?}:\n{said}\n{metrics}"));
+            self.problems.push(format!("{status}, wanted {wanted:?}:\n{printed}\n{metrics}"));
         }
     }
 
@@ -198,15 +198,15 @@ impl Examples<'_> {
             .stdin(fs::File::open(&calls).expect("the calls"))
             .output()
             .expect("the binary");
-        let said = String::from_utf8_lossy(&output.stdout);
-        if said.lines().filter(|line| line.contains(wanted)).count() != 2 {
-            self.problems.push(format!("mcp: {}: {said}", output.status));
+        let printed = String::from_utf8_lossy(&output.stdout);
+        if printed.lines().filter(|line| line.contains(wanted)).count() != 2 {
+            self.problems.push(format!("mcp: {}: {printed}", output.status));
         }
     }
 
     /// Sets how many replicas have to stay, and waits until that is in force.
-    fn set_min_available(&self, stay: u32) {
-        let change = json!({"spec": {"minAvailable": stay}});
+    fn set_min_available(&self, min_available: u32) {
+        let change = json!({"spec": {"minAvailable": min_available}});
         let path = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
         self.api.merge_patch(path, &change).expect("the budget");
         self.wait_for("the budget is not computed", || {
@@ -232,16 +232,16 @@ impl Examples<'_> {
         let _ = self.api.post(&accounts, &named("ServiceAccount", account));
         let bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
         let _ = self.api.post(bindings, binding);
-        let words = plan["spec"]["prepare"]["args"].as_array().expect("arguments");
-        let words: Vec<&str> = words
+        let args = plan["spec"]["prepare"]["args"].as_array().expect("arguments");
+        let args: Vec<&str> = args
             .iter()
             .filter_map(Value::as_str)
             .map(|word| if word == "$(SYSTEM_UPGRADE_NODE_NAME)" { "n1" } else { word })
             .collect();
-        let output = self.run(namespace, account, &words);
+        let output = self.run(namespace, account, &args);
         if output.status.code() != Some(wanted) {
-            let said = String::from_utf8_lossy(&output.stderr).into_owned();
-            self.problems.push(format!("prepare: {}, not {wanted}: {said}", output.status));
+            let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+            self.problems.push(format!("prepare: {}, not {wanted}: {stderr}", output.status));
         }
     }
 
@@ -267,8 +267,8 @@ impl Examples<'_> {
         let machine = self.api.get(&format!("{machines}/m1")).expect("the machine");
         let hooks = machine["metadata"]["annotations"].as_object().map_or(0, serde_json::Map::len);
         if (hooks > 0) != waits || !output.status.success() {
-            let said = String::from_utf8_lossy(&output.stderr).into_owned();
-            self.problems.push(format!("machine: {hooks} hooks, {}: {said}", output.status));
+            let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+            self.problems.push(format!("machine: {hooks} hooks, {}: {stderr}", output.status));
         }
     }
 

@@ -18,6 +18,7 @@ use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
+use crate::cluster::Cluster;
 use crate::harness::{self, Harness};
 use crate::maintenance::simulate_election;
 use crate::terminal::{ExitResult, Interruption, RunningCommand};
@@ -52,27 +53,25 @@ pub fn trial() -> Trial {
 
 /// Interrupts each command and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, .. } = scene;
-        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(0));
-        let play = |name: &str, node: &'static str| InterruptTrial {
-            api: Api::new(&cluster.kubeconfig),
-            kubeconfig: &cluster.kubeconfig,
-            components,
-            folder: cluster.file_path(name),
-            node,
-        };
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, .. } = harness;
+        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(0));
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &over, &gap));
+            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &stop, &gap));
             // The drain and the plan run in parallel on separate nodes. The drill runs afterwards,
             // because it requires that no node is cordoned.
-            let drains = scope.spawn(|| play("drains", "n4").test_drain());
-            let scripts = scope.spawn(|| play("scripts", "n5").test_plan_script());
+            let drains = scope
+                .spawn(|| InterruptTrial::new(cluster, components, "drains", "n4").test_drain());
+            let scripts = scope.spawn(|| {
+                InterruptTrial::new(cluster, components, "scripts", "n5").test_plan_script()
+            });
             let mut problems = drains.join().expect("the drains");
             problems.extend(scripts.join().expect("the scripts"));
-            problems.extend(play("drills", "").test_drill());
-            problems.extend(play("refusals", "").test_rejected_cordons());
-            over.store(true, Ordering::Relaxed);
+            problems.extend(InterruptTrial::new(cluster, components, "drills", "").test_drill());
+            problems.extend(
+                InterruptTrial::new(cluster, components, "refusals", "").test_rejected_cordons(),
+            );
+            stop.store(true, Ordering::Relaxed);
             problems
         })
     })
@@ -99,8 +98,18 @@ enum Phase {
     Restoring,
 }
 
-impl InterruptTrial<'_> {
-    fn command(&self, program: &Path, words: &[&str]) -> Command {
+impl<'a> InterruptTrial<'a> {
+    fn new(cluster: &'a Cluster, components: &'a Path, name: &str, node: &'static str) -> Self {
+        Self {
+            api: Api::new(&cluster.kubeconfig),
+            kubeconfig: &cluster.kubeconfig,
+            components,
+            folder: cluster.file_path(name),
+            node,
+        }
+    }
+
+    fn command(&self, program: &Path, args: &[&str]) -> Command {
         let _ = fs::remove_dir_all(&self.folder);
         fs::create_dir_all(self.folder.join("bin")).expect("a folder");
         for (name, text) in
@@ -120,7 +129,7 @@ impl InterruptTrial<'_> {
         command
             .args(["-c", "touch \"$FOLDER/begun\"; exec \"$0\" \"$@\""])
             .arg(program)
-            .args(words)
+            .args(args)
             .current_dir(&self.folder)
             .env("PATH", path.join(":"))
             .env("FOLDER", &self.folder)
@@ -140,9 +149,9 @@ impl InterruptTrial<'_> {
         begun
     }
 
-    fn kubectl_was_called(&self, words: &str) -> bool {
+    fn kubectl_was_called(&self, text: &str) -> bool {
         let calls = fs::read_to_string(self.folder.join("calls")).unwrap_or_default();
-        calls.lines().any(|line| format!(" {line}").contains(words))
+        calls.lines().any(|line| format!(" {line}").contains(text))
     }
 
     /// Describes each node that is cordoned or has one of the plugin's taints.
@@ -198,12 +207,12 @@ impl InterruptTrial<'_> {
         &self,
         what: &str,
         mut command: Command,
-        way: Interruption,
+        interruption: Interruption,
         reached: &dyn Fn(&RunningCommand) -> bool,
         cordoned: bool,
     ) -> Vec<String> {
         let started = Instant::now();
-        let mut run = match way {
+        let mut run = match interruption {
             Interruption::Pipe => RunningCommand::spawn_with_pipe(&mut command),
             _ => RunningCommand::spawn_on_terminal(&command),
         };
@@ -211,19 +220,19 @@ impl InterruptTrial<'_> {
         if !self.wait_until(&mut run, reached) {
             problems.push("the phase does not come".to_owned());
         }
-        run.interrupt(way);
-        if way == Interruption::Pipe {
+        run.interrupt(interruption);
+        if interruption == Interruption::Pipe {
             // A closed pipe does not stop the command, so let the drain finish.
             self.create_marker("go");
         }
-        let ExitResult { exit, output: said } = run.wait_or_kill(PHASE_TIMEOUT);
+        let ExitResult { exit, output: printed } = run.wait_or_kill(PHASE_TIMEOUT);
         // When the terminal closes at a prompt, the command may see either a "no" or the signal.
-        let declined = !what.contains("Draining") && way == Interruption::Hangup;
-        let fine = match way.exit_code() {
+        let declined = !what.contains("Draining") && interruption == Interruption::Hangup;
+        let as_expected = match interruption.exit_code() {
             Some(wanted) => exit == Some(wanted) || declined && exit.is_some_and(|exit| exit > 0),
             None => matches!(exit, Some(0 | 1)),
         };
-        if !fine {
+        if !as_expected {
             problems.push(format!("exit {exit:?}"));
         }
         let changed = self.modified_nodes();
@@ -232,41 +241,44 @@ impl InterruptTrial<'_> {
             problems.push(format!("{changed:?}"));
         }
         // After a hangup or a closed pipe, no output can be read.
-        let told = said.contains(&format!("uncordon {}", self.node));
-        if cordoned && matches!(way, Interruption::CtrlC | Interruption::Terminate) && !told {
+        let reported = printed.contains(&format!("uncordon {}", self.node));
+        if cordoned
+            && matches!(interruption, Interruption::CtrlC | Interruption::Terminate)
+            && !reported
+        {
             problems.push("it does not say how to uncordon".to_owned());
         }
         println!(
-            "{what}, {way:?}: {:.1} s, exit {exit:?}\n{said}",
+            "{what}, {interruption:?}: {:.1} s, exit {exit:?}\n{printed}",
             started.elapsed().as_secs_f64()
         );
         self.reset();
-        problems.into_iter().map(|problem| format!("{what}, {way:?}: {problem}")).collect()
+        problems.into_iter().map(|problem| format!("{what}, {interruption:?}: {problem}")).collect()
     }
 
     fn test_drain(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
-        for way in Interruption::ALL {
+        for interruption in Interruption::ALL {
             for phase in [Phase::Reading, Phase::Prompting, Phase::Draining] {
-                if phase == Phase::Prompting && way == Interruption::Pipe {
+                if phase == Phase::Prompting && interruption == Interruption::Pipe {
                     continue;
                 }
                 // Omit `--yes`, so that a command that reads the cluster quickly waits at the
                 // prompt.
-                let asks = phase != Phase::Draining && way != Interruption::Pipe;
-                let words = ["drain", self.node, "--yes"];
-                let words = if asks { &words[..2] } else { &words[..] };
-                let command = self.command(binary, words);
+                let prompts = phase != Phase::Draining && interruption != Interruption::Pipe;
+                let args = ["drain", self.node, "--yes"];
+                let args = if prompts { &args[..2] } else { &args[..] };
+                let command = self.command(binary, args);
                 let reached: &dyn Fn(&RunningCommand) -> bool = match phase {
                     Phase::Reading => &|_| self.has_started(),
                     Phase::Prompting => &|run| run.output().contains("(y/N)"),
                     _ => &|_| self.kubectl_was_called(" drain n4 "),
                 };
                 // With a closed pipe, the drain still runs.
-                let cordoned = phase == Phase::Draining || way == Interruption::Pipe;
+                let cordoned = phase == Phase::Draining || interruption == Interruption::Pipe;
                 let what = format!("drain, {phase:?}");
-                problems.extend(self.interrupt(&what, command, way, reached, cordoned));
+                problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
             }
         }
         problems
@@ -275,7 +287,7 @@ impl InterruptTrial<'_> {
     fn test_drill(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
-        for way in Interruption::ALL {
+        for interruption in Interruption::ALL {
             for phase in [
                 Phase::Reading,
                 Phase::Prompting,
@@ -283,13 +295,13 @@ impl InterruptTrial<'_> {
                 Phase::Waiting,
                 Phase::Restoring,
             ] {
-                let asks = phase == Phase::Prompting;
-                if asks && way == Interruption::Pipe {
+                let prompts = phase == Phase::Prompting;
+                if prompts && interruption == Interruption::Pipe {
                     continue;
                 }
-                let words = ["failover-drill", "--max-gap=1s", "--yes"];
-                let words = if asks { &words[..2] } else { &words[..] };
-                let command = self.command(binary, words);
+                let args = ["failover-drill", "--max-gap=1s", "--yes"];
+                let args = if prompts { &args[..2] } else { &args[..] };
+                let command = self.command(binary, args);
                 if matches!(phase, Phase::Waiting | Phase::Restoring) {
                     self.create_marker("go");
                     self.create_marker("slow");
@@ -302,7 +314,7 @@ impl InterruptTrial<'_> {
                     Phase::Restoring => &|_| self.kubectl_was_called(" uncordon "),
                 };
                 let what = format!("drill, {phase:?}");
-                problems.extend(self.interrupt(&what, command, way, reached, false));
+                problems.extend(self.interrupt(&what, command, interruption, reached, false));
             }
         }
         problems.extend(self.test_second_interrupt(binary));
@@ -318,14 +330,15 @@ impl InterruptTrial<'_> {
         run.interrupt(Interruption::CtrlC);
         let stops = self.wait_until(&mut run, &|_| self.kubectl_was_called(" uncordon "));
         run.interrupt(Interruption::CtrlC);
-        let ExitResult { exit, output: said } = run.wait_or_kill(PHASE_TIMEOUT);
-        println!("twice: exit {exit:?}\n{said}");
+        let ExitResult { exit, output: printed } = run.wait_or_kill(PHASE_TIMEOUT);
+        println!("twice: exit {exit:?}\n{printed}");
         // Its last kubectl call is still running.
         std::thread::sleep(Duration::from_secs(2));
         self.reset();
-        let told = said.contains("still cordoned: ") && said.contains("To uncordon: kubectl ");
-        let fine = drains && stops && exit == Some(130) && told;
-        (!fine).then(|| format!("Ctrl-C twice: exit {exit:?}, {said}"))
+        let reported =
+            printed.contains("still cordoned: ") && printed.contains("To uncordon: kubectl ");
+        let as_expected = drains && stops && exit == Some(130) && reported;
+        (!as_expected).then(|| format!("Ctrl-C twice: exit {exit:?}, {printed}"))
     }
 
     fn test_plan_script(&self) -> Vec<String> {
@@ -333,18 +346,18 @@ impl InterruptTrial<'_> {
         let planned = self.command(binary, &["drain-plan", self.node, "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
         let mut problems = Vec::new();
-        for way in Interruption::ALL {
+        for interruption in Interruption::ALL {
             for phase in [Phase::Reading, Phase::Draining, Phase::Waiting, Phase::Restoring] {
                 let mut command = self.command(Path::new("sh"), &["plan.sh"]);
                 fs::write(self.folder.join("plan.sh"), &script).expect("a script");
-                if way == Interruption::Pipe || phase == Phase::Restoring {
+                if interruption == Interruption::Pipe || phase == Phase::Restoring {
                     command.env("WORK", "true");
                 }
                 if matches!(phase, Phase::Waiting | Phase::Restoring) {
                     self.create_marker("go");
                     self.create_marker("slow");
                 }
-                let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, way) {
+                let reached: &dyn Fn(&RunningCommand) -> bool = match (phase, interruption) {
                     (Phase::Reading, _) => &|_| self.kubectl_was_called("drain-preflight"),
                     (Phase::Draining, _) => &|_| self.kubectl_was_called(" drain n5 "),
                     (Phase::Waiting, Interruption::Pipe) => {
@@ -354,10 +367,10 @@ impl InterruptTrial<'_> {
                     _ => &|_| self.kubectl_was_called(" uncordon "),
                 };
                 // An uncordon that is interrupted may or may not complete.
-                let cordoned =
-                    way != Interruption::Pipe && matches!(phase, Phase::Draining | Phase::Waiting);
+                let cordoned = interruption != Interruption::Pipe
+                    && matches!(phase, Phase::Draining | Phase::Waiting);
                 let what = format!("script, {phase:?}");
-                problems.extend(self.interrupt(&what, command, way, reached, cordoned));
+                problems.extend(self.interrupt(&what, command, interruption, reached, cordoned));
             }
         }
         problems
@@ -368,17 +381,6 @@ impl InterruptTrial<'_> {
     fn test_rejected_cordons(&self) -> Vec<String> {
         let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
         let mut problems = Vec::new();
-        let mut check = |what: &str, fine: bool, found: &dyn std::fmt::Debug| {
-            println!("{what}: {found:?}");
-            if !fine {
-                problems.push(format!("{what}: {found:?}, changed: {:?}", self.modified_nodes()));
-            }
-        };
-        let ask = |words: &[&str]| {
-            let output = self.command(binary, words).output().expect("the binary");
-            let document: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-            (output.status.code(), document, String::from_utf8_lossy(&output.stderr).into_owned())
-        };
         self.create_objects(&[
             json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "reads"}, "rules": [
                 {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get", "list", "watch"]},
@@ -387,10 +389,16 @@ impl InterruptTrial<'_> {
                 "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "reads"},
                 "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "eve"}]}),
         ]);
-        let found = ask(&["drain", "n4", "--yes", "--as", "eve", "-o", "json"]);
-        let told = str_at(&found.1, "/because").contains("cannot patch resource");
-        check("a cordon without the right", found.0 == Some(1) && told, &found);
-        check("its node", self.modified_nodes().is_empty(), &());
+        let result =
+            self.run_to_end(binary, &["drain", "n4", "--yes", "--as", "eve", "-o", "json"]);
+        let reported = str_at(&result.1, "/because").contains("cannot patch resource");
+        self.check(
+            "a cordon without the right",
+            result.0 == Some(1) && reported,
+            &result,
+            &mut problems,
+        );
+        self.check("its node", self.modified_nodes().is_empty(), &(), &mut problems);
 
         self.forbid_uncordons();
         let mut command =
@@ -398,10 +406,16 @@ impl InterruptTrial<'_> {
         self.create_marker("go");
         let output = command.output().expect("the binary");
         let document: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-        let told = str_at(&document, "/because").contains("no uncordon today");
-        let fine = output.status.code() == Some(1) && told && document["uncordoned"] == false;
-        check("a drill whose uncordon is denied", fine, &(output.status, &document));
-        check("its node", self.modified_nodes().len() == 1, &());
+        let reported = str_at(&document, "/because").contains("no uncordon today");
+        let as_expected =
+            output.status.code() == Some(1) && reported && document["uncordoned"] == false;
+        self.check(
+            "a drill whose uncordon is denied",
+            as_expected,
+            &(output.status, &document),
+            &mut problems,
+        );
+        self.check("its node", self.modified_nodes().len() == 1, &(), &mut problems);
 
         let planned = self.command(binary, &["drain-plan", "n5", "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
@@ -409,12 +423,39 @@ impl InterruptTrial<'_> {
         fs::write(self.folder.join("plan.sh"), script).expect("a script");
         self.create_marker("go");
         let output = command.env("WORK", "true").env("DONE", "notes").output().expect("sh");
-        let said = String::from_utf8_lossy(&output.stdout).into_owned();
-        let told = said.contains("n5 cannot be uncordoned") && said.contains("uncordon n5");
+        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
+        let reported =
+            printed.contains("n5 cannot be uncordoned") && printed.contains("uncordon n5");
         let notes = fs::read_to_string(self.folder.join("notes")).expect("the notes");
-        let fine = output.status.code() == Some(1) && told && notes.is_empty();
-        check("a script whose uncordon is denied", fine, &(output, notes));
+        let as_expected = output.status.code() == Some(1) && reported && notes.is_empty();
+        self.check(
+            "a script whose uncordon is denied",
+            as_expected,
+            &(output, notes),
+            &mut problems,
+        );
         problems
+    }
+
+    /// Runs the plugin, and returns its exit code, its document and its standard error.
+    fn run_to_end(&self, binary: &Path, args: &[&str]) -> (Option<i32>, Value, String) {
+        let output = self.command(binary, args).output().expect("the binary");
+        let document: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+        (output.status.code(), document, String::from_utf8_lossy(&output.stderr).into_owned())
+    }
+
+    /// Prints a result, and records it as a problem unless it is as expected.
+    fn check(
+        &self,
+        what: &str,
+        as_expected: bool,
+        result: &dyn std::fmt::Debug,
+        problems: &mut Vec<String>,
+    ) {
+        println!("{what}: {result:?}");
+        if !as_expected {
+            problems.push(format!("{what}: {result:?}, changed: {:?}", self.modified_nodes()));
+        }
     }
 
     fn create_objects(&self, objects: &[Value]) {

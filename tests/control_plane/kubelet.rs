@@ -21,7 +21,7 @@ use crate::volumes::Volumes;
 
 /// Why a pod has failed whose operating system the node does not have, and why one waits whose
 /// volumes are not mounted.
-pub const IDLE: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
+pub const NOT_RUNNING_REASONS: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
 
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 const KUEUE_LABELS: [(&str, &str); 2] =
@@ -47,7 +47,7 @@ impl Kubelets {
     pub fn start(cluster: &Cluster, state: &State) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let silent = Arc::<Mutex<BTreeSet<String>>>::default();
-        let mut player = KubeletLoop {
+        let mut kubelets = KubeletLoop {
             api: Api::new(&cluster.kubeconfig),
             sockets: Sockets::new(cluster.authority.server_config()),
             addresses: state
@@ -68,7 +68,7 @@ impl Kubelets {
                 .map(|folder| kueue::Processes::new(&folder, &cluster.kubeconfig)),
             gpustack: gpustack::Workers::default(),
             pods: BTreeMap::new(),
-            addresses_given: 0,
+            assigned_addresses: 0,
         };
         let thread = std::thread::spawn({
             let stop = Arc::clone(&stop);
@@ -76,17 +76,17 @@ impl Kubelets {
                 let (mut heartbeat, mut provision) = (Instant::now(), Instant::now());
                 while !stop.load(Ordering::Relaxed) {
                     if heartbeat <= Instant::now() {
-                        player.adopt_new_nodes();
-                        player.renew_node_leases();
+                        kubelets.adopt_new_nodes();
+                        kubelets.renew_node_leases();
                         // With many nodes, renewing all leases would leave no time for the pods.
-                        let seconds = if player.addresses.len() > 30 { 20 } else { 5 };
+                        let seconds = if kubelets.addresses.len() > 30 { 20 } else { 5 };
                         heartbeat = Instant::now() + Duration::from_secs(seconds);
                     }
                     if provision <= Instant::now() {
                         provision = Instant::now() + Duration::from_millis(500);
-                        player.provision_volumes();
+                        kubelets.provision_volumes();
                     }
-                    player.sync_pods();
+                    kubelets.sync_pods();
                     std::thread::sleep(Duration::from_millis(100));
                 }
             }
@@ -146,7 +146,7 @@ struct KubeletLoop {
     kueue: Option<kueue::Processes>,
     gpustack: gpustack::Workers,
     pods: BTreeMap<String, PodRecord>,
-    addresses_given: u16,
+    assigned_addresses: u16,
 }
 
 /// What the kubelet knows of a pod, by uid.
@@ -268,8 +268,8 @@ impl KubeletLoop {
         let uid = str_at(pod, "/metadata/uid");
         let host = pod["spec"]["hostNetwork"] == true;
         if !self.pods.contains_key(uid) {
-            self.addresses_given += 1;
-            let [high, low] = self.addresses_given.to_be_bytes();
+            self.assigned_addresses += 1;
+            let [high, low] = self.assigned_addresses.to_be_bytes();
             let address =
                 if host { node_address } else { IpAddr::V4(Ipv4Addr::new(10, 20, high, low)) };
             let fresh = PodRecord {
@@ -281,35 +281,35 @@ impl KubeletLoop {
             };
             self.pods.insert(uid.to_owned(), fresh);
         }
-        let Some(known) = self.pods.get_mut(uid) else {
+        let Some(record) = self.pods.get_mut(uid) else {
             return;
         };
-        if known.stage == PodStage::Done {
+        if record.stage == PodStage::Done {
             return;
         }
-        let mut real = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
+        let mut real_kueue = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
         let status =
-            |stage, taken: &[u16]| pod_status(pod, stage, known.address, node_address, taken);
+            |stage, taken: &[u16]| pod_status(pod, stage, record.address, node_address, taken);
         if pod["metadata"]["deletionTimestamp"].is_string() {
-            let ending = *known.ending.get_or_insert_with(|| {
+            let ending = *record.ending.get_or_insert_with(|| {
                 Instant::now()
                     + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
             // The process goes on answering until it has ended.
-            let ended = real.as_mut().is_none_or(|kueue| kueue.terminate(uid));
+            let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate(uid));
             if Instant::now() < ending || !ended {
                 return;
             }
             self.sockets.close(uid);
             let path = pod_path(pod);
-            let terminated = known.stage == PodStage::Done
+            let terminated = record.stage == PodStage::Done
                 || self
                     .api
                     .strategic_merge(&format!("{path}/status"), &status(PodStage::Done, &[]))
                     .is_ok();
             let options = json!({"apiVersion": "v1", "kind": "DeleteOptions", "gracePeriodSeconds": 0, "preconditions": {"uid": uid}});
             if terminated && self.api.delete(&path, &options).is_ok() {
-                known.stage = PodStage::Done;
+                record.stage = PodStage::Done;
             }
             return;
         }
@@ -320,18 +320,18 @@ impl KubeletLoop {
         let system =
             self.systems.get(str_at(pod, "/spec/nodeName")).map_or("linux", String::as_str);
         if pod["spec"]["os"]["name"].as_str().is_some_and(|own| own != system) {
-            let rejected = json!({"metadata": {"uid": uid}, "status": {"phase": "Failed", "reason": IDLE[0],
+            let rejected = json!({"metadata": {"uid": uid}, "status": {"phase": "Failed", "reason": NOT_RUNNING_REASONS[0],
                 "message": "Pod was rejected: Failed to admit pod as the OS field doesn't match \
                     node OS", "startTime": now()}});
             let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &rejected);
             return;
         }
-        if known.stage == PodStage::New
+        if record.stage == PodStage::New
             && !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod))
         {
             let containers = [
                 json!({"name": str_at(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
-                "state": {"waiting": {"reason": IDLE[1]}}}),
+                "state": {"waiting": {"reason": NOT_RUNNING_REASONS[1]}}}),
             ];
             let waits = json!({"metadata": {"uid": uid}, "status": {"phase": "Pending", "containerStatuses": containers, "startTime": now()}});
             if pod["status"]["containerStatuses"].is_null() {
@@ -339,20 +339,20 @@ impl KubeletLoop {
             }
             return;
         }
-        let age = known.started.elapsed();
-        let (mut stage, mut taken) = (known.stage, Vec::new());
-        if let Some(kueue) = real {
+        let age = record.started.elapsed();
+        let (mut stage, mut taken) = (record.stage, Vec::new());
+        if let Some(kueue) = real_kueue {
             let others = listening_ports(pod).into_keys().filter(|port| !kueue::owns_port(*port));
-            taken = self.sockets.open(uid, known.address, others);
-            stage = if kueue.is_ready(pod, known.address) {
+            taken = self.sockets.open(uid, record.address, others);
+            stage = if kueue.is_ready(pod, record.address) {
                 PodStage::Ready
             } else {
                 PodStage::Starting
             };
-        } else if stage != PodStage::Ready && known.next_try <= Instant::now() {
-            taken = self.sockets.open(uid, known.address, listening_ports(pod).keys().copied());
+        } else if stage != PodStage::Ready && record.next_try <= Instant::now() {
+            taken = self.sockets.open(uid, record.address, listening_ports(pod).keys().copied());
             stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
-                known.next_try = Instant::now() + Duration::from_secs(1);
+                record.next_try = Instant::now() + Duration::from_secs(1);
                 PodStage::Crashing
             } else if age
                 < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
@@ -371,13 +371,13 @@ impl KubeletLoop {
             stage = PodStage::Done;
         }
         // Patched only when something changed: a quiet cluster must look quiet.
-        if stage != known.stage
+        if stage != record.stage
             && self
                 .api
                 .strategic_merge(&format!("{}/status", pod_path(pod)), &status(stage, &taken))
                 .is_ok()
         {
-            known.stage = stage;
+            record.stage = stage;
         }
     }
 
@@ -387,24 +387,18 @@ impl KubeletLoop {
         if !has_ready_pod(pods, &WORKER_LABELS) {
             return;
         }
-        let group = |pod: &Value| {
-            (
-                namespace(pod).to_owned(),
-                str_at(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
-            )
-        };
         let ordinal = |pod: &&Value| {
             pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"].is_string()
         };
-        let (standing, ending): (Vec<&Value>, Vec<&Value>) = pods
+        let (active, terminating): (Vec<&Value>, Vec<&Value>) = pods
             .iter()
             .copied()
             .filter(|pod| is_model_deployment_pod(pod))
             .filter(ordinal)
             .partition(|pod| !pod["metadata"]["deletionTimestamp"].is_string());
-        let standing: BTreeSet<_> = standing.into_iter().map(group).collect();
-        let ending: BTreeSet<_> = ending.into_iter().map(group).collect();
-        for (namespace, name) in ending.difference(&standing) {
+        let active: BTreeSet<_> = active.into_iter().map(pod_group).collect();
+        let terminating: BTreeSet<_> = terminating.into_iter().map(pod_group).collect();
+        for (namespace, name) in terminating.difference(&active) {
             let _ = self.api.delete(
                 &format!("/apis/kueue.x-k8s.io/v1beta2/namespaces/{namespace}/workloads/{name}"),
                 &json!({"apiVersion": "v1", "kind": "DeleteOptions"}),
@@ -419,27 +413,12 @@ impl KubeletLoop {
         if !has_ready_pod(pods, &KUEUE_LABELS) {
             return;
         }
-        let worker = has_ready_pod(pods, &WORKER_LABELS);
-        let swept = |pod: &Value| {
-            !is_model_deployment_pod(pod)
-                || (worker
-                    && pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"]
-                        .is_string())
-        };
-        let ended = |pod: &&Value| {
-            // Of a pod in no group it takes it off at once
-            // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That shows only where nothing
-            // else is waited for.
-            let at_once =
-                !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
-            at_once
-                || self
-                    .pods
-                    .get(str_at(pod, "/metadata/uid"))
-                    .and_then(|known| known.ending)
-                    .is_some_and(|end| end <= Instant::now())
-        };
-        for pod in pods.iter().copied().filter(ended).filter(|pod| swept(pod)) {
+        let worker_is_ready = has_ready_pod(pods, &WORKER_LABELS);
+        for pod in pods
+            .iter()
+            .copied()
+            .filter(|pod| self.has_stopped(pod) && can_release(pod, worker_is_ready))
+        {
             let held: Vec<&Value> =
                 pod["metadata"]["finalizers"].as_array().into_iter().flatten().collect();
             if held.iter().any(|finalizer| **finalizer == KUEUE_FINALIZER) {
@@ -453,6 +432,37 @@ impl KubeletLoop {
             }
         }
     }
+
+    /// Returns whether Kueue considers a deleted pod stopped.
+    fn has_stopped(&self, pod: &Value) -> bool {
+        // Of a pod in no group it takes it off at once
+        // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That shows only where nothing
+        // else is waited for.
+        let at_once =
+            !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
+        at_once
+            || self
+                .pods
+                .get(str_at(pod, "/metadata/uid"))
+                .and_then(|record| record.ending)
+                .is_some_and(|end| end <= Instant::now())
+    }
+}
+
+/// Returns whether Kueue can remove its finalizer from a pod. A ModelDeployment's pod needs a Ready
+/// worker and an ordinal.
+fn can_release(pod: &Value, worker_is_ready: bool) -> bool {
+    !is_model_deployment_pod(pod)
+        || (worker_is_ready
+            && pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"].is_string())
+}
+
+/// Returns the namespace and name of a pod's Kueue pod group.
+fn pod_group(pod: &Value) -> (String, String) {
+    (
+        namespace(pod).to_owned(),
+        str_at(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
+    )
 }
 
 /// Whether the drivers of a pod's claims are registered on its node
@@ -529,15 +539,6 @@ fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
 /// by arguments, declared, or probed.
 fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
     let mut ports = BTreeMap::new();
-    let strings = |value: &'_ Value| -> Vec<String> {
-        value
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str)
-            .map(str::to_owned)
-            .collect()
-    };
     for container in long_running_containers(pod) {
         for argument in
             strings(&container["args"]).into_iter().chain(strings(&container["command"]))
@@ -567,6 +568,11 @@ fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
         }
     }
     ports
+}
+
+/// Returns the strings in a JSON array.
+fn strings(value: &Value) -> Vec<String> {
+    value.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
 /// The port in an argument like `--http-endpoint=localhost:29652` or

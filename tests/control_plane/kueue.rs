@@ -137,7 +137,7 @@ pub struct Processes {
     running: BTreeMap<String, Process>,
     /// The last content read from the certificate Secret, which is mirrored like a Secret volume.
     certificate: Option<[Vec<u8>; 3]>,
-    looked: Instant,
+    certificate_checked_at: Instant,
 }
 
 struct Process {
@@ -145,8 +145,8 @@ struct Process {
     address: IpAddr,
     /// The end of the grace period, if the process is terminating.
     ending: Option<Instant>,
-    asked: Instant,
-    answered: bool,
+    probed_at: Instant,
+    ready: bool,
 }
 
 impl Processes {
@@ -157,7 +157,7 @@ impl Processes {
             folder: tempfile::tempdir().expect("a folder"),
             running: BTreeMap::new(),
             certificate: None,
-            looked: Instant::now(),
+            certificate_checked_at: Instant::now(),
         }
     }
 
@@ -173,14 +173,14 @@ impl Processes {
         let Some(process) = self.running.get_mut(uid) else {
             return false;
         };
-        if process.asked.elapsed() > Duration::from_millis(500) {
-            process.asked = Instant::now();
+        if process.probed_at.elapsed() > Duration::from_millis(500) {
+            process.probed_at = Instant::now();
             // A busy machine responds late, so a process stays ready until it exits.
-            process.answered |= readyz(process.address).is_ok_and(|answer| {
-                answer.starts_with("HTTP/1.0 200") || answer.starts_with("HTTP/1.1 200")
+            process.ready |= readyz(process.address).is_ok_and(|response| {
+                response.starts_with("HTTP/1.0 200") || response.starts_with("HTTP/1.1 200")
             });
         }
-        process.answered
+        process.ready
     }
 
     fn start(&self, uid: &str, name: &str, address: IpAddr) -> Process {
@@ -217,7 +217,7 @@ impl Processes {
             .stderr(log)
             .spawn()
             .expect("unshare");
-        Process { child, address, ending: None, asked: Instant::now(), answered: false }
+        Process { child, address, ending: None, probed_at: Instant::now(), ready: false }
     }
 
     /// Sends SIGTERM to the pod's process on the first call, and returns whether it has exited.
@@ -248,19 +248,15 @@ impl Processes {
 
     /// Copies the Secret's certificate to every process, as the kubelet does for a Secret volume.
     pub fn sync_certificates(&mut self, api: &Api) {
-        if self.looked.elapsed() < Duration::from_millis(500) {
+        if self.certificate_checked_at.elapsed() < Duration::from_millis(500) {
             return;
         }
-        self.looked = Instant::now();
+        self.certificate_checked_at = Instant::now();
         let Ok(secret) = api.get(&format!("/api/v1/namespaces/{NAMESPACE}/secrets/{SECRET}"))
         else {
             return;
         };
-        let content = |name: &str| {
-            let bytes: k8s_openapi::ByteString =
-                serde_json::from_value(secret["data"][name].clone()).ok()?;
-            Some(bytes.0)
-        };
+        let content = |name: &str| secret_data(&secret, name);
         let read = || Some([content("ca.crt")?, content("tls.key")?, content("tls.crt")?]);
         let certificate = read();
         if certificate.is_some() && certificate != self.certificate {
@@ -278,6 +274,13 @@ impl Processes {
             fs::write(folder.join(name), content).expect("a certificate");
         }
     }
+}
+
+/// Returns the decoded value of a key in a Secret.
+fn secret_data(secret: &Value, name: &str) -> Option<Vec<u8>> {
+    let bytes: k8s_openapi::ByteString =
+        serde_json::from_value(secret["data"][name].clone()).ok()?;
+    Some(bytes.0)
 }
 
 impl Process {
@@ -299,11 +302,11 @@ impl Drop for Processes {
 }
 
 fn readyz(address: IpAddr) -> std::io::Result<String> {
-    let patience = Duration::from_millis(300);
-    let mut stream = TcpStream::connect_timeout(&SocketAddr::new(address, HEALTH), patience)?;
-    stream.set_read_timeout(Some(patience))?;
+    let timeout = Duration::from_millis(300);
+    let mut stream = TcpStream::connect_timeout(&SocketAddr::new(address, HEALTH), timeout)?;
+    stream.set_read_timeout(Some(timeout))?;
     stream.write_all(b"GET /readyz HTTP/1.0\r\n\r\n")?;
-    let mut answer = [0; 15];
-    stream.read_exact(&mut answer)?;
-    Ok(String::from_utf8_lossy(&answer).into_owned())
+    let mut response = [0; 15];
+    stream.read_exact(&mut response)?;
+    Ok(String::from_utf8_lossy(&response).into_owned())
 }

@@ -110,12 +110,9 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     settling::settle(api, Duration::from_secs(8), DEADLINE, counted);
     let silent: Vec<&Node> = state.nodes.iter().filter(|node| node.not_ready).collect();
     if !silent.is_empty() || state.objects.iter().any(|object| object["kind"] == "APIService") {
-        let available = || {
-            api.list("/apis/apiregistration.k8s.io/v1/apiservices")
-                .iter()
-                .all(|service| has_condition(service, "Available"))
-        };
-        settling::settle(api, Duration::from_secs(8), DEADLINE, available);
+        settling::settle(api, Duration::from_secs(8), DEADLINE, || {
+            settling::api_services_available(api)
+        });
     }
 }
 
@@ -129,18 +126,18 @@ pub fn run_steps<'a>(
     for node in state.nodes.iter().filter(|node| node.not_ready) {
         kubelets.make_unresponsive(api, &node.name);
     }
-    let Some((Step::Drain(drain), before)) = state.steps.split_last() else {
+    let Some((Step::Drain(drain), earlier_steps)) = state.steps.split_last() else {
         panic!("the last step must be `drain`")
     };
-    for step in before {
+    for step in earlier_steps {
         for arguments in step_commands(step) {
             let output = cluster.run_kubectl(&arguments);
-            let words = format!(
+            let printed = format!(
                 "{}{}",
                 String::from_utf8_lossy(&output.stdout),
                 String::from_utf8_lossy(&output.stderr)
             );
-            println!("kubectl {}:\n{words}", arguments.join(" "));
+            println!("kubectl {}:\n{printed}", arguments.join(" "));
         }
         match step {
             Step::Apply(objects) => objects
@@ -160,7 +157,7 @@ pub fn run_steps<'a>(
     let silent = |pod: &Value| {
         state.nodes.iter().any(|node| node.not_ready && node.name == str_at(pod, "/spec/nodeName"))
     };
-    if !before.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
+    if !earlier_steps.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
         // The node controller looks every 5 s for nodes whose pods are not Ready any more.
         settling::settle(api, Duration::from_secs(8), DEADLINE, || {
             !api.list_cached("/api/v1/pods")
@@ -188,16 +185,6 @@ fn all_pods_ready(api: &Api) -> bool {
 }
 
 fn step_commands(step: &Step) -> Vec<Vec<String>> {
-    let on = |verb: &[&str], key: &str, rest: &[String]| {
-        let mut parts = key.splitn(3, '/');
-        let (kind, namespace, name) = (
-            parts.next().unwrap_or_default(),
-            parts.next().unwrap_or_default(),
-            parts.next().unwrap_or_default(),
-        );
-        let target = [format!("{kind}/{name}"), format!("--namespace={namespace}")];
-        verb.iter().map(|&word| word.to_owned()).chain(target).chain(rest.iter().cloned()).collect()
-    };
     let plain = |verb: &str, nodes: &[String]| {
         [verb.to_owned()].into_iter().chain(nodes.iter().cloned()).collect::<Vec<_>>()
     };
@@ -205,13 +192,14 @@ fn step_commands(step: &Step) -> Vec<Vec<String>> {
         Step::Cordon(nodes) => vec![plain("cordon", nodes)],
         Step::Uncordon(nodes) => vec![plain("uncordon", nodes)],
         Step::Delete(keys) => {
-            keys.iter().map(|key| on(&["delete", "--wait=false"], key, &[])).collect()
+            keys.iter().map(|key| object_command(&["delete", "--wait=false"], key, &[])).collect()
         }
-        Step::Orphan(keys) => {
-            keys.iter().map(|key| on(&["delete", "--cascade=orphan"], key, &[])).collect()
-        }
+        Step::Orphan(keys) => keys
+            .iter()
+            .map(|key| object_command(&["delete", "--cascade=orphan"], key, &[]))
+            .collect(),
         Step::Restart(keys) => {
-            keys.iter().map(|key| on(&["rollout", "restart"], key, &[])).collect()
+            keys.iter().map(|key| object_command(&["rollout", "restart"], key, &[])).collect()
         }
         Step::DrainBefore(drain) => {
             let arguments =
@@ -224,6 +212,18 @@ fn step_commands(step: &Step) -> Vec<Vec<String>> {
     }
 }
 
+/// Builds the kubectl arguments that apply `verb` to the object `Kind/namespace/name`.
+fn object_command(verb: &[&str], key: &str, rest: &[String]) -> Vec<String> {
+    let mut parts = key.splitn(3, '/');
+    let (kind, namespace, name) = (
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+    );
+    let target = [format!("{kind}/{name}"), format!("--namespace={namespace}")];
+    verb.iter().map(|&word| word.to_owned()).chain(target).chain(rest.iter().cloned()).collect()
+}
+
 /// What `kubectl scale` asks for, without a process for each of many workloads.
 fn scale(api: &Api, key: &str, replicas: u32) {
     let mut parts = key.splitn(3, '/');
@@ -232,7 +232,7 @@ fn scale(api: &Api, key: &str, replicas: u32) {
         json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"namespace": namespace}});
     let path = api.collection_path(&workload).expect("a kind with a scale");
     api.merge_patch(&format!("{path}/{name}/scale"), &json!({"spec": {"replicas": replicas}}))
-        .unwrap_or_else(|refusal| panic!("{key} cannot be scaled: {refusal:?}"));
+        .unwrap_or_else(|error| panic!("{key} cannot be scaled: {error:?}"));
 }
 
 /// Scales workloads with a pod that waits for a node down to those of their pods that have one.
@@ -256,19 +256,19 @@ fn node_object(node: &Node, index: u8) -> Value {
         ("kubernetes.io/arch", "amd64"),
     ]);
     labels.extend(node.labels.iter().map(|(key, value)| (key.as_str(), value.as_str())));
-    let mut room = BTreeMap::from([
+    let mut allocatable = BTreeMap::from([
         ("cpu", "16"),
         ("memory", "64Gi"),
         ("pods", "110"),
         ("ephemeral-storage", "100Gi"),
     ]);
-    room.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
+    allocatable.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
     let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "reason": "Kubelet", "message": "", "lastTransitionTime": kubelet::now(), "lastHeartbeatTime": kubelet::now()});
     let attaches = labels.contains_key(volumes::ATTACH_LABEL);
     let annotations =
         BTreeMap::from_iter(attaches.then_some((volumes::MANAGED_ATTACH_ANNOTATION, "true")));
     json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node.name, "labels": labels, "annotations": annotations}, "spec": {"taints": node.taints},
-        "status": {"capacity": room, "allocatable": room,
+        "status": {"capacity": allocatable, "allocatable": allocatable,
             "addresses": [{"type": "InternalIP", "address": kubelet::node_address(index)}, {"type": "Hostname", "address": node.name}],
             "conditions": [condition("Ready", "True"), condition("MemoryPressure", "False"), condition("DiskPressure", "False"), condition("PIDPressure", "False")],
             "nodeInfo": {"kubeletVersion": crate::components::version().unwrap_or_default(), "operatingSystem": "linux", "architecture": "amd64", "osImage": "", "kernelVersion": "",
@@ -277,18 +277,18 @@ fn node_object(node: &Node, index: u8) -> Value {
 
 /// Fills in the uids of owners: the real one if the owner is there, else one of nobody.
 fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
-    let space = namespace(&object).to_owned();
+    let owner_namespace = namespace(&object).to_owned();
     for owner in object["metadata"]["ownerReferences"].as_array_mut().into_iter().flatten() {
         if owner["uid"].is_string() {
             continue;
         }
         let mut stub = owner.clone();
-        stub["metadata"] = json!({"namespace": space});
-        let found = api
+        stub["metadata"] = json!({"namespace": owner_namespace});
+        let existing = api
             .collection_path(&stub)
             .and_then(|path| api.get(&format!("{path}/{}", str_at(owner, "/name"))));
-        owner["uid"] = found.map_or(json!("00000000-0000-4000-8000-000000000000"), |found| {
-            found["metadata"]["uid"].clone()
+        owner["uid"] = existing.map_or(json!("00000000-0000-4000-8000-000000000000"), |existing| {
+            existing["metadata"]["uid"].clone()
         });
     }
     object
@@ -403,20 +403,20 @@ pub fn apply(api: &Api, object: &Value) {
 fn create_with_retries(api: &Api, object: &Value) {
     let start = Instant::now();
     loop {
-        let refusal = match api.collection_path(object).and_then(|path| api.post(&path, object)) {
+        let error = match api.collection_path(object).and_then(|path| api.post(&path, object)) {
             Ok(_) => return,
-            Err(refusal) => refusal,
+            Err(error) => error,
         };
-        let passing = refusal.code == 404
-            || refusal.code == 0
-            || refusal.code >= 500
-            || refusal.message.contains("serviceaccount");
+        let transient = error.code == 404
+            || error.code == 0
+            || error.code >= 500
+            || error.message.contains("serviceaccount");
         assert!(
-            passing && start.elapsed() < Duration::from_secs(20),
+            transient && start.elapsed() < Duration::from_secs(20),
             "{} is refused: {} {}",
             observed::object_key(object),
-            refusal.code,
-            refusal.message
+            error.code,
+            error.message
         );
         std::thread::sleep(Duration::from_millis(100));
     }

@@ -69,7 +69,7 @@ fn main() {
         network::route_to_loopback();
         run_state(Path::new(&file), Path::new(&components)).exit();
     }
-    for (variable, play) in [
+    for (variable, run_trial) in [
         (rbac::RBAC_ENV_VAR, rbac::run_trial as fn(&Path, &Path) -> Vec<String>),
         (maintenance::MAINTENANCE_ENV_VAR, maintenance::run_trial),
         (interrupted::INTERRUPTED_ENV_VAR, interrupted::run_trial),
@@ -77,7 +77,7 @@ fn main() {
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
         (rollouts::ROLLOUTS, rollouts::play),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
-        (durations::DURATIONS, durations::play),
+        (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),
         (node_failure::NODE_FAILURE_ENV_VAR, node_failure::run_trial),
         (plan::PLAN_ENV_VAR, plan::run_trial),
@@ -89,7 +89,7 @@ fn main() {
             (std::env::var_os(variable), std::env::var_os(COMPONENTS_ENV_VAR))
         {
             network::route_to_loopback();
-            Problems::from_plugin(play(Path::new(&file), Path::new(&components))).exit();
+            Problems::from_plugin(run_trial(Path::new(&file), Path::new(&components))).exit();
         }
     }
     if let Ok(files) = std::env::var("TABLE") {
@@ -104,10 +104,10 @@ fn main() {
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         Trial::test(name, move || state_trial(&file))
     });
-    let rows = accuracy::Results::default();
+    let results = accuracy::Results::default();
     let random = random::seeds().into_iter().map(|seed| {
-        let rows = rows.clone();
-        Trial::test(format!("random-{seed}"), move || random_trial(seed, &rows))
+        let results = results.clone();
+        Trial::test(format!("random-{seed}"), move || random_trial(seed, &results))
     });
     let checks = selftest::trials()
         .into_iter()
@@ -124,7 +124,7 @@ fn main() {
     let trials = checks.chain(states).chain(random).collect();
     let conclusion = libtest_mimic::run(&arguments, trials);
     if !observe_only() {
-        rows.print();
+        results.print();
     }
     node_failure::print_totals();
     if !viewer::meets_target() {
@@ -145,7 +145,7 @@ fn state_files() -> Vec<PathBuf> {
         let name = path.file_name().unwrap_or_default();
         root.join("tests/clusters/recorded").join(name).is_file()
     };
-    let played = |path: &PathBuf| {
+    let is_selected = |path: &PathBuf| {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
         everything || core.contains(name.as_ref()) || !recorded(path)
     };
@@ -154,7 +154,7 @@ fn state_files() -> Vec<PathBuf> {
         .map(|entry| entry.expect("an entry").path())
         .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
         .collect();
-    files.retain(played);
+    files.retain(is_selected);
     files.sort();
     files
 }
@@ -180,20 +180,22 @@ fn core_states(root: &Path) -> BTreeSet<String> {
 /// harness failure is retried once, except with `SEEDS`, whose results are counted.
 fn run_state_isolated(environment: &[(&str, &Path)]) -> Result<(bool, String), String> {
     let attempt = || network::run_isolated(environment);
-    let report = |output: &str| {
-        let name = environment[0].1.file_stem().unwrap_or_default().to_string_lossy();
-        println!("{name}: the harness failed, so the trial runs again");
-        let lines = Vec::from_iter(output.lines());
-        let panic = lines.iter().position(|line| line.contains("panicked at"));
-        for line in lines.iter().skip(panic.unwrap_or(lines.len().saturating_sub(3))).take(3) {
-            println!("  {}", line.chars().take(1000).collect::<String>());
-        }
-    };
     let (outcome, output) = match std::env::var_os("SEEDS") {
         Some(_) => attempt()?,
-        None => outcome::with_retry(attempt, report)?,
+        None => outcome::with_retry(attempt, |output| report_retry(environment, output))?,
     };
     Ok((outcome == Outcome::Passed, output))
+}
+
+/// Prints why a trial is retried: the panic in its output, or else the last lines.
+fn report_retry(environment: &[(&str, &Path)], output: &str) {
+    let name = environment[0].1.file_stem().unwrap_or_default().to_string_lossy();
+    println!("{name}: the harness failed, so the trial runs again");
+    let lines = Vec::from_iter(output.lines());
+    let panic = lines.iter().position(|line| line.contains("panicked at"));
+    for line in lines.iter().skip(panic.unwrap_or(lines.len().saturating_sub(3))).take(3) {
+        println!("  {}", line.chars().take(1000).collect::<String>());
+    }
 }
 
 /// Runs one state, and reports its output if it fails.
@@ -216,7 +218,7 @@ fn state_trial(file: &Path) -> Result<(), Failed> {
 
 /// Runs the state generated from `seed`. Its file and its result are kept in `target/random/`
 /// unless the prediction was right.
-fn random_trial(seed: u64, rows: &accuracy::Results) -> Result<(), Failed> {
+fn random_trial(seed: u64, results: &accuracy::Results) -> Result<(), Failed> {
     let components = components::ensure_built()?;
     let file = random::write_state(seed);
     let result = file.with_extension("json");
@@ -227,7 +229,7 @@ fn random_trial(seed: u64, rows: &accuracy::Results) -> Result<(), Failed> {
         (RESULT_ENV_VAR, &result),
     ])?;
     viewer::update_counters(&output);
-    let notable = rows.add(seed, &result);
+    let notable = results.add(seed, &result);
     if passed && (observe_only() || !notable) {
         let _ = fs::remove_file(file);
         let _ = fs::remove_file(result);
@@ -245,37 +247,37 @@ fn observe_only() -> bool {
 /// Starts a cluster, loads the state, predicts, drains, and returns every disagreement.
 fn run_state(file: &Path, components: &Path) -> Problems {
     let clock = std::time::Instant::now();
-    let say = |what: &str| println!("{:6.1}s {what}", clock.elapsed().as_secs_f64());
+    let log = |what: &str| println!("{:6.1}s {what}", clock.elapsed().as_secs_f64());
     let state = state::State::read(file);
     println!("{}: {}", file.file_stem().unwrap_or_default().to_string_lossy(), state.title);
     let mut cluster = cluster::Cluster::start(components);
-    say("control plane ready");
+    log("control plane ready");
     let api = api::Api::new(&cluster.kubeconfig);
     let kubelets = kubelet::Kubelets::start(&cluster, &state);
     viewer::grant(&api);
     load::load(&state, &api, &mut cluster);
-    say("state loaded and settled");
+    log("state loaded and settled");
     let drain = load::run_steps(&state, &api, &cluster, &kubelets);
-    say("steps before the drain done");
+    log("steps before the drain done");
 
     let dry_run =
         std::env::var_os(RESULT_ENV_VAR).map(|_| reality::dry_run_succeeds(&cluster, drain));
     let captured = record::capture(&cluster);
     let predicted = (!observe_only()).then(|| preflight::run(&cluster, drain, &captured));
     // Random states also run with `--dry-run=server`, and that result is compared too.
-    let asked = std::env::var_os(RESULT_ENV_VAR)
+    let server_dry_run = std::env::var_os(RESULT_ENV_VAR)
         .map(|_| preflight::run_with_server_dry_run(&cluster, drain));
     let viewer = (!observe_only()).then(|| viewer::run_preflight(&cluster, drain));
-    let viewed = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));
+    let view_problems = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));
     let watch = (!observe_only()).then(|| views::Watch::begin(&cluster));
     let reality = reality::observe(&cluster, &api, &state, drain);
-    say("drained and settled");
+    log("drained and settled");
     println!("{}", serde_json::to_string_pretty(&reality).expect("reality as JSON"));
 
     let stated = Some(&state.expect).filter(|expect| !expect.verdict.is_empty());
     // This compares the drain with the state's file, and does not involve the plugin.
     let harness = stated.map_or_else(Vec::new, |expect| compare::check_reality(expect, &reality));
-    let mut problems = viewed.unwrap_or_default();
+    let mut problems = view_problems.unwrap_or_default();
     problems.extend(watch.and_then(|watch| watch.end(&cluster).err()));
     if let Some(predicted) = &predicted {
         match predicted {
@@ -285,7 +287,9 @@ fn run_state(file: &Path, components: &Path) -> Problems {
                 }
                 problems.extend(compare::compare(document, &reality));
                 match &viewer {
-                    Some(Ok(answer)) => viewer::check_result(answer, document, &reality),
+                    Some(Ok(viewer_document)) => {
+                        viewer::check_result(viewer_document, document, &reality)
+                    }
                     Some(Err(problem)) => problems.push(problem.clone()),
                     None => {}
                 }
@@ -296,8 +300,8 @@ fn run_state(file: &Path, components: &Path) -> Problems {
             Err(problem) => problems.push(problem.clone()),
         }
     }
-    if let Some(asked) = asked.filter(|_| !observe_only()) {
-        let wrong = asked
+    if let Some(server_dry_run) = server_dry_run.filter(|_| !observe_only()) {
+        let wrong = server_dry_run
             .map_or_else(|problem| vec![problem], |document| compare::compare(&document, &reality));
         problems.extend(wrong.into_iter().map(|problem| format!("--dry-run=server: {problem}")));
     }
@@ -306,7 +310,7 @@ fn run_state(file: &Path, components: &Path) -> Problems {
         && let Some(Ok(document)) = &predicted
     {
         problems.extend(gpustack::follow_advice_and_reboot(components, &api, document));
-        say("the printed way out tried");
+        log("the printed way out tried");
     }
     if std::env::var_os("RECORD").is_some() {
         record::write_recording(file, &captured, &reality);
@@ -315,9 +319,10 @@ fn run_state(file: &Path, components: &Path) -> Problems {
         record::keep_capture(file, &captured);
         let document = predicted.as_ref().and_then(|predicted| predicted.as_ref().ok());
         let all = [harness.as_slice(), &problems].concat();
-        let found =
+        let trial_result =
             accuracy::TrialResult::new(document, reality, &all, dry_run.unwrap_or_default());
-        fs::write(result, serde_json::to_string_pretty(&found).expect("JSON")).expect("the result");
+        fs::write(result, serde_json::to_string_pretty(&trial_result).expect("JSON"))
+            .expect("the result");
     }
     if !problems.is_empty() || !harness.is_empty() {
         println!("{}", cluster.log_tails());

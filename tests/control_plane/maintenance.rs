@@ -34,19 +34,19 @@ pub fn trial() -> Trial {
 
 /// Runs the commands in sequence and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        let play = MaintenanceTrial { cluster, components, api };
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        let trial = MaintenanceTrial { cluster, components, api };
         let mut problems = Vec::new();
-        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(2));
+        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(2));
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&play.cluster.kubeconfig), &over, &gap));
-            play.test_drill(&gap, &mut problems);
-            play.test_drain(&mut problems);
-            play.check_audit_log(&mut problems);
-            over.store(true, Ordering::Relaxed);
+            scope.spawn(|| simulate_election(&Api::new(&trial.cluster.kubeconfig), &stop, &gap));
+            trial.test_drill(&gap, &mut problems);
+            trial.test_drain(&mut problems);
+            trial.check_audit_log(&mut problems);
+            stop.store(true, Ordering::Relaxed);
         });
-        play.test_stopped_drain(&mut problems);
+        trial.test_stopped_drain(&mut problems);
         problems
     })
 }
@@ -64,26 +64,26 @@ struct CommandResult {
 }
 
 impl CommandResult {
-    fn from_output(words: &[&str], output: &Output) -> Self {
-        let answer = Self {
+    fn from_output(args: &[&str], output: &Output) -> Self {
+        let result = Self {
             exit: output.status.code(),
             document: serde_json::from_slice(&output.stdout).unwrap_or_default(),
             errors: String::from_utf8_lossy(&output.stderr).into_owned(),
         };
-        println!("{words:?}: exit {:?}\n{}\n{}", answer.exit, answer.document, answer.errors);
-        answer
+        println!("{args:?}: exit {:?}\n{}\n{}", result.exit, result.document, result.errors);
+        result
     }
 }
 
 impl MaintenanceTrial<'_> {
-    fn command(&self, words: &[&str]) -> Command {
+    fn command(&self, args: &[&str]) -> Command {
         let path = std::env::var("PATH").unwrap_or_default();
         // Reset the signal handlers: a shell's background jobs ignore Ctrl-C, and so do their
         // children.
         let mut command = Command::new("env");
         command
             .args(["--default-signal=INT,HUP,TERM", env!("CARGO_BIN_EXE_kubectl-gpustack_ha")])
-            .args(words)
+            .args(args)
             .args(["-o", "json", "--kubeconfig"])
             .arg(&self.cluster.kubeconfig)
             .env("PATH", format!("{}:{path}", self.components.display()))
@@ -91,19 +91,18 @@ impl MaintenanceTrial<'_> {
         command
     }
 
-    fn run(&self, words: &[&str]) -> CommandResult {
-        CommandResult::from_output(words, &self.command(words).output().expect("the binary"))
+    fn run(&self, args: &[&str]) -> CommandResult {
+        CommandResult::from_output(args, &self.command(args).output().expect("the binary"))
     }
 
     fn wait_until_settled(&self) {
-        let led = || {
-            self.api
-                .get(LEASE)
-                .is_ok_and(|lease| !str_at(&lease, "/spec/holderIdentity").is_empty())
-        };
         settling::settle(self.api, Duration::from_secs(8), Duration::from_secs(60), || {
-            led() && settling::missing_pods(self.api).is_empty()
+            self.has_leader() && settling::missing_pods(self.api).is_empty()
         });
+    }
+
+    fn has_leader(&self) -> bool {
+        self.api.get(LEASE).is_ok_and(|lease| !str_at(&lease, "/spec/holderIdentity").is_empty())
     }
 
     fn is_cordoned(&self, node: &str) -> bool {
@@ -114,9 +113,9 @@ impl MaintenanceTrial<'_> {
     /// Checks that a drill drains the leader's node, measures the gap until another replica takes
     /// over, and uncordons the node.
     fn test_drill(&self, gap: &AtomicU64, problems: &mut Vec<String>) {
-        let asked = self.run(&["failover-drill"]);
-        if asked.exit != Some(2) || !asked.errors.contains("--yes") {
-            problems.push(format!("a drill without a terminal: exit {:?}", asked.exit));
+        let unconfirmed = self.run(&["failover-drill"]);
+        if unconfirmed.exit != Some(2) || !unconfirmed.errors.contains("--yes") {
+            problems.push(format!("a drill without a terminal: exit {:?}", unconfirmed.exit));
         }
         for seconds in [0, 1, 5, 20] {
             gap.store(seconds, Ordering::Relaxed);
@@ -128,23 +127,23 @@ impl MaintenanceTrial<'_> {
                 .get(&format!("/api/v1/namespaces/gpustack-system/pods/{pod}"))
                 .expect("the leader");
             let node = str_at(&pod, "/spec/nodeName");
-            let answer = self.run(&["failover-drill", "--yes"]);
+            let result = self.run(&["failover-drill", "--yes"]);
             let after = self.api.get(LEASE).expect("the lease");
-            let report = &answer.document;
+            let report = &result.document;
             let wanted = json!({"node": node, "outcome": "passed", "because": null, "released": true, "uncordoned": true,
                 "from": leader, "to": after["spec"]["holderIdentity"]});
             let what = format!("a drill with a gap of {seconds} s");
             check_fields(&what, report, &wanted, problems);
-            let found = report["withoutLeaderSeconds"].as_f64().unwrap_or(-1.0);
-            let meant = f64::from(u32::try_from(seconds).expect("a small number"));
-            if answer.exit != Some(0) || (found - meant).abs() > 2.0 {
+            let measured = report["withoutLeaderSeconds"].as_f64().unwrap_or(-1.0);
+            let expected = f64::from(u32::try_from(seconds).expect("a small number"));
+            if result.exit != Some(0) || (measured - expected).abs() > 2.0 {
                 problems
-                    .push(format!("{what}: exit {:?}, {found} s without a leader", answer.exit));
+                    .push(format!("{what}: exit {:?}, {measured} s without a leader", result.exit));
             }
-            let asked = report["probes"].as_array().map_or(0, Vec::len);
-            if asked < 3 || self.is_cordoned(node) {
+            let probes = report["probes"].as_array().map_or(0, Vec::len);
+            if probes < 3 || self.is_cordoned(node) {
                 problems
-                    .push(format!("{what}: {asked} probes, cordoned {}", self.is_cordoned(node)));
+                    .push(format!("{what}: {probes} probes, cordoned {}", self.is_cordoned(node)));
             }
             self.wait_until_settled();
         }
@@ -159,17 +158,17 @@ impl MaintenanceTrial<'_> {
             .map(|pod| str_at(pod, "/spec/nodeName"))
             .find(|node| !node.is_empty())
             .expect("a pod");
-        let answer = self.run(&["drain", node, "--yes"]);
+        let result = self.run(&["drain", node, "--yes"]);
         check_fields(
             "drain",
-            &answer.document,
+            &result.document,
             &json!({"outcome": "drained", "because": null, "left": [], "unforeseen": [], "undoCommand": self.uncordon_command(node),
                 "cordoned": [{"node": node, "before": false, "after": true}]}),
             problems,
         );
-        let gone = answer.document["evicted"].as_array().map_or(0, Vec::len);
-        if answer.exit != Some(0) || gone == 0 || !self.is_cordoned(node) {
-            problems.push(format!("drain: exit {:?}, {gone} pods went", answer.exit));
+        let gone = result.document["evicted"].as_array().map_or(0, Vec::len);
+        if result.exit != Some(0) || gone == 0 || !self.is_cordoned(node) {
+            problems.push(format!("drain: exit {:?}, {gone} pods went", result.exit));
         }
         let daemon = |pod: &&Value| pod["metadata"]["ownerReferences"][0]["kind"] == "DaemonSet";
         let left: Vec<String> = self
@@ -234,10 +233,10 @@ impl MaintenanceTrial<'_> {
         format!("kubectl --kubeconfig {} uncordon {node}", self.cluster.kubeconfig.display())
     }
 
-    fn kubectl(&self, words: &str) {
-        let words: Vec<String> = words.split(' ').map(str::to_owned).collect();
-        let output = self.cluster.run_kubectl(&words);
-        assert!(output.status.success(), "{words:?}: {output:?}");
+    fn kubectl(&self, args: &str) {
+        let args: Vec<String> = args.split(' ').map(str::to_owned).collect();
+        let output = self.cluster.run_kubectl(&args);
+        assert!(output.status.success(), "{args:?}: {output:?}");
     }
 
     /// Applies `objects` while the nodes in `closed` are cordoned.
@@ -252,11 +251,11 @@ impl MaintenanceTrial<'_> {
 
     /// Drains n4, and calls `act` with the process ID once a pod is terminating.
     fn during_drain(&self, flags: &[&str], act: impl FnOnce(u32)) -> CommandResult {
-        let words = [&["drain", "n4", "--yes", "--accept=replacement-pending"], flags].concat();
+        let args = [&["drain", "n4", "--yes", "--accept=replacement-pending"], flags].concat();
         let ending = |pod: &Value| pod["metadata"]["deletionTimestamp"].is_string();
         let any_ends = || self.api.list("/api/v1/namespaces/default/pods").iter().any(ending);
         wait_until(|| !any_ends());
-        let mut command = self.command(&words);
+        let mut command = self.command(&args);
         let child =
             command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the binary");
         let id = child.id();
@@ -264,30 +263,13 @@ impl MaintenanceTrial<'_> {
         wait_until(any_ends);
         act(id);
         CommandResult::from_output(
-            &words,
+            &args,
             &ended.join().expect("a thread").expect("what it printed"),
         )
     }
 
     /// Checks that a drain that is stopped reports the cause and the remaining pods.
     fn test_stopped_drain(&self, problems: &mut Vec<String>) {
-        let check = |what: &str,
-                     answer: &CommandResult,
-                     exit: i32,
-                     outcome: &str,
-                     because: &str,
-                     problems: &mut Vec<String>| {
-            let document = &answer.document;
-            if answer.exit != Some(exit)
-                || document["outcome"] != outcome
-                || !str_at(document, "/because").contains(because)
-            {
-                problems.push(format!(
-                    "{what}: exit {:?}, {} because {}",
-                    answer.exit, document["outcome"], document["because"]
-                ));
-            }
-        };
         // Two pods that are slow to stop, and another workload with a Service.
         self.apply(
             &json!({"apiVersion": "v1", "kind": "List", "items": [deployment("slow", 2, 25)]}),
@@ -300,43 +282,44 @@ impl MaintenanceTrial<'_> {
             "n4",
         );
 
-        let answer = self.during_drain(&[], |id| self.send_signal("-INT", id));
-        check("Ctrl-C", &answer, 130, "interrupted", "Ctrl-C", problems);
-        if answer.document["left"].as_array().is_none_or(Vec::is_empty) || !self.is_cordoned("n4") {
-            problems.push(format!("Ctrl-C: {}", answer.document));
+        let result = self.during_drain(&[], |id| self.send_signal("-INT", id));
+        check_stopped("Ctrl-C", &result, 130, "interrupted", "Ctrl-C", problems);
+        if result.document["left"].as_array().is_none_or(Vec::is_empty) || !self.is_cordoned("n4") {
+            problems.push(format!("Ctrl-C: {}", result.document));
         }
         self.move_back_to_n4("slow");
 
-        let answer = self.during_drain(&[], |_| self.kubectl("uncordon n4"));
-        check("an uncordon", &answer, 1, "stopped", "n4 was uncordoned", problems);
+        let result = self.during_drain(&[], |_| self.kubectl("uncordon n4"));
+        check_stopped("an uncordon", &result, 1, "stopped", "n4 was uncordoned", problems);
         self.move_back_to_n4("slow");
 
-        let answer =
+        let result =
             self.during_drain(&[], |_| self.kubectl("scale deployment/front --replicas=0"));
-        check(
+        check_stopped(
             "a Service without pods",
-            &answer,
+            &result,
             1,
             "stopped",
             "default/front has no ready endpoint",
             problems,
         );
-        if answer.document["unforeseen"] != json!(["default/front"]) {
+        if result.document["unforeseen"] != json!(["default/front"]) {
             problems.push(format!(
                 "a Service without pods: unforeseen is {}",
-                answer.document["unforeseen"]
+                result.document["unforeseen"]
             ));
         }
         self.move_back_to_n4("slow");
 
         // If the server becomes unreachable, the report shows the last known state.
-        let way = Arc::new(ClosableProxy::default());
-        let there = way.clone();
-        let address = listen(move |stream| there.relay(stream));
-        let answer = self.during_drain(&[&format!("--server=https://{address}")], |_| way.close());
-        check("a lost server", &answer, 3, "failed", "as it was seen last", problems);
-        if answer.document["left"].as_array().is_none_or(Vec::is_empty) {
-            problems.push(format!("a lost server: {}", answer.document));
+        let proxy = Arc::new(ClosableProxy::default());
+        let shared = proxy.clone();
+        let address = listen(move |stream| shared.relay(stream));
+        let result =
+            self.during_drain(&[&format!("--server=https://{address}")], |_| proxy.close());
+        check_stopped("a lost server", &result, 3, "failed", "as it was seen last", problems);
+        if result.document["left"].as_array().is_none_or(Vec::is_empty) {
+            problems.push(format!("a lost server: {}", result.document));
         }
         self.kubectl("uncordon n4");
         self.kubectl("delete deployment slow front");
@@ -353,10 +336,10 @@ impl MaintenanceTrial<'_> {
             "n1 n2 n3",
         );
         self.kubectl("wait --for=condition=Available deployment/guarded --timeout=60s");
-        let answer = self.during_drain(&["--stuck-after=12s"], |_| {
+        let result = self.during_drain(&["--stuck-after=12s"], |_| {
             self.kubectl(r#"patch pdb guarded --type=merge -p {"spec":{"maxUnavailable":0}}"#);
         });
-        check("a budget", &answer, 1, "stuck", "it waits for default/guarded-", problems);
+        check_stopped("a budget", &result, 1, "stuck", "it waits for default/guarded-", problems);
     }
 
     /// Moves the pods of a Deployment back to n4.
@@ -371,6 +354,27 @@ impl MaintenanceTrial<'_> {
     fn send_signal(&self, signal: &str, process: u32) {
         let sent = Command::new("kill").args([signal, &process.to_string()]).status();
         assert!(sent.expect("kill").success());
+    }
+}
+
+/// Checks the exit code, the outcome and the reported cause of a drain that was stopped.
+fn check_stopped(
+    what: &str,
+    result: &CommandResult,
+    exit: i32,
+    outcome: &str,
+    because: &str,
+    problems: &mut Vec<String>,
+) {
+    let document = &result.document;
+    if result.exit != Some(exit)
+        || document["outcome"] != outcome
+        || !str_at(document, "/because").contains(because)
+    {
+        problems.push(format!(
+            "{what}: exit {:?}, {} because {}",
+            result.exit, document["outcome"], document["because"]
+        ));
     }
 }
 
@@ -414,11 +418,11 @@ fn deployment(name: &str, replicas: u32, stop: u32) -> Value {
                 "containers": [{"name": "main", "image": "none"}]}}}})
 }
 
-/// Records a problem for each field of `found` that differs from `wanted`.
-fn check_fields(what: &str, found: &Value, wanted: &Value, problems: &mut Vec<String>) {
+/// Records a problem for each field of `actual` that differs from `wanted`.
+fn check_fields(what: &str, actual: &Value, wanted: &Value, problems: &mut Vec<String>) {
     for (field, wanted) in wanted.as_object().into_iter().flatten() {
-        if found[field] != *wanted {
-            problems.push(format!("{what}: {field} is {} instead of {wanted}", found[field]));
+        if actual[field] != *wanted {
+            problems.push(format!("{what}: {field} is {} instead of {wanted}", actual[field]));
         }
     }
 }
@@ -428,18 +432,14 @@ const RENEWAL_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Simulates leader election. The leader renews the Lease and releases it on exit. Another replica
 /// acquires it `gap` seconds later.
-pub fn simulate_election(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
+pub fn simulate_election(api: &Api, stop: &AtomicBool, gap: &AtomicU64) {
     let mut released = None;
     let mut renewed = Instant::now();
-    while !over.load(Ordering::Relaxed) {
+    while !stop.load(Ordering::Relaxed) {
         std::thread::sleep(Duration::from_millis(100));
         let lease = api.get(LEASE).expect("the lease");
         let pods = api.list("/api/v1/namespaces/gpustack-system/pods");
-        let workers = || {
-            pods.iter().filter(|pod| {
-                str_at(pod, "/metadata/name").starts_with("gpustack-operator-worker-")
-            })
-        };
+        let workers = || pods.iter().filter(|pod| is_operator_worker(pod));
         let holder = str_at(&lease, "/spec/holderIdentity");
         let name = |pod: &Value| str_at(pod, "/metadata/name").to_owned();
         let leads = |pod: &Value| {
@@ -473,4 +473,8 @@ pub fn simulate_election(api: &Api, over: &AtomicBool, gap: &AtomicU64) {
         let spec = json!({"holderIdentity": identity, "renewTime": load::future_renew_time()});
         api.merge_patch(LEASE, &json!({"spec": spec})).expect("a lease that is written");
     }
+}
+
+fn is_operator_worker(pod: &Value) -> bool {
+    str_at(pod, "/metadata/name").starts_with("gpustack-operator-worker-")
 }

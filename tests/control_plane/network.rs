@@ -78,16 +78,17 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
 
 /// Routes all node, pod and Service addresses to loopback. Must run inside the namespaces.
 pub fn route_to_loopback() {
-    let ip = |arguments: &[&str]| {
-        let status = Command::new("ip").args(arguments).status();
-        assert!(
-            status.is_ok_and(|status| status.success()),
-            "`ip {}` failed: install iproute2",
-            arguments.join(" ")
-        );
-    };
-    ip(&["link", "set", "lo", "up"]);
+    run_ip(&["link", "set", "lo", "up"]);
     for range in ["10.10.0.0/16", "10.20.0.0/16", "10.96.0.0/16"] {
-        ip(&["route", "add", "local", range, "dev", "lo"]);
+        run_ip(&["route", "add", "local", range, "dev", "lo"]);
     }
+}
+
+fn run_ip(arguments: &[&str]) {
+    let status = Command::new("ip").args(arguments).status();
+    assert!(
+        status.is_ok_and(|status| status.success()),
+        "`ip {}` failed: install iproute2",
+        arguments.join(" ")
+    );
 }

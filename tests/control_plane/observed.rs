@@ -119,9 +119,9 @@ impl ProbeReality {
 }
 
 impl Reality {
-    /// Sums `of` over the replacements of all workloads.
-    pub fn sum_replacements(&self, of: impl Fn(&Replacements) -> usize) -> usize {
-        self.replacements.values().map(of).sum()
+    /// Sums `count` over the replacements of all workloads.
+    pub fn sum_replacements(&self, count: impl Fn(&Replacements) -> usize) -> usize {
+        self.replacements.values().map(count).sum()
     }
 
     /// Returns whether kubectl waits forever for `pod`, because it stays Terminating or its

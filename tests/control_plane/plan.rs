@@ -34,20 +34,20 @@ pub fn trial() -> Trial {
 
 /// Creates and runs a plan, and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
         for node in api.list("/api/v1/nodes") {
             let path = format!("/api/v1/nodes/{}/status", str_at(&node, "/metadata/name"));
             let booted = json!({"status": {"nodeInfo": {"bootID": "first"}}});
             api.merge_patch(&path, &booted).expect("a node's status");
         }
-        let (over, gap) = (AtomicBool::new(false), AtomicU64::new(1));
+        let (stop, gap) = (AtomicBool::new(false), AtomicU64::new(1));
         let mut problems = Vec::new();
         std::thread::scope(|scope| {
-            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &over, &gap));
-            let watch = scope.spawn(|| watch_for_outages(&Api::new(&cluster.kubeconfig), &over));
+            scope.spawn(|| simulate_election(&Api::new(&cluster.kubeconfig), &stop, &gap));
+            let watch = scope.spawn(|| watch_for_outages(&Api::new(&cluster.kubeconfig), &stop));
             run_plan_script(cluster, components, api, &mut problems);
-            over.store(true, Ordering::Relaxed);
+            stop.store(true, Ordering::Relaxed);
             let unserved = watch.join().expect("the watch");
             if !unserved.is_empty() {
                 problems.push(format!("unserved meanwhile: {unserved:?}"));
@@ -60,25 +60,8 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
 fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &mut Vec<String>) {
     let folder = cluster.file_path("plan");
     fs::create_dir(&folder).expect("a folder");
-    let run = |program: &Path, words: &[&str]| -> Output {
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
-        let own = binary.parent().expect("a folder").display();
-        let path =
-            format!("{own}:{}:{}", components.display(), std::env::var("PATH").unwrap_or_default());
-        let output = Command::new(program)
-            .args(words)
-            .current_dir(&folder)
-            .env("PATH", path)
-            .env("KUBECONFIG", &cluster.kubeconfig)
-            .env("WORK", MAINTENANCE_COMMAND)
-            .stdin(Stdio::null())
-            .output()
-            .expect("a command");
-        let said = [&output.stdout, &output.stderr]
-            .map(|bytes| String::from_utf8_lossy(bytes).into_owned());
-        println!("{words:?}: {}\n{}\n{}", output.status, said[0], said[1]);
-        output
-    };
+    let run =
+        |program: &Path, args: &[&str]| run_in_folder(cluster, components, &folder, program, args);
     settling::settle(api, Duration::from_secs(8), Duration::from_secs(60), || {
         settling::missing_pods(api).is_empty()
     });
@@ -87,21 +70,11 @@ fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &m
     fs::write(folder.join("plan.sh"), &planned.stdout).expect("a script");
 
     let stopped = run(Path::new("sh"), &["plan.sh"]);
-    let marked = || -> Vec<String> {
-        let nodes = api.list("/api/v1/nodes");
-        let ours = |taint: &Value| {
-            taint["key"].as_str().is_some_and(|key| key.starts_with("gpustack-ha/"))
-        };
-        let marked = |node: &&Value| {
-            node["spec"]["taints"].as_array().is_some_and(|taints| taints.iter().any(ours))
-        };
-        nodes.iter().filter(marked).map(|node| str_at(node, "/metadata/name").to_owned()).collect()
-    };
-    if stopped.status.code() != Some(130) || !marked().is_empty() {
+    if stopped.status.code() != Some(130) || !tainted_nodes(api).is_empty() {
         problems.push(format!(
             "stopped with {}, taints are left on {:?}",
             stopped.status,
-            marked()
+            tainted_nodes(api)
         ));
     }
     let finished = run(Path::new("sh"), &["plan.sh"]);
@@ -110,11 +83,11 @@ fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &m
         .into_iter()
         .filter(|node| node["spec"]["unschedulable"] == true)
         .collect();
-    if !finished.status.success() || !marked().is_empty() || !cordoned.is_empty() {
+    if !finished.status.success() || !tainted_nodes(api).is_empty() || !cordoned.is_empty() {
         problems.push(format!(
             "finished with {}, taints on {:?}, cordoned: {}",
             finished.status,
-            marked(),
+            tainted_nodes(api),
             cordoned.len()
         ));
     }
@@ -130,31 +103,52 @@ fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &m
     }
 }
 
-/// Polls until `over` is set. Returns the Services that lost all their endpoints, and the PDBs that
-/// had fewer healthy pods than they require.
-fn watch_for_outages(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
-    let answered = || -> BTreeSet<String> {
-        let slices = api.list("/apis/discovery.k8s.io/v1/endpointslices");
-        let ready = |slice: &&Value| {
-            let endpoints = slice["endpoints"].as_array();
-            endpoints.is_some_and(|endpoints| {
-                endpoints.iter().any(|endpoint| endpoint["conditions"]["ready"] == true)
-            })
-        };
-        let name = |slice: &Value| {
-            format!(
-                "{}/{}",
-                str_at(slice, "/metadata/namespace"),
-                slice["metadata"]["labels"]["kubernetes.io/service-name"]
-            )
-        };
-        slices.iter().filter(ready).map(name).collect()
+/// Returns the nodes that have one of the plugin's taints.
+fn tainted_nodes(api: &Api) -> Vec<String> {
+    let nodes = api.list("/api/v1/nodes");
+    let ours =
+        |taint: &Value| taint["key"].as_str().is_some_and(|key| key.starts_with("gpustack-ha/"));
+    let tainted = |node: &&Value| {
+        node["spec"]["taints"].as_array().is_some_and(|taints| taints.iter().any(ours))
     };
-    let before = answered();
+    nodes.iter().filter(tainted).map(|node| str_at(node, "/metadata/name").to_owned()).collect()
+}
+
+/// Runs a program in `folder` with the plugin and kubectl on `PATH`, and prints its output.
+fn run_in_folder(
+    cluster: &Cluster,
+    components: &Path,
+    folder: &Path,
+    program: &Path,
+    args: &[&str],
+) -> Output {
+    let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let own = binary.parent().expect("a folder").display();
+    let path =
+        format!("{own}:{}:{}", components.display(), std::env::var("PATH").unwrap_or_default());
+    let output = Command::new(program)
+        .args(args)
+        .current_dir(folder)
+        .env("PATH", path)
+        .env("KUBECONFIG", &cluster.kubeconfig)
+        .env("WORK", MAINTENANCE_COMMAND)
+        .stdin(Stdio::null())
+        .output()
+        .expect("a command");
+    let printed =
+        [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes).into_owned());
+    println!("{args:?}: {}\n{}\n{}", output.status, printed[0], printed[1]);
+    output
+}
+
+/// Polls until `stop` is set. Returns the Services that lost all their endpoints, and the PDBs that
+/// had fewer healthy pods than they require.
+fn watch_for_outages(api: &Api, stop: &AtomicBool) -> BTreeSet<String> {
+    let before = served_services(api);
     let mut missed = BTreeSet::new();
-    while !over.load(Ordering::Relaxed) {
+    while !stop.load(Ordering::Relaxed) {
         std::thread::sleep(Duration::from_millis(200));
-        missed.extend(before.difference(&answered()).cloned());
+        missed.extend(before.difference(&served_services(api)).cloned());
         for budget in api.list("/apis/policy/v1/poddisruptionbudgets") {
             let number = |field: &str| budget["status"][field].as_i64().unwrap_or(0);
             if number("currentHealthy") < number("desiredHealthy") {
@@ -163,4 +157,25 @@ fn watch_for_outages(api: &Api, over: &AtomicBool) -> BTreeSet<String> {
         }
     }
     missed
+}
+
+/// Returns the Services that have a ready endpoint.
+fn served_services(api: &Api) -> BTreeSet<String> {
+    let slices = api.list("/apis/discovery.k8s.io/v1/endpointslices");
+    slices.iter().filter(|slice| has_ready_endpoint(slice)).map(service_name).collect()
+}
+
+fn has_ready_endpoint(slice: &Value) -> bool {
+    let endpoints = slice["endpoints"].as_array();
+    endpoints.is_some_and(|endpoints| {
+        endpoints.iter().any(|endpoint| endpoint["conditions"]["ready"] == true)
+    })
+}
+
+fn service_name(slice: &Value) -> String {
+    format!(
+        "{}/{}",
+        str_at(slice, "/metadata/namespace"),
+        slice["metadata"]["labels"]["kubernetes.io/service-name"]
+    )
 }

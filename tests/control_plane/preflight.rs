@@ -64,25 +64,26 @@ fn compare_with_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, Stri
     let mut tries = 0;
     loop {
         let mut live = run_to_document(&mut preflight_command(cluster, drain))?;
-        let mut words = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
-        words.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig).arg("-O").arg(&file);
-        let output = words.stdin(Stdio::null()).output().map_err(|error| error.to_string())?;
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig).arg("-O").arg(&file);
+        let output = command.stdin(Stdio::null()).output().map_err(|error| error.to_string())?;
         if !output.status.success() || !output.stderr.is_empty() {
             return Err(format!("snapshot: {}", String::from_utf8_lossy(&output.stderr)));
         }
-        let mut read = run_to_document(preflight_command(cluster, drain).arg("-f").arg(&file))?;
-        let answer = live.clone();
-        for document in [&mut live, &mut read] {
+        let mut from_snapshot =
+            run_to_document(preflight_command(cluster, drain).arg("-f").arg(&file))?;
+        let original = live.clone();
+        for document in [&mut live, &mut from_snapshot] {
             document["source"] = Value::Null;
             document["observedAt"] = Value::Null;
         }
         tries += 1;
-        if live == read {
-            return Ok(answer);
+        if live == from_snapshot {
+            return Ok(original);
         }
         if tries == MAX_ATTEMPTS {
             return Err(format!(
-                "a snapshot answers otherwise:\n  live:     {live}\n  snapshot: {read}"
+                "a snapshot answers otherwise:\n  live:     {live}\n  snapshot: {from_snapshot}"
             ));
         }
     }
@@ -153,13 +154,13 @@ fn without_source(document: &Value) -> Value {
 /// Removes the commands from the suggested fixes and keeps only their effects. The right command
 /// depends on how long a pod has been Terminating or not Ready, which plain files do not show.
 fn without_commands(mut document: Value) -> Value {
-    let has_way = document["ways"][0].is_object();
-    for way in document["ways"].as_array_mut().into_iter().flatten() {
+    let has_plan = document["ways"][0].is_object();
+    for plan in document["ways"].as_array_mut().into_iter().flatten() {
         for field in ["steps", "before", "after", "verdict"] {
-            way[field].take();
+            plan[field].take();
         }
     }
-    if has_way {
+    if has_plan {
         // This field describes the commands.
         document["headline"]["todo"].take();
     }

@@ -85,25 +85,25 @@ struct GeneratedState {
 
 impl GeneratedState {
     fn new(seed: u64) -> Self {
-        let mut maker = Generator::new(seed);
+        let mut generator = Generator::new(seed);
         let steps = if seed < FIRST_CROWDED_SEED {
-            let scene = maker.generate_nodes();
-            maker.maybe_add_priority_classes();
-            maker.add_scenario(scene);
-            maker.add_workloads();
-            maker.generate_steps()
+            let scenario = generator.generate_nodes();
+            generator.maybe_add_priority_classes();
+            generator.add_scenario(scenario);
+            generator.add_workloads();
+            generator.generate_steps()
         } else if seed < FIRST_BUSY_SEED {
-            maker.generate_crowded_cluster()
+            generator.generate_crowded_cluster()
         } else if seed < FIRST_NEXT_POD_SEED {
-            maker.generate_busy_cluster()
+            generator.generate_busy_cluster()
         } else {
-            maker.generate_changed_templates()
+            generator.generate_changed_templates()
         };
-        let hard: Vec<&str> = maker.scenarios.iter().copied().collect();
+        let hard: Vec<&str> = generator.scenarios.iter().copied().collect();
         let title = format!("seed {seed} of generator {GENERATOR_VERSION}: {}", hard.join(", "));
-        let head = json!({"kind": "State", "title": title, "rule": "random", "nodes": maker.nodes, "place": maker.place,
-            "probe": maker.probes, "steps": steps});
-        Self { head, objects: maker.objects, scenarios: maker.scenarios }
+        let head = json!({"kind": "State", "title": title, "rule": "random", "nodes": generator.nodes, "place": generator.place,
+            "probe": generator.probes, "steps": steps});
+        Self { head, objects: generator.objects, scenarios: generator.scenarios }
     }
 
     fn to_yaml(&self) -> String {
@@ -134,24 +134,25 @@ pub fn selftest() -> Trial {
     Trial::test("random::holds its shares of hard states", || {
         let mut problems = Vec::new();
         for seeds in [1..=1000] {
-            let made: Vec<GeneratedState> = seeds.clone().map(GeneratedState::new).collect();
-            for (hard, share) in MIN_SCENARIO_PERCENTS {
-                let count = made.iter().filter(|made| made.scenarios.contains(hard)).count();
-                if count * 100 < made.len() * share {
+            let states: Vec<GeneratedState> = seeds.clone().map(GeneratedState::new).collect();
+            for (scenario, share) in MIN_SCENARIO_PERCENTS {
+                let count =
+                    states.iter().filter(|state| state.scenarios.contains(scenario)).count();
+                if count * 100 < states.len() * share {
                     problems.push(format!(
-                        "seeds {seeds:?}: {hard} in {count} of {}, wanted {share} %",
-                        made.len()
+                        "seeds {seeds:?}: {scenario} in {count} of {}, wanted {share} %",
+                        states.len()
                     ));
                 }
             }
         }
-        for (hard, _) in MIN_SCENARIO_PERCENTS {
+        for (scenario, _) in MIN_SCENARIO_PERCENTS {
             if DEFAULT_SEEDS
-                .filter(|seed| GeneratedState::new(*seed).scenarios.contains(hard))
+                .filter(|seed| GeneratedState::new(*seed).scenarios.contains(scenario))
                 .count()
                 < 2
             {
-                problems.push(format!("the fixed seeds hold {hard} less than twice"));
+                problems.push(format!("the fixed seeds hold {scenario} less than twice"));
             }
         }
         if GeneratedState::new(7).to_yaml() != GeneratedState::new(7).to_yaml() {
@@ -250,9 +251,9 @@ impl Generator {
 
     /// Generates the nodes, picks those to drain, and returns the scenario.
     fn generate_nodes(&mut self) -> Scenario {
-        let scene = self.rng.pick(&scenarios::WEIGHTED_SCENARIOS);
+        let scenario = self.rng.pick(&scenarios::WEIGHTED_SCENARIOS);
         self.chart = self.rng.chance(38);
-        let count = if scene.needs_another_node() {
+        let count = if scenario.needs_another_node() {
             self.rng.pick(&[2, 2, 2, 3, 3, 3, 3, 4, 4, 5])
         } else {
             self.rng.pick(&[1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 6])
@@ -305,7 +306,7 @@ impl Generator {
                 self.drained.push(other);
             }
         }
-        scene
+        scenario
     }
 
     /// Generates the steps before the drain, and the drain itself.
@@ -313,7 +314,7 @@ impl Generator {
         let others: Vec<String> =
             self.names.iter().filter(|name| !self.drained.contains(name)).cloned().collect();
         let mut steps = std::mem::take(&mut self.first_steps);
-        let designed = self.scenarios.contains(scenarios::UNFINISHED);
+        let must_not_finish = self.scenarios.contains(scenarios::UNFINISHED);
         if !others.is_empty() && self.rng.chance(22) {
             let other = self.rng.pick(&others);
             if self.rng.chance(35) {
@@ -346,12 +347,12 @@ impl Generator {
         chances.extend(CONFLICTING_FLAGS.into_iter().zip([5, 2, 2, 3, 3, 3, 2]));
         let mut flags = Vec::new();
         for (flag, percent) in chances {
-            let thrown = self.rng.chance(percent);
-            let spoils = designed && CONFLICTING_FLAGS.contains(&flag);
+            let rolled = self.rng.chance(percent);
+            let conflicts = must_not_finish && CONFLICTING_FLAGS.contains(&flag);
             let twice = flags.iter().any(|other: &&str| {
                 flag.split_once('=').is_some_and(|(name, _)| other.starts_with(name))
             });
-            if self.flags.get(flag).copied().unwrap_or(thrown && !spoils) && !twice {
+            if self.flags.get(flag).copied().unwrap_or(rolled && !conflicts) && !twice {
                 flags.push(flag);
             }
         }

@@ -26,28 +26,33 @@ const STATES: [&str; 4] =
     ["webhook-not-placeable", "volume-one-pod-held", "finalizers-two-replicas", "creation-allowed"];
 
 pub fn trials() -> Vec<Trial> {
-    let trial = |name: &'static str| {
-        Trial::test(format!("rights::{name}"), move || {
-            let file = Path::new(env!("CARGO_MANIFEST_DIR"))
-                .join(format!("tests/control_plane/states/{name}.yaml"));
-            harness::run_isolated_trial(&[(RBAC_ENV_VAR, &file)])
-        })
-    };
-    STATES.into_iter().map(trial).collect()
+    STATES.into_iter().map(state_trial).collect()
+}
+
+fn state_trial(name: &'static str) -> Trial {
+    Trial::test(format!("rights::{name}"), move || {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join(format!("tests/control_plane/states/{name}.yaml"));
+        harness::run_isolated_trial(&[(RBAC_ENV_VAR, &file)])
+    })
 }
 
 /// Runs a state up to its drain, runs the commands as restricted users, and returns the problems
 /// found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        let drain = scene.run_steps();
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        let drain = harness.run_steps();
         let mut problems = Vec::new();
         let pods = api.list("/api/v1/pods");
         let drained = pods
             .iter()
             .find(|pod| drain.nodes.iter().any(|node| node == str_at(pod, "/spec/nodeName")));
-        let users = RbacTrial { cluster, drain, one: namespace(drained.expect("a pod to drain")) };
+        let users = RbacTrial {
+            cluster,
+            drain,
+            user_namespace: namespace(drained.expect("a pod to drain")),
+        };
         users.grant();
         users.check_permissions_suffice(&mut problems);
         users.check_missing_permission(&mut problems);
@@ -61,7 +66,7 @@ struct RbacTrial<'a> {
     cluster: &'a Cluster,
     drain: &'a Drain,
     /// The namespace of the users who have permissions in only one.
-    one: &'a str,
+    user_namespace: &'a str,
 }
 
 /// The result of a command.
@@ -82,9 +87,9 @@ fn user_without(kind: Kind) -> String {
 }
 
 impl RbacTrial<'_> {
-    fn run_plugin(&self, words: &[String]) -> Output {
+    fn run_plugin(&self, args: &[String]) -> Output {
         Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-            .args(words)
+            .args(args)
             .arg("--kubeconfig")
             .arg(&self.cluster.kubeconfig)
             .stdin(Stdio::null())
@@ -96,19 +101,19 @@ impl RbacTrial<'_> {
     fn commands(&self) -> Vec<Vec<String>> {
         let preflight =
             ["drain-preflight".to_owned()].into_iter().chain(self.drain.nodes.iter().cloned());
-        let words = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect();
+        let args = |args: &[&str]| args.iter().map(|word| (*word).to_owned()).collect();
         vec![
             preflight.chain(self.drain.flags.iter().cloned()).collect(),
-            words(&["snapshot"]),
-            words(&["placement", "-A"]),
-            words(&["pdb", "-A"]),
-            words(&["leases", "-A"]),
+            args(&["snapshot"]),
+            args(&["placement", "-A"]),
+            args(&["pdb", "-A"]),
+            args(&["leases", "-A"]),
         ]
     }
 
     fn run_as(&self, command: &[String], user: &str, more: &[&str]) -> CommandResult {
         let output = (command[0] != "snapshot").then_some(["-o", "json"]);
-        let words: Vec<String> = command
+        let args: Vec<String> = command
             .iter()
             .map(String::as_str)
             .chain(output.into_iter().flatten())
@@ -116,7 +121,7 @@ impl RbacTrial<'_> {
             .chain(more.iter().copied())
             .map(str::to_owned)
             .collect();
-        let output = self.run_plugin(&words);
+        let output = self.run_plugin(&args);
         CommandResult {
             exit: output.status.code(),
             document: serde_json::from_slice(&output.stdout).ok(),
@@ -140,15 +145,17 @@ impl RbacTrial<'_> {
     /// Applies the roles that `--explain-rbac` prints and binds them with the printed commands.
     /// Also creates, for each kind, a user who may list every other kind.
     fn grant(&self) {
-        for (command, namespace) in
-            self.commands().iter().flat_map(|command| [(command, None), (command, Some(self.one))])
+        for (command, namespace) in self
+            .commands()
+            .iter()
+            .flat_map(|command| [(command, None), (command, Some(self.user_namespace))])
         {
-            let mut words = vec![command[0].clone(), "--explain-rbac".to_owned()];
-            words.extend(command.iter().filter(|word| *word == "-A").cloned());
-            words.extend(
+            let mut args = vec![command[0].clone(), "--explain-rbac".to_owned()];
+            args.extend(command.iter().filter(|word| *word == "-A").cloned());
+            args.extend(
                 namespace.into_iter().flat_map(|namespace| ["-n".to_owned(), namespace.to_owned()]),
             );
-            let output = self.run_plugin(&words);
+            let output = self.run_plugin(&args);
             let text = String::from_utf8(output.stdout).expect("text");
             let user = format!("{}{}", command[0], namespace.map_or("", |_| "-in-one"));
             // The cluster-wide and the namespaced roles have the same name, so rename them per
@@ -161,8 +168,8 @@ impl RbacTrial<'_> {
             assert!(!grants.is_empty(), "{text}");
             for grant in grants {
                 let line = grant.replace("--user=USER", &format!("--user={user}"));
-                let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-                let output = self.cluster.run_kubectl(&words);
+                let args: Vec<String> = line.split(' ').map(str::to_owned).collect();
+                let output = self.cluster.run_kubectl(&args);
                 assert!(
                     output.status.success(),
                     "{line}: {}",
@@ -170,33 +177,17 @@ impl RbacTrial<'_> {
                 );
             }
         }
-        let role = |kind: &str, name: &str, kinds: &mut dyn Iterator<Item = &Kind>| {
-            let rules: Vec<Value> = kinds
-                .map(|kind| json!({"apiGroups": [kind.info().group], "resources": [kind.info().plural], "verbs": ["list"]}))
-                .collect();
-            let metadata = match kind {
-                "Role" => json!({"name": name, "namespace": self.one}),
-                _ => json!({"name": name}),
-            };
-            let group = "rbac.authorization.k8s.io";
-            [
-                json!({"apiVersion": format!("{group}/v1"), "kind": kind, "metadata": metadata, "rules": rules}),
-                json!({"apiVersion": format!("{group}/v1"), "kind": format!("{kind}Binding"), "metadata": metadata,
-                    "roleRef": {"apiGroup": group, "kind": kind, "name": name},
-                    "subjects": [{"apiGroup": group, "kind": "User", "name": name}]}),
-            ]
-        };
         let mut objects: Vec<Value> = Kind::ALL
             .iter()
             .flat_map(|taken| {
-                role(
+                self.list_role(
                     "ClusterRole",
                     &user_without(*taken),
                     &mut Kind::ALL.iter().filter(|kind| *kind != taken),
                 )
             })
             .collect();
-        objects.extend(role(
+        objects.extend(self.list_role(
             "Role",
             "one-namespace",
             &mut Kind::ALL.iter().filter(|kind| kind.info().namespaced),
@@ -204,8 +195,9 @@ impl RbacTrial<'_> {
         self.apply(&json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string());
         // The authorizer sees new roles after a short delay.
         let started = Instant::now();
-        let words = ["get", "pods", "-n", self.one, "--as", "one-namespace"].map(str::to_owned);
-        while !self.cluster.run_kubectl(&words).status.success() {
+        let args =
+            ["get", "pods", "-n", self.user_namespace, "--as", "one-namespace"].map(str::to_owned);
+        while !self.cluster.run_kubectl(&args).status.success() {
             assert!(
                 started.elapsed() < Duration::from_secs(20),
                 "the roles do not come into force"
@@ -214,40 +206,54 @@ impl RbacTrial<'_> {
         }
     }
 
+    /// Builds a Role or ClusterRole that may list `kinds`, and its binding to the user `name`.
+    fn list_role(
+        &self,
+        kind: &str,
+        name: &str,
+        kinds: &mut dyn Iterator<Item = &Kind>,
+    ) -> [Value; 2] {
+        let rules: Vec<Value> = kinds
+                .map(|kind| json!({"apiGroups": [kind.info().group], "resources": [kind.info().plural], "verbs": ["list"]}))
+                .collect();
+        let metadata = match kind {
+            "Role" => json!({"name": name, "namespace": self.user_namespace}),
+            _ => json!({"name": name}),
+        };
+        let group = "rbac.authorization.k8s.io";
+        [
+            json!({"apiVersion": format!("{group}/v1"), "kind": kind, "metadata": metadata, "rules": rules}),
+            json!({"apiVersion": format!("{group}/v1"), "kind": format!("{kind}Binding"), "metadata": metadata,
+                    "roleRef": {"apiGroup": group, "kind": kind, "name": name},
+                    "subjects": [{"apiGroup": group, "kind": "User", "name": name}]}),
+        ]
+    }
+
     /// Checks that a user with the printed permissions gets the same result as an administrator.
     fn check_permissions_suffice(&self, problems: &mut Vec<String>) {
-        let same = |document: Option<&Value>, user: &str| {
-            let mut document = document.cloned().unwrap_or_default();
-            document.as_object_mut().map(|fields| fields.remove("observedAt"));
-            views::without_ages(&mut document);
-            document
-                .to_string()
-                .replace(&format!(" --as {user}"), "")
-                .replace(" --as-group system:masters", "")
-        };
         for command in self.commands() {
             let user = &command[0];
             let wanted = self.run_as_admin(&command);
-            let found = self.run_as(&command, user, &[]);
-            if found.document.is_none() || wanted.exit != found.exit {
+            let result = self.run_as(&command, user, &[]);
+            if result.document.is_none() || wanted.exit != result.exit {
                 problems.push(format!(
                     "{user}: exit {:?} instead of {:?}: {}",
-                    found.exit, wanted.exit, found.errors
+                    result.exit, wanted.exit, result.errors
                 ));
             }
             // A snapshot contains objects that keep changing, such as Leases, so check only that
             // nothing was unread.
             if user == "snapshot" {
-                let gaps = found.document.map(|document| document["notRead"].clone());
+                let gaps = result.document.map(|document| document["notRead"].clone());
                 if gaps != Some(json!([])) {
                     problems.push(format!("snapshot: not read: {gaps:?}"));
                 }
-            } else if same(wanted.document.as_ref(), "administrator")
-                != same(found.document.as_ref(), user)
+            } else if comparable_text(wanted.document.as_ref(), "administrator")
+                != comparable_text(result.document.as_ref(), user)
             {
                 problems.push(format!(
                     "{user}: another answer: {:?} instead of {:?}",
-                    found.document, wanted.document
+                    result.document, wanted.document
                 ));
             }
         }
@@ -260,39 +266,25 @@ impl RbacTrial<'_> {
         let full = self.run_as_admin(preflight).verdict().to_owned();
         println!("the administrator's verdict: {full}");
         for kind in Kind::ALL {
-            let found = self.run_as(preflight, &user_without(*kind), &[]);
-            let info = kind.info();
+            let result = self.run_as(preflight, &user_without(*kind), &[]);
             if *kind == Kind::Node {
-                if found.exit != Some(3)
-                    || found.document.is_some()
-                    || !found.errors.contains("not allowed to list nodes")
+                if result.exit != Some(3)
+                    || result.document.is_some()
+                    || !result.errors.contains("not allowed to list nodes")
                 {
                     problems
-                        .push(format!("without nodes: exit {:?}: {}", found.exit, found.errors));
+                        .push(format!("without nodes: exit {:?}: {}", result.exit, result.errors));
                 }
                 continue;
             }
-            let named = || {
-                let gaps =
-                    found.document.as_ref().and_then(|document| document["notAssessed"].as_array());
-                gaps.into_iter().flatten().any(|gap| {
-                    let right = &gap["missingRight"];
-                    gap["affectsVerdict"] == true
-                        && right["verb"] == "list"
-                        && right["group"] == info.group
-                        && right["resource"] == info.plural
-                        && (!info.namespaced
-                            || right["namespace"].is_string()
-                            || *kind == Kind::Pod
-                            || *kind == Kind::Deployment)
-                })
-            };
-            match found.verdict() {
+            match result.verdict() {
                 verdict if verdict == full => {}
-                "unknown" if named() => println!("without {kind}: unknown"),
+                "unknown" if reports_missing_permission(&result, *kind) => {
+                    println!("without {kind}: unknown")
+                }
                 verdict => problems.push(format!(
                     "without {kind}: {verdict} instead of {full}; {:?} {}",
-                    found.document, found.errors
+                    result.document, result.errors
                 )),
             }
         }
@@ -302,28 +294,30 @@ impl RbacTrial<'_> {
     fn check_namespaced_user(&self, problems: &mut Vec<String>) {
         let commands = self.commands();
         let full = self.run_as_admin(&commands[0]).verdict().to_owned();
-        let found = self.run_as(&commands[0], "drain-preflight-in-one", &["-n", self.one]);
-        if found.document.is_none() || ![full.as_str(), "unknown"].contains(&found.verdict()) {
+        let result =
+            self.run_as(&commands[0], "drain-preflight-in-one", &["-n", self.user_namespace]);
+        if result.document.is_none() || ![full.as_str(), "unknown"].contains(&result.verdict()) {
             problems.push(format!(
                 "printed for one namespace: {} instead of {full}: {}",
-                found.verdict(),
-                found.errors
+                result.verdict(),
+                result.errors
             ));
         }
-        let found = self.run_as(&commands[0], "one-namespace", &["-n", self.one]);
-        if found.exit != Some(3) || !found.errors.contains("permission to list nodes is needed") {
+        let result = self.run_as(&commands[0], "one-namespace", &["-n", self.user_namespace]);
+        if result.exit != Some(3) || !result.errors.contains("permission to list nodes is needed") {
             problems.push(format!(
                 "drain-preflight in one namespace: exit {:?}: {}",
-                found.exit, found.errors
+                result.exit, result.errors
             ));
         }
-        let found = self.run_as(&commands[1], "one-namespace", &["-n", self.one]);
-        let part = |kind: Kind| json!({"group": kind.info().group, "resource": kind.info().plural, "namespace": self.one});
-        let read = found.document.as_ref().and_then(|document| document["read"].as_array());
+        let result = self.run_as(&commands[1], "one-namespace", &["-n", self.user_namespace]);
+        let part = |kind: Kind| json!({"group": kind.info().group, "resource": kind.info().plural, "namespace": self.user_namespace});
+        let read = result.document.as_ref().and_then(|document| document["read"].as_array());
         if !read.is_some_and(|read| {
-            read.contains(&part(Kind::Pod)) && read.iter().all(|part| part["namespace"] == self.one)
+            read.contains(&part(Kind::Pod))
+                && read.iter().all(|part| part["namespace"] == self.user_namespace)
         }) {
-            problems.push(format!("snapshot in one namespace: {read:?}: {}", found.errors));
+            problems.push(format!("snapshot in one namespace: {read:?}: {}", result.errors));
         }
     }
 
@@ -364,4 +358,32 @@ impl RbacTrial<'_> {
             problems.push("the audit log does not have what others write".to_owned());
         }
     }
+}
+
+/// Returns whether a gap that affects the verdict names the permission to list `kind`.
+fn reports_missing_permission(result: &CommandResult, kind: Kind) -> bool {
+    let info = kind.info();
+    let gaps = result.document.as_ref().and_then(|document| document["notAssessed"].as_array());
+    gaps.into_iter().flatten().any(|gap| {
+        let right = &gap["missingRight"];
+        gap["affectsVerdict"] == true
+            && right["verb"] == "list"
+            && right["group"] == info.group
+            && right["resource"] == info.plural
+            && (!info.namespaced
+                || right["namespace"].is_string()
+                || kind == Kind::Pod
+                || kind == Kind::Deployment)
+    })
+}
+
+/// Serializes a document without the parts that depend on the time or the user.
+fn comparable_text(document: Option<&Value>, user: &str) -> String {
+    let mut document = document.cloned().unwrap_or_default();
+    document.as_object_mut().map(|fields| fields.remove("observedAt"));
+    views::without_ages(&mut document);
+    document
+        .to_string()
+        .replace(&format!(" --as {user}"), "")
+        .replace(" --as-group system:masters", "")
 }

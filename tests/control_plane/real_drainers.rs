@@ -54,14 +54,14 @@ pub fn trials() -> Vec<Trial> {
     let Some(folder) = std::env::var_os("DRAINERS").map(PathBuf::from) else {
         return Vec::new();
     };
-    let there = |case: &Case| case.program == "karpenter" || folder.join(case.program).is_file();
-    let trial = |case: Case| {
-        let program = folder.join(case.program);
-        Trial::test(format!("real-{}", case.name), move || {
-            run_isolated_trial(&case, program.clone())
-        })
-    };
-    cases().filter(there).map(trial).collect()
+    let is_available =
+        |case: &Case| case.program == "karpenter" || folder.join(case.program).is_file();
+    cases().filter(is_available).map(|case| case_trial(&folder, case)).collect()
+}
+
+fn case_trial(folder: &Path, case: Case) -> Trial {
+    let program = folder.join(case.program);
+    Trial::test(format!("real-{}", case.name), move || run_isolated_trial(&case, program.clone()))
 }
 
 fn run_isolated_trial(case: &Case, program: PathBuf) -> Result<(), Failed> {
@@ -79,12 +79,12 @@ fn run_isolated_trial(case: &Case, program: PathBuf) -> Result<(), Failed> {
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let case = cases().find(|case| Path::new(case.name) == name).expect("a case");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-    Harness::run(&file, components, |scene| run_case(scene, &case))
+    Harness::run(&file, components, |harness| run_case(harness, &case))
 }
 
 fn run_case(Harness { cluster, api, .. }: &Harness, case: &Case) -> Vec<String> {
     let program = std::env::var_os(PROGRAM_ENV_VAR).expect("a program").into();
-    let mut stage = DrainerCluster {
+    let mut env = DrainerCluster {
         cluster,
         api,
         program,
@@ -92,11 +92,11 @@ fn run_case(Harness { cluster, api, .. }: &Harness, case: &Case) -> Vec<String> 
         problems: Vec::new(),
         children: Vec::new(),
     };
-    stage.apply(case.with);
-    (case.run)(&mut stage);
-    let problems = std::mem::take(&mut stage.problems);
+    env.apply(case.with);
+    (case.run)(&mut env);
+    let problems = std::mem::take(&mut env.problems);
     if !problems.is_empty() {
-        println!("{}", stage.logs());
+        println!("{}", env.logs());
     }
     problems
 }
@@ -130,17 +130,17 @@ impl DrainerCluster<'_> {
 
     /// What is predicted for these nodes.
     fn predict(&self, nodes: &[&str]) -> Value {
-        let words = [&["drain-plan"], nodes, &["--by", self.by]].concat();
-        drainers::run_plugin(self.cluster, &words)
+        let args = [&["drain-plan"], nodes, &["--by", self.by]].concat();
+        drainers::run_plugin(self.cluster, &args)
     }
 
     /// Holds a prediction against what happened, and asks `stuck`.
-    fn compare(&mut self, nodes: &[&str], predicted: &Value, mut happened: ObservedRun) {
+    fn compare(&mut self, nodes: &[&str], predicted: &Value, mut observed: ObservedRun) {
         self.wait_until_settled();
-        happened.pending = drainers::count_pending(self.api);
-        println!("{happened:#?}");
-        let mut problems = happened.compare(predicted);
-        problems.extend(drainers::check_stuck(self.cluster, nodes, &happened, self.by));
+        observed.pending = drainers::count_pending(self.api);
+        println!("{observed:#?}");
+        let mut problems = observed.compare(predicted);
+        problems.extend(drainers::check_stuck(self.cluster, nodes, &observed, self.by));
         if !problems.is_empty() {
             println!("{}", serde_json::to_string_pretty(predicted).expect("a document"));
         }
@@ -159,8 +159,8 @@ impl DrainerCluster<'_> {
     }
 
     /// Whether the process has said this.
-    fn log_contains(&self, name: &str, words: &str) -> bool {
-        fs::read_to_string(self.log_path(name)).unwrap_or_default().contains(words)
+    fn log_contains(&self, name: &str, text: &str) -> bool {
+        fs::read_to_string(self.log_path(name)).unwrap_or_default().contains(text)
     }
 
     /// Waits until this holds, for so many seconds at most.

@@ -48,35 +48,12 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
     let probes: Vec<JoinHandle<ProbeReality>> =
         state.probe.iter().map(|probe| start_probe(&cluster.kubeconfig, probe, &stop)).collect();
 
-    let (ended, words, late) = run_drain(cluster, api, state, drain, &missing_before);
-    // An APIService becomes Available only a few seconds after its backend is back.
-    let available = || {
-        api.list("/apis/apiregistration.k8s.io/v1/apiservices")
-            .iter()
-            .all(|api| has_condition(api, "Available"))
-    };
-    // Wait for slow pods. Pods that never become Ready are marked by an annotation.
-    let starting = |pod: &Value| {
-        let annotated = pod["metadata"]["annotations"]["test.gpustack-ha/never-ready"].is_string();
-        settling::is_active(pod)
-            && !str_at(pod, "/spec/nodeName").is_empty()
-            && !has_condition(pod, "Ready")
-            && !annotated
-            && !is_crashing(pod)
-    };
-    let complete = || {
-        available()
-            && gpustack::all_recreated()
-            && !api.list_cached("/api/v1/pods").iter().any(|pod| starting(pod))
-            && settling::missing_pods(api)
-                .iter()
-                .all(|(key, count)| missing_before.get(key).copied().unwrap_or(0) >= *count)
-    };
+    let (ended, output, late_output) = run_drain(cluster, api, state, drain, &missing_before);
     settling::settle(
         api,
         settle_period(api, state, &missing_before),
         Duration::from_secs(60),
-        complete,
+        || has_recovered(api, &missing_before),
     );
     stop.store(true, Ordering::Relaxed);
 
@@ -94,15 +71,10 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
             ending: pod["metadata"]["deletionTimestamp"].is_string(),
         })
         .collect();
-    let per_node = parse_node_outcomes(drain, ended, &words);
+    let per_node = parse_node_outcomes(drain, ended, &output);
     let (ready_before, ready_after) =
         (count_ready(&before, &sets), count_ready(&after, &sets_after));
-    let fewer = |least: usize| -> BTreeSet<String> {
-        let fell = |(workload, count): &(&String, &usize)| {
-            ready_after.get(*workload).copied().unwrap_or(0) < *(*count).min(&least)
-        };
-        ready_before.iter().filter(fell).map(|(workload, _)| workload.clone()).collect()
-    };
+    let fewer = |least: usize| workloads_below(&ready_before, &ready_after, least);
     let (outcome, short) = (overall_outcome(&per_node).to_owned(), fewer(usize::MAX));
     let budgets = exhausted_budgets(&api.list("/apis/policy/v1/poddisruptionbudgets"));
     let replacements = observe_replacements(api, &before, &after, &sets_after, &missing_before);
@@ -125,9 +97,42 @@ pub fn observe(cluster: &Cluster, api: &Api, state: &State, drain: &Drain) -> Re
         after_uncordon,
         exhausted_budgets: budgets,
         probes: probes.into_iter().map(|probe| probe.join().expect("a probe")).collect(),
-        retried: (!ended).then(|| retried_pods(&late)),
-        kubectl: unique_lines(&words),
+        retried: (!ended).then(|| retried_pods(&late_output)),
+        kubectl: unique_lines(&output),
     }
+}
+
+/// Returns the workloads that have fewer Ready pods than before, and fewer than `least`.
+fn workloads_below(
+    ready_before: &BTreeMap<String, usize>,
+    ready_after: &BTreeMap<String, usize>,
+    least: usize,
+) -> BTreeSet<String> {
+    let fell = |(workload, count): &(&String, &usize)| {
+        ready_after.get(*workload).copied().unwrap_or(0) < *(*count).min(&least)
+    };
+    ready_before.iter().filter(fell).map(|(workload, _)| workload.clone()).collect()
+}
+
+/// Returns whether every pod and APIService that can come back after the drain has done so.
+fn has_recovered(api: &Api, missing_before: &BTreeMap<String, usize>) -> bool {
+    // An APIService becomes Available only a few seconds after its backend is back.
+    settling::api_services_available(api)
+        && gpustack::all_recreated()
+        && !api.list_cached("/api/v1/pods").iter().any(|pod| is_starting(pod))
+        && settling::missing_pods(api)
+            .iter()
+            .all(|(key, count)| missing_before.get(key).copied().unwrap_or(0) >= *count)
+}
+
+/// Returns whether a pod is expected to become Ready. An annotation marks those that never do.
+fn is_starting(pod: &Value) -> bool {
+    let annotated = pod["metadata"]["annotations"]["test.gpustack-ha/never-ready"].is_string();
+    settling::is_active(pod)
+        && !str_at(pod, "/spec/nodeName").is_empty()
+        && !has_condition(pod, "Ready")
+        && !annotated
+        && !is_crashing(pod)
 }
 
 /// Uncordons the drained nodes and waits for the pods that can run on them.
@@ -163,19 +168,22 @@ fn run_drain(
     missing_before: &BTreeMap<String, usize>,
 ) -> (bool, String, String) {
     let log = cluster.file_path("drain.log");
-    let output = File::create(&log).expect("a log");
+    let log_file = File::create(&log).expect("a log");
     let arguments: Vec<String> = ["drain".to_owned()]
         .into_iter()
         .chain(drain.nodes.iter().cloned())
         .chain(drain.flags.iter().cloned())
         .collect();
     let mut command = cluster.kubectl(&arguments);
-    let mut child =
-        command.stdout(output.try_clone().expect("a log")).stderr(output).spawn().expect("kubectl");
+    let mut child = command
+        .stdout(log_file.try_clone().expect("a log"))
+        .stderr(log_file)
+        .spawn()
+        .expect("kubectl");
     let start = Instant::now();
     let mut since = start;
-    let said = || fs::read_to_string(&log).unwrap_or_default();
-    let mut until_then = 0;
+    let read_log = || fs::read_to_string(&log).unwrap_or_default();
+    let mut length_at_last_change = 0;
     let deadline = DEADLINE + timeout(drain);
     let ended = loop {
         if child.try_wait().expect("kubectl").is_some() {
@@ -184,7 +192,7 @@ fn run_drain(
         let changed = settling::last_changed(api);
         if changed > since {
             since = changed;
-            until_then = said().len();
+            length_at_last_change = read_log().len();
         }
         let quiet = QUIET_PERIOD + timeout(drain);
         if (since.elapsed() > quiet && since.elapsed() > settle_period(api, state, missing_before))
@@ -196,9 +204,9 @@ fn run_drain(
         }
         std::thread::sleep(Duration::from_millis(500));
     };
-    let words = said();
-    let late = words.get(until_then..).unwrap_or_default().to_owned();
-    (ended, words, late)
+    let output = read_log();
+    let late_output = output.get(length_at_last_change..).unwrap_or_default().to_owned();
+    (ended, output, late_output)
 }
 
 /// Counts the Ready pods of each workload.
@@ -220,29 +228,45 @@ fn drained_leaders(
     sets: &[Value],
 ) -> BTreeMap<String, String> {
     let leases = api.list("/apis/coordination.k8s.io/v1/leases");
-    let holder = |stated: &Value| {
-        let workload = stated["metadata"]["annotations"].get(load::HOLDER_ANNOTATION)?;
-        let same = |lease: &&Value| {
-            namespace(lease) == namespace(stated)
-                && lease["metadata"]["name"] == stated["metadata"]["name"]
-        };
-        let identity = str_at(leases.iter().find(same)?, "/spec/holderIdentity");
-        let holds = |pod: &&Value| {
-            let (name, node) = (str_at(pod, "/metadata/name"), str_at(pod, "/spec/nodeName"));
-            let named = |who: &str| {
-                identity
-                    .strip_prefix(who)
-                    .is_some_and(|rest| rest.is_empty() || rest.starts_with('_'))
-            };
-            let named = named(name) || named(node);
-            named
-                && *workload == observed::workload_key(pod, sets)
-                && drain.nodes.iter().any(|drained| drained == node)
-        };
-        let lease = format!("{}/{}", namespace(stated), str_at(stated, "/metadata/name"));
-        Some((lease, str_at(pods.iter().find(holds)?, "/metadata/name").to_owned()))
+    state
+        .objects
+        .iter()
+        .filter(|object| object["kind"] == "Lease")
+        .filter_map(|stated| drained_leader(stated, &leases, drain, pods, sets))
+        .collect()
+}
+
+/// Returns the names of one of the state's Leases and of its holder, if that is on a drained node.
+fn drained_leader(
+    stated: &Value,
+    leases: &[Value],
+    drain: &Drain,
+    pods: &[Value],
+    sets: &[Value],
+) -> Option<(String, String)> {
+    let workload = stated["metadata"]["annotations"].get(load::HOLDER_ANNOTATION)?;
+    let same = |lease: &&Value| {
+        namespace(lease) == namespace(stated)
+            && lease["metadata"]["name"] == stated["metadata"]["name"]
     };
-    state.objects.iter().filter(|object| object["kind"] == "Lease").filter_map(holder).collect()
+    let identity = str_at(leases.iter().find(same)?, "/spec/holderIdentity");
+    let is_drained =
+        |pod: &&Value| drain.nodes.iter().any(|node| node == str_at(pod, "/spec/nodeName"));
+    let holder =
+        pods.iter().filter(is_drained).find(|pod| holds_lease(pod, identity, workload, sets))?;
+    let lease = format!("{}/{}", namespace(stated), str_at(stated, "/metadata/name"));
+    Some((lease, str_at(holder, "/metadata/name").to_owned()))
+}
+
+fn holds_lease(pod: &Value, identity: &str, workload: &Value, sets: &[Value]) -> bool {
+    let (name, node) = (str_at(pod, "/metadata/name"), str_at(pod, "/spec/nodeName"));
+    (identity_names(identity, name) || identity_names(identity, node))
+        && *workload == observed::workload_key(pod, sets)
+}
+
+/// Returns whether a Lease's holder identity is `name`, with or without a suffix after `_`.
+fn identity_names(identity: &str, name: &str) -> bool {
+    identity.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with('_'))
 }
 
 fn exhausted_budgets(budgets: &[Value]) -> BTreeSet<String> {
@@ -256,14 +280,14 @@ fn exhausted_budgets(budgets: &[Value]) -> BTreeSet<String> {
 
 /// Extracts the pods from lines like `error when evicting pods/"web-1" -n "app" (will retry after
 /// 5s): …`.
-fn retried_pods(words: &str) -> BTreeSet<String> {
-    let pod = |line: &str| {
-        let mut quoted =
-            line.strip_prefix("error when evicting pods/")?.split('"').skip(1).step_by(2);
-        let (name, namespace) = (quoted.next()?, quoted.next()?);
-        line.contains("(will retry").then(|| format!("{namespace}/{name}"))
-    };
-    words.lines().filter_map(pod).collect()
+fn retried_pods(output: &str) -> BTreeSet<String> {
+    output.lines().filter_map(retried_pod).collect()
+}
+
+fn retried_pod(line: &str) -> Option<String> {
+    let mut quoted = line.strip_prefix("error when evicting pods/")?.split('"').skip(1).step_by(2);
+    let (name, namespace) = (quoted.next()?, quoted.next()?);
+    line.contains("(will retry").then(|| format!("{namespace}/{name}"))
 }
 
 /// Returns the time after which kubectl gives up on a node or skips Terminating pods, even if
@@ -286,16 +310,16 @@ fn pod_fate(pod: &Value, after: &[Value]) -> Fate {
 }
 
 /// Parses kubectl's output into the outcome of each node.
-fn parse_node_outcomes(drain: &Drain, ended: bool, words: &str) -> Vec<NodeReality> {
+fn parse_node_outcomes(drain: &Drain, ended: bool, output: &str) -> Vec<NodeReality> {
     let mut hanging = !ended;
     drain
         .nodes
         .iter()
         .map(|node| {
-            let failure = words
+            let failure = output
                 .lines()
                 .find(|line| line.contains(&format!("unable to drain node \"{node}\"")));
-            let outcome = if words.contains(&format!("node/{node} drained")) {
+            let outcome = if output.contains(&format!("node/{node} drained")) {
                 "finishes"
             } else if let Some(failure) = failure {
                 if failure.contains("cannot delete") { "refused" } else { "fails" }
@@ -334,12 +358,12 @@ fn observe_replacements(
     missing_before: &BTreeMap<String, usize>,
 ) -> BTreeMap<String, Replacements> {
     let old: BTreeSet<&str> = before.iter().map(|pod| str_at(pod, "/metadata/uid")).collect();
-    let mut found: BTreeMap<String, Replacements> = BTreeMap::new();
+    let mut replacements: BTreeMap<String, Replacements> = BTreeMap::new();
     for pod in after
         .iter()
         .filter(|pod| !old.contains(str_at(pod, "/metadata/uid")) && settling::is_active(pod))
     {
-        let entry = found.entry(observed::workload_key(pod, sets)).or_default();
+        let entry = replacements.entry(observed::workload_key(pod, sets)).or_default();
         let node = str_at(pod, "/spec/nodeName").to_owned();
         if node.is_empty()
             && pod["spec"]["schedulingGates"].as_array().is_some_and(|gates| !gates.is_empty())
@@ -359,39 +383,38 @@ fn observe_replacements(
     for (key, count) in &missing {
         let new = count.saturating_sub(missing_before.get(key).copied().unwrap_or(0));
         if new > 0 {
-            found.entry(key.clone()).or_default().not_created = new;
+            replacements.entry(key.clone()).or_default().not_created = new;
         }
     }
     // Pods that were already missing, for example during a Job's backoff, are not replacements for
     // this drain.
     for (key, before) in missing_before {
         let made = before.saturating_sub(missing.get(key).copied().unwrap_or(0));
-        if let Some(entry) = found.get_mut(key) {
+        if let Some(entry) = replacements.get_mut(key) {
             let landed = made.min(entry.landed.len());
             entry.landed.truncate(entry.landed.len() - landed);
             entry.pending = entry.pending.saturating_sub(made - landed);
         }
     }
-    let idle = |pod: &&Value| {
-        [
-            str_at(pod, "/status/reason"),
-            str_at(pod, "/status/containerStatuses/0/state/waiting/reason"),
-        ]
-        .iter()
-        .any(|reason| kubelet::IDLE.contains(reason))
-    };
-    for pod in after.iter().filter(idle) {
-        let entry = found.entry(observed::workload_key(pod, sets)).or_default();
+    for pod in after.iter().filter(|pod| cannot_run(pod)) {
+        let entry = replacements.entry(observed::workload_key(pod, sets)).or_default();
         entry.not_running.insert(str_at(pod, "/spec/nodeName").to_owned());
         (entry.never_ready, entry.not_created) = (Vec::new(), 0);
     }
-    found
+    replacements
+}
+
+/// Returns whether the kubelet rejected a pod, or cannot mount its volumes.
+fn cannot_run(pod: &Value) -> bool {
+    [str_at(pod, "/status/reason"), str_at(pod, "/status/containerStatuses/0/state/waiting/reason")]
+        .iter()
+        .any(|reason| kubelet::NOT_RUNNING_REASONS.contains(reason))
 }
 
 /// Returns the non-empty lines in order, without duplicates.
-fn unique_lines(words: &str) -> Vec<String> {
+fn unique_lines(output: &str) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    words
+    output
         .lines()
         .filter(|line| !line.trim().is_empty() && seen.insert(*line))
         .map(str::to_owned)
@@ -426,14 +449,7 @@ fn start_probe(
     let (ready, first) = std::sync::mpsc::channel();
     let thread = std::thread::spawn(move || {
         let api = Api::new(&kubeconfig);
-        let refused =
-            || match body.as_ref().map_or_else(|| api.get(&path), |body| api.post(&path, body)) {
-                Ok(_) => false,
-                Err(refusal) => {
-                    refusal.message.contains("failed calling webhook")
-                        || (body.is_none() && refusal.code >= 500)
-                }
-            };
+        let refused = || probe_fails(&api, &path, body.as_ref());
         let mut seen = ProbeReality {
             what: what.to_owned(),
             name,
@@ -442,11 +458,11 @@ fn start_probe(
             at_end: false,
         };
         let _ = ready.send(());
-        let mut row: Option<Instant> = None;
+        let mut failing_since: Option<Instant> = None;
         while !stop.load(Ordering::Relaxed) {
             seen.at_end = refused();
-            row = seen.at_end.then(|| row.unwrap_or_else(Instant::now));
-            if let Some(start) = row {
+            failing_since = seen.at_end.then(|| failing_since.unwrap_or_else(Instant::now));
+            if let Some(start) = failing_since {
                 seen.refused_seconds = seen.refused_seconds.max(start.elapsed().as_secs_f64());
             }
             std::thread::sleep(Duration::from_millis(100));
@@ -455,4 +471,15 @@ fn start_probe(
     });
     let _ = first.recv_timeout(Duration::from_secs(10));
     thread
+}
+
+/// Sends a probe, and returns whether it failed because a webhook or an aggregated API is down.
+fn probe_fails(api: &Api, path: &str, body: Option<&Value>) -> bool {
+    match body.map_or_else(|| api.get(path), |body| api.post(path, body)) {
+        Ok(_) => false,
+        Err(error) => {
+            error.message.contains("failed calling webhook")
+                || (body.is_none() && error.code >= 500)
+        }
+    }
 }

@@ -87,33 +87,44 @@ fn expect_problems(problems: Vec<String>) -> Result<(), Failed> {
 
 /// Returns trials that change the document and the observed drain. Each must detect a mismatch.
 fn mismatch_trials() -> Vec<Trial> {
-    let hang = |name: &str, change: fn(&mut Value, &mut Reality)| {
-        Trial::test(format!("comparison::notices {name}"), move || {
-            let (mut document, mut reality) = hanging_drain();
-            change(&mut document, &mut reality);
-            expect_problems(compare(&document, &reality))
-        })
-    };
     vec![
-        hang("another stuck pod", |document, _| document["evictions"][1]["action"] = json!("keep")),
-        hang("a pod that fails instead of being stuck", |document, _| {
+        hang_trial("another stuck pod", |document, _| {
+            document["evictions"][1]["action"] = json!("keep")
+        }),
+        hang_trial("a pod that fails instead of being stuck", |document, _| {
             document["evictions"][1]["action"] = json!("fail");
         }),
-        hang("a stuck pod too many where hanging is possible", |document, reality| {
+        hang_trial("a stuck pod too many where hanging is possible", |document, reality| {
             document["drain"]["certainty"] = json!("possible");
             document["evictions"][1]["certainty"] = json!("possible");
             reality.pods[0].fate = crate::observed::Fate::Terminating;
         }),
-        hang("a replacement that nobody told of where hanging is possible", |document, reality| {
-            document["drain"]["certainty"] = json!("possible");
-            document["evictions"][1]["certainty"] = json!("possible");
-            reality.replacements.entry("Deployment/app/other".to_owned()).or_default().pending = 1;
-        }),
-        hang("something still unserved that is told to come back", |document, reality| {
+        hang_trial(
+            "a replacement that nobody told of where hanging is possible",
+            |document, reality| {
+                document["drain"]["certainty"] = json!("possible");
+                document["evictions"][1]["certainty"] = json!("possible");
+                reality
+                    .replacements
+                    .entry("Deployment/app/other".to_owned())
+                    .or_default()
+                    .pending = 1;
+            },
+        ),
+        hang_trial("something still unserved that is told to come back", |document, reality| {
             document["unserved"][0]["certainty"] = json!("possible");
             reality.probes[0].at_end = true;
         }),
     ]
+}
+
+/// Builds a trial that applies `change` to the hanging drain and expects a mismatch.
+fn hang_trial(name: &str, change: fn(&mut Value, &mut Reality)) -> Trial {
+    Trial::test(format!("comparison::notices {name}"), move || {
+        let (mut document, mut reality) = hanging_drain();
+        change(&mut document, &mut reality);
+        expect_problems(compare(&document, &reality))
+    })
 }
 
 pub fn trials() -> Vec<Trial> {

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::api::{Api, namespace, str_at};
+use crate::api::{Api, has_condition, namespace, str_at};
 use crate::observed;
 
 /// The lists that a drain affects. Leases and events are left out.
@@ -25,17 +25,24 @@ pub fn last_changed(api: &Api) -> Instant {
 }
 
 /// Waits until nothing has changed for two seconds and `done` is true, or nothing has changed for
-/// `patience`, or `deadline` has passed.
-pub fn settle(api: &Api, patience: Duration, deadline: Duration, done: impl Fn() -> bool) {
+/// `quiet_period`, or `deadline` has passed.
+pub fn settle(api: &Api, quiet_period: Duration, deadline: Duration, done: impl Fn() -> bool) {
     let start = Instant::now();
     while start.elapsed() < deadline {
         std::thread::sleep(Duration::from_millis(500));
         // An action just before this call may not have had an effect yet.
         let still = last_changed(api).max(start).elapsed();
-        if still > patience || (still > Duration::from_secs(2) && done()) {
+        if still > quiet_period || (still > Duration::from_secs(2) && done()) {
             return;
         }
     }
+}
+
+/// Returns whether every APIService is Available.
+pub fn api_services_available(api: &Api) -> bool {
+    api.list("/apis/apiregistration.k8s.io/v1/apiservices")
+        .iter()
+        .all(|service| has_condition(service, "Available"))
 }
 
 /// Returns the workloads that have fewer pods than desired, with the shortfall. A pod does not
@@ -60,22 +67,26 @@ pub fn missing_pods(api: &Api) -> Vec<(String, usize)> {
                 continue;
             }
             let key = format!("{kind}/{}/{}", namespace(&owner), str_at(&owner, "/metadata/name"));
-            // A StatefulSet waits until the old pod is deleted. A Job with this policy waits until
-            // it has finished.
-            let stands_in_the_way = |pod: &Value| match kind {
-                "StatefulSet" => true,
-                "Job" => owner["spec"]["podReplacementPolicy"] == "Failed" && !is_finished(pod),
-                _ => false,
-            };
             let own = owned.get(&key).into_iter().flatten();
-            let there = own.filter(|pod| is_active(pod) || stands_in_the_way(pod)).count();
+            let existing =
+                own.filter(|pod| is_active(pod) || delays_replacement(kind, &owner, pod)).count();
             let wanted = usize::try_from(desired_pods(kind, &owner)).unwrap_or_default();
-            if wanted > there {
-                missing.push((key, wanted - there));
+            if wanted > existing {
+                missing.push((key, wanted - existing));
             }
         }
     }
     missing
+}
+
+/// Returns whether the controller waits for an inactive pod before it replaces it. A StatefulSet
+/// waits until the pod is deleted, and a Job with the policy `Failed` until it has finished.
+fn delays_replacement(kind: &str, owner: &Value, pod: &Value) -> bool {
+    match kind {
+        "StatefulSet" => true,
+        "Job" => owner["spec"]["podReplacementPolicy"] == "Failed" && !is_finished(pod),
+        _ => false,
+    }
 }
 
 fn desired_pods(kind: &str, owner: &Value) -> u64 {

@@ -94,14 +94,14 @@ impl RunningCommand {
     }
 
     fn with_reader(child: Child, mut from: File, keys: Option<File>) -> Self {
-        let (said, closed) = (Arc::<Mutex<Vec<u8>>>::default(), Arc::<AtomicBool>::default());
-        let (kept, over) = (said.clone(), closed.clone());
+        let (buffer, closed) = (Arc::<Mutex<Vec<u8>>>::default(), Arc::<AtomicBool>::default());
+        let (shared_buffer, stop) = (buffer.clone(), closed.clone());
         let reader = std::thread::spawn(move || {
             let mut part = [0; 4096];
-            while !over.load(Ordering::Relaxed) {
+            while !stop.load(Ordering::Relaxed) {
                 match from.read(&mut part) {
                     Ok(0) => return,
-                    Ok(length) => kept.lock().expect("the text").extend(&part[..length]),
+                    Ok(length) => shared_buffer.lock().expect("the text").extend(&part[..length]),
                     Err(error) if error.kind() == ErrorKind::WouldBlock => {
                         std::thread::sleep(Duration::from_millis(10));
                     }
@@ -110,7 +110,7 @@ impl RunningCommand {
                 }
             }
         });
-        Self { child, keys, output: said, closed, reader: Some(reader) }
+        Self { child, keys, output: buffer, closed, reader: Some(reader) }
     }
 
     pub fn output(&self) -> String {
@@ -122,8 +122,8 @@ impl RunningCommand {
     }
 
     /// Interrupts the command in the given way.
-    pub fn interrupt(&mut self, way: Interruption) {
-        match way {
+    pub fn interrupt(&mut self, interruption: Interruption) {
+        match interruption {
             Interruption::CtrlC => self.press("\u{3}"),
             Interruption::Terminate => {
                 let id = self.child.id().to_string();
@@ -137,15 +137,15 @@ impl RunningCommand {
         }
     }
 
-    /// Waits for the command to exit, and kills it after `patience`.
-    pub fn wait_or_kill(mut self, patience: Duration) -> ExitResult {
+    /// Waits for the command to exit, and kills it after `timeout`.
+    pub fn wait_or_kill(mut self, timeout: Duration) -> ExitResult {
         let started = Instant::now();
         let exit = loop {
             if let Some(status) = self.child.try_wait().expect("a child") {
                 // Report a fatal signal as 128 plus its number, as shells do.
                 break status.code().or(status.signal().map(|signal| 128 + signal));
             }
-            if started.elapsed() > patience {
+            if started.elapsed() > timeout {
                 let _ = self.child.kill();
                 let _ = self.child.wait();
                 break None;

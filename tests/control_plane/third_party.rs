@@ -36,22 +36,7 @@ impl ThirdPartyProgram {
         }
         eprintln!("building {name} {version} once into {} (about 10 minutes)", finished.display());
         let partial = tempfile::tempdir_in(&cache).map_err(failed)?;
-        let go = |arguments: &[&str]| {
-            let output = Command::new("go")
-                .args(arguments)
-                .env("GOBIN", partial.path())
-                .current_dir(&cache)
-                .output();
-            let output = output.map_err(|error| {
-                format!("cannot run go ({error}): install Go 1.26 or newer from https://go.dev/dl")
-            })?;
-            let said = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-            if output.status.success() {
-                Ok(said(&output.stdout))
-            } else {
-                Err(format!("go {} failed:\n{}", arguments.join(" "), said(&output.stderr)))
-            }
-        };
+        let go = |arguments: &[&str]| run_go(&cache, partial.path(), arguments);
         go(&["install", &format!("{module}/{package}@{version}")])?;
         let source = go(&["mod", "download", "-json", &format!("{module}@{version}")])?;
         let source: Value = serde_json::from_str(&source).map_err(|error| error.to_string())?;
@@ -66,5 +51,19 @@ impl ThirdPartyProgram {
         }
         fs::rename(partial.keep(), &finished).map_err(failed)?;
         Ok(finished)
+    }
+}
+
+/// Runs `go` in `folder` with `GOBIN` set to `bin`, and returns its standard output.
+fn run_go(folder: &Path, bin: &Path, arguments: &[&str]) -> Result<String, String> {
+    let output = Command::new("go").args(arguments).env("GOBIN", bin).current_dir(folder).output();
+    let output = output.map_err(|error| {
+        format!("cannot run go ({error}): install Go 1.26 or newer from https://go.dev/dl")
+    })?;
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    if output.status.success() {
+        Ok(text(&output.stdout))
+    } else {
+        Err(format!("go {} failed:\n{}", arguments.join(" "), text(&output.stderr)))
     }
 }

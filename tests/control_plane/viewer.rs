@@ -76,27 +76,33 @@ pub fn run_preflight(cluster: &Cluster, drain: &Drain) -> Result<Value, String> 
 /// Prints a problem if this user gets a false `safe` or wrong advice. `full` is the administrator's
 /// document.
 pub fn check_result(document: &Value, full: &Value, reality: &Reality) {
-    let findings = |document: &Value| document["findings"].as_array().cloned().unwrap_or_default();
     let mut problems = Vec::new();
     let serious = findings(full).into_iter().filter(|finding| finding["severity"] != "info");
     let mut codes = serious.map(|finding| compare::text(&finding["code"]).to_owned());
     if !codes.all(|code| ADMISSION_CODES.contains(&code.as_str())) {
         compare::check_false_safe(document, reality, &mut problems);
     }
-    let rash = |document: &Value| {
-        let commands = findings(document)
-            .into_iter()
-            .map(|finding| compare::text(&finding["remedy"]["command"]).to_owned());
-        let rash = commands
-            .filter(|command| command.contains("--force") || command.contains("delete pdb"));
-        rash.map(|command| command.replace(&format!(" --as {USER}"), "")).collect::<Vec<_>>()
-    };
-    let known = rash(full);
-    let more = rash(document).into_iter().filter(|command| !known.contains(command));
+    let known = destructive_commands(full);
+    let more =
+        destructive_commands(document).into_iter().filter(|command| !known.contains(command));
     problems.extend(
         more.map(|command| format!("advice that an administrator does not get: {command}")),
     );
     problems.iter().for_each(|problem| println!("{WRONG_PREFIX}{problem}"));
+}
+
+fn findings(document: &Value) -> Vec<Value> {
+    document["findings"].as_array().cloned().unwrap_or_default()
+}
+
+/// Returns the suggested commands that use `--force` or delete a PDB, without this user's `--as`.
+fn destructive_commands(document: &Value) -> Vec<String> {
+    let commands = findings(document)
+        .into_iter()
+        .map(|finding| compare::text(&finding["remedy"]["command"]).to_owned());
+    let destructive =
+        commands.filter(|command| command.contains("--force") || command.contains("delete pdb"));
+    destructive.map(|command| command.replace(&format!(" --as {USER}"), "")).collect::<Vec<_>>()
 }
 
 /// Updates the counters from the output of a trial's process.
@@ -112,14 +118,14 @@ pub fn update_counters(output: &str) {
 
 /// Prints how many drains got a definite verdict, and returns whether that meets the target.
 pub fn meets_target() -> bool {
-    let (asked, answered) =
+    let (total, definite) =
         (TOTAL_DRAINS.load(Ordering::Relaxed), DEFINITE_DRAINS.load(Ordering::Relaxed));
-    if asked < MIN_SAMPLE_SIZE {
+    if total < MIN_SAMPLE_SIZE {
         return true;
     }
-    let misled = WRONG_DRAINS.load(Ordering::Relaxed);
+    let wrong = WRONG_DRAINS.load(Ordering::Relaxed);
     println!(
-        "{VERDICT_PREFIX}{answered} of {asked} drains answered, at least {MIN_DEFINITE_PERCENT} % wanted; {misled} wrongly"
+        "{VERDICT_PREFIX}{definite} of {total} drains answered, at least {MIN_DEFINITE_PERCENT} % wanted; {wrong} wrongly"
     );
-    answered * 100 >= asked * MIN_DEFINITE_PERCENT
+    definite * 100 >= total * MIN_DEFINITE_PERCENT
 }

@@ -42,8 +42,8 @@ fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<Str
         (Ok(live), Ok(files)) => diff_pods(&live, &files),
         (live, files) => [live.err(), files.err()].into_iter().flatten().collect(),
     };
-    let asked = expect.views.keys().map(String::as_str).filter(|view| !VIEWS.contains(view));
-    for view in VIEWS.into_iter().chain(asked) {
+    let extra_views = expect.views.keys().map(String::as_str).filter(|view| !VIEWS.contains(view));
+    for view in VIEWS.into_iter().chain(extra_views) {
         let live = document(&mut command(cluster, view));
         let files = document(command(cluster, view).arg("-f").arg(captured).arg("--complete"));
         match (live, files) {
@@ -56,8 +56,12 @@ fn compare_views(cluster: &Cluster, captured: &Path, expect: &Expect) -> Vec<Str
                             {right}"
                     ));
                 }
-                if let Some(viewed) = expect.views.get(view) {
-                    problems.extend(compare::check_codes(&viewed.findings, &viewed.absent, &live));
+                if let Some(expected) = expect.views.get(view) {
+                    problems.extend(compare::check_codes(
+                        &expected.findings,
+                        &expected.absent,
+                        &live,
+                    ));
                 }
                 if view == "placement" {
                     problems.extend(check_replica_counts(&live, captured));
@@ -87,14 +91,6 @@ fn check_stalled_rollouts(placement: &Value, captured: &Path) -> Vec<String> {
     };
     let revision =
         |item: &Value| item["metadata"]["annotations"]["deployment.kubernetes.io/revision"].clone();
-    let told = |name: &Value| {
-        let mut findings = placement["findings"].as_array().into_iter().flatten();
-        findings.any(|finding| {
-            finding["object"]["name"] == *name
-                && (finding["code"] == "rollout-stalls"
-                    || finding["code"] == "surge-port-collision")
-        })
-    };
     let wedged = of_kind("Deployment").filter(|deployment| {
         let wanted = deployment["spec"]["replicas"].as_i64().unwrap_or(1);
         let may_be_missing = match &deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] {
@@ -109,14 +105,24 @@ fn check_stalled_rollouts(placement: &Value, captured: &Path) -> Vec<String> {
             }
         };
         let newest = of_kind("ReplicaSet").find(|set| owned(set, deployment) && revision(set) == revision(deployment));
-        let homeless = |set: &Value| of_kind("Pod").any(|pod| owned(pod, set) && pod["spec"]["nodeName"].is_null());
+        let has_unscheduled_pod = |set: &Value| of_kind("Pod").any(|pod| owned(pod, set) && pod["spec"]["nodeName"].is_null());
         let others = deployment["status"]["replicas"].as_i64() > deployment["status"]["updatedReplicas"].as_i64();
-        may_be_missing == 0 && others && newest.is_some_and(homeless)
+        may_be_missing == 0 && others && newest.is_some_and(has_unscheduled_pod)
     });
-    let names = wedged.map(|deployment| &deployment["metadata"]["name"]).filter(|name| !told(name));
+    let names = wedged
+        .map(|deployment| &deployment["metadata"]["name"])
+        .filter(|name| !has_stall_finding(placement, name));
     names
         .map(|name| format!("placement: the rollout of {name} stands still, and nothing says so"))
         .collect()
+}
+
+fn has_stall_finding(placement: &Value, name: &Value) -> bool {
+    let mut findings = placement["findings"].as_array().into_iter().flatten();
+    findings.any(|finding| {
+        finding["object"]["name"] == *name
+            && (finding["code"] == "rollout-stalls" || finding["code"] == "surge-port-collision")
+    })
 }
 
 /// Reports Deployments whose replica counts in the view differ from their status.
@@ -128,15 +134,15 @@ fn check_replica_counts(placement: &Value, captured: &Path) -> Vec<String> {
     for deployment in deployments {
         let (name, namespace) =
             (&deployment["metadata"]["name"], &deployment["metadata"]["namespace"]);
-        let told = rows.into_iter().flatten().find(|row| {
+        let reported = rows.into_iter().flatten().find(|row| {
             row["kind"] == "Deployment" && row["name"] == *name && row["namespace"] == *namespace
         });
         let ready = deployment["status"]["readyReplicas"].as_i64().unwrap_or(0);
-        if told.is_none_or(|row| {
+        if reported.is_none_or(|row| {
             row["ready"] != ready || row["desired"] != deployment["spec"]["replicas"]
         }) {
             problems.push(format!(
-                "placement: {namespace}/{name} has {ready} Ready, but told is {told:?}"
+                "placement: {namespace}/{name} has {ready} Ready, but told is {reported:?}"
             ));
         }
     }

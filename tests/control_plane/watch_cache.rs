@@ -22,33 +22,33 @@ struct CachedList {
 impl WatchCache {
     /// Starts the watch and waits for the initial list.
     pub fn start(kubeconfig: &Path, path: &str) -> Self {
-        let seen = Arc::<Mutex<Option<CachedList>>>::default();
+        let cache = Arc::<Mutex<Option<CachedList>>>::default();
         std::thread::spawn({
-            let (kubeconfig, path, seen) =
-                (kubeconfig.to_owned(), path.to_owned(), Arc::clone(&seen));
-            move || list_and_watch(&Api::new(&kubeconfig), &path, &seen)
+            let (kubeconfig, path, cache) =
+                (kubeconfig.to_owned(), path.to_owned(), Arc::clone(&cache));
+            move || list_and_watch(&Api::new(&kubeconfig), &path, &cache)
         });
         let start = Instant::now();
-        while seen.lock().expect("a mirror").is_none() {
+        while cache.lock().expect("a mirror").is_none() {
             assert!(start.elapsed() < Duration::from_secs(20), "cannot list {path}");
             std::thread::sleep(Duration::from_millis(10));
         }
-        Self(seen)
+        Self(cache)
     }
 
     pub fn objects(&self) -> Vec<Arc<Value>> {
-        let seen = self.0.lock().expect("a mirror");
-        seen.iter().flat_map(|seen| seen.objects.values().cloned()).collect()
+        let cache = self.0.lock().expect("a mirror");
+        cache.iter().flat_map(|cache| cache.objects.values().cloned()).collect()
     }
 
     /// Returns when an object was last added, modified or deleted.
     pub fn last_changed(&self) -> Instant {
-        let seen = self.0.lock().expect("a mirror");
-        seen.as_ref().expect("a list that was read").changed
+        let cache = self.0.lock().expect("a mirror");
+        cache.as_ref().expect("a list that was read").changed
     }
 }
 
-fn list_and_watch(api: &Api, path: &str, seen: &Mutex<Option<CachedList>>) {
+fn list_and_watch(api: &Api, path: &str, cache: &Mutex<Option<CachedList>>) {
     loop {
         if let Ok(mut list) = api.get(&format!("{path}?resourceVersion=0")) {
             let items = list["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
@@ -56,23 +56,23 @@ fn list_and_watch(api: &Api, path: &str, seen: &Mutex<Option<CachedList>>) {
                 .into_iter()
                 .map(|object| (key(&object), Arc::new(strip_managed_fields(object))))
                 .collect();
-            let mut seen_now = seen.lock().expect("a mirror");
+            let mut guard = cache.lock().expect("a mirror");
             let same = |before: &CachedList| {
                 resource_versions(&before.objects).eq(resource_versions(&objects))
             };
-            let changed = seen_now
+            let changed = guard
                 .as_ref()
                 .filter(|before| same(before))
                 .map_or_else(Instant::now, |before| before.changed);
-            *seen_now = Some(CachedList { objects, changed });
-            drop(seen_now);
+            *guard = Some(CachedList { objects, changed });
+            drop(guard);
             let from = str_at(&list, "/metadata/resourceVersion");
             api.watch(&format!("{path}?watch=true&resourceVersion={from}"), |object, deleted| {
-                if let Some(seen) = seen.lock().expect("a mirror").as_mut() {
-                    seen.changed = Instant::now();
+                if let Some(cache) = cache.lock().expect("a mirror").as_mut() {
+                    cache.changed = Instant::now();
                     match deleted {
-                        true => seen.objects.remove(&key(&object)),
-                        false => seen
+                        true => cache.objects.remove(&key(&object)),
+                        false => cache
                             .objects
                             .insert(key(&object), Arc::new(strip_managed_fields(object))),
                     };

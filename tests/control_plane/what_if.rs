@@ -41,30 +41,30 @@ pub fn trial() -> Trial {
 
 /// Runs all commands on one control plane, and returns the disagreements.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
+    Harness::run(file, components, |harness| {
         let context = ["config", "set-context", "--current", "--namespace", NAMESPACE];
-        assert!(scene.cluster.run_kubectl(&context.map(str::to_owned)).status.success());
-        let mut problems = Vec::from_iter(check_piped_manifest(scene).err());
+        assert!(harness.cluster.run_kubectl(&context.map(str::to_owned)).status.success());
+        let mut problems = Vec::from_iter(check_piped_manifest(harness).err());
         let seed = std::env::var("WITH_SEED").map_or(1, |seed| seed.parse().expect("a number"));
         let mut rng = fastrand::Rng::with_seed(seed);
         let (mut accepted, mut rejected) = (0, 0);
-        let mut before = wait_until_settled(scene);
+        let mut before = wait_until_settled(harness);
         for _ in 0..COMMAND_COUNT {
             let line = commands::random_command(
                 &mut rng,
                 &before,
-                &scene.cluster.file_path("manifest.json"),
+                &harness.cluster.file_path("manifest.json"),
             );
-            let words = shlex::split(&line).expect("a command");
-            let real = scene.cluster.run_kubectl(&words[1..]);
-            let after = wait_until_settled(scene);
-            let verdict = match real.status.success() {
+            let args = shlex::split(&line).expect("a command");
+            let real = harness.cluster.run_kubectl(&args[1..]);
+            let after = wait_until_settled(harness);
+            let result = match real.status.success() {
                 true => Ok(&after),
                 false => Err(String::from_utf8_lossy(&real.stderr).into_owned()),
             };
-            *(if verdict.is_ok() { &mut accepted } else { &mut rejected }) += 1;
+            *(if result.is_ok() { &mut accepted } else { &mut rejected }) += 1;
             problems
-                .extend(compare(&before, &line, verdict).err().map(|it| format!("{line}: {it}")));
+                .extend(compare(&before, &line, result).err().map(|it| format!("{line}: {it}")));
             before = after;
         }
         println!("kubectl accepted {accepted} commands and rejected {rejected}");
@@ -76,14 +76,14 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
 }
 
 /// Checks that a manifest on standard input lands in the namespace of the context.
-fn check_piped_manifest(scene: &Harness) -> Result<(), String> {
-    let manifest = scene.cluster.file_path("piped.json");
+fn check_piped_manifest(harness: &Harness) -> Result<(), String> {
+    let manifest = harness.cluster.file_path("piped.json");
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "web"}, "spec": {"minAvailable": 2}});
     fs::write(&manifest, budget.to_string()).expect("a manifest");
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["drain-preflight", "n1", "--with", "-", "-o", "json", "--kubeconfig"])
-        .arg(&scene.cluster.kubeconfig)
+        .arg(&harness.cluster.kubeconfig)
         .stdin(fs::File::open(manifest).expect("a manifest"))
         .output()
         .expect("the plugin");
@@ -148,14 +148,9 @@ fn without_defaults(value: &Value) -> Value {
         Value::Array(list) => list.iter().map(without_defaults).collect(),
         Value::Object(fields) => {
             let fields = fields.iter().map(|(key, value)| (key, without_defaults(value)));
-            let is_set = |(key, value): &(&String, Value)| {
-                defaults[key] != *value
-                    && !["timeAdded", "digest"].contains(&key.as_str())
-                    && !(value == &json!({})
-                        && ["strategy", "updateStrategy", "rollingUpdate"].contains(&key.as_str()))
-            };
             // The node controller adds this taint some time after a cordon.
-            let mut kept: Value = fields.filter(is_set).collect();
+            let mut kept: Value =
+                fields.filter(|(key, value)| is_set(key, value, &defaults)).collect();
             if let Some(Value::Array(mut taints)) =
                 kept.as_object_mut().and_then(|it| it.remove("taints"))
             {
@@ -170,15 +165,22 @@ fn without_defaults(value: &Value) -> Value {
     }
 }
 
+/// Returns whether a field has a value that the user chose, rather than one that is filled in.
+fn is_set(key: &str, value: &Value, defaults: &Value) -> bool {
+    defaults[key] != *value
+        && !["timeAdded", "digest"].contains(&key)
+        && !(value == &json!({}) && ["strategy", "updateStrategy", "rollingUpdate"].contains(&key))
+}
+
 /// Waits until the controllers have caught up, and returns the cluster.
-fn wait_until_settled(scene: &Harness) -> Snapshot {
+fn wait_until_settled(harness: &Harness) -> Snapshot {
     let started = Instant::now();
     loop {
         let kinds =
             COMPARED_KINDS.into_iter().chain([Kind::Namespace, Kind::ReplicaSet, Kind::Pod]);
-        let objects = Vec::from_iter(kinds.flat_map(|kind| list(scene, kind)));
+        let objects = Vec::from_iter(kinds.flat_map(|kind| list(harness, kind)));
         if is_settled(&objects) {
-            let file = scene.cluster.file_path("cluster.json");
+            let file = harness.cluster.file_path("cluster.json");
             let list = json!({"apiVersion": "v1", "kind": "List", "items": objects});
             fs::write(&file, list.to_string()).expect("a capture");
             return files::read(&[file], true).expect("a snapshot");
@@ -192,8 +194,8 @@ fn wait_until_settled(scene: &Harness) -> Snapshot {
     }
 }
 
-fn list(scene: &Harness, kind: Kind) -> Vec<Value> {
-    let list = scene.api.get(&kind.list_path(None)).expect("a list");
+fn list(harness: &Harness, kind: Kind) -> Vec<Value> {
+    let list = harness.api.get(&kind.list_path(None)).expect("a list");
     let mut items = list["items"].as_array().cloned().unwrap_or_default();
     for item in &mut items {
         item["apiVersion"] = kind.api_version().into();

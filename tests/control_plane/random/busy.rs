@@ -22,21 +22,21 @@ impl Generator {
     pub(super) fn generate_busy_cluster(&mut self) -> Vec<Value> {
         self.scenarios.insert(BUSY);
         let cores = self.rng.pick(&[4, 8, 8, 16]);
-        let room = self.generate_busy_nodes(cores);
+        let capacity = self.generate_busy_nodes(cores);
         self.add_agents();
         let full = self.rng.pick(&[50, 60, 70, 70, 80, 80, 85, 90, 95]);
         // In half of the clusters, the removed workloads prefer one pool, which ends up emptier.
-        let apart = self.rng.chance(50);
-        let (mut asked, mut staying) =
+        let prefer_batch_pool = self.rng.chance(50);
+        let (mut requested, mut staying) =
             (2 * AGENT_MILLI_CPU * self.names.len(), 2 * AGENT_MILLI_CPU * self.names.len());
         let mut leaving: BTreeMap<String, usize> = BTreeMap::new();
         for index in 0.. {
-            if asked >= room * INITIAL_CPU_PERCENT / 100 {
+            if requested >= capacity * INITIAL_CPU_PERCENT / 100 {
                 break;
             }
-            let leaves = staying * INITIAL_CPU_PERCENT >= asked * full;
-            let (key, milli_cpu) = self.add_tenant(index, cores, leaves && apart);
-            asked += milli_cpu;
+            let leaves = staying * INITIAL_CPU_PERCENT >= requested * full;
+            let (key, milli_cpu) = self.add_tenant(index, cores, leaves && prefer_batch_pool);
+            requested += milli_cpu;
             if leaves {
                 leaving.insert(key, 0);
             } else {
@@ -60,20 +60,21 @@ impl Generator {
     /// Generates the nodes and returns their total CPU in millicores.
     fn generate_busy_nodes(&mut self, cores: usize) -> usize {
         let zones = self.rng.pick(&[2, 3, 3]);
-        let unlike = self.rng.chance(25);
-        let mut room = 0;
+        let mixed_sizes = self.rng.chance(25);
+        let mut capacity = 0;
         for index in 1..=6 + self.rng.below(25) {
             let name = format!("n{index}");
-            let own = if unlike && self.rng.chance(30) { cores / 2 } else { cores };
+            let node_cores = if mixed_sizes && self.rng.chance(30) { cores / 2 } else { cores };
             let pool = if self.rng.chance(35) { "batch" } else { "general" };
             let labels =
                 json!({"topology.kubernetes.io/zone": format!("z{}", index % zones), "pool": pool});
-            let allocatable = json!({"cpu": own.to_string(), "memory": format!("{}Gi", 4 * own)});
+            let allocatable =
+                json!({"cpu": node_cores.to_string(), "memory": format!("{}Gi", 4 * node_cores)});
             self.nodes.push(json!({"name": name, "labels": labels, "allocatable": allocatable}));
             self.names.push(name);
-            room += 1000 * own;
+            capacity += 1000 * node_cores;
         }
-        room
+        capacity
     }
 
     /// Adds two typical DaemonSets.
@@ -90,7 +91,12 @@ impl Generator {
     }
 
     /// Adds a workload, and returns its key and its total CPU request in millicores.
-    fn add_tenant(&mut self, index: usize, cores: usize, apart: bool) -> (String, usize) {
+    fn add_tenant(
+        &mut self,
+        index: usize,
+        cores: usize,
+        prefer_batch_pool: bool,
+    ) -> (String, usize) {
         let namespace = self.rng.pick(&NAMESPACES);
         let name =
             format!("{}-{index}", self.rng.pick(&["api", "cache", "queue", "web", "worker"]));
@@ -101,15 +107,16 @@ impl Generator {
         let mebibytes = milli_cpu * self.rng.pick(&[1, 2, 4, 4, 6]);
         let mut spec = json!({"containers": [container(milli_cpu, mebibytes)]});
         let selector = json!({"matchLabels": labels});
-        let company = json!({"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"});
+        let affinity_term =
+            json!({"labelSelector": selector, "topologyKey": "kubernetes.io/hostname"});
         let spread = |key: &str, otherwise: &str| json!([{"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": otherwise, "labelSelector": selector}]);
         match self.rng.below(100) {
             0..10 => {
                 spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =
-                    json!([company])
+                    json!([affinity_term])
             }
             10..30 => {
-                let preferred = json!([{"weight": 100, "podAffinityTerm": company}]);
+                let preferred = json!([{"weight": 100, "podAffinityTerm": affinity_term}]);
                 spec["affinity"]["podAntiAffinity"]["preferredDuringSchedulingIgnoredDuringExecution"] =
                     preferred;
             }
@@ -128,7 +135,7 @@ impl Generator {
             54..58 => spec["nodeSelector"] = json!({"pool": self.rng.pick(&["batch", "general"])}),
             _ => {}
         }
-        if apart {
+        if prefer_batch_pool {
             let batch = json!({"matchExpressions": [{"key": "pool", "operator": "In", "values": ["batch"]}]});
             spec["affinity"]["nodeAffinity"]["preferredDuringSchedulingIgnoredDuringExecution"] =
                 json!([{"weight": 100, "preference": batch}]);

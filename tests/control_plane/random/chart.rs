@@ -41,10 +41,10 @@ const COMPONENTS: [(&str, &str, &[usize]); 6] = [
 ];
 
 impl Generator {
-    pub(super) fn add_install(&mut self, scene: Scenario) {
+    pub(super) fn add_install(&mut self, scenario: Scenario) {
         self.scenarios.insert(CHART);
         self.kueue = true;
-        let target = match scene {
+        let target = match scenario {
             Scenario::Port => "csi-nfs-controller",
             Scenario::Finalizer => "kueue-controller-manager",
             Scenario::Free => "",
@@ -85,8 +85,8 @@ impl Generator {
                 .find(|(component, ..)| object["kind"] == "Deployment" && *component == name)
             {
                 Some((_, budget, replicas)) => {
-                    let scene = if name == target { scene } else { Scenario::Free };
-                    self.add_component(object.clone(), budget, replicas, scene);
+                    let scenario = if name == target { scenario } else { Scenario::Free };
+                    self.add_component(object.clone(), budget, replicas, scenario);
                 }
                 None => self.objects.push(object.clone()),
             }
@@ -98,15 +98,15 @@ impl Generator {
         mut deployment: Value,
         budget: &str,
         replicas: &[usize],
-        scene: Scenario,
+        scenario: Scenario,
     ) {
         let name = deployment["metadata"]["name"].as_str().unwrap_or_default().to_owned();
         let labels = deployment["spec"]["selector"]["matchLabels"].clone();
         let mut template = deployment["spec"]["template"].take();
-        let role = if scene == Scenario::Free {
+        let role = if scenario == Scenario::Free {
             self.random_configuration(&name, budget, replicas, &labels, &mut template)
         } else {
-            self.pick_role(scene, &labels, &mut template)
+            self.pick_role(scenario, &labels, &mut template)
         };
         if name == "csi-nfs-controller"
             && role.replicas > 1

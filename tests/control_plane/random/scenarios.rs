@@ -72,15 +72,15 @@ fn pin_to_node(template: &mut Value, node: &str) {
 impl Generator {
     /// Builds the scenario from the chart's components if the state has them, or else from a new
     /// workload.
-    pub(super) fn add_scenario(&mut self, scene: Scenario) {
+    pub(super) fn add_scenario(&mut self, scenario: Scenario) {
         if self.chart {
-            self.add_install(scene);
-        } else if matches!(scene, Scenario::Finalizer) {
+            self.add_install(scenario);
+        } else if matches!(scenario, Scenario::Finalizer) {
             self.add_kueue(true);
-        } else if !matches!(scene, Scenario::Free) {
-            self.add_scenario_workload(scene);
+        } else if !matches!(scenario, Scenario::Free) {
+            self.add_scenario_workload(scenario);
         }
-        if scene == Scenario::Finalizer {
+        if scenario == Scenario::Finalizer {
             for index in 0..=self.rng.below(2) {
                 let node = self.drained[0].clone();
                 self.add_queued_pod(&format!("model-{index}"), node);
@@ -88,13 +88,13 @@ impl Generator {
         }
     }
 
-    fn add_scenario_workload(&mut self, scene: Scenario) {
-        if scene == Scenario::Blocked && self.rng.chance(40) {
+    fn add_scenario_workload(&mut self, scenario: Scenario) {
+        if scenario == Scenario::Blocked && self.rng.chance(40) {
             return self.add_non_pdb_blocker();
         }
         let namespace = self.rng.pick(&super::NAMESPACES);
         let labels = json!({"app": "main", "team": self.rng.pick(&["red", "blue"])});
-        let mut template = if scene == Scenario::Port {
+        let mut template = if scenario == Scenario::Port {
             self.storage_template("app", &labels, false)
         } else {
             let port = 8000 + u16::try_from(self.rng.below(2)).unwrap_or_default();
@@ -104,7 +104,7 @@ impl Generator {
         for field in ["nodeSelector", "affinity", "topologySpreadConstraints"] {
             template["spec"].as_object_mut().map(|spec| spec.remove(field));
         }
-        let role = self.pick_role(scene, &labels, &mut template);
+        let role = self.pick_role(scenario, &labels, &mut template);
         let kind = self.rng.pick(&["Deployment", "Deployment", "StatefulSet"]);
         self.add_workload_for_role(kind, namespace, "main", &labels, template, role);
     }
@@ -159,14 +159,14 @@ impl Generator {
     /// template.
     pub(super) fn pick_role(
         &mut self,
-        scene: Scenario,
+        scenario: Scenario,
         labels: &Value,
         template: &mut Value,
     ) -> ScenarioRole {
         let count = self.names.len();
         let mut role =
             ScenarioRole { replicas: 1, place: self.round_robin_nodes(1), budgets: Vec::new() };
-        match scene {
+        match scenario {
             Scenario::Port => {
                 // Usually one replica on every node, so that the port is taken everywhere.
                 role.replicas = self.rng.pick(&[1, 2, count, count, count]).min(count);

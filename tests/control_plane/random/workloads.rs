@@ -132,7 +132,7 @@ impl Generator {
     }
 
     /// Adds Kueue, its pod webhook, and pods with its finalizer.
-    pub(super) fn add_kueue(&mut self, scene: bool) {
+    pub(super) fn add_kueue(&mut self, is_scenario: bool) {
         self.kueue = true;
         let namespace = "queue-system";
         let labels =
@@ -141,7 +141,7 @@ impl Generator {
         if self.rng.chance(70) {
             template["metadata"]["annotations"] = json!({"test.gpustack-ha/start-delay": "2"});
         }
-        if scene {
+        if is_scenario {
             for field in ["nodeSelector", "affinity", "topologySpreadConstraints"] {
                 template["spec"].as_object_mut().map(|spec| spec.remove(field));
             }
@@ -202,7 +202,7 @@ impl Generator {
         {
             self.probes.push(json!({"webhook": {"name": name, "namespace": "other"}}));
         }
-        if !scene {
+        if !is_scenario {
             for index in 0..self.rng.pick(&[0, 1, 1, 2]) {
                 let node = self.pick_node();
                 self.add_queued_pod(&format!("model-{index}"), node);

@@ -30,9 +30,9 @@ const fn case(
     name: &'static str,
     with: &'static str,
     by: &'static str,
-    play: fn(&mut DrainerCluster<'_>),
+    run: fn(&mut DrainerCluster<'_>),
 ) -> Case {
-    Case { name, program: "karpenter", by, with, run: play }
+    Case { name, program: "karpenter", by, with, run }
 }
 
 /// A pod that asks not to be disturbed.
@@ -109,75 +109,75 @@ pub fn ensure_built() -> Result<PathBuf, String> {
 }
 
 /// A deleted node is drained and goes.
-fn deleted_node_is_drained(stage: &mut DrainerCluster<'_>) {
-    install(stage, None);
-    let predicted = stage.predict(&["a"]);
-    delete_node(stage);
-    stage.wait_until(240, "a is gone", || stage.node("a").is_none());
-    if !stage.has_running_pod("ledger", "b") && !stage.has_running_pod("ledger", "spare") {
-        stage.problems.push("ledger has not moved".to_owned());
+fn deleted_node_is_drained(env: &mut DrainerCluster<'_>) {
+    install(env, None);
+    let predicted = env.predict(&["a"]);
+    delete_node(env);
+    env.wait_until(240, "a is gone", || env.node("a").is_none());
+    if !env.has_running_pod("ledger", "b") && !env.has_running_pod("ledger", "spare") {
+        env.problems.push("ledger has not moved".to_owned());
     }
-    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
+    env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// It is drained for ever.
-fn drain_waits_forever(stage: &mut DrainerCluster<'_>) {
-    install(stage, None);
-    let predicted = stage.predict(&["a"]);
-    delete_node(stage);
-    stage.wait_until(120, "a does not drain", || stage.has_event("FailedDraining", "a"));
+fn drain_waits_forever(env: &mut DrainerCluster<'_>) {
+    install(env, None);
+    let predicted = env.predict(&["a"]);
+    delete_node(env);
+    env.wait_until(120, "a does not drain", || env.has_event("FailedDraining", "a"));
     std::thread::sleep(std::time::Duration::from_secs(30));
-    assert!(stage.node("a").is_some(), "a is gone");
-    stage.compare(&["a"], &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
+    assert!(env.node("a").is_some(), "a is gone");
+    env.compare(&["a"], &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
 /// With `terminationGracePeriod` the pod is deleted, whatever its budget says.
-fn grace_period_forces_deletion(stage: &mut DrainerCluster<'_>) {
-    install(stage, Some("60s"));
-    let predicted = stage.predict(&["a"]);
-    delete_node(stage);
-    stage.wait_until(60, "a does not drain", || stage.has_event("FailedDraining", "a"));
-    stage.wait_until(120, "a is gone", || stage.node("a").is_none());
-    let happened = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
-    stage.compare(&["a"], &predicted, happened);
+fn grace_period_forces_deletion(env: &mut DrainerCluster<'_>) {
+    install(env, Some("60s"));
+    let predicted = env.predict(&["a"]);
+    delete_node(env);
+    env.wait_until(60, "a does not drain", || env.has_event("FailedDraining", "a"));
+    env.wait_until(120, "a is gone", || env.node("a").is_none());
+    let observed = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
+    env.compare(&["a"], &predicted, observed);
 }
 
 /// A node of an older NodePool is replaced.
-fn drifted_node_is_replaced(stage: &mut DrainerCluster<'_>) {
-    install(stage, None);
-    let predicted = stage.predict(&["a"]);
-    mark_drifted(stage);
-    stage.wait_until(180, "a is gone", || stage.node("a").is_none());
-    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
+fn drifted_node_is_replaced(env: &mut DrainerCluster<'_>) {
+    install(env, None);
+    let predicted = env.predict(&["a"]);
+    mark_drifted(env);
+    env.wait_until(180, "a is gone", || env.node("a").is_none());
+    env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// It is left alone for the sake of a pod.
-fn blocked_node_is_skipped(stage: &mut DrainerCluster<'_>) {
-    install(stage, None);
-    let predicted = stage.predict(&["a"]);
-    mark_drifted(stage);
-    stage.wait_until(120, "a is left alone", || stage.has_event("DisruptionBlocked", "a"));
+fn blocked_node_is_skipped(env: &mut DrainerCluster<'_>) {
+    install(env, None);
+    let predicted = env.predict(&["a"]);
+    mark_drifted(env);
+    env.wait_until(120, "a is left alone", || env.has_event("DisruptionBlocked", "a"));
     std::thread::sleep(std::time::Duration::from_secs(30));
-    let node = stage.node("a").expect("a is gone");
+    let node = env.node("a").expect("a is gone");
     assert!(!node["spec"]["taints"].to_string().contains("karpenter.sh/disrupted"), "{node}");
-    stage.compare(&["a"], &predicted, ObservedRun { skipped: vec![0], ..ObservedRun::default() });
+    env.compare(&["a"], &predicted, ObservedRun { skipped: vec![0], ..ObservedRun::default() });
 }
 
 /// With `terminationGracePeriod` no pod keeps it from that.
-fn drifted_node_is_replaced_by_force(stage: &mut DrainerCluster<'_>) {
-    install(stage, Some("60s"));
-    let predicted = stage.predict(&["a"]);
-    mark_drifted(stage);
-    stage.wait_until(240, "a is gone", || stage.node("a").is_none());
-    let happened = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
-    stage.compare(&["a"], &predicted, happened);
+fn drifted_node_is_replaced_by_force(env: &mut DrainerCluster<'_>) {
+    install(env, Some("60s"));
+    let predicted = env.predict(&["a"]);
+    mark_drifted(env);
+    env.wait_until(240, "a is gone", || env.node("a").is_none());
+    let observed = ObservedRun { forced: vec![0], done: 1, ..ObservedRun::default() };
+    env.compare(&["a"], &predicted, observed);
 }
 
 /// Its definitions and a pool, to which a and b belong.
-fn install(stage: &DrainerCluster<'_>, grace: Option<&str>) {
-    for file in fs::read_dir(stage.program.join("crd")).expect("the definitions") {
+fn install(env: &DrainerCluster<'_>, grace: Option<&str>) {
+    for file in fs::read_dir(env.program.join("crd")).expect("the definitions") {
         let file = fs::read_to_string(file.expect("a file").path()).expect("a definition");
-        stage.apply(&file);
+        env.apply(&file);
     }
     let class = json!({"group": "karpenter.kwok.sh", "kind": "KWOKNodeClass", "name": "default"});
     let pool = json!({"apiVersion": "karpenter.sh/v1", "kind": "NodePool", "metadata": {"name": "default"}, "spec": {
@@ -185,7 +185,7 @@ fn install(stage: &DrainerCluster<'_>, grace: Option<&str>) {
         "template": {"spec": {"nodeClassRef": class, "expireAfter": "Never", "requirements": [
             {"key": "kubernetes.io/os", "operator": "In", "values": ["linux"]},
             {"key": "karpenter.sh/capacity-type", "operator": "In", "values": ["on-demand"]}]}}}});
-    stage.apply(&format!("{{apiVersion: karpenter.kwok.sh/v1alpha1, kind: KWOKNodeClass, metadata: {{name: default}}}}\n---\n{pool}"));
+    env.apply(&format!("{{apiVersion: karpenter.kwok.sh/v1alpha1, kind: KWOKNodeClass, metadata: {{name: default}}}}\n---\n{pool}"));
     let labels = json!({"karpenter.sh/nodepool": "default", "karpenter.sh/capacity-type": "on-demand",
         "node.kubernetes.io/instance-type": "c-4x-amd64-linux", "topology.kubernetes.io/zone": "test-zone-a",
         "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"});
@@ -195,7 +195,7 @@ fn install(stage: &DrainerCluster<'_>, grace: Option<&str>) {
         let more = json!({"metadata": {"labels": {"karpenter.sh/registered": "true", "karpenter.sh/initialized": "true",
             "karpenter.kwok.sh/kwoknodeclass": "default"}}});
         for change in [node, more] {
-            stage.api.merge_patch(&format!("/api/v1/nodes/{name}"), &change).expect("the node");
+            env.api.merge_patch(&format!("/api/v1/nodes/{name}"), &change).expect("the node");
         }
         let mut claim = json!({"apiVersion": "karpenter.sh/v1", "kind": "NodeClaim",
             "metadata": {"name": name, "labels": labels, "finalizers": ["karpenter.sh/termination"]},
@@ -204,43 +204,42 @@ fn install(stage: &DrainerCluster<'_>, grace: Option<&str>) {
         if let Some(grace) = grace {
             claim["spec"]["terminationGracePeriod"] = json!(grace);
         }
-        stage.api.post(NODE_CLAIMS_PATH, &claim).expect("a NodeClaim");
+        env.api.post(NODE_CLAIMS_PATH, &claim).expect("a NodeClaim");
         let conditions: Vec<Value> = ["Launched", "Registered", "Initialized", "Ready"]
             .map(|kind| json!({"type": kind, "status": "True", "reason": kind, "message": "", "lastTransitionTime": crate::kubelet::now()}))
             .into();
         let status = json!({"status": {"providerID": provider, "nodeName": name, "conditions": conditions,
             "capacity": {"cpu": "4"}, "allocatable": {"cpu": "4"}}});
-        stage
-            .api
+        env.api
             .merge_patch(&format!("{NODE_CLAIMS_PATH}/{name}/status"), &status)
             .expect("its status");
     }
 }
 
-fn start(stage: &mut DrainerCluster<'_>) {
-    let mut command = Command::new(stage.program.join("kwok"));
+fn start(env: &mut DrainerCluster<'_>) {
+    let mut command = Command::new(env.program.join("kwok"));
     command
         .args(["--disable-leader-election=true", "--log-level=debug"])
-        .env("KUBECONFIG", &stage.cluster.kubeconfig);
-    stage.start_process("karpenter", command);
+        .env("KUBECONFIG", &env.cluster.kubeconfig);
+    env.start_process("karpenter", command);
 }
 
 /// What an expired or interrupted node comes to.
-fn delete_node(stage: &mut DrainerCluster<'_>) {
-    start(stage);
-    stage.api.delete("/api/v1/nodes/a", &json!({})).expect("a deletion");
+fn delete_node(env: &mut DrainerCluster<'_>) {
+    start(env);
+    env.api.delete("/api/v1/nodes/a", &json!({})).expect("a deletion");
 }
 
 /// Marks a as made from an older template of its pool.
-fn mark_drifted(stage: &mut DrainerCluster<'_>) {
-    start(stage);
+fn mark_drifted(env: &mut DrainerCluster<'_>) {
+    start(env);
     let key = "karpenter.sh/nodepool-hash-version";
     let version = || {
-        let pool = stage.api.get("/apis/karpenter.sh/v1/nodepools/default").ok()?;
+        let pool = env.api.get("/apis/karpenter.sh/v1/nodepools/default").ok()?;
         pool["metadata"]["annotations"][key].as_str().map(str::to_owned)
     };
-    stage.wait_until(60, "the pool has a hash", || version().is_some());
+    env.wait_until(60, "the pool has a hash", || version().is_some());
     let old =
         json!({"metadata": {"annotations": {"karpenter.sh/nodepool-hash": "1", key: version()}}});
-    stage.api.merge_patch(&format!("{NODE_CLAIMS_PATH}/a"), &old).expect("the NodeClaim");
+    env.api.merge_patch(&format!("{NODE_CLAIMS_PATH}/a"), &old).expect("the NodeClaim");
 }

@@ -39,82 +39,80 @@ const NODES: [&str; 2] = ["a", "b"];
 const DAEMON_SET_PATH: &str = "/apis/apps/v1/namespaces/kube-system/daemonsets/kured";
 
 /// Both nodes reboot and come back, one after the other.
-fn both_nodes_reboot(stage: &mut DrainerCluster<'_>) {
-    install(stage, &[]);
-    let predicted = stage.predict(&NODES);
-    NODES.iter().for_each(|node| require_reboot(stage, node));
-    NODES.iter().for_each(|node| start(stage, node));
-    let first = if complete_reboot(stage, &NODES) == "a" { "b" } else { "a" };
-    complete_reboot(stage, &[first]);
-    stage.compare(&NODES, &predicted, ObservedRun { done: 2, ..ObservedRun::default() });
+fn both_nodes_reboot(env: &mut DrainerCluster<'_>) {
+    install(env, &[]);
+    let predicted = env.predict(&NODES);
+    NODES.iter().for_each(|node| require_reboot(env, node));
+    NODES.iter().for_each(|node| start(env, node));
+    let second = if complete_reboot(env, &NODES) == "a" { "b" } else { "a" };
+    complete_reboot(env, &[second]);
+    env.compare(&NODES, &predicted, ObservedRun { done: 2, ..ObservedRun::default() });
 }
 
 /// The first node is drained for ever, and keeps the lock from the other one.
-fn blocked_drain_keeps_the_lock(stage: &mut DrainerCluster<'_>) {
-    install(stage, &[]);
-    let predicted = stage.predict(&NODES);
-    require_reboot(stage, "a");
-    NODES.iter().for_each(|node| start(stage, node));
-    stage.wait_until(120, "a is cordoned", || stage.is_cordoned("a"));
-    require_reboot(stage, "b");
-    stage.wait_until(120, "b waits for the lock", || {
-        stage.log_contains("b", "Lock already held: a")
-    });
+fn blocked_drain_keeps_the_lock(env: &mut DrainerCluster<'_>) {
+    install(env, &[]);
+    let predicted = env.predict(&NODES);
+    require_reboot(env, "a");
+    NODES.iter().for_each(|node| start(env, node));
+    env.wait_until(120, "a is cordoned", || env.is_cordoned("a"));
+    require_reboot(env, "b");
+    env.wait_until(120, "b waits for the lock", || env.log_contains("b", "Lock already held: a"));
     std::thread::sleep(Duration::from_secs(15));
-    if !stage.has_running_pod("ledger", "a") || stage.is_cordoned("b") {
-        stage.problems.push("a was drained, or b begun".to_owned());
+    if !env.has_running_pod("ledger", "a") || env.is_cordoned("b") {
+        env.problems.push("a was drained, or b begun".to_owned());
     }
-    stage.compare(&NODES, &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
+    env.compare(&NODES, &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
 /// With `--drain-timeout` the first node is given up, and the other one reboots.
-fn timeout_skips_the_node(stage: &mut DrainerCluster<'_>) {
-    install(stage, &["--drain-timeout=5s", "--period=25s"]);
-    let predicted = stage.predict(&NODES);
-    require_reboot(stage, "a");
-    NODES.iter().for_each(|node| start(stage, node));
+fn timeout_skips_the_node(env: &mut DrainerCluster<'_>) {
+    install(env, &["--drain-timeout=5s", "--period=25s"]);
+    let predicted = env.predict(&NODES);
+    require_reboot(env, "a");
+    NODES.iter().for_each(|node| start(env, node));
     let given_up = "best-effort uncordon after failed cordon and drain";
-    stage.wait_until(160, "a is given up", || {
-        stage.log_contains("a", given_up) && !stage.is_cordoned("a")
+    env.wait_until(160, "a is given up", || {
+        env.log_contains("a", given_up) && !env.is_cordoned("a")
     });
-    require_reboot(stage, "b");
-    complete_reboot(stage, &["b"]);
-    let happened = ObservedRun { skipped: vec![0], done: 1, ..ObservedRun::default() };
-    stage.compare(&NODES, &predicted, happened);
+    require_reboot(env, "b");
+    complete_reboot(env, &["b"]);
+    let observed = ObservedRun { skipped: vec![0], done: 1, ..ObservedRun::default() };
+    env.compare(&NODES, &predicted, observed);
 }
 
 /// With the patch of the examples it begins only once our alert is over.
-fn waits_for_alert(stage: &mut DrainerCluster<'_>) {
-    install(stage, &[]);
-    let words = ["patch", "daemonset", "kured", "-n", "kube-system", "--patch-file"];
+fn waits_for_alert(env: &mut DrainerCluster<'_>) {
+    install(env, &[]);
+    let args = ["patch", "daemonset", "kured", "-n", "kube-system", "--patch-file"];
     let file = example_path("kured.yaml").display().to_string();
-    let words: Vec<String> = words.map(str::to_owned).into_iter().chain([file]).collect();
-    let patched = stage.cluster.run_kubectl(&words);
+    let args: Vec<String> = args.map(str::to_owned).into_iter().chain([file]).collect();
+    let patched = env.cluster.run_kubectl(&args);
     assert!(patched.status.success(), "{}", String::from_utf8_lossy(&patched.stderr));
     let prometheus = TcpListener::bind("127.0.0.1:9090").expect("a free port");
-    let kubeconfig = stage.cluster.kubeconfig.clone();
+    let kubeconfig = env.cluster.kubeconfig.clone();
     std::thread::spawn(move || serve_alerts(&prometheus, &kubeconfig));
-    require_reboot(stage, "a");
-    start(stage, "a");
+    require_reboot(env, "a");
+    start(env, "a");
     let blocked = "Reboot blocked: 1 active alerts: [DrainDoesNotFinish]";
-    stage.wait_until(120, "the alert holds it back", || stage.log_contains("a", blocked));
+    env.wait_until(120, "the alert holds it back", || env.log_contains("a", blocked));
     std::thread::sleep(Duration::from_secs(15));
-    if stage.is_cordoned("a") {
-        stage.problems.push("a was cordoned while the alert was active".to_owned());
+    if env.is_cordoned("a") {
+        env.problems.push("a was cordoned while the alert was active".to_owned());
     }
     let free = json!({"spec": {"minAvailable": 0}});
     let budget = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
-    stage.api.merge_patch(budget, &free).expect("the budget");
-    stage.wait_until_settled();
-    let predicted = stage.predict(&["a"]);
-    complete_reboot(stage, &["a"]);
-    stage.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
+    env.api.merge_patch(budget, &free).expect("the budget");
+    env.wait_until_settled();
+    let predicted = env.predict(&["a"]);
+    complete_reboot(env, &["a"]);
+    env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
 /// Its DaemonSet, which has the lock and the flags, and an account.
-fn install(stage: &DrainerCluster<'_>, flags: &[&str]) {
+fn install(env: &DrainerCluster<'_>, flags: &[&str]) {
     let flags: String = flags.iter().map(|flag| format!(", {flag}")).collect();
-    stage.apply(&format!(
+    env.apply(&format!(
         "
 apiVersion: v1
 kind: ServiceAccount
@@ -141,48 +139,50 @@ spec:
     ));
 }
 
-fn require_reboot(stage: &DrainerCluster<'_>, node: &str) {
-    fs::write(stage.cluster.file_path(&format!("reboot-{node}")), "").expect("a written file");
+fn require_reboot(env: &DrainerCluster<'_>, node: &str) {
+    fs::write(env.cluster.file_path(&format!("reboot-{node}")), "").expect("a written file");
 }
 
 /// Starts the process of a node, with the flags of the DaemonSet, but sooner.
-fn start(stage: &mut DrainerCluster<'_>, node: &str) {
-    let set = stage.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
+fn start(env: &mut DrainerCluster<'_>, node: &str) {
+    let set = env.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
     let command = set.pointer("/spec/template/spec/containers/0/command");
     let flags = command.and_then(Value::as_array).expect("a command").iter().skip(1);
-    let sentinel = stage.cluster.file_path(&format!("reboot-{node}"));
+    let sentinel = env.cluster.file_path(&format!("reboot-{node}"));
     let port = 8080 + NODES.iter().position(|other| *other == node).expect("a node");
-    let mut command = command_as_pod(stage.cluster, "kube-system", "kured", &stage.program);
+    let mut command = command_as_pod(env.cluster, "kube-system", "kured", &env.program);
     command
         .arg("--period=5s")
         .args(flags.filter_map(Value::as_str))
         .args(["--reboot-method=signal", "--node-id", node])
         .arg(format!("--reboot-sentinel={}", sentinel.display()))
         .arg(format!("--metrics-port={port}"));
-    stage.start_process(node, command);
+    env.start_process(node, command);
 }
 
 /// Waits until one of these nodes reboots, reboots it, and waits until it takes pods again.
-fn complete_reboot<'n>(stage: &mut DrainerCluster<'_>, nodes: &[&'n str]) -> &'n str {
-    let rebooting = |node: &&str| stage.log_contains(node, "Triggering reboot");
-    stage.wait_until(200, "a node reboots", || nodes.iter().any(rebooting));
+fn complete_reboot<'n>(env: &mut DrainerCluster<'_>, nodes: &[&'n str]) -> &'n str {
+    let rebooting = |node: &&str| env.log_contains(node, "Triggering reboot");
+    env.wait_until(200, "a node reboots", || nodes.iter().any(rebooting));
     let node = *nodes.iter().find(|node| rebooting(node)).expect("a node");
-    if stage.has_running_pod("web", node) || !stage.is_cordoned(node) {
-        stage.problems.push(format!("{node} reboots, but is not drained"));
+    if env.has_running_pod("web", node) || !env.is_cordoned(node) {
+        env.problems.push(format!("{node} reboots, but is not drained"));
     }
-    let place = stage.children.iter().position(|(name, _)| name == node).expect("a process");
-    let (_, mut process) = stage.children.remove(place);
+    let place = env.children.iter().position(|(name, _)| name == node).expect("a process");
+    let (_, mut process) = env.children.remove(place);
     let _ = process.kill();
     let _ = process.wait();
-    fs::remove_file(stage.cluster.file_path(&format!("reboot-{node}"))).expect("the file");
-    start(stage, node);
-    let free = || {
-        let set = stage.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
-        let lock = set["metadata"]["annotations"]["weave.works/kured-node-lock"].to_string();
-        !stage.is_cordoned(node) && !lock.contains(&format!("\\\"nodeID\\\":\\\"{node}\\\""))
-    };
-    stage.wait_until(120, &format!("{node} is back"), free);
+    fs::remove_file(env.cluster.file_path(&format!("reboot-{node}"))).expect("the file");
+    start(env, node);
+    env.wait_until(120, &format!("{node} is back"), || is_back(env, node));
     node
+}
+
+/// Returns whether a node is uncordoned and has released kured's lock.
+fn is_back(env: &DrainerCluster<'_>, node: &str) -> bool {
+    let set = env.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
+    let lock = set["metadata"]["annotations"]["weave.works/kured-node-lock"].to_string();
+    !env.is_cordoned(node) && !lock.contains(&format!("\\\"nodeID\\\":\\\"{node}\\\""))
 }
 
 /// The expression of the alert that kured is to wait for, as `firing` follows it.
@@ -219,13 +219,13 @@ fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
                     "value": [now, "1"]})
             })
             .collect();
-        let answer =
+        let response =
             json!({"status": "success", "data": {"resultType": "vector", "result": alerts}})
                 .to_string();
         let _ = write!(
             stream,
-            "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\nconnection: close\r\n\r\n{answer}",
-            answer.len()
+            "HTTP/1.1 200 OK\r\ncontent-type: application/json\r\ncontent-length: {}\r\nconnection: close\r\n\r\n{response}",
+            response.len()
         );
     }
 }
@@ -237,18 +237,26 @@ fn firing_nodes(kubeconfig: &Path) -> Vec<String> {
         let lines = metrics.lines().filter(|line| line.starts_with(&format!("{name}{{")));
         lines.filter(|line| !line.ends_with(" 0")).collect()
     };
-    let label = |line: &str, name: &str| -> String {
-        let value = line.split_once(&format!("{name}=\"")).expect("the label").1;
-        value.split('"').next().expect("a value").to_owned()
-    };
     let outcomes = series("gpustack_ha_drain_outcome");
-    let fails = |node: &String| {
-        outcomes.iter().any(|line| {
-            label(line, "node") == *node
-                && label(line, "outcome") != "finishes"
-                && label(line, "certainty") == "certain"
-        })
-    };
     let causes = series("gpustack_ha_drain_cause");
-    causes.iter().map(|line| label(line, "node")).filter(fails).collect()
+    causes
+        .iter()
+        .map(|line| label(line, "node"))
+        .filter(|node| certainly_fails(&outcomes, node))
+        .collect()
+}
+
+/// Returns whether the outcome series say that the drain of `node` certainly does not finish.
+fn certainly_fails(outcomes: &[&str], node: &str) -> bool {
+    outcomes.iter().any(|line| {
+        label(line, "node") == node
+            && label(line, "outcome") != "finishes"
+            && label(line, "certainty") == "certain"
+    })
+}
+
+/// Returns the value of a label in a line of Prometheus's text format.
+fn label(line: &str, name: &str) -> String {
+    let value = line.split_once(&format!("{name}=\"")).expect("the label").1;
+    value.split('"').next().expect("a value").to_owned()
 }
