@@ -1,4 +1,4 @@
-//! One control plane: the processes, their files, and their end.
+//! Starts and stops the processes of one control plane.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -14,7 +14,7 @@ use crate::api::Api;
 use crate::authority::CertificateAuthority;
 use crate::components;
 
-/// Ended, by process id, when dropped.
+/// A running control plane. Its processes are killed on drop.
 pub struct Cluster {
     folder: TempDir,
     programs: PathBuf,
@@ -24,13 +24,13 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Starts etcd, the API server and the controllers, without the scheduler, and waits until they
-    /// answer.
+    /// Starts etcd, the API server and the controllers, but not the scheduler, and waits until they
+    /// are ready.
     pub fn start(programs: &Path) -> Self {
         Self::start_with_flags(programs, [&[], &[]])
     }
 
-    /// The same, with more flags for the API server and for the controller manager.
+    /// Like `start`, with extra flags for the API server and the controller manager.
     pub fn start_with_flags(programs: &Path, [server_flags, manager_flags]: [&[&str]; 2]) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let authority = Arc::new(CertificateAuthority::new());
@@ -109,8 +109,8 @@ impl Cluster {
     }
 
     pub fn start_scheduler(&mut self) {
-        // A pod that found no place is tried again a second after something changed, not up to ten:
-        // a cluster that is quiet has settled then.
+        // Limit the backoff of unschedulable pods to one second instead of ten, so that a quiet
+        // cluster can be assumed to have settled.
         let configuration = json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
             "clientConnection": {"kubeconfig": self.kubeconfig, "qps": 500, "burst": 1000},
             "leaderElection": {"leaderElect": false}, "podInitialBackoffSeconds": 1, "podMaxBackoffSeconds": 1});
@@ -123,8 +123,8 @@ impl Cluster {
         let log = File::create(self.folder.path().join(format!("{program}.log"))).expect("a log");
         let child = Command::new(self.programs.join(program))
             .args(arguments)
-            // They live for half a minute: collecting garbage less often saves a sixth of the
-            // suite's processor time.
+            // The processes are short-lived. Collecting garbage less often saves a sixth of the
+            // suite's CPU time.
             .env("GOGC", "400")
             .current_dir(self.folder.path())
             .stdin(Stdio::null())
@@ -147,24 +147,24 @@ impl Cluster {
         }
     }
 
-    /// A file of this cluster's own folder.
+    /// Returns the path of a file in this cluster's temporary directory.
     pub fn file_path(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
     }
 
-    /// kubectl with this cluster's kubeconfig, not yet started.
+    /// Builds a kubectl command with this cluster's kubeconfig.
     pub fn kubectl(&self, arguments: &[String]) -> Command {
         let mut command = Command::new(self.programs.join("kubectl"));
         command.arg("--kubeconfig").arg(&self.kubeconfig).args(arguments).stdin(Stdio::null());
         command
     }
 
-    /// Runs kubectl to its end.
+    /// Runs kubectl and waits for it to exit.
     pub fn run_kubectl(&self, arguments: &[String]) -> Output {
         self.kubectl(arguments).output().expect("kubectl")
     }
 
-    /// The last lines that each process logged.
+    /// Returns the last errors that each process logged.
     pub fn log_tails(&self) -> String {
         let mut text = String::new();
         for program in ["server", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] {
@@ -180,15 +180,15 @@ impl Cluster {
         text
     }
 
-    /// The authority's certificate as webhook configurations carry it.
+    /// Returns the CA certificate, encoded for a `caBundle` field.
     pub fn ca_bundle(&self) -> Value {
         serde_json::to_value(k8s_openapi::ByteString(self.authority.pem().into_bytes()))
             .expect("base64")
     }
 }
 
-/// Those that want a cloud are switched off where they exist: from 1.37 on the name of one that is
-/// gone ends the program.
+/// Returns the `--controllers` suffix that disables the cloud controllers. They are gone from 1.37
+/// on, and naming an unknown controller is a fatal error.
 fn disabled_cloud_controllers() -> &'static str {
     let version = components::version().expect("a version");
     let minor = version.split('.').nth(1).and_then(|minor| minor.parse().ok());

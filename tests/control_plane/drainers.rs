@@ -1,6 +1,6 @@
-//! `drain-plan --by` on a real control plane: beside it, something stands for the drainer and does what
-//! its entry in `src/catalog/drainers/table.rs` says, with a patience of seconds; it evicts by the real
-//! `kubectl drain`. `stuck` is asked about what it leaves.
+//! Tests `drain-plan --by` on a real control plane. A simulated drainer follows its entry in
+//! `src/catalog/drainers/table.rs`, with timeouts of seconds, and evicts with the real `kubectl
+//! drain`. Afterwards, `stuck` must explain a drain that did not finish.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -17,21 +17,21 @@ use crate::cluster::Cluster;
 use crate::harness::{self, Harness};
 use crate::settling;
 
-/// Names the drainer for which a process inside a namespace stands.
+/// The environment variable that passes the drainer's name to the namespaced child process.
 pub const DRAINER_ENV_VAR: &str = "CONTROL_PLANE_DRAINER";
 
 const STATE: &str = "tests/control_plane/fixtures/pool.yaml";
 
 const POOL: [&str; 3] = ["old-1", "old-2", "old-3"];
 
-/// Behind the name of a drainer: without the budget that never allows an eviction.
+/// The suffix of a trial that runs without the PDB that never allows an eviction.
 const NO_PDB_SUFFIX: &str = "-free";
 
-/// Those that are always played.
+/// The drainers that always run.
 const CORE_DRAINERS: [&str; 3] = ["eks", "gke", "cluster-api-free"];
 
-/// The others, with `ALL=1`. cluster-autoscaler is not among them: it first simulates where pods
-/// would go, which no stand-in does.
+/// The drainers that run only with `ALL=1`. cluster-autoscaler is left out: it first simulates
+/// where pods would go, which the simulated drainer does not.
 const EXTRA_DRAINERS: [&str; 8] = [
     "aks",
     "cluster-api",
@@ -56,7 +56,7 @@ fn run_isolated_trial(name: &str) -> Result<(), Failed> {
     harness::run_isolated_trial(&[(DRAINER_ENV_VAR, Path::new(name))])
 }
 
-/// Asks, lets the drainer do its work, and returns what was predicted wrongly.
+/// Predicts the run, simulates the drainer, and returns the wrong predictions.
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
     Harness::run(&file, components, |harness| {
@@ -85,7 +85,7 @@ fn compare_with_drainer(Harness { cluster, api, .. }: &Harness, name: &str) -> V
     simulated.wait_until_settled();
     let args = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
     let predicted = run_plugin(cluster, &args);
-    // The same of one node, for which less is read.
+    // Also predict a single node, for which the plugin reads fewer objects.
     let single_node = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
     let observed = simulated.run();
     println!("{observed:#?}");
@@ -117,7 +117,7 @@ pub fn run_plugin(cluster: &Cluster, args: &[&str]) -> Value {
     })
 }
 
-/// What a run for Prometheus says of every node.
+/// Returns the Prometheus metrics of `drain-preflight --each`.
 pub fn check_metrics(kubeconfig: &Path) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["drain-preflight", "--each", "-o", "prometheus"])
@@ -131,14 +131,14 @@ pub fn check_metrics(kubeconfig: &Path) -> String {
 #[derive(Debug, Default)]
 pub struct ObservedRun {
     pub refused: bool,
-    /// The node at which it stopped for good.
+    /// The index of the node at which the drainer stopped permanently.
     pub stopped: Option<usize>,
-    /// Nodes that it left out.
+    /// The nodes that the drainer skipped.
     pub skipped: Vec<usize>,
-    /// Nodes on which it deleted pods past their budgets.
+    /// The nodes on which the drainer deleted pods despite their PDBs.
     pub forced: Vec<usize>,
     pub done: i64,
-    /// Pods without a node in the end.
+    /// Number of unscheduled pods at the end.
     pub pending: usize,
 }
 
@@ -177,7 +177,7 @@ fn mismatch(what: &str, predicted: String, real: String) -> Option<String> {
     (predicted != real).then(|| format!("{what}: predicted {predicted}, but it was {real}"))
 }
 
-/// Whether `stuck` tells of the node at which it stopped, and who holds it.
+/// Checks that `stuck` reports the node at which the drainer stopped, and who is draining it.
 pub fn check_stuck(
     cluster: &Cluster,
     nodes: &[&str],
@@ -194,7 +194,7 @@ pub fn check_stuck(
     (!reported).then(|| format!("stuck does not tell of {stopped}, held by {by}: {document:#}"))
 }
 
-/// How many pods have no node.
+/// Counts the unscheduled pods.
 pub fn count_pending(api: &Api) -> usize {
     let pods = api.list("/api/v1/pods");
     pods.iter().filter(|pod| str_at(pod, "/spec/nodeName").is_empty()).count()
@@ -204,7 +204,7 @@ struct SimulatedDrainer<'a> {
     drainer: &'static Drainer,
     cluster: &'a Cluster,
     api: &'a Api,
-    /// The nodes that are still to come, the next one last.
+    /// The nodes that have not been added yet, in reverse order.
     new: Vec<Value>,
 }
 

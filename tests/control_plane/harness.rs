@@ -1,4 +1,4 @@
-//! How each trial begins and ends: a process of its own, and in it a control plane with a state.
+//! Common setup for trials: each runs in its own process, with a control plane and a loaded state.
 
 use std::path::Path;
 
@@ -10,7 +10,7 @@ use crate::kubelet::Kubelets;
 use crate::state::{Drain, State};
 use crate::{COMPONENTS_ENV_VAR, components, load, run_state_isolated};
 
-/// A control plane in which a state runs.
+/// A control plane with a loaded state and simulated kubelets.
 pub struct Harness {
     pub cluster: Cluster,
     pub api: Api,
@@ -19,7 +19,8 @@ pub struct Harness {
 }
 
 impl Harness {
-    /// Loads a state, and lets `play` say what is wrong. Prints the components' logs if anything is.
+    /// Loads a state and returns the problems that `check` finds. Prints the components' logs if
+    /// there are any.
     pub fn run(
         file: &Path,
         components: &Path,
@@ -45,13 +46,13 @@ impl Harness {
     }
 }
 
-/// A trial whose process finds the path of a file of this repository in `variable`.
+/// Builds a trial whose child process gets the path of the repository's `file` in `variable`.
 pub fn trial(name: &str, variable: &'static str, file: &str) -> Trial {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     Trial::test(name, move || run_isolated_trial(&[(variable, &file)]))
 }
 
-/// Runs the process of a trial with these variables, and with the components.
+/// Runs a trial's child process with `environment` and the directory of the control-plane binaries.
 pub fn run_isolated_trial(environment: &[(&str, &Path)]) -> Result<(), Failed> {
     let components = components::ensure_built()?;
     report_result(run_state_isolated(
@@ -59,7 +60,7 @@ pub fn run_isolated_trial(environment: &[(&str, &Path)]) -> Result<(), Failed> {
     )?)
 }
 
-/// Passes on what a process printed if it failed, or if that was asked for.
+/// Reports the output of a child process if it failed or `VERBOSE` is set.
 fn report_result((passed, output): (bool, String)) -> Result<(), Failed> {
     if std::env::var_os("VERBOSE").is_some() {
         println!("{output}");

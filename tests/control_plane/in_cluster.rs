@@ -1,6 +1,6 @@
-//! The examples for clusters, run as their pods would: with the account that the manifest makes and
-//! nothing else. A budget that became too tight changes the metric within one run, and holds back
-//! the upgrade of a node and the deletion of a machine.
+//! Runs the in-cluster examples as their pods would, with only the ServiceAccount from the
+//! manifest. A PDB that becomes too strict must change the metric within one run, and block both a
+//! node upgrade and the deletion of a Machine.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -18,13 +18,13 @@ use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
 use crate::harness::{self, Harness};
 
-/// Names the state that a process inside a namespace plays.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const IN_CLUSTER_ENV_VAR: &str = "CONTROL_PLANE_IN_CLUSTER";
 
 const STATE: &str = "tests/control_plane/in-cluster/ledger.yaml";
 
-/// Where a program finds its account in a pod, on a file system of its own; and the names of others
-/// that the examples have.
+/// A script that imitates a pod. It mounts the ServiceAccount's files on a private tmpfs, and an
+/// `/etc/hosts` with the service names that the examples use.
 const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
     ln -s \"$0\" /var/run/secrets/kubernetes.io/serviceaccount && mount --bind \"$0/hosts\" /etc/hosts && \
     exec env -i KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=6443 \"$@\"";
@@ -35,7 +35,7 @@ pub fn trial() -> Trial {
     harness::trial("in_cluster", IN_CLUSTER_ENV_VAR, STATE)
 }
 
-/// Runs the examples before and after the budget is changed, and returns what is wrong.
+/// Runs the examples before and after the PDB is changed, and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     Harness::run(file, components, |harness| {
         let Harness { cluster, api, .. } = harness;
@@ -64,7 +64,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     })
 }
 
-/// Passes on what is put to it.
+/// Serves as a Pushgateway that forwards each request body to `pushed`.
 fn start_pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
     for stream in listener.incoming() {
         let mut stream = stream.expect("a connection");
@@ -88,7 +88,7 @@ fn start_pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
     }
 }
 
-/// The program as a pod with the account runs it.
+/// Builds a command that runs `program` as if in a pod with this ServiceAccount.
 pub fn command_as_pod(
     cluster: &Cluster,
     namespace: &str,
@@ -153,7 +153,7 @@ impl Examples<'_> {
         }
     }
 
-    /// Applies the manifest, and has its CronJob make a pod now.
+    /// Applies the manifest, triggers its CronJob, and returns the pod.
     fn install(&self) -> Value {
         self.kubectl(&["apply", "-f", &example_path("metrics.yaml").display().to_string()]);
         let job = ["create", "job", "now", "--from=cronjob/gpustack-ha", "-n", "gpustack-ha"];
@@ -167,7 +167,7 @@ impl Examples<'_> {
         command.args(args).output().expect("unshare")
     }
 
-    /// Runs the pod's container, and looks for lines in what it pushes.
+    /// Runs the pod's container, and checks that the pushed metrics contain the `wanted` lines.
     fn check_metrics(&mut self, pod: &Value, wanted: &[&str]) {
         let container = &pod["spec"]["containers"][0];
         let args = container["args"].as_array().expect("arguments");
@@ -186,7 +186,8 @@ impl Examples<'_> {
         }
     }
 
-    /// Asks as an assistant of the pod's account whether n1 may be drained.
+    /// Calls the MCP tool `drain_preflight` for n1 as the pod's ServiceAccount, and checks the
+    /// reply.
     fn check_mcp(&mut self, wanted: &str) {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call",
             "params": {"name": "drain_preflight", "arguments": {"nodes": ["n1"]}}});
@@ -204,7 +205,7 @@ impl Examples<'_> {
         }
     }
 
-    /// Sets how many replicas have to stay, and waits until that is in force.
+    /// Sets the PDB's `minAvailable`, and waits until the controller has observed it.
     fn set_min_available(&self, min_available: u32) {
         let change = json!({"spec": {"minAvailable": min_available}});
         let path = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
@@ -216,7 +217,8 @@ impl Examples<'_> {
         });
     }
 
-    /// What the system-upgrade-controller runs before it cordons n1, and the exit code that is wanted.
+    /// Runs the hook that system-upgrade-controller runs before it cordons n1, and checks its exit
+    /// code.
     fn check_upgrade_hook(&mut self, wanted: i32) {
         let file =
             fs::read_to_string(example_path("system-upgrade-controller.yaml")).expect("the plan");
@@ -225,7 +227,7 @@ impl Examples<'_> {
             .collect();
         let [plan, binding] = objects.as_slice() else { panic!("a plan and a binding") };
         let (namespace, account) = ("system-upgrade", str_at(plan, "/spec/serviceAccountName"));
-        // They are there from the first time on.
+        // Ignore errors, because these objects already exist after the first call.
         let named = |kind: &str, name: &str| json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}});
         let _ = self.api.post("/api/v1/namespaces", &named("Namespace", namespace));
         let accounts = format!("/api/v1/namespaces/{namespace}/serviceaccounts");
@@ -245,7 +247,7 @@ impl Examples<'_> {
         }
     }
 
-    /// Whether Cluster API still waits with the drain of a machine after the script ran.
+    /// Runs the Cluster API script, and checks whether the Machine's pre-drain hook is still set.
     fn check_machine_hook(&mut self, waits: bool) {
         let machines = "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/machines";
         if self.api.get(machines).is_err() {
@@ -272,7 +274,7 @@ impl Examples<'_> {
         }
     }
 
-    /// Makes the machine of n1 as Cluster API has it once it is to go.
+    /// Creates a Machine for n1 and deletes it, so that it waits on its pre-drain hook.
     fn delete_a_machine(&self, machines: &str) {
         let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
             "metadata": {"name": "machines.cluster.x-k8s.io",

@@ -1,5 +1,5 @@
-//! All kubelets of a cluster: real sockets for every bound pod, statuses, deletions, heartbeats;
-//! Kueue's removal of its finalizer; and a provisioner of volumes.
+//! Simulates all kubelets of a cluster: sockets for each bound pod, pod statuses, deletions and
+//! heartbeats. Also simulates a volume provisioner, and Kueue's removal of its finalizer.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
@@ -19,8 +19,8 @@ use crate::sockets::Sockets;
 use crate::state::State;
 use crate::volumes::Volumes;
 
-/// Why a pod has failed whose operating system the node does not have, and why one waits whose
-/// volumes are not mounted.
+/// The reasons why a pod cannot run: its node has another operating system, or its volumes are not
+/// mounted.
 pub const NOT_RUNNING_REASONS: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
 
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
@@ -31,14 +31,14 @@ const WORKER_LABELS: [(&str, &str); 2] = [
     ("app.kubernetes.io/component", "operator"),
 ];
 
-/// Who sets the readiness gates of others.
+/// The labels of the controller that sets the readiness gates of other pods.
 const GATE_CONTROLLER_LABELS: [(&str, &str); 1] =
     [("app.kubernetes.io/name", "aws-load-balancer-controller")];
 
-/// Play until `stop`.
+/// The simulated kubelets, which run on a background thread until `stop` is called.
 pub struct Kubelets {
     stop: Arc<AtomicBool>,
-    /// Nodes whose kubelet has fallen silent.
+    /// The nodes whose kubelet has stopped reporting.
     silent: Arc<Mutex<BTreeSet<String>>>,
     thread: JoinHandle<()>,
 }
@@ -99,22 +99,22 @@ impl Kubelets {
         self.silent.lock().expect("nodes").insert(node.to_owned());
     }
 
-    /// The kubelet of `node` answers no more: no heartbeat, no confirmed deletion; its Ready
-    /// condition becomes Unknown.
+    /// Stops the heartbeats and deletions of `node`, and sets its Ready condition to Unknown right
+    /// away.
     pub fn make_unresponsive(&self, api: &Api, node: &str) {
         self.power_off(node);
         let unknown = json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown", "reason": "NodeStatusUnknown",
             "message": "Kubelet stopped posting node status.", "lastTransitionTime": now()}]}});
         api.strategic_merge(&format!("/api/v1/nodes/{node}/status"), &unknown)
             .expect("the node's status");
-        // The node controller does so where it finds out by itself.
+        // Mark the pods not Ready, as the node controller does when it detects the failure itself.
         let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "NodeNotReady", "lastTransitionTime": now()}]}});
         let pods = api.list("/api/v1/pods");
         for pod in pods
             .iter()
             .filter(|pod| str_at(pod, "/spec/nodeName") == node && has_condition(pod, "Ready"))
         {
-            // A webhook may refuse it, as it does the node controller.
+            // A webhook may reject this update, as it would the node controller's.
             let _ = api.strategic_merge(&format!("{}/status", pod_path(pod)), &unready);
         }
     }
@@ -125,12 +125,12 @@ impl Kubelets {
     }
 }
 
-/// The address of the node that stands at `index` in the state file.
+/// Returns the address of the node at `index` in the state file.
 pub fn node_address(index: u8) -> IpAddr {
     IpAddr::V4(Ipv4Addr::new(10, 10, 0, index + 1))
 }
 
-/// Seconds, as the API writes times.
+/// Returns the current time in the API's format, with a precision of seconds.
 pub fn now() -> String {
     jiff::Timestamp::now().strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
@@ -142,14 +142,14 @@ struct KubeletLoop {
     /// The operating system of nodes that do not run Linux.
     systems: BTreeMap<String, String>,
     silent: Arc<Mutex<BTreeSet<String>>>,
-    /// What runs in Kueue's pods, where it is not played.
+    /// The processes of Kueue's pods; `None` if Kueue is simulated.
     kueue: Option<kueue::Processes>,
     gpustack: gpustack::Workers,
     pods: BTreeMap<String, PodRecord>,
     assigned_addresses: u16,
 }
 
-/// What the kubelet knows of a pod, by uid.
+/// The kubelet's state for one pod.
 struct PodRecord {
     address: IpAddr,
     started: Instant,
@@ -164,12 +164,12 @@ enum PodStage {
     Starting,
     Crashing,
     Ready,
-    /// Ended by itself or confirmed as ended; nothing is left to do.
+    /// The pod has completed, or its deletion was confirmed.
     Done,
 }
 
 impl KubeletLoop {
-    /// Starts the kubelets of nodes that a drainer has made for them.
+    /// Starts kubelets for the KWOK nodes that a drainer has created.
     fn adopt_new_nodes(&mut self) {
         for node in self.api.list("/api/v1/nodes") {
             let name = str_at(&node, "/metadata/name");
@@ -187,7 +187,7 @@ impl KubeletLoop {
         }
     }
 
-    /// Renews the lease of every node that is heard of.
+    /// Renews the Lease of every node whose kubelet is running.
     fn renew_node_leases(&self) {
         for name in self.addresses.keys() {
             if self.silent.lock().expect("nodes").contains(name) {
@@ -204,8 +204,7 @@ impl KubeletLoop {
         }
     }
 
-    /// Makes the volumes of claims for which the scheduler has chosen a node, as a provisioner
-    /// does.
+    /// Provisions volumes for the claims for which the scheduler has selected a node.
     fn provision_volumes(&self) {
         for claim in self.api.list_cached("/api/v1/persistentvolumeclaims") {
             let chosen =
@@ -257,7 +256,7 @@ impl KubeletLoop {
         }
     }
 
-    /// One step of a pod's life.
+    /// Advances a pod by one step of its lifecycle.
     fn sync_pod(
         &mut self,
         pod: &Value,
@@ -295,7 +294,7 @@ impl KubeletLoop {
                 Instant::now()
                     + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
-            // The process goes on answering until it has ended.
+            // The process keeps serving until it exits.
             let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate(uid));
             if Instant::now() < ending || !ended {
                 return;
@@ -370,7 +369,8 @@ impl KubeletLoop {
             self.sockets.close(uid);
             stage = PodStage::Done;
         }
-        // Patched only when something changed: a quiet cluster must look quiet.
+        // Patch only on a change, because the harness detects a settled cluster by the absence of
+        // updates.
         if stage != record.stage
             && self
                 .api
@@ -381,8 +381,8 @@ impl KubeletLoop {
         }
     }
 
-    /// The worker's part where Kueue is real: once none of a ModelDeployment's group stands any
-    /// more, it deletes the group's Workload, which makes Kueue let the pods go.
+    /// Simulates the GPUStack worker next to a real Kueue. Once all pods in a ModelDeployment's
+    /// group are terminating, it deletes the group's Workload, and Kueue then releases the pods.
     fn clean_up_workloads(&self, pods: &[&Value]) {
         if !has_ready_pod(pods, &WORKER_LABELS) {
             return;
@@ -406,9 +406,9 @@ impl KubeletLoop {
         }
     }
 
-    /// Kueue at work: while a replica is ready, and not itself on its way out, it takes its
-    /// finalizer off deleted pods that have ended. A ModelDeployment's pod needs the worker as
-    /// well, and a worker that knows it: an older one gives it no ordinal.
+    /// Simulates Kueue: while a replica is Ready and not terminating, it removes its finalizer from
+    /// deleted pods that have stopped. A ModelDeployment's pod also needs a Ready worker, and the
+    /// ordinal label that older workers do not set.
     fn remove_kueue_finalizers(&self, pods: &[&Value]) {
         if !has_ready_pod(pods, &KUEUE_LABELS) {
             return;
@@ -424,7 +424,7 @@ impl KubeletLoop {
             if held.iter().any(|finalizer| **finalizer == KUEUE_FINALIZER) {
                 let left: Vec<_> =
                     held.into_iter().filter(|finalizer| **finalizer != KUEUE_FINALIZER).collect();
-                // Refused while nobody answers Kueue's webhook; tried again next time.
+                // This fails while Kueue's webhook is down, and is retried on the next pass.
                 let _ = self.api.merge_patch(
                     &pod_path(pod),
                     &json!({"metadata": {"finalizers": left, "uid": pod["metadata"]["uid"]}}),
@@ -435,9 +435,9 @@ impl KubeletLoop {
 
     /// Returns whether Kueue considers a deleted pod stopped.
     fn has_stopped(&self, pod: &Value) -> bool {
-        // Of a pod in no group it takes it off at once
-        // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That shows only where nothing
-        // else is waited for.
+        // Kueue removes the finalizer of a pod without a group immediately
+        // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That is visible only if there is no
+        // grace period to wait for.
         let at_once =
             !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
         at_once
@@ -465,9 +465,8 @@ fn pod_group(pod: &Value) -> (String, String) {
     )
 }
 
-/// Whether the drivers of a pod's claims are registered on its node
-/// (`pkg/volume/csi/csi_client.go`, newCsiDriverClient). A node of which the state does not say
-/// what is registered has them all.
+/// Returns whether the CSI drivers of a pod's claims are registered on its node
+/// (`pkg/volume/csi/csi_client.go`, newCsiDriverClient). A node without a CSINode has all drivers.
 fn can_mount_volumes(api: &Api, pod: &Value) -> bool {
     let volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
     let mut claims = volumes
@@ -493,7 +492,7 @@ fn can_mount_volumes(api: &Api, pod: &Value) -> bool {
     })
 }
 
-/// Whether a ready pod with these labels is there, and not on its way out.
+/// Returns whether a pod with these labels is Ready and not terminating.
 fn has_ready_pod(pods: &[&Value], labels: &[(&str, &str)]) -> bool {
     pods.iter().any(|pod| {
         let own = &pod["metadata"]["labels"];
@@ -525,7 +524,7 @@ fn annotation_duration(pod: &Value, name: &str) -> Option<Duration> {
         .map(|value| Duration::from_secs_f64(value.parse().expect("seconds in an annotation")))
 }
 
-/// The containers that run side by side: the ordinary ones and the init containers that restart.
+/// Returns the regular containers and the sidecars.
 fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
     let sidecars = pod["spec"]["initContainers"]
         .as_array()
@@ -535,8 +534,8 @@ fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
     pod["spec"]["containers"].as_array().into_iter().flatten().chain(sidecars)
 }
 
-/// The TCP ports that a pod's processes listen on, each with the container that does: those named
-/// by arguments, declared, or probed.
+/// Returns the TCP ports that a pod listens on, each with its container. They are taken from
+/// arguments, declared ports and probes.
 fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
     let mut ports = BTreeMap::new();
     for container in long_running_containers(pod) {
@@ -575,7 +574,7 @@ fn strings(value: &Value) -> Vec<String> {
     value.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
-/// The port in an argument like `--http-endpoint=localhost:29652` or
+/// Extracts the port from an argument like `--http-endpoint=localhost:29652` or
 /// `--metrics-bind-address=:8080`.
 fn port_in_argument(argument: &str) -> Option<u16> {
     let (host, port) = argument.split_once('=')?.1.rsplit_once(':')?;

@@ -1,4 +1,4 @@
-//! Brings a state into a cluster, and does to it what its steps say.
+//! Loads a state into a cluster, and runs its steps.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -14,8 +14,8 @@ use crate::settling;
 use crate::state::{Drain, Kueue, Node, State, Step};
 use crate::volumes;
 
-/// Kinds that only make sense once the pods behind them are ready, or that must count them all;
-/// Kueue's own are as late.
+/// Kinds that are created last, because they need Ready pods or must count all pods. Kueue's kinds
+/// are created with them.
 const LATE_KINDS: [&str; 5] = [
     "ResourceQuota",
     "MutatingWebhookConfiguration",
@@ -23,12 +23,12 @@ const LATE_KINDS: [&str; 5] = [
     "APIService",
     "Lease",
 ];
-/// Annotation of a Lease: the workload, `Kind/namespace/name`, one of whose pods holds it.
+/// The Lease annotation that names the holder's workload, as `Kind/namespace/name`.
 pub const HOLDER_ANNOTATION: &str = "test.gpustack-ha/holder";
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Creates everything, binds what the state places, lets the scheduler do the rest, and waits until
-/// nothing moves.
+/// Creates all objects, binds the pods that the state places, lets the scheduler place the rest,
+/// and waits for the cluster to settle.
 pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     for (node, index) in state.nodes.iter().zip(0..) {
         create_with_retries(api, &node_object(node, index));
@@ -76,7 +76,7 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
         });
     early.sort_by_key(|object| match str_at(object, "/kind") {
         "Namespace" => 0,
-        // A claim that comes before its volume waits for the controller's next look, up to 15 s.
+        // A claim that is created before its volume waits up to 15 s for the controller's resync.
         "CustomResourceDefinition"
         | "PriorityClass"
         | "RuntimeClass"
@@ -94,10 +94,11 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     bind_placed_pods(state, api);
     settling::settle(api, Duration::from_secs(2), DEADLINE, || true);
     cluster.start_scheduler();
-    // Until the taint that a node begins with is gone, and what the scheduler placed is ready.
+    // Wait until the nodes' initial taint is gone and the scheduled pods are Ready.
     settling::settle(api, settle_timeout(state), DEADLINE, || all_pods_ready(api));
     for object in late {
-        // Where no pod of the workload has a node, nobody has made its lease.
+        // Skip a Lease if no pod of its workload is scheduled, because nothing would have created
+        // it.
         if let Some(object) =
             set_lease_holder(state, api, inject_ca_bundle(cluster, object.clone()))
         {
@@ -116,7 +117,8 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     }
 }
 
-/// Silences nodes, does every step but the last, and returns that last one, the drain to predict.
+/// Makes the `notReady` nodes unresponsive, runs all steps but the last, and returns the last one,
+/// which is the drain to predict.
 pub fn run_steps<'a>(
     state: &'a State,
     api: &Api,
@@ -158,7 +160,7 @@ pub fn run_steps<'a>(
         state.nodes.iter().any(|node| node.not_ready && node.name == str_at(pod, "/spec/nodeName"))
     };
     if !earlier_steps.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
-        // The node controller looks every 5 s for nodes whose pods are not Ready any more.
+        // The node controller checks every 5 s for nodes whose pods must be marked not Ready.
         settling::settle(api, Duration::from_secs(8), DEADLINE, || {
             !api.list_cached("/api/v1/pods")
                 .iter()
@@ -169,7 +171,7 @@ pub fn run_steps<'a>(
     drain
 }
 
-/// How long nothing may change before the steps, until nothing will.
+/// Returns how long the cluster must be unchanged to count as settled before the drain.
 fn settle_timeout(state: &State) -> Duration {
     match state.kueue {
         Kueue::Real => kueue::STARTUP_TIMEOUT,
@@ -177,7 +179,7 @@ fn settle_timeout(state: &State) -> Duration {
     }
 }
 
-/// Whether every pod that is wanted is there and ready.
+/// Returns whether every desired pod exists and is Ready.
 fn all_pods_ready(api: &Api) -> bool {
     let waiting = |pod: &Value| settling::is_active(pod) && !has_condition(pod, "Ready");
     !api.list_cached("/api/v1/pods").iter().any(|pod| waiting(pod))
@@ -224,7 +226,7 @@ fn object_command(verb: &[&str], key: &str, rest: &[String]) -> Vec<String> {
     verb.iter().map(|&word| word.to_owned()).chain(target).chain(rest.iter().cloned()).collect()
 }
 
-/// What `kubectl scale` asks for, without a process for each of many workloads.
+/// Sends the same request as `kubectl scale`, without starting a process for each workload.
 fn scale(api: &Api, key: &str, replicas: u32) {
     let mut parts = key.splitn(3, '/');
     let (kind, namespace, name) = (parts.next(), parts.next(), parts.next().unwrap_or_default());
@@ -235,7 +237,7 @@ fn scale(api: &Api, key: &str, replicas: u32) {
         .unwrap_or_else(|error| panic!("{key} cannot be scaled: {error:?}"));
 }
 
-/// Scales workloads with a pod that waits for a node down to those of their pods that have one.
+/// Scales each workload that has unscheduled pods down to the number of its scheduled ones.
 fn scale_down_to_scheduled(api: &Api) {
     settling::settle(api, Duration::from_secs(4), DEADLINE, || all_pods_ready(api));
     let (pods, sets) = (api.list("/api/v1/pods"), api.list("/apis/apps/v1/replicasets"));
@@ -275,7 +277,7 @@ fn node_object(node: &Node, index: u8) -> Value {
                 "containerRuntimeVersion": "", "bootID": "", "machineID": "", "systemUUID": "", "kubeProxyVersion": ""}}})
 }
 
-/// Fills in the uids of owners: the real one if the owner is there, else one of nobody.
+/// Fills in the UIDs of owner references, with a placeholder if the owner does not exist.
 fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
     let owner_namespace = namespace(&object).to_owned();
     for owner in object["metadata"]["ownerReferences"].as_array_mut().into_iter().flatten() {
@@ -294,7 +296,7 @@ fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
     object
 }
 
-/// Puts the test's authority wherever the object names a CA for a Service.
+/// Sets the test CA as the `caBundle` of webhooks, APIServices and conversion webhooks.
 fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     let bundle = cluster.ca_bundle();
     for webhook in object["webhooks"].as_array_mut().into_iter().flatten() {
@@ -312,12 +314,12 @@ fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     object
 }
 
-/// How far ahead a lease is renewed.
+/// How far in the future a Lease's `renewTime` is set.
 const LEASE_RENEWAL_LEAD: jiff::SignedDuration = jiff::SignedDuration::from_secs(30);
 
-/// Writes who holds a Lease that names its workload: the pod on the node that the state gives the
-/// lease, else on the first node that has one. `{pod}` and `{node}` in the holder are that pod's;
-/// `None` if there is none.
+/// Sets the holder of a Lease that has the holder annotation. It picks the workload's pod on the
+/// node that the state gives for the Lease, or else on the first node that has one, and substitutes
+/// it for `{pod}` and `{node}`. Returns `None` if there is no such pod.
 fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value> {
     let workload = object["metadata"]["annotations"]
         .as_object_mut()
@@ -346,8 +348,8 @@ fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value
     Some(object)
 }
 
-/// When a lease was renewed: nobody does it again until the preflight has read it, which takes a
-/// while on a busy machine.
+/// Returns a `renewTime` in the future. Nothing renews the Lease until the preflight has read it,
+/// which can take a while on a busy machine.
 pub fn future_renew_time() -> Value {
     format_micro_time(jiff::Timestamp::now() + LEASE_RENEWAL_LEAD)
 }
@@ -356,8 +358,7 @@ fn format_micro_time(time: jiff::Timestamp) -> Value {
     json!(time.strftime("%Y-%m-%dT%H:%M:%S.%6fZ").to_string())
 }
 
-/// The ServiceAccounts that the pod templates of included files name and that the files do not
-/// hold.
+/// Returns the ServiceAccounts that the pod templates in `objects` use but that `objects` lacks.
 fn missing_service_accounts(objects: &[Value]) -> Vec<Value> {
     let named: BTreeSet<(&str, &str)> = objects
         .iter()
@@ -373,8 +374,8 @@ fn missing_service_accounts(objects: &[Value]) -> Vec<Value> {
         .collect()
 }
 
-/// Takes out what no rule reads and a rendered chart may state in a way that the API refuses:
-/// `value: 19e5` without quotes is a number.
+/// Removes fields that no rule reads and that the API server may reject in a rendered chart. For
+/// example, an unquoted `value: 19e5` is parsed as a number.
 pub fn strip_unread_fields(value: &mut Value) {
     match value {
         Value::Object(fields) => {
@@ -388,7 +389,7 @@ pub fn strip_unread_fields(value: &mut Value) {
     }
 }
 
-/// Creates an object, or changes the one of its name.
+/// Creates an object, or patches it if it exists.
 pub fn apply(api: &Api, object: &Value) {
     let path = api
         .collection_path(object)
@@ -399,7 +400,7 @@ pub fn apply(api: &Api, object: &Value) {
     }
 }
 
-/// Creates an object, again and again while what it needs is still being made.
+/// Creates an object, and retries while its dependencies are still being created.
 fn create_with_retries(api: &Api, object: &Value) {
     let start = Instant::now();
     loop {
@@ -442,7 +443,8 @@ fn bind_placed_pods(state: &State, api: &Api) {
             let Some(node) = nodes.pop() else { continue };
             let name = str_at(pod, "/metadata/name");
             let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"apiVersion": "v1", "kind": "Node", "name": node}});
-            // Read from a cache, the pod may be bound already: then the node is still to be used.
+            // The list comes from a cache, so the pod may be bound already. If so, keep the node
+            // for another pod.
             if api
                 .post(
                     &format!("/api/v1/namespaces/{}/pods/{name}/binding", namespace(pod)),

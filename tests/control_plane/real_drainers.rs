@@ -18,14 +18,15 @@ use crate::drainers::{self, ObservedRun};
 use crate::harness::{self, Harness};
 use crate::{load, settling};
 
-/// Names the case that a process inside a namespace plays.
+/// The environment variable that passes the case's name to the namespaced child process.
 pub const CASE_ENV_VAR: &str = "CONTROL_PLANE_REAL_DRAINER";
-/// Names the drainer's program, or the folder with it and what comes with it.
+/// The environment variable that passes the drainer's binary, or the directory with the binary and
+/// its manifests.
 const PROGRAM_ENV_VAR: &str = "CONTROL_PLANE_REAL_DRAINER_PROGRAM";
 
 const STATE: &str = "tests/control_plane/fixtures/three-nodes.yaml";
 
-/// A budget that never allows an eviction.
+/// A PDB that never allows an eviction.
 const BUDGET: &str = "
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -33,15 +34,15 @@ metadata: {name: ledger, namespace: app}
 spec: {minAvailable: 1, selector: {matchLabels: {app: ledger}}}
 ";
 
-/// What a drainer is given to do.
+/// A test case for one drainer.
 struct Case {
     name: &'static str,
     program: &'static str,
-    /// Its name behind `--by`.
+    /// The drainer's name for `--by`.
     by: &'static str,
-    /// Objects beside those of the fixture, as YAML.
+    /// Objects to add to the fixture, as YAML.
     with: &'static str,
-    /// Asks, has the drainer do its work, and tells what was predicted wrongly.
+    /// Predicts the run, starts the drainer, and records the wrong predictions.
     run: fn(&mut DrainerCluster<'_>),
 }
 
@@ -49,7 +50,7 @@ fn cases() -> impl Iterator<Item = Case> {
     kured::CASES.into_iter().chain(karpenter::CASES)
 }
 
-/// Those whose program is in the folder that `DRAINERS` names. Karpenter's is built.
+/// Returns the trials whose binary is in the `DRAINERS` directory. Karpenter is built from source.
 pub fn trials() -> Vec<Trial> {
     let Some(folder) = std::env::var_os("DRAINERS").map(PathBuf::from) else {
         return Vec::new();
@@ -75,7 +76,7 @@ fn run_isolated_trial(case: &Case, program: PathBuf) -> Result<(), Failed> {
     ])
 }
 
-/// Plays a case, and returns what was predicted wrongly.
+/// Runs a case, and returns the wrong predictions.
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let case = cases().find(|case| Path::new(case.name) == name).expect("a case");
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
@@ -113,7 +114,7 @@ struct DrainerCluster<'a> {
 }
 
 impl DrainerCluster<'_> {
-    /// Creates or changes the objects, and waits until nothing moves.
+    /// Applies the objects, and waits for the cluster to settle.
     fn apply(&self, text: &str) {
         let objects: Vec<Value> = serde_saphyr::from_multiple(text).expect("objects");
         objects.iter().filter(|object| !object.is_null()).for_each(|object| {
@@ -128,13 +129,13 @@ impl DrainerCluster<'_> {
         });
     }
 
-    /// What is predicted for these nodes.
+    /// Returns the `drain-plan --by` document for these nodes.
     fn predict(&self, nodes: &[&str]) -> Value {
         let args = [&["drain-plan"], nodes, &["--by", self.by]].concat();
         drainers::run_plugin(self.cluster, &args)
     }
 
-    /// Holds a prediction against what happened, and asks `stuck`.
+    /// Compares a prediction with the observed run, and checks the output of `stuck`.
     fn compare(&mut self, nodes: &[&str], predicted: &Value, mut observed: ObservedRun) {
         self.wait_until_settled();
         observed.pending = drainers::count_pending(self.api);
@@ -147,7 +148,7 @@ impl DrainerCluster<'_> {
         self.problems.extend(problems);
     }
 
-    /// Starts a process of the drainer, and keeps what it says.
+    /// Starts a drainer process that logs to a file.
     fn start_process(&mut self, name: &str, mut command: Command) {
         let log = File::create(self.log_path(name)).expect("a log");
         command.stdin(Stdio::null()).stdout(log.try_clone().expect("a log")).stderr(log);
@@ -158,12 +159,12 @@ impl DrainerCluster<'_> {
         self.cluster.file_path(&format!("{name}.log"))
     }
 
-    /// Whether the process has said this.
+    /// Returns whether the process has logged `text`.
     fn log_contains(&self, name: &str, text: &str) -> bool {
         fs::read_to_string(self.log_path(name)).unwrap_or_default().contains(text)
     }
 
-    /// Waits until this holds, for so many seconds at most.
+    /// Waits until `holds` is true, and panics after `seconds`.
     fn wait_until(&self, seconds: u64, what: &str, holds: impl Fn() -> bool) {
         let started = Instant::now();
         while !holds() {
@@ -182,7 +183,7 @@ impl DrainerCluster<'_> {
         self.node(name).is_some_and(|node| node["spec"]["unschedulable"] == true)
     }
 
-    /// Whether a pod of the workload is on the node, and not on its way out.
+    /// Returns whether the workload has an active pod on the node.
     fn has_running_pod(&self, workload: &str, node: &str) -> bool {
         self.api.list("/api/v1/pods").iter().any(|pod| {
             str_at(pod, "/metadata/labels/app") == workload
@@ -191,7 +192,7 @@ impl DrainerCluster<'_> {
         })
     }
 
-    /// Whether an event about the node or its NodeClaim has this reason.
+    /// Returns whether an event about the node or its NodeClaim has this reason.
     fn has_event(&self, reason: &str, about: &str) -> bool {
         let events = self.api.list("/api/v1/events");
         events.iter().any(|event| {

@@ -1,5 +1,5 @@
-//! Karpenter with its KWOK provider, which makes nodes without machines. The fixture's nodes a and b are
-//! handed to it as if it had made them.
+//! Runs Karpenter with its KWOK provider, which creates nodes without machines. The fixture's nodes
+//! a and b are set up as if Karpenter had created them.
 
 use std::fs;
 use std::path::PathBuf;
@@ -35,7 +35,7 @@ const fn case(
     Case { name, program: "karpenter", by, with, run }
 }
 
-/// A pod that asks not to be disturbed.
+/// A pod with the `do-not-disrupt` annotation.
 const NOTEBOOK: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -47,7 +47,7 @@ spec:
     spec: {nodeSelector: {kubernetes.io/hostname: a}, containers: [{name: notebook, image: notebook}]}
 ";
 
-/// The same of the pods that every node has.
+/// A DaemonSet whose pods have the `do-not-disrupt` annotation.
 const AGENT: &str = "
 apiVersion: apps/v1
 kind: DaemonSet
@@ -56,7 +56,7 @@ spec:
   template: {metadata: {annotations: {karpenter.sh/do-not-disrupt: \"true\"}}}
 ";
 
-/// A pod that nobody lets end.
+/// A pod with a finalizer that nothing removes.
 const FINALIZER: &str = "
 apiVersion: v1
 kind: Pod
@@ -64,7 +64,7 @@ metadata: {name: held, namespace: app, finalizers: [example.com/nobody]}
 spec: {nodeName: a, containers: [{name: held, image: held}]}
 ";
 
-/// A pod that stays whatever the taint, with a budget that never allows an eviction.
+/// A pod that tolerates every taint, with a PDB that never allows an eviction.
 const TOLERATES: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -81,7 +81,7 @@ metadata: {name: operator, namespace: app}
 spec: {minAvailable: 1, selector: {matchLabels: {app: operator}}}
 ";
 
-/// A pod for each node, which has room for no other.
+/// One pod per node, too large for a node to fit two.
 const SEARCH: &str = "
 apiVersion: apps/v1
 kind: Deployment
@@ -96,7 +96,7 @@ spec:
 
 const NODE_CLAIMS_PATH: &str = "/apis/karpenter.sh/v1/nodeclaims";
 
-/// The folder with the program and its definitions; builds it first if it is not there.
+/// Returns the directory with the binary and its CRDs, building it if needed.
 pub fn ensure_built() -> Result<PathBuf, String> {
     let karpenter = ThirdPartyProgram {
         name: "karpenter",
@@ -108,7 +108,7 @@ pub fn ensure_built() -> Result<PathBuf, String> {
     karpenter.ensure_built()
 }
 
-/// A deleted node is drained and goes.
+/// Checks that a deleted node is drained and removed.
 fn deleted_node_is_drained(env: &mut DrainerCluster<'_>) {
     install(env, None);
     let predicted = env.predict(&["a"]);
@@ -120,7 +120,7 @@ fn deleted_node_is_drained(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
-/// It is drained for ever.
+/// Checks that the drain of a deleted node never finishes.
 fn drain_waits_forever(env: &mut DrainerCluster<'_>) {
     install(env, None);
     let predicted = env.predict(&["a"]);
@@ -131,7 +131,7 @@ fn drain_waits_forever(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
-/// With `terminationGracePeriod` the pod is deleted, whatever its budget says.
+/// Checks that `terminationGracePeriod` deletes a pod despite its PDB.
 fn grace_period_forces_deletion(env: &mut DrainerCluster<'_>) {
     install(env, Some("60s"));
     let predicted = env.predict(&["a"]);
@@ -142,7 +142,7 @@ fn grace_period_forces_deletion(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, observed);
 }
 
-/// A node of an older NodePool is replaced.
+/// Checks that a drifted node is replaced.
 fn drifted_node_is_replaced(env: &mut DrainerCluster<'_>) {
     install(env, None);
     let predicted = env.predict(&["a"]);
@@ -151,7 +151,7 @@ fn drifted_node_is_replaced(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
-/// It is left alone for the sake of a pod.
+/// Checks that a drifted node is skipped if a PDB protects one of its pods.
 fn blocked_node_is_skipped(env: &mut DrainerCluster<'_>) {
     install(env, None);
     let predicted = env.predict(&["a"]);
@@ -163,7 +163,7 @@ fn blocked_node_is_skipped(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, ObservedRun { skipped: vec![0], ..ObservedRun::default() });
 }
 
-/// With `terminationGracePeriod` no pod keeps it from that.
+/// Checks that a drifted node with `terminationGracePeriod` is replaced despite a PDB.
 fn drifted_node_is_replaced_by_force(env: &mut DrainerCluster<'_>) {
     install(env, Some("60s"));
     let predicted = env.predict(&["a"]);
@@ -173,7 +173,7 @@ fn drifted_node_is_replaced_by_force(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, observed);
 }
 
-/// Its definitions and a pool, to which a and b belong.
+/// Installs Karpenter's CRDs, and a NodePool that owns the nodes a and b.
 fn install(env: &DrainerCluster<'_>, grace: Option<&str>) {
     for file in fs::read_dir(env.program.join("crd")).expect("the definitions") {
         let file = fs::read_to_string(file.expect("a file").path()).expect("a definition");
@@ -224,13 +224,13 @@ fn start(env: &mut DrainerCluster<'_>) {
     env.start_process("karpenter", command);
 }
 
-/// What an expired or interrupted node comes to.
+/// Starts Karpenter and deletes node a, as happens to an expired or interrupted node.
 fn delete_node(env: &mut DrainerCluster<'_>) {
     start(env);
     env.api.delete("/api/v1/nodes/a", &json!({})).expect("a deletion");
 }
 
-/// Marks a as made from an older template of its pool.
+/// Starts Karpenter and marks node a as created from an older template of its NodePool.
 fn mark_drifted(env: &mut DrainerCluster<'_>) {
     start(env);
     let key = "karpenter.sh/nodepool-hash-version";

@@ -1,5 +1,6 @@
-//! kured: a process for each node, as the pods of its DaemonSet have. A file asks for a reboot; it sends
-//! its signal to the first process, which here is the test, and is ended and started again.
+//! Runs kured with one process per node, like the pods of its DaemonSet. A sentinel file requests a
+//! reboot. kured then signals PID 1, which is the test, and the test restarts kured to simulate the
+//! reboot.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -38,7 +39,7 @@ const NODES: [&str; 2] = ["a", "b"];
 
 const DAEMON_SET_PATH: &str = "/apis/apps/v1/namespaces/kube-system/daemonsets/kured";
 
-/// Both nodes reboot and come back, one after the other.
+/// Checks that both nodes reboot and come back, one after the other.
 fn both_nodes_reboot(env: &mut DrainerCluster<'_>) {
     install(env, &[]);
     let predicted = env.predict(&NODES);
@@ -49,7 +50,8 @@ fn both_nodes_reboot(env: &mut DrainerCluster<'_>) {
     env.compare(&NODES, &predicted, ObservedRun { done: 2, ..ObservedRun::default() });
 }
 
-/// The first node is drained for ever, and keeps the lock from the other one.
+/// Checks that the first node's drain never finishes, and that it keeps the lock from the other
+/// node.
 fn blocked_drain_keeps_the_lock(env: &mut DrainerCluster<'_>) {
     install(env, &[]);
     let predicted = env.predict(&NODES);
@@ -65,7 +67,7 @@ fn blocked_drain_keeps_the_lock(env: &mut DrainerCluster<'_>) {
     env.compare(&NODES, &predicted, ObservedRun { stopped: Some(0), ..ObservedRun::default() });
 }
 
-/// With `--drain-timeout` the first node is given up, and the other one reboots.
+/// Checks that with `--drain-timeout`, kured gives up on the first node and reboots the other.
 fn timeout_skips_the_node(env: &mut DrainerCluster<'_>) {
     install(env, &["--drain-timeout=5s", "--period=25s"]);
     let predicted = env.predict(&NODES);
@@ -81,7 +83,7 @@ fn timeout_skips_the_node(env: &mut DrainerCluster<'_>) {
     env.compare(&NODES, &predicted, observed);
 }
 
-/// With the patch of the examples it begins only once our alert is over.
+/// Checks that with the example's patch, kured starts only once the plugin's alert has resolved.
 fn waits_for_alert(env: &mut DrainerCluster<'_>) {
     install(env, &[]);
     let args = ["patch", "daemonset", "kured", "-n", "kube-system", "--patch-file"];
@@ -109,7 +111,7 @@ fn waits_for_alert(env: &mut DrainerCluster<'_>) {
     env.compare(&["a"], &predicted, ObservedRun { done: 1, ..ObservedRun::default() });
 }
 
-/// Its DaemonSet, which has the lock and the flags, and an account.
+/// Creates kured's ServiceAccount, and its DaemonSet, which holds the lock and the flags.
 fn install(env: &DrainerCluster<'_>, flags: &[&str]) {
     let flags: String = flags.iter().map(|flag| format!(", {flag}")).collect();
     env.apply(&format!(
@@ -143,7 +145,7 @@ fn require_reboot(env: &DrainerCluster<'_>, node: &str) {
     fs::write(env.cluster.file_path(&format!("reboot-{node}")), "").expect("a written file");
 }
 
-/// Starts the process of a node, with the flags of the DaemonSet, but sooner.
+/// Starts kured for a node, with the DaemonSet's flags and a shorter default period.
 fn start(env: &mut DrainerCluster<'_>, node: &str) {
     let set = env.api.get(DAEMON_SET_PATH).expect("the DaemonSet");
     let command = set.pointer("/spec/template/spec/containers/0/command");
@@ -160,7 +162,8 @@ fn start(env: &mut DrainerCluster<'_>, node: &str) {
     env.start_process(node, command);
 }
 
-/// Waits until one of these nodes reboots, reboots it, and waits until it takes pods again.
+/// Waits until kured reboots one of `nodes`, simulates the reboot, and returns that node once it is
+/// uncordoned.
 fn complete_reboot<'n>(env: &mut DrainerCluster<'_>, nodes: &[&'n str]) -> &'n str {
     let rebooting = |node: &&str| env.log_contains(node, "Triggering reboot");
     env.wait_until(200, "a node reboots", || nodes.iter().any(rebooting));
@@ -185,11 +188,11 @@ fn is_back(env: &DrainerCluster<'_>, node: &str) -> bool {
     !env.is_cordoned(node) && !lock.contains(&format!("\\\"nodeID\\\":\\\"{node}\\\""))
 }
 
-/// The expression of the alert that kured is to wait for, as `firing` follows it.
+/// The expression of the alert that kured waits for. `firing_nodes` implements it.
 const ALERT_EXPRESSION: &str = "gpustack_ha_drain_cause * on (node) group_left (outcome) \
     gpustack_ha_drain_outcome{outcome!=\"finishes\", certainty=\"certain\"}";
 
-/// Answers as Prometheus does when it is asked for active alerts, by the metrics of that moment.
+/// Serves Prometheus queries for active alerts, computed from the plugin's current metrics.
 fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
     let rules = fs::read_to_string(example_path("alerts.yaml")).expect("the rules");
     let rules: Value = serde_saphyr::from_str(&rules).expect("the rules");
@@ -230,7 +233,7 @@ fn serve_alerts(listener: &TcpListener, kubeconfig: &Path) {
     }
 }
 
-/// The nodes for which the alert fires.
+/// Returns the nodes for which the alert fires.
 fn firing_nodes(kubeconfig: &Path) -> Vec<String> {
     let metrics = drainers::check_metrics(kubeconfig);
     let series = |name: &str| -> Vec<&str> {
