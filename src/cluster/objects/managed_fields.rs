@@ -102,6 +102,18 @@ struct TemplateFields {
     spec: BTreeMap<String, Nothing>,
 }
 
+/// Returns the index in [`REMOVED_HPA_VERSIONS`] of the first version whose manager has no entry
+/// with another API version that is still served.
+fn removed_version_in_use(entries: &[Entry]) -> Option<usize> {
+    let removed_index = |entry: &Entry| {
+        REMOVED_HPA_VERSIONS.iter().position(|removed| *removed == entry.api_version)
+    };
+    let has_moved_on = |old: &Entry| {
+        entries.iter().any(|entry| entry.manager == old.manager && removed_index(entry).is_none())
+    };
+    entries.iter().find_map(|entry| removed_index(entry).filter(|_| !has_moved_on(entry)))
+}
+
 /// Returns the fields of a workload that were set by managers who do not own its selector.
 fn edited_fields(entries: &[Entry]) -> Option<BTreeSet<String>> {
     let specs = || entries.iter().map(|entry| &entry.fields.spec);
@@ -166,16 +178,7 @@ impl<'de> Deserialize<'de> for RelevantEntries {
 impl<'de> Deserialize<'de> for ManagedFields {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let RelevantEntries(entries) = nullable(deserializer)?;
-        let removed_index = |entry: &Entry| {
-            REMOVED_HPA_VERSIONS.iter().position(|removed| *removed == entry.api_version)
-        };
-        let is_still_used = |old: &&Entry| {
-            !entries
-                .iter()
-                .any(|entry| entry.manager == old.manager && removed_index(entry).is_none())
-        };
-        let old = entries.iter().filter(|entry| removed_index(entry).is_some()).find(is_still_used);
-        let removed = old.and_then(removed_index).and_then(|index| u8::try_from(index).ok());
+        let removed = removed_version_in_use(&entries).and_then(|index| u8::try_from(index).ok());
         let cordons = entries.iter().filter(|entry| entry.fields.spec.unschedulable.is_some());
         let cordon = cordons
             .max_by_key(|entry| entry.time)
