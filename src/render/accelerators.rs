@@ -20,7 +20,7 @@ impl view::ViewContent for Accelerators {
                 .nodes
                 .iter()
                 .flat_map(|node| &node.workloads)
-                .all(|found| found.room_elsewhere == "yes") =>
+                .all(|workload| workload.room_elsewhere == "yes") =>
             {
                 "Every pod with accelerators fits on another node".to_owned()
             }
@@ -72,7 +72,7 @@ impl view::ViewContent for Accelerators {
                 );
             }
             for workload in &node.workloads {
-                let asks: Vec<String> =
+                let requests: Vec<String> =
                     workload.asks.iter().map(|(name, count)| format!("{count} {name}")).collect();
                 let tint = match workload.room_elsewhere {
                     "no" | "never" => Some(Tint::Bad),
@@ -94,7 +94,7 @@ impl view::ViewContent for Accelerators {
                         Cell::new(workload.room_elsewhere).tinted(tint),
                         Cell::new(&free),
                         Cell::new(workload.pods.to_string()),
-                        Cell::new(asks.join(", ")),
+                        Cell::new(requests.join(", ")),
                         Cell::new(&workload.ends),
                     ],
                     vec![],

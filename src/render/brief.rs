@@ -16,7 +16,7 @@ const MAX_DETAIL_LINES: usize = 3;
 pub fn render(page: &Page, words: usize, rest: &str) -> String {
     let rest = format!("There is more, and all commands: {rest}");
     let room = words.saturating_sub(count_words(&rest));
-    let (mut kept, mut used, mut whole) = (Vec::new(), 0, true);
+    let (mut kept, mut used, mut complete) = (Vec::new(), 0, true);
     for section in &page.sections {
         let lines = section_lines(section);
         // Keep all commands of a section or none, because a partial list would do half the job.
@@ -26,16 +26,16 @@ pub fn render(page: &Page, words: usize, rest: &str) -> String {
             false => lines.into_iter().map(|line| vec![line]).collect(),
         };
         for part in parts {
-            let more: usize = part.iter().map(|line| count_words(line)).sum();
-            if used + more > room {
-                whole = false;
+            let part_words: usize = part.iter().map(|line| count_words(line)).sum();
+            if used + part_words > room {
+                complete = false;
                 break;
             }
-            used += more;
+            used += part_words;
             kept.extend(part);
         }
     }
-    kept.extend((!whole).then_some(rest));
+    kept.extend((!complete).then_some(rest));
     kept.iter().map(|line| escape(line, false)).collect::<Vec<_>>().join("\n")
 }
 
@@ -63,7 +63,7 @@ fn block_lines(block: &Block) -> Vec<String> {
         Block::Headline(headline) => self::headline_lines(headline),
         Block::Findings(items) => {
             let counts = |item: &&FindingItem| item.severity > Severity::Info && !item.accepted;
-            items.iter().filter(counts).filter_map(finding_lines).collect()
+            items.iter().filter(counts).filter_map(format_finding).collect()
         }
         Block::Table(table) => table_lines(table),
         Block::Grid { list, .. } => list.iter().flat_map(block_lines).collect(),
@@ -88,13 +88,14 @@ fn format_prose(prose: &Prose) -> String {
 }
 
 /// Formats a finding and its fix. Returns `None` if both are already shown elsewhere.
-fn finding_lines(item: &FindingItem) -> Option<String> {
+fn format_finding(item: &FindingItem) -> Option<String> {
     let remedy = &item.remedy;
     if item.message.is_empty() && remedy.text.is_empty() {
         return None;
     }
-    let what = if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
-    let mut text = with_period(&format!("- {} {}{what}", item.severity.as_str(), item.subject));
+    let message =
+        if item.message.is_empty() { String::new() } else { format!(": {}", item.message) };
+    let mut text = with_period(&format!("- {} {}{message}", item.severity.as_str(), item.subject));
     if !remedy.text.is_empty() {
         text.push_str(&format!(" Fix: {}", remedy.text));
         text.extend(remedy.command.iter().map(|command| format!(" {command}")));

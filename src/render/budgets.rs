@@ -70,7 +70,7 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
         } else {
             abbreviated_list(&budget.guards, MAX_LISTED_NAMES)
         };
-        let ever = match budget.can_ever_allow {
+        let can_allow = match budget.can_ever_allow {
             Some(true) => Cell::new("yes"),
             Some(false) => Cell::new("no").tinted(
                 (!budget.guards.is_empty() || !budget.selects.is_empty()).then_some(Tint::Bad),
@@ -84,14 +84,14 @@ fn budget_table(doc: &BudgetView, wide: bool) -> Table {
             Cell::new(budget.desired.to_string()),
             Cell::new(budget.allowed_now.to_string())
                 .tinted((budget.allowed_now == 0).then_some(Tint::Risk)),
-            ever,
+            can_allow,
             Cell::new(guards),
         ];
         if namespaces {
             cells.insert(0, Cell::new(&budget.namespace));
         }
-        let said = budget.allowed_now > 0 && !wide && !budget.wants.ends_with('%');
-        table.push(cells, if said { Vec::new() } else { vec![budget.why.clone()] });
+        let self_explanatory = budget.allowed_now > 0 && !wide && !budget.wants.ends_with('%');
+        table.push(cells, if self_explanatory { Vec::new() } else { vec![budget.why.clone()] });
     }
     table
 }

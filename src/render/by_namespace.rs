@@ -21,32 +21,34 @@ const MAX_LISTED_WORKLOADS: usize = 8;
 
 /// Builds the page for the teams whose pods the drain affects.
 pub fn page(doc: &DrainPreflight) -> Page {
-    let whole = doc.page(false);
-    let mut page = Page::new(format!("{}, by namespace", whole.title));
+    let full_page = doc.page(false);
+    let mut page = Page::new(format!("{}, by namespace", full_page.title));
     // Drop the notes, which are instructions for the cluster administrator.
-    let answer = whole.headline().map(|answer| Headline { notes: Vec::new(), ..answer.clone() });
-    page.add_section("", answer.map(Block::from));
+    let headline =
+        full_page.headline().map(|headline| Headline { notes: Vec::new(), ..headline.clone() });
+    page.add_section("", headline.map(Block::from));
     let mut rows: BTreeMap<&str, Vec<&EvictionRow>> = BTreeMap::new();
     for row in doc.removed_pods() {
         rows.entry(&row.namespace).or_default().push(row);
     }
     let findings = doc.findings.iter().filter_map(|finding| finding.object.namespace.as_deref());
     let all: BTreeSet<&str> = rows.keys().copied().chain(findings).collect();
-    let mut told: Vec<Prose> = plan_note(doc).into_iter().chain(cluster_wide_impact(doc)).collect();
-    let mut quiet = Vec::new();
+    let mut paragraphs: Vec<Prose> =
+        plan_note(doc).into_iter().chain(cluster_wide_impact(doc)).collect();
+    let mut unaffected = Vec::new();
     for namespace in all {
         let moved = rows.get(namespace).map_or(0, Vec::len);
         match namespace_paragraph(doc, namespace) {
-            text if !text.is_empty() => told.push(Prose::labelled(namespace, text)),
-            _ if moved > 0 => quiet.push(namespace.to_owned()),
+            text if !text.is_empty() => paragraphs.push(Prose::labelled(namespace, text)),
+            _ if moved > 0 => unaffected.push(namespace.to_owned()),
             _ => {}
         }
     }
-    if !quiet.is_empty() {
+    if !unaffected.is_empty() {
         let pods = "Pods restart on other nodes, and nothing pauses";
-        told.push(Prose::labelled(quiet.join(", "), with_period(pods)));
+        paragraphs.push(Prose::labelled(unaffected.join(", "), with_period(pods)));
     }
-    page.add_section("Namespaces", told.into_iter().map(Block::from));
+    page.add_section("Namespaces", paragraphs.into_iter().map(Block::from));
     page.add_not_assessed(&doc.not_assessed);
     page.add_assumptions(&doc.header.assumed);
     page
@@ -54,10 +56,10 @@ pub fn page(doc: &DrainPreflight) -> Page {
 
 /// Mentions that a better plan exists, because the rest of the page describes the unchanged drain.
 fn plan_note(doc: &DrainPreflight) -> Option<Prose> {
-    let way = doc.ways.first().filter(|way| !way.before.is_empty())?;
-    let down = crate::render::plans::describe_result(way);
+    let plan = doc.ways.first().filter(|plan| !plan.before.is_empty())?;
+    let result = crate::render::plans::describe_result(plan);
     let command = format!("drain-preflight {}", doc.nodes.join(" "));
-    Some(Prose::text(format!("With the plan that {command} prints, {down} Without it:")))
+    Some(Prose::text(format!("With the plan that {command} prints, {result} Without it:")))
 }
 
 /// Describes the requests that the API server rejects during the drain, in every namespace.
@@ -69,17 +71,17 @@ fn cluster_wide_impact(doc: &DrainPreflight) -> Vec<Prose> {
     for row in calls {
         let all = rejected.entry(row.until).or_default();
         all.extend(
-            row.blast.iter().filter(|what| !all.contains(what)).cloned().collect::<Vec<_>>(),
+            row.blast.iter().filter(|request| !all.contains(request)).cloned().collect::<Vec<_>>(),
         );
     }
-    let text = rejected.into_iter().rev().map(|(until, what)| {
+    let text = rejected.into_iter().rev().map(|(until, requests)| {
         let until = match until {
             OutageEnd::ReplacementReady => "until a replacement is Ready".to_owned(),
             _ => uncordon_clause(doc),
         };
         format!(
             "The API server rejects some requests {until}: {}.",
-            abbreviated_list(&what, MAX_LISTED_NAMES)
+            abbreviated_list(&requests, MAX_LISTED_NAMES)
         )
     });
     let text = text.collect::<Vec<_>>().join(" ");
@@ -93,7 +95,7 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         losses.partition(|loss| loss.lowest == 0);
     let mut text = Vec::new();
     let (short, long): (Vec<_>, Vec<_>) = paused.into_iter().partition(|loss| loss.after.least > 0);
-    let (certain, perhaps): (Vec<_>, Vec<_>) =
+    let (certain, possible): (Vec<_>, Vec<_>) =
         long.into_iter().partition(|loss| loss.after.most == 0);
     let stops: Vec<String> = short
         .iter()
@@ -101,7 +103,7 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         .collect();
     let long = |verb: &str| format!("{verb} no Ready pod, {}", uncordon_clause(doc));
     text.extend(describe_losses(&certain, ["has", "have"].map(long)));
-    text.extend(describe_losses(&perhaps, ["may have", "may have"].map(long)));
+    text.extend(describe_losses(&possible, ["may have", "may have"].map(long)));
     text.extend(describe_losses(
         &short,
         [
@@ -115,8 +117,8 @@ fn namespace_paragraph(doc: &DrainPreflight, namespace: &str) -> String {
         let (left, all) = (loss.after.least, loss.before);
         format!("{} {may} {left} of {all} replicas, {}.", loss.name, uncordon_clause(doc))
     }));
-    let here = |finding: &&Finding| finding.object.namespace.as_deref() == Some(namespace);
-    for finding in doc.findings.iter().filter(here) {
+    let in_namespace = |finding: &&Finding| finding.object.namespace.as_deref() == Some(namespace);
+    for finding in doc.findings.iter().filter(in_namespace) {
         let blocks =
             finding.object.kind == "PodDisruptionBudget" && finding.severity > Severity::Info;
         if LOST_WORK_CODES.contains(&finding.code) {

@@ -39,15 +39,15 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
     /// Shows the differences and the fixes for new findings. `wide` appends the full result.
     fn page(&self, wide: bool) -> Page {
         let ResultDiff { new, gone, .. } = self.changes;
-        let mut whole = self.document.page(wide);
-        let mut page = Page::new(format!("{}: changes", whole.title));
-        let said = headline(self.changes);
-        if let Some(now) = whole.headline() {
+        let mut full_page = self.document.page(wide);
+        let mut page = Page::new(format!("{}: changes", full_page.title));
+        let summary = headline(self.changes);
+        if let Some(now) = full_page.headline() {
             let notes = vec![
                 Prose::text(describe_baseline(self.changes)),
                 Prose::labelled("All in all", now.text.clone()),
             ];
-            page.add_section("", [Headline { text: said.clone(), notes, ..now.clone() }.into()]);
+            page.add_section("", [Headline { text: summary.clone(), notes, ..now.clone() }.into()]);
         }
         let lines = |label: &str, texts: Vec<String>| {
             let lines = texts.into_iter().map(|text| Prose::labelled(label, text).into());
@@ -60,10 +60,10 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
             "Resolved",
             lines("resolved", gone.iter().map(describe_resolved).collect()),
         );
-        page.add_findings(self.new_findings(), &said, wide);
+        page.add_findings(self.new_findings(), &summary, wide);
         if wide {
-            whole.sections.retain(|section| section.heading != "Findings");
-            page.sections.append(&mut whole.sections);
+            full_page.sections.retain(|section| section.heading != "Findings");
+            page.sections.append(&mut full_page.sections);
         }
         page
     }

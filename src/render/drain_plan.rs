@@ -25,7 +25,7 @@ impl Report for DrainPlan {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new("Drain plan");
         let headline = headline(self);
-        let said = headline.text.clone();
+        let headline_text = headline.text.clone();
         page.picture = wide.then(|| super::pictures::steps::picture(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Steps", [step_table(self, wide).into()]);
@@ -47,22 +47,22 @@ impl Report for DrainPlan {
         for node in &self.blocked {
             page.add_section(
                 "",
-                node.ways.first().map(|way| plan_blocks(&node.node, way)).unwrap_or_default(),
+                node.ways.first().map(|plan| plan_blocks(&node.node, plan)).unwrap_or_default(),
             );
         }
         let shown = if wide { self.never_together.len() } else { MAX_SHOWN_CONFLICTS };
         let more = self.never_together.len().saturating_sub(shown);
         let more = (more > 0).then(|| format!("{more} more groups: -o wide shows each."));
-        let apart = self.never_together.iter().take(shown).map(|apart| {
+        let conflicts = self.never_together.iter().take(shown).map(|group| {
             let nodes = if wide {
-                apart.nodes.join(" ")
+                group.nodes.join(" ")
             } else {
-                abbreviated_list(&apart.nodes, 2 * MAX_LISTED_NAMES)
+                abbreviated_list(&group.nodes, 2 * MAX_LISTED_NAMES)
             };
-            Block::from(Prose::labelled("Not together", format!("{nodes}: {}", apart.why)))
+            Block::from(Prose::labelled("Not together", format!("{nodes}: {}", group.why)))
         });
         let more = more.map(|more| Prose::labelled("Not together", more).into());
-        page.add_section("Not together", apart.chain(more));
+        page.add_section("Not together", conflicts.chain(more));
         let listed = |finding: &&Finding| wide || !concerns_blocked_node(self, finding);
         let mut findings = Vec::from_iter(self.findings.iter().filter(listed).cloned());
         // Each step already ends with an uncordon, so show the alternative remedy instead.
@@ -74,7 +74,7 @@ impl Report for DrainPlan {
                 *remedy = Remedy::new(instead);
             }
         }
-        page.add_findings(&findings, &said, wide);
+        page.add_findings(&findings, &headline_text, wide);
         let unread =
             Finding::most_severe(&self.findings).filter(|worst| worst.code == Code::NotAssessed);
         if let Some(unread) = unread.filter(|_| !wide && self.blocked.is_empty()) {
@@ -143,8 +143,8 @@ fn describe_preparation(plan: &Plan) -> String {
 
 fn blocked_table(nodes: &[BlockedNode]) -> Table {
     let mut table = Table::new(&["BLOCKED", "WHY"], 1);
-    for (place, node) in nodes.iter().enumerate() {
-        let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..place]);
+    for (index, node) in nodes.iter().enumerate() {
+        let (name, earlier) = (Cell::new(&node.node).tinted(Some(Tint::Bad)), &nodes[..index]);
         if let Some(same) =
             earlier.iter().find(|other| other.why == node.why && other.has_same_blockers(node))
         {
@@ -155,11 +155,11 @@ fn blocked_table(nodes: &[BlockedNode]) -> Table {
             node.other_blockers.values().take(MAX_LISTED_NAMES).map(|why| format!("also: {why}")),
         );
         // The first node's fix is already in the headline.
-        if place > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
+        if index > 0 && earlier.iter().all(|other| other.remedy != node.remedy) {
             let result = node
                 .ways
                 .first()
-                .map(|way| format!(" {RESULT_LABEL}: {}", plans::describe_result(way)));
+                .map(|plan| format!(" {RESULT_LABEL}: {}", plans::describe_result(plan)));
             notes.push(format!("fix: {}{}", node.remedy.instruction(), result.unwrap_or_default()));
         }
         table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
@@ -199,13 +199,13 @@ fn fix_blocks(nodes: &[BlockedNode]) -> Vec<Block> {
     blocks
 }
 
-fn plan_blocks(node: &str, way: &Plan) -> Vec<Block> {
+fn plan_blocks(node: &str, plan: &Plan) -> Vec<Block> {
     let mut blocks = vec![Prose::text(format!("To drain {node}:")).into()];
 
-    blocks.extend(plans::chain_commands(&way.before, Some(&way.drain_command)));
-    blocks.extend(plans::cleanup_blocks(&way.after));
-    blocks.extend(plans::restart_note(way));
-    blocks.extend(plans::permanent_values_note(way));
+    blocks.extend(plans::chain_commands(&plan.before, Some(&plan.drain_command)));
+    blocks.extend(plans::cleanup_blocks(&plan.after));
+    blocks.extend(plans::restart_note(plan));
+    blocks.extend(plans::permanent_values_note(plan));
     blocks
 }
 
@@ -215,7 +215,7 @@ fn headline(doc: &DrainPlan) -> Headline {
     let blocked: Vec<String> = doc.blocked.iter().map(|node| node.node.clone()).collect();
     let steps = pluralize(doc.steps.len(), "step");
     let drain = singular_or_plural(planned, "drains", "drain");
-    let mut said = vec![match blocked.as_slice() {
+    let mut sentences = vec![match blocked.as_slice() {
         [] => format!("{} {drain} in {steps}", pluralize(all, "node")),
         _ if planned == 0 => "No node can be drained now".to_owned(),
         some => format!(
@@ -229,9 +229,9 @@ fn headline(doc: &DrainPlan) -> Headline {
     let loads: usize = doc.steps.iter().map(|step| step.model_loads).sum();
     let totals =
         join_counts(&[(evictions, "eviction"), (leaders, "leader change"), (loads, "model load")]);
-    said[0].extend(totals.map(|totals| format!(", with {totals}")));
+    sentences[0].extend(totals.map(|totals| format!(", with {totals}")));
     let worst = Finding::most_severe(&doc.findings).filter(|_| blocked.is_empty());
-    said.extend(match &doc.header.provided {
+    sentences.extend(match &doc.header.provided {
         Some(provided) => Some(format!("This holds {}", provided.describe())),
         None => worst.map(|worst| format!("But {}", worst.message)),
     });
@@ -253,12 +253,12 @@ fn headline(doc: &DrainPlan) -> Headline {
     Headline {
         verdict: doc.verdict,
         accepted: crate::document::accepted::accepted_findings(&doc.findings).next().is_some(),
-        text: join_sentences(&said),
+        text: join_sentences(&sentences),
         notes: other_outages(doc)
             .into_iter()
             .chain([Prose::labelled(TO_DO_LABEL, with_period(&todo))])
             .chain(result.map(|result| Prose::labelled(RESULT_LABEL, result)))
-            .chain(window(doc))
+            .chain(duration_note(doc))
             .chain(page::describe_source(&doc.header, false).map(Prose::text))
             .chain(OtherDrainer::notes(&doc.other_drainers))
             .collect(),
@@ -266,7 +266,7 @@ fn headline(doc: &DrainPlan) -> Headline {
 }
 
 /// Says how long the plan takes.
-fn window(doc: &DrainPlan) -> Option<Prose> {
+fn duration_note(doc: &DrainPlan) -> Option<Prose> {
     let estimate = doc.estimate.filter(|estimate| estimate.seconds.most > 0)?;
     let unknown = match estimate.unknown_pods {
         0 => String::new(),
@@ -281,7 +281,7 @@ fn window(doc: &DrainPlan) -> Option<Prose> {
     Some(Prose::labelled("Time", text))
 }
 
-fn time(step: &PlanStep) -> String {
+fn step_duration(step: &PlanStep) -> String {
     let estimate = step.estimate.filter(|estimate| estimate.seconds.most > 0);
     estimate.map_or_else(|| "-".to_owned(), |estimate| estimate.seconds.format_short())
 }
@@ -289,11 +289,12 @@ fn time(step: &PlanStep) -> String {
 /// Names the worst outage that the headline leaves out, and counts the rest.
 fn other_outages(doc: &DrainPlan) -> Option<Prose> {
     let first = Finding::most_severe(&doc.findings).filter(|_| doc.blocked.is_empty());
-    let told = first.filter(|finding| finding.code != Code::LocalData).map(|it| &it.object);
+    let in_headline = first.filter(|finding| finding.code != Code::LocalData).map(|it| &it.object);
     let known = doc.steps.iter().filter(|step| step.verdict != Verdict::Unknown);
-    let untold =
-        known.flat_map(|step| &step.down).filter(|down| told.is_none_or(|it| !down.is_of(it)));
-    let clauses = downtime::describe_worst(untold);
+    let omitted = known
+        .flat_map(|step| &step.down)
+        .filter(|down| in_headline.is_none_or(|it| !down.is_of(it)));
+    let clauses = downtime::describe_worst(omitted);
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }
 
@@ -312,7 +313,7 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
                 Cell::new(step.evictions.to_string()),
                 Cell::new(step.pending_pods.to_string()),
                 Cell::new(step.leaders.len().to_string()),
-                Cell::new(time(step)),
+                Cell::new(step_duration(step)),
                 Cell::new(match each::list_outages(&step.down, wide) {
                     none if none.is_empty() || step.verdict == Verdict::Unknown => "-".to_owned(),
                     names => names,
@@ -324,36 +325,38 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
     table
 }
 
-/// Returns the notes shown below a step. Each note lists at most `named` names.
-fn step_notes(doc: &DrainPlan, step: &PlanStep, named: usize) -> Vec<String> {
+/// Returns the notes shown below a step. Each note lists at most `max_names` names.
+fn step_notes(doc: &DrainPlan, step: &PlanStep, max_names: usize) -> Vec<String> {
     let cordoned = step_nodes_where(doc, step, |baseline| baseline.cordoned);
-    let silent = step_nodes_where(doc, step, |baseline| baseline.unresponsive);
-    let away = step
+    let unresponsive = step_nodes_where(doc, step, |baseline| baseline.unresponsive);
+    let api_note = step
         .api_away
         .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
-    let before = (!cordoned.is_empty()).then(|| {
-        let names = abbreviated_list(&cordoned, named);
+    let cordon_note = (!cordoned.is_empty()).then(|| {
+        let names = abbreviated_list(&cordoned, max_names);
         format!(
             "{names} was already cordoned: find out why. After its uncordon, wait for pods \
             that were Pending"
         )
     });
-    let down = (!silent.is_empty())
-        .then(|| format!("{} is not Ready: find out why first", abbreviated_list(&silent, named)));
-    let loaded = (!step.models.is_empty()).then(|| {
-        let models = abbreviated_list(&step.models, named);
+    let not_ready_note = (!unresponsive.is_empty()).then(|| {
+        format!("{} is not Ready: find out why first", abbreviated_list(&unresponsive, max_names))
+    });
+    let model_note = (!step.models.is_empty()).then(|| {
+        let models = abbreviated_list(&step.models, max_names);
         format!("then wait until GPUStack says that {models} is running again: Ready is too early")
     });
-    let etcd = step
+    let etcd_note = step
         .checks_etcd_members
         .then(|| "first check that the other etcd members are up".to_owned());
-    away.into_iter()
-        .chain(etcd)
-        .chain(before)
-        .chain(down)
+    api_note
+        .into_iter()
+        .chain(etcd_note)
+        .chain(cordon_note)
+        .chain(not_ready_note)
         .chain(step.plan.as_ref().map(describe_preparation))
-        .chain(describe_waits(step, named))
-        .chain(loaded)
+        .chain(describe_waits(step, max_names))
+        .chain(model_note)
         .collect()
 }
 
@@ -370,12 +373,12 @@ fn step_nodes_where(
 }
 
 /// Describes the workloads that must be Ready before the next step.
-fn describe_waits(step: &PlanStep, named: usize) -> Option<String> {
+fn describe_waits(step: &PlanStep, max_names: usize) -> Option<String> {
     let workloads: Vec<String> = step
         .wait_for
         .iter()
-        .map(|back| format!("{} ({} Ready)", back.object.name, back.ready))
+        .map(|wait| format!("{} ({} Ready)", wait.object.name, wait.ready))
         .collect();
     (!workloads.is_empty())
-        .then(|| format!("then wait for {}", abbreviated_list(&workloads, named)))
+        .then(|| format!("then wait for {}", abbreviated_list(&workloads, max_names)))
 }

@@ -19,7 +19,7 @@ use crate::render::table::{Cell, Table};
 impl Report for DrainerRun {
     fn page(&self, wide: bool) -> Page {
         let headline = headline(self, wide);
-        let said = headline.text.clone();
+        let headline_text = headline.text.clone();
         let mut page = Page::new(format!(
             "{}: {}",
             self.by.subject.clone(),
@@ -30,7 +30,7 @@ impl Report for DrainerRun {
         page.add_section("Settings", setting_blocks(self));
         page.add_section("Nodes", [step_table(self, wide).into()]);
         page.add_section("Afterwards", note_blocks(self));
-        let mut items = page::finding_items(self.findings.iter().collect(), &said, wide);
+        let mut items = page::finding_items(self.findings.iter().collect(), &headline_text, wide);
         if (!self.ways.is_empty() || data_loss_finding(self).is_some()) && !wide {
             // The plan replaces the findings' own remedies. If data would be lost, they are dropped
             // too, because a PDB that protects those replicas must not be loosened.
@@ -79,20 +79,20 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
     }
     let mut notes = Vec::new();
-    let way = doc.ways.first();
+    let plan = doc.ways.first();
     if let Some(reminder) = accepted_reminder(&doc.findings) {
         notes.push(Prose::labelled(TO_DO_LABEL, reminder));
-    } else if let Some(way) = way {
-        let commands = pluralize(way.before.len(), "command");
-        let steps = if way.steps.is_empty() {
+    } else if let Some(plan) = plan {
+        let commands = pluralize(plan.before.len(), "command");
+        let steps = if plan.steps.is_empty() {
             "prepare the cluster".to_owned()
         } else {
-            abbreviated_sentence_list(&way.steps, 2)
+            abbreviated_sentence_list(&plan.steps, 2)
         };
         let first =
             plans::repair_prefix(&doc.findings).unwrap_or_else(|| "before it begins, ".to_owned());
         notes.push(Prose::labelled(TO_DO_LABEL, format!("{first}{steps} ({commands} below).")));
-        notes.push(Prose::labelled(RESULT_LABEL, plans::describe_result(way)));
+        notes.push(Prose::labelled(RESULT_LABEL, plans::describe_result(plan)));
     } else if let Some(finding) = finding_to_fix(doc)
         && !finding.remedy.text.is_empty()
     {
@@ -142,10 +142,10 @@ fn data_loss_finding(doc: &DrainerRun) -> Option<&Finding> {
 
 fn plan_blocks(doc: &DrainerRun, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
-    if let Some(way) = doc.ways.first() {
-        blocks.extend(plans::describe_remaining_downtime(way, wide));
-        blocks.extend(plans::chain_commands(&way.before, None));
-        blocks.extend(plans::cleanup_blocks(&way.after));
+    if let Some(plan) = doc.ways.first() {
+        blocks.extend(plans::describe_remaining_downtime(plan, wide));
+        blocks.extend(plans::chain_commands(&plan.before, None));
+        blocks.extend(plans::cleanup_blocks(&plan.after));
     }
     // Skip the reason that the headline already gives.
     let reasons =
@@ -170,9 +170,9 @@ const MAX_SHOWN_STEPS: usize = 10;
 
 fn step_table(doc: &DrainerRun, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "DRAIN", "EVICTED", "FORCED", "PENDING"], 3);
-    let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
+    let is_troubled = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
     let all = wide || doc.steps.len() <= MAX_SHOWN_STEPS;
-    let shown = doc.steps.iter().filter(|step| all || bad(step));
+    let shown = doc.steps.iter().filter(|step| all || is_troubled(step));
     let shown =
         shown.take(if all { usize::MAX } else { MAX_SHOWN_STEPS }).filter(|_| doc.nodes.len() > 1);
     for step in shown {
@@ -202,9 +202,12 @@ fn step_table(doc: &DrainerRun, wide: bool) -> Table {
 fn note_blocks(doc: &DrainerRun) -> Vec<Block> {
     let mut notes: Vec<(&str, String)> = Vec::new();
     let bad = |step: &&RunStep| step.outcome != DrainOutcome::Finishes || step.forced > 0;
-    let held = doc.steps.iter().filter(bad).count();
-    if held > MAX_SHOWN_STEPS {
-        notes.push(("In all", format!("{held} of {} nodes; -o wide lists each", doc.nodes.len())));
+    let troubled_steps = doc.steps.iter().filter(bad).count();
+    if troubled_steps > MAX_SHOWN_STEPS {
+        notes.push((
+            "In all",
+            format!("{troubled_steps} of {} nodes; -o wide lists each", doc.nodes.len()),
+        ));
     }
     let bad = doc.drain.outcome != DrainOutcome::Finishes || !doc.forced.is_empty();
     if bad && !doc.by.timeout_message.is_empty() {

@@ -30,8 +30,8 @@ impl DrillReport {
             };
             notes.push(Prose::labelled("Predicted", with_period(&text)));
         }
-        if let Some((what, _)) = &self.next_step {
-            notes.push(Prose::labelled(TO_DO_LABEL, format!("{what}:")));
+        if let Some((instruction, _)) = &self.next_step {
+            notes.push(Prose::labelled(TO_DO_LABEL, format!("{instruction}:")));
         }
         notes
     }
@@ -53,8 +53,8 @@ impl Report for DrillReport {
                 return page;
             }
             (DrillOutcome::Passed, Some(gap)) => {
-                let asked: usize = self.probes.iter().map(|probe| probe.requests).sum();
-                let requests = pluralize(asked, "request");
+                let request_count: usize = self.probes.iter().map(|probe| probe.requests).sum();
+                let requests = pluralize(request_count, "request");
                 let text =
                     format!("PASSED: a new leader after {gap:.0} s; {requests} were answered.");
                 (Verdict::Safe, text)
@@ -69,8 +69,8 @@ impl Report for DrillReport {
         let command = |label: &str, command: &String| {
             [Block::Command { label: label.to_owned(), command: command.clone() }]
         };
-        if let Some((_, way_on)) = &self.next_step {
-            page.add_section("", command("", way_on));
+        if let Some((_, next_command)) = &self.next_step {
+            page.add_section("", command("", next_command));
         }
         let mut table =
             Table::new(&["ASKED", "CONNECTION", "REQUESTS", "FAILED", "LONGEST GAP"], 4);

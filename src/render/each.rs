@@ -75,8 +75,9 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
 
 /// Counts the drains by outcome and by impact. Each count matches its column in the table.
 fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
-    let count =
-        |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
+    let count = |predicate: &dyn Fn(&NodePreflight) -> bool| {
+        doc.nodes.iter().filter(|row| predicate(row)).count()
+    };
     let mut summary = DrainSummary { total: doc.nodes.len(), clauses: Vec::new() };
     for (one, several) in [
         ("hangs", "hang"),
@@ -95,15 +96,15 @@ fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
         "has unknown effects",
         "have unknown effects",
     );
-    let surely =
+    let certainly_down =
         |row: &NodePreflight| row.outages.iter().any(|down| down.kind == OutageKind::NoReadyPod);
     summary.add_count(
-        count(&|row| known(row) && surely(row)),
+        count(&|row| known(row) && certainly_down(row)),
         "takes a workload down",
         "take a workload down",
     );
     summary.add_count(
-        count(&|row| known(row) && !surely(row) && !row.outages.is_empty()),
+        count(&|row| known(row) && !certainly_down(row) && !row.outages.is_empty()),
         "may take a workload down",
         "may take a workload down",
     );
@@ -218,8 +219,8 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         causes.extend(new);
         table.push(cells, Vec::from_iter(new.map(|new| cause_with_nodes(doc, new))));
     }
-    let alone = "Each row assumes that you drain only this node, in the cluster as it is now.";
-    let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
+    let caveat = "Each row assumes that you drain only this node, in the cluster as it is now.";
+    let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat).into());
     let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
     let codes = (!wide && !codes.is_empty()).then(|| {
         Prose::labelled(
@@ -228,7 +229,7 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         )
         .into()
     });
-    std::iter::once(table.into()).chain(codes).chain(alone).collect()
+    std::iter::once(table.into()).chain(codes).chain(caveat).collect()
 }
 
 /// Returns why a node's verdict is not `safe`.
@@ -253,9 +254,9 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
 /// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     let all = sorted_by_harm(all).into_iter();
-    let of_workloads =
+    let outages =
         all.filter(|it| matches!(it.kind, OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod));
-    let names = Vec::from_iter(of_workloads.map(name_with_duration));
+    let names = Vec::from_iter(outages.map(name_with_duration));
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => {
             format!("{worst} and {} more", others.len())

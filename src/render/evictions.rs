@@ -26,10 +26,10 @@ pub fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     rows
 }
 
-/// Builds the pod table, with the reasons why replacements cannot be scheduled unless `said`
+/// Builds the pod table, with the reasons why replacements cannot be scheduled unless `shown_text`
 /// already contains them. If there are more than `rows` rows, shows only the pods that are not
 /// evicted or deleted.
-pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<Block> {
+pub fn blocks(doc: &DrainPreflight, shown_text: &str, rows: usize, wide: bool) -> Vec<Block> {
     let all = sorted_rows(doc).into_iter();
     let mut groups = if wide {
         all.map(|row| vec![row]).collect()
@@ -47,7 +47,8 @@ pub fn blocks(doc: &DrainPreflight, said: &str, rows: usize, wide: bool) -> Vec<
         table = table.optional(&["PDB"]);
     }
     for group in &groups {
-        let below = Vec::from_iter(replacement_reasons(doc, &group[0].replacement, said, wide));
+        let below =
+            Vec::from_iter(replacement_reasons(doc, &group[0].replacement, shown_text, wide));
         table.push_with_shared_notes(columns.cells(group, group[0], wide), below);
     }
     let mut totals = Vec::new();
@@ -212,7 +213,7 @@ fn replacement_cell(replacement: &ReplacementInfo, wide: bool) -> String {
 fn replacement_reasons(
     doc: &DrainPreflight,
     replacement: &ReplacementInfo,
-    said: &str,
+    shown_text: &str,
     wide: bool,
 ) -> Option<String> {
     // Other outcomes are explained by the findings and the "Not checked" section.
@@ -221,11 +222,11 @@ fn replacement_reasons(
     let drained = |reason: &NodeReason| {
         reason.count > 0 && reason.nodes.iter().all(|node| doc.nodes.contains(node))
     };
-    let news = |reason: &&NodeReason| {
-        wide || waits && !drained(reason) && !contains_clause(said, &reason.reason)
+    let is_informative = |reason: &&NodeReason| {
+        wide || waits && !drained(reason) && !contains_clause(shown_text, &reason.reason)
     };
     let reasons = Vec::from_iter(
-        replacement.reasons.iter().filter(news).map(|reason| node_reason(reason, wide)),
+        replacement.reasons.iter().filter(is_informative).map(|reason| node_reason(reason, wide)),
     );
     (!reasons.is_empty()).then(|| reasons.join("; "))
 }

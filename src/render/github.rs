@@ -28,24 +28,24 @@ pub fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
 fn write_annotation(item: &FindingItem, out: &mut dyn Write) -> io::Result<()> {
     let level = if item.severity == Severity::Unsafe { "error" } else { "warning" };
     write!(out, "::{level} ")?;
-    if let Some(place) = &item.location {
+    if let Some(location) = &item.location {
         write!(
             out,
             "file={},line={},col={},",
-            escape_property(&place.file),
-            place.line,
-            place.column
+            escape_property(&location.file),
+            location.line,
+            location.column
         )?;
     }
     let remedy = &item.remedy;
     let setting = remedy.values_key.as_ref().map(|key| format!("In your Helm values: {key}"));
     // An annotation with a location does not need to repeat the subject.
-    let said = match &item.location {
+    let message = match &item.location {
         Some(_) => item.sentence.clone(),
         None => format!("{}: {}", item.subject, item.sentence),
     };
     let lines = [
-        Some(&said),
+        Some(&message),
         Some(&item.why),
         Some(&remedy.text),
         setting.as_ref(),
@@ -83,11 +83,11 @@ mod tests {
             let mut out = Vec::new();
             write(&doc.page(true), &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
-            let worse = doc.findings.iter().filter(|finding| finding.affects_verdict());
-            assert_eq!(text.lines().count(), worse.count(), "{name}: {text}");
+            let counted = doc.findings.iter().filter(|finding| finding.affects_verdict());
+            assert_eq!(text.lines().count(), counted.count(), "{name}: {text}");
             for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
-                let said = escape_data(finding.message.trim_end_matches('.')).to_lowercase();
-                assert!(text.to_lowercase().contains(&said), "{name}: {said} in {text}");
+                let message = escape_data(finding.message.trim_end_matches('.')).to_lowercase();
+                assert!(text.to_lowercase().contains(&message), "{name}: {message} in {text}");
             }
             for line in text.lines() {
                 assert!(

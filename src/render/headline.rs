@@ -19,31 +19,31 @@ use crate::render::{losses, next_node, plans};
 
 pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let text = first_line(doc);
-    let way = doc.ways.first();
+    let plan = doc.ways.first();
     let mut notes = Vec::new();
     // A safe drain may be followed by an unsafe reboot, so that warning comes first.
     notes.extend(doc.reboot.warning().filter(|_| doc.reboot.verdict == Verdict::Unsafe));
-    let changed = way.filter(|way| !way.is_unchanged_drain);
+    let changed = plan.filter(|plan| !plan.is_unchanged_drain);
     notes.extend(other_outages_note(doc).filter(|_| changed.is_some()));
     notes.push(Prose::labelled(
         TO_DO_LABEL,
         format!("{}{}", reboot_warning_prefix(doc), to_do_text(doc)),
     ));
     notes.extend(match changed {
-        Some(way) => Some(Prose::labelled(RESULT_LABEL, plans::describe_result(way))),
-        None => also_note(doc, way, &text),
+        Some(plan) => Some(Prose::labelled(RESULT_LABEL, plans::describe_result(plan))),
+        None => also_note(doc, plan, &text),
     });
     // A plan's result already mentions the models that go down with the reboot.
-    let of_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
+    let only_models = doc.reboot.findings.iter().all(|finding| finding.code == Code::SingleReplica);
     notes.extend(
-        doc.reboot
-            .warning()
-            .filter(|_| doc.reboot.verdict != Verdict::Unsafe && !(of_models && changed.is_some())),
+        doc.reboot.warning().filter(|_| {
+            doc.reboot.verdict != Verdict::Unsafe && !(only_models && changed.is_some())
+        }),
     );
     if !doc.moving.is_empty() && !wide {
         notes.push(Prose::text("To interrupt no model, move it first: -o wide has the commands."));
     }
-    let drains_now = way.map_or(doc.deciding_finding().is_none(), |way| way.is_unchanged_drain);
+    let drains_now = plan.map_or(doc.deciding_finding().is_none(), |plan| plan.is_unchanged_drain);
     notes.extend(
         next_node::next_node_note(doc)
             .filter(|_| drains_now && doc.drain.outcome == DrainOutcome::Finishes),
@@ -72,8 +72,9 @@ pub fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
 /// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
 pub fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     let lead = lead_finding(doc).filter(|_| doc.ways.is_empty())?;
-    let helped = |finding: &&Finding| finding.affects_verdict() && !finding.remedy.text.is_empty();
-    let all = || std::iter::once(lead).chain(&doc.findings).filter(helped);
+    let has_remedy =
+        |finding: &&Finding| finding.affects_verdict() && !finding.remedy.text.is_empty();
+    let all = || std::iter::once(lead).chain(&doc.findings).filter(has_remedy);
     // Prefer a remedy that helps before the drain, even if it belongs to another finding.
     let before = all().find(|finding| {
         matches!(finding.remedy.timing, RemedyTiming::First | RemedyTiming::Before)
@@ -126,18 +127,19 @@ fn other_outages_note(doc: &DrainPreflight) -> Option<Prose> {
     let finishes = doc.drain.outcome == DrainOutcome::Finishes;
     let first = more_harmful_finding(doc, lead).filter(|_| finishes).into_iter().chain([lead]);
     let first = first.filter(|finding| finding.code != Code::LocalData);
-    let told = Vec::from_iter(first.flat_map(|finding| losses::headline_workloads(doc, finding)));
+    let in_first_line =
+        Vec::from_iter(first.flat_map(|finding| losses::headline_workloads(doc, finding)));
     let counts = |loss: &WorkloadLoss| {
         doc.findings.iter().any(|it| it.affects_verdict() && loss.matches_finding(it))
     };
-    let untold = doc.losses.iter().filter(|loss| {
+    let omitted = doc.losses.iter().filter(|loss| {
         loss.is_down()
             && counts(loss)
-            && !told.contains(loss)
+            && !in_first_line.contains(loss)
             && !loss.impact.services.contains(&lead.object)
     });
     let clauses = downtime::describe_worst(&Vec::from_iter(
-        untold.map(|loss| Downtime { harm: loss.outage_harm(), ..Downtime::from_loss(loss) }),
+        omitted.map(|loss| Downtime { harm: loss.outage_harm(), ..Downtime::from_loss(loss) }),
     ));
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }
@@ -167,8 +169,8 @@ fn reboot_warning_prefix(doc: &DrainPreflight) -> String {
 }
 
 fn to_do_text(doc: &DrainPreflight) -> String {
-    if let Some(way) = doc.ways.first() {
-        return plans::to_do_text(doc, way);
+    if let Some(plan) = doc.ways.first() {
+        return plans::to_do_text(doc, plan);
     }
     if let Some(finding) = finding_to_fix(doc) {
         return match lead_finding(doc).filter(|lead| lead.object != finding.object) {
@@ -178,7 +180,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
         let given = doc.header.assumed.iter().any(|assumed| assumed.given);
-        let first = match below_quorum_note(doc) {
+        let first = match workload_below_quorum(doc) {
             Some(loss) => format!("if {} needs a quorum, repair it first. Otherwise ", loss.name),
             None if given => "make this change. Then ".to_owned(),
             None => String::new(),
@@ -197,7 +199,7 @@ fn to_do_for_other_object(lead: &Finding, other: &Finding) -> String {
 }
 
 /// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.
-fn also_note(doc: &DrainPreflight, way: Option<&Plan>, first: &str) -> Option<Prose> {
+fn also_note(doc: &DrainPreflight, plan: Option<&Plan>, first: &str) -> Option<Prose> {
     // If some data could not be read, the numbers are only a worst case.
     if doc.verdict == Verdict::Unknown || doc.drain.outcome == DrainOutcome::Unknown {
         return None;
@@ -208,7 +210,7 @@ fn also_note(doc: &DrainPreflight, way: Option<&Plan>, first: &str) -> Option<Pr
         contains_clause(first, &lead.object.name)
             || losses::describe_impact(doc, lead).is_some_and(|cost| contains_clause(first, &cost))
     };
-    let told = lead
+    let mentioned = lead
         .filter(|lead| lead.code != Code::ReplacementPreempts && in_first(lead))
         .into_iter()
         .chain(
@@ -217,17 +219,18 @@ fn also_note(doc: &DrainPreflight, way: Option<&Plan>, first: &str) -> Option<Pr
         .filter(|finding| finding.code != Code::LocalData)
         .flat_map(|finding| losses::headline_workloads(doc, finding))
         .collect::<Vec<_>>();
-    let told = |name: &str| told.iter().any(|loss| loss.title() == name);
-    let of_service = lead.is_some_and(|lead| lead.object.kind == "Service");
+    let mentioned = |name: &str| mentioned.iter().any(|loss| loss.title() == name);
+    let is_about_service = lead.is_some_and(|lead| lead.object.kind == "Service");
     let down = doc.losses.iter().filter(|loss| loss.is_down()).map(Downtime::from_loss);
-    let mut down = way.map_or_else(|| down.collect(), |way| way.downtime.clone());
+    let mut down = plan.map_or_else(|| down.collect(), |plan| plan.downtime.clone());
     down.retain(|down| {
-        !(told(&down.name)
-            || of_service && matches!(down.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint))
+        !(mentioned(&down.name)
+            || is_about_service
+                && matches!(down.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint))
     });
     let mut clauses = downtime::describe_groups(&down);
-    let fewer = way.into_iter().flat_map(|way| &way.fewer_replicas);
-    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|fewer| !told(&fewer.name))));
+    let fewer = plan.into_iter().flat_map(|plan| &plan.fewer_replicas);
+    clauses.extend(plans::describe_fewer_replicas(fewer.filter(|fewer| !mentioned(&fewer.name))));
     match lead.map(|lead| lead.code) {
         None => clauses.extend(safe_drain_side_effects(doc)),
         Some(Code::ReplacementPending | Code::GpuCapacityShort | Code::ReplacementNotCreated) => {
@@ -254,19 +257,23 @@ fn safe_drain_side_effects(doc: &DrainPreflight) -> impl Iterator<Item = String>
             format!("{pods} until you uncordon {}", phrasing::describe_nodes(&doc.nodes))
         }),
     };
-    let few = below_quorum_note(doc).map(|loss| {
+    let below_quorum = workload_below_quorum(doc).map(|loss| {
         let WorkloadLoss { name, lowest, desired: wanted, .. } = loss;
         format!("{name} lacks replicas already, and has {lowest} of {wanted} during the drain")
     });
-    let open =
+    let unknown_replacement =
         doc.removed_pods().find(|row| row.replacement.outcome == ReplacementOutcome::Unknown);
-    let open = open.map(|row| format!("it is unknown whether pod {} is replaced", row.pod));
-    let alone = doc.losses.iter().filter(|loss| loss.after.least == 1 && loss.after.most > 1);
-    let alone = Vec::from_iter(alone.map(|loss| loss.name.clone()));
-    let alone = (doc.after.pending.len() > 1 && !alone.is_empty()).then(|| {
-        format!("{} may be left with one replica", phrasing::abbreviated_sentence_list(&alone, 2))
+    let unknown_replacement =
+        unknown_replacement.map(|row| format!("it is unknown whether pod {} is replaced", row.pod));
+    let one_replica = doc.losses.iter().filter(|loss| loss.after.least == 1 && loss.after.most > 1);
+    let one_replica = Vec::from_iter(one_replica.map(|loss| loss.name.clone()));
+    let one_replica = (doc.after.pending.len() > 1 && !one_replica.is_empty()).then(|| {
+        format!(
+            "{} may be left with one replica",
+            phrasing::abbreviated_sentence_list(&one_replica, 2)
+        )
     });
-    pending.into_iter().chain(alone).chain(few).chain(open)
+    pending.into_iter().chain(one_replica).chain(below_quorum).chain(unknown_replacement)
 }
 
 fn is_about_pending_pods(finding: &Finding) -> bool {
@@ -275,7 +282,7 @@ fn is_about_pending_pods(finding: &Finding) -> bool {
 
 /// Returns a workload that is already short of replicas and drops to half or fewer during the
 /// drain.
-fn below_quorum_note(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
+fn workload_below_quorum(doc: &DrainPreflight) -> Option<&WorkloadLoss> {
     doc.losses.iter().find(|loss| {
         loss.lowest > 0 && loss.before < loss.desired && 2 * loss.lowest <= loss.desired
     })

@@ -57,8 +57,9 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
 /// Puts problems first: findings move above the tables, and checklists to the end.
 fn findings_first(sections: &[Section]) -> Vec<Section> {
     let mut sections = sections.to_vec();
-    let first_with =
-        |is: fn(&Block) -> bool| sections.iter().position(|section| section.blocks.iter().any(is));
+    let first_with = |predicate: fn(&Block) -> bool| {
+        sections.iter().position(|section| section.blocks.iter().any(predicate))
+    };
     let table = first_with(|block| matches!(block, Block::Table(_)));
     let findings = first_with(|block| matches!(block, Block::Findings(_)));
     if let (Some(table), Some(findings)) = (table, findings)
@@ -175,8 +176,8 @@ impl HtmlWriter<'_> {
         let key = |item: &FindingItem| (item.code, item.severity, item.accepted);
         for group in items.chunk_by(|one, next| key(one) == key(next)) {
             // Each finding with a place in a file needs its own edit.
-            let has_places = group.iter().any(|item| item.location.is_some());
-            let few = has_places || group.len() <= MAX_OPEN_FINDINGS + 1;
+            let has_locations = group.iter().any(|item| item.location.is_some());
+            let few = has_locations || group.len() <= MAX_OPEN_FINDINGS + 1;
             let (open, rest) = group.split_at(if few { group.len() } else { MAX_OPEN_FINDINGS });
             open.iter().try_for_each(|item| self.write_item(item))?;
             if let Some(first) = rest.first() {
@@ -195,10 +196,10 @@ impl HtmlWriter<'_> {
 
     /// Writes a finding. One that only informs shows its title until it is opened.
     fn write_item(&mut self, item: &FindingItem) -> io::Result<()> {
-        let informs = item.severity == Severity::Info;
+        let is_info = item.severity == Severity::Info;
         let tint = severity_tint(item.severity);
         let accepted = if item.accepted { " accepted" } else { "" };
-        let open = if informs && item.location.is_none() { "" } else { " open" };
+        let open = if is_info && item.location.is_none() { "" } else { " open" };
         writeln!(
             self.out,
             "<details class=\"finding {}{accepted}\"{open}>\n<summary>{} <span>{}</span> \
@@ -208,12 +209,12 @@ impl HtmlWriter<'_> {
             self.markup.prose(&item.subject),
             item.code.as_str(),
         )?;
-        if let Some(place) = &item.location {
-            let [line, mark] = place.excerpt.render(Style::MAX_PROSE_WIDTH, self.markup.ascii);
+        if let Some(location) = &item.location {
+            let [line, mark] = location.excerpt.render(Style::MAX_PROSE_WIDTH, self.markup.ascii);
             writeln!(self.out, "<pre>{}\n{}</pre>", self.escape(&line), self.escape(&mark))?;
         }
         self.write_labelled_paragraph("", &item.message)?;
-        if !(informs && item.remedy.timing == RemedyTiming::Never) {
+        if !(is_info && item.remedy.timing == RemedyTiming::Never) {
             self.write_remedy(item)?;
         }
         self.write_labelled_paragraph("Why", &item.why)?;

@@ -40,13 +40,13 @@ const MAX_LISTED_WORKLOADS: usize = 4;
 
 /// Returns whether a finding belongs to a group of two or more.
 pub fn is_grouped(doc: &DrainPreflight, finding: &Finding) -> bool {
-    let told_like =
+    let is_peer =
         |other: &&Finding| other.object.kind != "Node" && in_same_group(doc, finding, other);
     // A single finding already covers all models on a node.
     GROUPED_CODES.contains(&finding.code)
         && finding.object.kind != "Node"
         && finding.affects_verdict()
-        && doc.findings.iter().filter(told_like).nth(1).is_some()
+        && doc.findings.iter().filter(is_peer).nth(1).is_some()
 }
 
 /// Returns whether another entry already covers this finding.
@@ -79,12 +79,16 @@ fn in_same_group(doc: &DrainPreflight, one: &Finding, other: &Finding) -> bool {
 
 fn group_item(doc: &DrainPreflight, group: &[&Finding]) -> FindingItem {
     let first = group[0];
-    let mine =
+    let losses =
         doc.losses.iter().filter(|loss| group.iter().any(|finding| loss.matches_finding(finding)));
-    let mine: Vec<&WorkloadLoss> = mine.collect();
+    let losses: Vec<&WorkloadLoss> = losses.collect();
     let mut item = FindingItem::title_only(
         first,
-        if mine.is_empty() { pluralize(group.len(), "workload") } else { list_workloads(&mine) },
+        if losses.is_empty() {
+            pluralize(group.len(), "workload")
+        } else {
+            list_workloads(&losses)
+        },
     );
     if first.code == Code::SingleReplica {
         item.why = "the drain evicts their only Ready pods.".to_owned();
@@ -128,17 +132,17 @@ fn list_workloads(losses: &[&WorkloadLoss]) -> String {
             least if least > 0 && least < loss.before => format!(" {least} of {}", loss.before),
             _ => String::new(),
         };
-        let perhaps = loss.after.most >= loss.before && loss.after.least < loss.before;
-        let (key, name) = ((perhaps, loss.namespace.as_str()), format!("{}{left}", loss.title()));
+        let possible = loss.after.most >= loss.before && loss.after.least < loss.before;
+        let (key, name) = ((possible, loss.namespace.as_str()), format!("{}{left}", loss.title()));
         // Only neighbors share a namespace, which keeps the order by harm.
         match groups.last_mut().filter(|(last, _)| *last == key) {
             Some((_, names)) => names.push(name),
             None => groups.push((key, vec![name])),
         }
     }
-    let parts = groups.into_iter().map(|((perhaps, namespace), names)| {
-        let perhaps = if perhaps { ", possible" } else { "" };
-        format!("{} ({namespace}{perhaps})", names.join(", "))
+    let parts = groups.into_iter().map(|((possible, namespace), names)| {
+        let possible = if possible { ", possible" } else { "" };
+        format!("{} ({namespace}{possible})", names.join(", "))
     });
     let mut text = parts.collect::<Vec<_>>().join(", ");
     if losses.len() > MAX_LISTED_WORKLOADS {
@@ -150,13 +154,13 @@ fn list_workloads(losses: &[&WorkloadLoss]) -> String {
 /// Returns the workloads that the first line describes.
 pub fn headline_workloads<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&'a WorkloadLoss> {
     let group = is_grouped(doc, worst);
-    let told = doc
+    let described = doc
         .findings
         .iter()
         .filter(|other| *other == worst || group && in_same_group(doc, worst, other));
     doc.losses
         .iter()
-        .filter(|loss| told.clone().any(|finding| loss.matches_finding(finding)))
+        .filter(|loss| described.clone().any(|finding| loss.matches_finding(finding)))
         .collect()
 }
 

@@ -21,15 +21,15 @@ pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
         }
         markdown.push_all(&section.blocks);
     }
-    let mut before: Option<&str> = None;
+    let mut previous: Option<&str> = None;
     for block in &markdown.blocks {
-        match before {
+        match previous {
             // Consecutive list items need no blank line between them.
-            Some(before) if !(is_list_item(before) && is_list_item(block)) => writeln!(out)?,
+            Some(previous) if !(is_list_item(previous) && is_list_item(block)) => writeln!(out)?,
             _ => {}
         }
         writeln!(out, "{block}")?;
-        before = Some(block);
+        previous = Some(block);
     }
     Ok(())
 }

@@ -39,7 +39,7 @@ impl Report for NodeFailure {
     fn page(&self, wide: bool) -> Page {
         let mut page = Page::new(format!("Failure of {}", phrasing::describe_nodes(&self.nodes)));
         let headline = headline(self, wide);
-        let said = headline.text.clone();
+        let headline_text = headline.text.clone();
         page.picture = wide.then(|| super::pictures::timeline::failure(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Workloads", workload_blocks(self, wide));
@@ -51,7 +51,7 @@ impl Report for NodeFailure {
         let findings = self.findings.iter();
         page.add_findings(
             findings.filter(|it| wide || it.accepted || !CODES_SHOWN_IN_TABLE.contains(&it.code)),
-            &said,
+            &headline_text,
             wide,
         );
         page.add_not_assessed(&self.not_assessed);
@@ -131,23 +131,24 @@ fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     for (rows, one, several) in [(certain, "stays", "stay"), (possible, "may stay", "may stay")] {
         let stay = singular_or_plural(rows.len(), one, several);
         clauses.extend(
-            name_or_count(&rows, clauses.is_empty()).map(|who| format!("{who} {stay} down")),
+            name_or_count(&rows, clauses.is_empty())
+                .map(|subject| format!("{subject} {stay} down")),
         );
     }
     let downtime =
         temporary.iter().filter_map(|row| row.downtime_seconds).reduce(DurationRange::union);
-    if let Some((who, downtime)) = name_or_count(&temporary, clauses.is_empty()).zip(downtime) {
+    if let Some((subject, downtime)) = name_or_count(&temporary, clauses.is_empty()).zip(downtime) {
         let is = singular_or_plural(temporary.len(), "is", "are");
-        clauses.push(format!("{who} {is} down for {}", downtime.format_long()));
+        clauses.push(format!("{subject} {is} down for {}", downtime.format_long()));
     }
     let mut open =
         doc.findings.iter().filter(|it| it.affects_verdict() && it.severity != Severity::Unknown);
     let worst =
         open.next().filter(|it| !matches!(it.code, Code::FailureStaysDown | Code::FailureOutage));
-    let is_told = |finding: &&Finding| {
+    let is_covered = |finding: &&Finding| {
         !clauses.is_empty() && !finding.stays_up && CODES_SHOWN_IN_TABLE.contains(&finding.code)
     };
-    if let Some(worst) = worst.filter(|finding| !is_told(finding)) {
+    if let Some(worst) = worst.filter(|finding| !is_covered(finding)) {
         clauses.insert(0, worst.message.clone());
     }
     if clauses.is_empty() {
@@ -172,9 +173,9 @@ fn describe_no_outage(doc: &NodeFailure) -> String {
         affected.partition(|row| row.recovery == Recovery::Automatic);
     let longest = automatic.iter().filter_map(|row| row.recovery_seconds).max();
     match (name_or_count(&lasting, true), longest) {
-        (Some(who), _) => {
+        (Some(subject), _) => {
             let runs = singular_or_plural(lasting.len(), "runs", "run");
-            format!("every workload keeps a Ready pod, but {who} then {runs} fewer replicas")
+            format!("every workload keeps a Ready pod, but {subject} then {runs} fewer replicas")
         }
         (None, Some(longest)) => {
             format!(

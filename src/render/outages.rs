@@ -53,9 +53,9 @@ fn duration_cell(loss: &WorkloadLoss) -> String {
 
 /// Says whether the advised commands avoid the outage.
 fn avoidable_cell(doc: &DrainPreflight, loss: &WorkloadLoss) -> &'static str {
-    let Some(way) = doc.ways.first().filter(|way| !way.is_unchanged_drain) else { return "-" };
-    let what = Downtime::from_loss(loss).subject;
-    if way.downtime.iter().all(|down| down.subject != what) {
+    let Some(plan) = doc.ways.first().filter(|plan| !plan.is_unchanged_drain) else { return "-" };
+    let subject = Downtime::from_loss(loss).subject;
+    if plan.downtime.iter().all(|down| down.subject != subject) {
         return "yes";
     }
     let findings = doc.findings.iter().filter(|finding| loss.matches_finding(finding));

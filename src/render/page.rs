@@ -211,8 +211,8 @@ impl FindingItem {
 
     /// Returns whether the item has nothing to show but its title.
     pub fn is_brief(&self) -> bool {
-        let said = [&self.message, &self.why, &self.remedy.text];
-        said.iter().all(|text| text.is_empty())
+        let shown_text = [&self.message, &self.why, &self.remedy.text];
+        shown_text.iter().all(|text| text.is_empty())
             && self.remedy.values_key.is_none()
             && self.remedy.command.is_none()
             && self.commands.is_empty()
@@ -289,23 +289,24 @@ impl Page {
     /// Returns each section with the heading to print, which is `None` if it is empty or repeats
     /// the previous section's.
     pub fn sections_with_headings(&self) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
-        let before = std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
-        self.sections.iter().zip(before).map(|(section, before)| {
+        let previous =
+            std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
+        self.sections.iter().zip(previous).map(|(section, previous)| {
             let heading =
-                Some(section.heading).filter(|heading| !heading.is_empty() && *heading != before);
+                Some(section.heading).filter(|heading| !heading.is_empty() && *heading != previous);
             (section, heading)
         })
     }
 
     /// Adds the findings, grouped by code and severity. Shows only the first few of a large group
-    /// in full, and omits text that `said` already contains.
+    /// in full, and omits text that `shown_text` already contains.
     pub fn add_findings<'a>(
         &mut self,
         findings: impl IntoIterator<Item = &'a Finding>,
-        said: &str,
+        shown_text: &str,
         wide: bool,
     ) {
-        self.add_items(finding_items(findings.into_iter().collect(), said, wide));
+        self.add_items(finding_items(findings.into_iter().collect(), shown_text, wide));
     }
 
     /// Adds a "Findings" section, unless `items` is empty.
@@ -354,11 +355,14 @@ impl Page {
                         .indented(1)
                         .into(),
                 );
-                if let Some(right) = &gap.missing_right {
+                if let Some(permission) = &gap.missing_right {
                     blocks.push(
-                        Prose::labelled("missing permission", describe_missing_permission(right))
-                            .indented(2)
-                            .into(),
+                        Prose::labelled(
+                            "missing permission",
+                            describe_missing_permission(permission),
+                        )
+                        .indented(2)
+                        .into(),
                     );
                 }
             }
@@ -436,7 +440,7 @@ fn time_of_day(time: &str) -> String {
 
 /// Builds the items for findings, grouped by code and severity. Only the first few of a large group
 /// are shown in full.
-pub fn finding_items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<FindingItem> {
+pub fn finding_items(findings: Vec<&Finding>, shown_text: &str, wide: bool) -> Vec<FindingItem> {
     let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
         findings.into_iter().partition(|finding| finding.accepted);
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
@@ -459,9 +463,10 @@ pub fn finding_items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Fin
             count if first.severity == Severity::Info => usize::from(count == 1),
             count => count.min(MAX_FULL_FINDINGS),
         };
-        let place = items.len();
-        items.extend(group[..shown].iter().map(|finding| finding_item(finding, said, wide)));
-        if let (true, Some(head)) = (wide || first.severity > Severity::Info, items.get_mut(place))
+        let first_index = items.len();
+        items.extend(group[..shown].iter().map(|finding| finding_item(finding, shown_text, wide)));
+        if let (true, Some(head)) =
+            (wide || first.severity > Severity::Info, items.get_mut(first_index))
             && explained.insert(first.code)
         {
             head.meaning = wide.then(|| first.code.meaning());
@@ -473,7 +478,7 @@ pub fn finding_items(findings: Vec<&Finding>, said: &str, wide: bool) -> Vec<Fin
             let subject = match shown {
                 0 => format!(
                     "{} (and {} more)",
-                    finding_item(first, said, wide).subject,
+                    finding_item(first, shown_text, wide).subject,
                     rest.len() - 1
                 ),
                 _ => {
@@ -518,7 +523,7 @@ fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
     items
 }
 
-fn finding_item(finding: &Finding, said: &str, wide: bool) -> FindingItem {
+fn finding_item(finding: &Finding, shown_text: &str, wide: bool) -> FindingItem {
     let subject = crate::document::phrasing::finding_subject(finding);
     let info = finding.severity == Severity::Info;
     let named = finding.message.contains(&finding.object.name) && !finding.accepted;
@@ -533,7 +538,7 @@ fn finding_item(finding: &Finding, said: &str, wide: bool) -> FindingItem {
     }
     if !info
         && (wide || finding.code != Code::NotAssessed)
-        && !contains_clause(said, &finding.message)
+        && !contains_clause(shown_text, &finding.message)
     {
         item.message = with_period(&sentence_start(&finding.message));
     }
@@ -549,7 +554,7 @@ fn finding_item(finding: &Finding, said: &str, wide: bool) -> FindingItem {
                 .evidence
                 .iter()
                 .filter(|fact| {
-                    !contains_clause(said, fact) && !contains_clause(&finding.message, fact)
+                    !contains_clause(shown_text, fact) && !contains_clause(&finding.message, fact)
                 })
                 .cloned(),
         )),
@@ -567,14 +572,14 @@ fn truncate_facts(facts: &[String]) -> Vec<String> {
     facts[..MAX_LISTED_NAMES - 1].iter().cloned().chain([more]).collect()
 }
 
-fn describe_missing_permission(right: &MissingPermission) -> String {
-    let resource = if right.group.is_empty() {
-        right.resource.clone()
+fn describe_missing_permission(permission: &MissingPermission) -> String {
+    let resource = if permission.group.is_empty() {
+        permission.resource.clone()
     } else {
-        format!("{}.{}", right.resource, right.group)
+        format!("{}.{}", permission.resource, permission.group)
     };
-    match &right.namespace {
-        Some(namespace) => format!("{} {resource} in namespace {namespace}", right.verb),
-        None => format!("{} {resource} in the whole cluster", right.verb),
+    match &permission.namespace {
+        Some(namespace) => format!("{} {resource} in namespace {namespace}", permission.verb),
+        None => format!("{} {resource} in the whole cluster", permission.verb),
     }
 }

@@ -34,7 +34,7 @@ impl view::ViewContent for PlacementRows {
 
     fn healthy_headline(doc: &PlacementStatus) -> String {
         let losses = || doc.components.iter().flat_map(|component| &component.loss_of_node);
-        let alone: Vec<String> = doc
+        let on_one_node: Vec<String> = doc
             .components
             .iter()
             .filter(|component| component.loss_of_node.iter().any(|loss| loss.left == 0))
@@ -46,16 +46,16 @@ impl view::ViewContent for PlacementRows {
             format!("nothing could be placed better, as {} is the only node", only.name)
         } else if losses().any(|loss| !loss.unserved.is_empty()) {
             "nothing can be placed better in this cluster".to_owned()
-        } else if alone.is_empty() {
+        } else if on_one_node.is_empty() {
             "every workload keeps a Ready replica when any one node fails".to_owned()
         } else {
             let mut others = doc.components.iter().filter(|component| component.ready > 1);
             let shared =
                 others.any(|component| component.loss_of_node.iter().any(|loss| loss.left == 0));
-            let what = if shared { "All replicas on one node" } else { "Only one replica" };
+            let label = if shared { "All replicas on one node" } else { "Only one replica" };
             format!(
-                "no finding counts against this placement. {what}: {}",
-                abbreviated_list(&alone, MAX_LISTED_NAMES)
+                "no finding counts against this placement. {label}: {}",
+                abbreviated_list(&on_one_node, MAX_LISTED_NAMES)
             )
         }
     }
@@ -209,9 +209,10 @@ fn list_nodes(component: &ComponentPlacement) -> String {
         // If the leader's node is known but its pod is not, mark the node.
         let leads = !replica.leads.is_empty()
             || replica.node.as_ref().is_some_and(|node| {
-                let told =
+                let is_known_leader =
                     |other: &Replica| other.node.as_ref() == Some(node) && !other.leads.is_empty();
-                component.leader_nodes.contains(node) && !component.replicas.iter().any(told)
+                component.leader_nodes.contains(node)
+                    && !component.replicas.iter().any(is_known_leader)
             });
         match places.last_mut() {
             Some((last, led, count)) if *last == place => {
@@ -243,11 +244,12 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         return ("switched off".to_owned(), Some(Tint::Faint));
     }
     if component.ready == 0 {
-        let what = list_service_kinds(&component.unserved);
-        let what = if what.is_empty() { String::new() } else { format!(", so {what} is down") };
-        return (format!("no replica is Ready now{what}"), Some(Tint::Bad));
+        let services = list_service_kinds(&component.unserved);
+        let services =
+            if services.is_empty() { String::new() } else { format!(", so {services} is down") };
+        return (format!("no replica is Ready now{services}"), Some(Tint::Bad));
     }
-    let taking: Vec<&LossOfNode> = component
+    let outages: Vec<&LossOfNode> = component
         .loss_of_node
         .iter()
         .filter(|loss| loss.left == 0 || !loss.unserved.is_empty())
@@ -257,31 +259,31 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         .iter()
         .find(|replica| replica.state == ReplicaState::CrashLoops)
         .and_then(|replica| replica.reason.as_ref());
-    if let Some(first) = taking.first() {
-        let nodes: Vec<&str> = taking.iter().map(|loss| loss.node.as_str()).collect();
+    if let Some(first) = outages.first() {
+        let nodes: Vec<&str> = outages.iter().map(|loss| loss.node.as_str()).collect();
         let nodes = nodes.join(" or ");
-        let what = list_service_kinds(&first.unserved);
-        let mut text = match (first.left, what.is_empty()) {
+        let services = list_service_kinds(&first.unserved);
+        let mut text = match (first.left, services.is_empty()) {
             (0, true) => format!("down if {nodes} fails"),
-            (0, false) => format!("down if {nodes} fails, with {what}"),
-            (left, _) => format!("{what} down if {nodes} fails, {left} left"),
+            (0, false) => format!("down if {nodes} fails, with {services}"),
+            (left, _) => format!("{services} down if {nodes} fails, {left} left"),
         };
         if let Some(why) = standby {
             text.push_str(&format!("; another replica cannot start: {why}"));
         }
-        return (text, Some(if what.is_empty() { Tint::Risk } else { Tint::Bad }));
+        return (text, Some(if services.is_empty() { Tint::Risk } else { Tint::Bad }));
     }
     let Some(left) = component.loss_of_node.iter().map(|loss| loss.left).min() else {
         return ("not known".to_owned(), Some(Tint::Unknown));
     };
     let mut text = format!("{left} left");
-    let alone = component.loss_of_zone.iter().find(|loss| loss.left == 0);
-    if let Some(loss) = alone {
+    let single_zone = component.loss_of_zone.iter().find(|loss| loss.left == 0);
+    if let Some(loss) = single_zone {
         text.push_str(&format!(", all in zone {}", loss.zone));
     }
     let (change, lasts) = describe_failover(component);
     text.push_str(&change);
-    (text, (alone.is_some() || lasts).then_some(Tint::Risk))
+    (text, (single_zone.is_some() || lasts).then_some(Tint::Risk))
 }
 
 /// Describes the failover after the leader's node is lost. The flag is set if no replica may take
@@ -452,16 +454,16 @@ fn unmarked_leaders(doc: &PlacementStatus) -> Option<Block> {
         let several = component.elections.len() > 1;
         for election in &component.elections {
             let Some(why) = election.state.why_unmarked() else { continue };
-            let of = if several { format!(" ({})", election.of) } else { String::new() };
-            unmarked.entry(why).or_default().push(name(component) + &of);
+            let suffix = if several { format!(" ({})", election.of) } else { String::new() };
+            unmarked.entry(why).or_default().push(name(component) + &suffix);
         }
     }
-    let whys = unmarked
+    let reasons = unmarked
         .iter()
-        .map(|(why, of)| format!("{} ({why})", abbreviated_list(of, MAX_LISTED_NAMES)));
-    let whys: Vec<String> = whys.collect();
-    (!whys.is_empty())
-        .then(|| Prose::labelled("No leader shown", with_period(&whys.join("; "))).into())
+        .map(|(why, names)| format!("{} ({why})", abbreviated_list(names, MAX_LISTED_NAMES)));
+    let reasons: Vec<String> = reasons.collect();
+    (!reasons.is_empty())
+        .then(|| Prose::labelled("No leader shown", with_period(&reasons.join("; "))).into())
 }
 
 /// Summarizes the DaemonSets' readiness in one sentence.

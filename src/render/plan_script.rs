@@ -24,7 +24,8 @@ const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
 pub fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
-    let plans = [kubectl_wrappers(plan), drain_definitions(plan), plan_function(plan)].concat();
+    let definitions =
+        [kubectl_wrappers(plan), drain_definitions(plan), plan_function(plan)].concat();
     let lines = [
         "#!/bin/sh".to_owned(),
         format!(
@@ -45,19 +46,19 @@ pub fn script(plan: &DrainPlan) -> String {
         "set -eu".to_owned(),
         String::new(),
         "# Names the nodes that are done; without this file, each is drained again.".to_owned(),
-        format!("DONE=${{DONE:-drained-{}}}", progress_file_suffix(read_at, &plans)),
-        plans,
+        format!("DONE=${{DONE:-drained-{}}}", progress_file_suffix(read_at, &definitions)),
+        definitions,
     ];
     lines.join("\n") + SCRIPT_TEMPLATE
 }
 
 /// Returns a unique suffix for the plan's progress file, so that it never resumes another plan.
-fn progress_file_suffix(read_at: Option<&str>, plans: &str) -> String {
+fn progress_file_suffix(read_at: Option<&str>, definitions: &str) -> String {
     // `kubectl get` output has no timestamp, so use the current time to keep the name unique.
     let time = read_at.map_or_else(|| Timestamp::now().to_string(), str::to_owned);
     let mut hasher = DefaultHasher::new();
     hasher.write(time.as_bytes());
-    hasher.write(plans.as_bytes());
+    hasher.write(definitions.as_bytes());
     let digits: String = time.chars().filter(char::is_ascii_digit).take(14).collect();
     format!("{digits}-{:08x}", hasher.finish() >> 32)
 }

@@ -15,20 +15,20 @@ use crate::text::escape;
 use crate::text::shell::{escape_command, shell_quote};
 
 /// Returns the "To do" text for a plan.
-pub fn to_do_text(doc: &DrainPreflight, way: &Plan) -> String {
+pub fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     let open = doc.findings.iter().filter(|finding| finding.affects_verdict());
     let findings = doc.deciding_finding().into_iter().chain(open);
     let repair = repair_prefix(findings.clone());
     let mut remedies = findings.map(|finding| &finding.remedy);
     let instead = doc.deciding_finding().and_then(|worst| worst.remedy.alternative.as_ref());
-    let first = match (repair, &way.delete_node, instead) {
+    let first = match (repair, &plan.delete_node, instead) {
         (Some(repair), ..) => repair,
         // A powered-off node never terminates its pods, which blocks StatefulSet replacements.
         (_, Some(delete), _) => {
             format!("if the machine is lost, run `{delete}`. Otherwise restart its kubelet, or ")
         }
-        (.., Some(instead)) if way.is_unchanged_drain => format!("{instead}. Or "),
-        _ => unavoided_outage_prefix(doc, way).unwrap_or_default(),
+        (.., Some(instead)) if plan.is_unchanged_drain => format!("{instead}. Or "),
+        _ => unavoided_outage_prefix(doc, plan).unwrap_or_default(),
     };
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
@@ -36,24 +36,24 @@ pub fn to_do_text(doc: &DrainPreflight, way: &Plan) -> String {
             && (remedy.command.is_none() || remedy.command != doc.uncordon)
     });
     let last = match later {
-        Some(later) if way.is_unchanged_drain => {
+        Some(later) if plan.is_unchanged_drain => {
             format!(" {}.", phrasing::capitalize(later.standalone_text()))
         }
-        _ if way.dry_run && way.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
+        _ if plan.dry_run && plan.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
         _ => String::new(),
     };
-    let lost = way.downtime.iter().any(|down| down.kind == downtime::OutageKind::Lost);
-    let save = if lost && !way.is_unchanged_drain {
+    let lost = plan.downtime.iter().any(|down| down.kind == downtime::OutageKind::Lost);
+    let save = if lost && !plan.is_unchanged_drain {
         " First save the manifests of pods without a controller."
     } else {
         ""
     };
-    format!("{first}{}.{last}{save}", describe_steps(way))
+    format!("{first}{}.{last}{save}", describe_steps(plan))
 }
 
 /// Returns the start of the "To do" text if the plan does nothing about the worst outage.
-fn unavoided_outage_prefix(doc: &DrainPreflight, way: &Plan) -> Option<String> {
-    let finishes = doc.drain.outcome == DrainOutcome::Finishes && !way.is_unchanged_drain;
+fn unavoided_outage_prefix(doc: &DrainPreflight, plan: &Plan) -> Option<String> {
+    let finishes = doc.drain.outcome == DrainOutcome::Finishes && !plan.is_unchanged_drain;
     let worst =
         doc.deciding_finding().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
     if worst.code == Code::LocalData {
@@ -63,7 +63,7 @@ fn unavoided_outage_prefix(doc: &DrainPreflight, way: &Plan) -> Option<String> {
         doc.losses.iter().find(|loss| loss.matches_finding(worst) && loss.is_down())?,
     );
     let stays =
-        way.downtime.iter().any(|down| down.subject == now.subject && down.length >= now.length);
+        plan.downtime.iter().any(|down| down.subject == now.subject && down.length >= now.length);
     stays.then(|| format!("no command keeps {} up. For the others, ", now.name))
 }
 
@@ -75,22 +75,22 @@ pub fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Opt
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.
-pub fn describe_result(way: &Plan) -> String {
-    let mut clauses = downtime::describe_groups(&way.downtime);
+pub fn describe_result(plan: &Plan) -> String {
+    let mut clauses = downtime::describe_groups(&plan.downtime);
     if clauses.is_empty() {
         // The remarks may report deleted data or interrupted Jobs, so claim less if there are any.
-        let clause = if way.side_effects.is_empty() {
+        let clause = if plan.side_effects.is_empty() {
             "nothing goes down"
         } else {
             "no workload loses its last Ready pod"
         };
         clauses.push(clause.to_owned());
-    } else if way.certainty == Certainty::Certain {
+    } else if plan.certainty == Certainty::Certain {
         clauses[0].insert_str(0, "it finishes, but ");
     }
-    clauses.extend(describe_fewer_replicas(way.fewer_replicas.iter()));
-    clauses.extend(way.side_effects.iter().cloned());
-    if way.certainty == Certainty::Possible && !way.dry_run {
+    clauses.extend(describe_fewer_replicas(plan.fewer_replicas.iter()));
+    clauses.extend(plan.side_effects.iter().cloned());
+    if plan.certainty == Certainty::Possible && !plan.dry_run {
         clauses.push("This is not certain: check again right before you drain".to_owned());
     }
     phrasing::join_sentences(&clauses)
@@ -116,27 +116,27 @@ pub fn describe_fewer_replicas<'a>(all: impl Iterator<Item = &'a FewerReplicas>)
 pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
     let mut blocks = Vec::new();
-    for (index, way) in doc.ways.iter().take(shown).enumerate() {
+    for (index, plan) in doc.ways.iter().take(shown).enumerate() {
         if index > 0 {
             blocks.push(Prose::text("Or, with fewer commands:").into());
         }
-        blocks.extend(describe_remaining_downtime(way, wide));
-        if wide || way.command_count() <= MAX_LISTED_COMMANDS {
-            blocks.extend(command_blocks(way));
+        blocks.extend(describe_remaining_downtime(plan, wide));
+        if wide || plan.command_count() <= MAX_LISTED_COMMANDS {
+            blocks.extend(command_blocks(plan));
         } else {
             let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
             blocks.push(Prose::text(text).into());
         }
-        blocks.extend(restart_note(way));
-        blocks.extend(permanent_values_note(way));
+        blocks.extend(restart_note(plan));
+        blocks.extend(permanent_values_note(plan));
     }
     blocks
 }
 
 /// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
-pub fn command_blocks(way: &Plan) -> Vec<Block> {
-    let mut blocks = chain_commands(&way.before, Some(way.interactive_drain_command()));
-    blocks.extend(cleanup_blocks(&way.after));
+pub fn command_blocks(plan: &Plan) -> Vec<Block> {
+    let mut blocks = chain_commands(&plan.before, Some(plan.interactive_drain_command()));
+    blocks.extend(cleanup_blocks(&plan.after));
     blocks
 }
 
@@ -166,18 +166,18 @@ pub fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
 }
 
 /// Explains the cost of a restart, and how to abandon one that does not finish.
-pub fn restart_note(way: &Plan) -> Option<Block> {
-    let names = phrasing::abbreviated_sentence_list(&way.restarted, phrasing::MAX_LISTED_NAMES);
+pub fn restart_note(plan: &Plan) -> Option<Block> {
+    let names = phrasing::abbreviated_sentence_list(&plan.restarted, phrasing::MAX_LISTED_NAMES);
     let text = format!(
         "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it."
     );
-    (!way.restarted.is_empty()).then(|| Prose::text(text).into())
+    (!plan.restarted.is_empty()).then(|| Prose::text(text).into())
 }
 
 /// Explains why there is no plan, or none without downtime.
 pub fn explain_no_plan<'a>(
     reasons: impl Iterator<Item = &'a NoFixReason>,
-    no_way: bool,
+    no_plan: bool,
     wide: bool,
 ) -> Vec<Block> {
     let reasons =
@@ -185,8 +185,11 @@ pub fn explain_no_plan<'a>(
     if reasons.is_empty() {
         return Vec::new();
     }
-    let why =
-        if no_way { "No other plan was found:" } else { "What prevents a drain without downtime:" };
+    let why = if no_plan {
+        "No other plan was found:"
+    } else {
+        "What prevents a drain without downtime:"
+    };
     let shown = if wide { reasons.len() } else { 2 };
     let lines = reasons
         .iter()
@@ -199,16 +202,16 @@ pub fn explain_no_plan<'a>(
 }
 
 /// Suggests the Helm values that make a plan's changes permanent.
-pub fn permanent_values_note(way: &Plan) -> Option<Block> {
-    let settings = phrasing::abbreviated_list(&way.lasting, phrasing::MAX_LISTED_NAMES);
+pub fn permanent_values_note(plan: &Plan) -> Option<Block> {
+    let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
     (!settings.is_empty()).then(|| {
         Prose::text(format!("To make it permanent, set {settings} in your Helm values.")).into()
     })
 }
 
 /// Lists the downtime that remains with a plan. Empty unless `wide` is set.
-pub fn describe_remaining_downtime(way: &Plan, wide: bool) -> impl Iterator<Item = Block> {
-    downtime::sorted_by_harm(&way.downtime)
+pub fn describe_remaining_downtime(plan: &Plan, wide: bool) -> impl Iterator<Item = Block> {
+    downtime::sorted_by_harm(&plan.downtime)
         .into_iter()
         .filter(move |_| wide)
         .map(|down| Prose::text(format!("{down}.")).indented(1).into())
@@ -223,10 +226,11 @@ pub fn command_block(line: impl Into<String>) -> Block {
 pub fn script(doc: &DrainPreflight) -> Option<String> {
     let plain = unchanged_drain_plan(doc);
     let safe = doc.verdict == crate::document::finding::Verdict::Safe;
-    let way = doc.ways.first().or(safe.then_some(&plain))?;
+    let plan = doc.ways.first().or(safe.then_some(&plain))?;
     let nodes = escape(&phrasing::describe_nodes(&doc.nodes), false).into_owned();
     let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
-    let down = way.downtime.iter().map(|down| format!("# {}.\n", escape(&down.to_string(), false)));
+    let down =
+        plan.downtime.iter().map(|down| format!("# {}.\n", escape(&down.to_string(), false)));
     let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
     let given =
         given.map(|it| format!("# Assumed, and not done here: {}\n", escape(&it.what, false)));
@@ -238,7 +242,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     );
     // Keep cordons that existed before. Skip manual steps, which are comments and cannot form a
     // function body on their own.
-    let changes = way.after.iter().filter(|it| !way.before.is_empty() && !it.is_manual());
+    let changes = plan.after.iter().filter(|it| !plan.before.is_empty() && !it.is_manual());
     let changes =
         changes.map(PlanCommand::to_string).filter(|line| Some(line) != doc.uncordon.as_ref());
     let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
@@ -253,30 +257,30 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
              trap 'exit 130' INT\ntrap 'exit 143' TERM HUP\n\n",
         );
     }
-    if way.drain_with_pauses.is_some() {
+    if plan.drain_with_pauses.is_some() {
         text.push_str("# Without a terminal, nothing waits for the work.\n");
         text.push_str("[ -t 0 ] || read() { :; }\n\n");
     }
-    for command in &way.before {
+    for command in &plan.before {
         let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
         let line = format!("{command}{}", cleanup.unwrap_or_default());
         text.push_str(&format!("{}\n", escape_command(&line, false)));
     }
     // `set -e` ignores the failure of a command before `&&`.
-    let stop = if way.drain_with_pauses.is_some() { " || exit" } else { "" };
-    text.push_str(&format!("{}{stop}\n", escape_command(way.interactive_drain_command(), false)));
+    let stop = if plan.drain_with_pauses.is_some() { " || exit" } else { "" };
+    text.push_str(&format!("{}{stop}\n", escape_command(plan.interactive_drain_command(), false)));
     if !undo.is_empty() {
         text.push_str("\ntrap - EXIT INT TERM HUP\n");
     }
-    if !way.after.is_empty() {
-        let when = match way.drain_with_pauses.is_some() {
+    if !plan.after.is_empty() {
+        let when = match plan.drain_with_pauses.is_some() {
             true => "Drained and uncordoned. To finish".to_owned(),
             false => format!("Drained. After the work on {nodes}"),
         };
         let after = format!(
             "{when}, run:\n{}",
             Vec::from_iter(
-                way.after.iter().map(|it| escape_command(&it.to_string(), false).into_owned())
+                plan.after.iter().map(|it| escape_command(&it.to_string(), false).into_owned())
             )
             .join("\n")
         );

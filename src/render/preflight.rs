@@ -80,7 +80,8 @@ impl Report for DrainPreflight {
 fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     let wide = detail == WIDE;
     let headline = headline::headline(doc, wide);
-    let mut said = headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
+    let mut shown_text =
+        headline.notes.iter().fold(headline.text.clone(), |all, note| all + &note.text);
     let mut page = Page::new(format!("Drain of {}", phrasing::describe_nodes(&doc.nodes)));
     page.picture = wide.then(|| super::pictures::moves::picture(doc)).flatten();
     page.add_section("", [headline.into()]);
@@ -99,12 +100,14 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
             "What to do",
             plans::explain_no_plan(doc.no_way_out.iter().filter(new), doc.ways.is_empty(), wide),
         );
-        said.extend(doc.no_way_out.iter().filter(new).take(2).map(NoFixReason::to_string));
+        shown_text.extend(doc.no_way_out.iter().filter(new).take(2).map(NoFixReason::to_string));
     }
-    let (items, rest) = shown_findings(doc, &said, detail);
-    said.extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
+    let (items, rest) = shown_findings(doc, &shown_text, detail);
+    shown_text
+        .extend(items.iter().flat_map(|item| item.facts.iter().chain([&item.message])).cloned());
 
-    let changed = doc.ways.first().is_some_and(|way| !way.is_unchanged_drain) && !items.is_empty();
+    let changed =
+        doc.ways.first().is_some_and(|plan| !plan.is_unchanged_drain) && !items.is_empty();
     let label = changed.then(|| Prose::text("Without these commands:").into());
     let items = (!items.is_empty()).then_some(Block::Findings(items));
     page.add_section("Findings", label.into_iter().chain(items).chain(rest.map(Block::from)));
@@ -117,7 +120,7 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
         page.add_section("Models", models::blocks(&doc.models, &doc.moving, wide));
     }
     if detail != MINIMAL {
-        page.add_section("Pods", evictions::blocks(doc, &said, detail.rows, wide));
+        page.add_section("Pods", evictions::blocks(doc, &shown_text, detail.rows, wide));
     }
     if wide {
         page.add_section("No endpoints", [unserved_table(doc).into()]);
@@ -130,7 +133,7 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
     page.add_assumptions(&assumed.cloned().collect::<Vec<_>>());
     let shown = match doc.ways.first() {
-        Some(way) => !wide || way.drain_command == doc.drain_command,
+        Some(plan) => !wide || plan.drain_command == doc.drain_command,
         None => go_ahead || fix.is_some_and(|fix| fix.command.as_ref() == Some(&doc.drain_command)),
     };
     if !shown {
@@ -143,11 +146,11 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
 /// Returns the findings to show, starting with the headline's, and a note about the omitted ones.
 fn shown_findings(
     doc: &DrainPreflight,
-    said: &str,
+    shown_text: &str,
     detail: DetailLevel,
 ) -> (Vec<FindingItem>, Option<Prose>) {
     if detail == WIDE {
-        return (page::finding_items(doc.findings.iter().collect(), said, true), None);
+        return (page::finding_items(doc.findings.iter().collect(), shown_text, true), None);
     }
     let lead = headline::lead_finding(doc);
     let mut others = Vec::from_iter(doc.findings.iter().filter(|finding| Some(*finding) != lead));
@@ -158,9 +161,9 @@ fn shown_findings(
             doc.losses.iter().position(|loss| loss.matches_finding(finding)),
         )
     });
-    let news =
-        lead.into_iter().chain(others).filter(|finding| adds_information(doc, finding, said));
-    let mut items = page::finding_items(news.collect(), said, false);
+    let informative =
+        lead.into_iter().chain(others).filter(|finding| adds_information(doc, finding, shown_text));
+    let mut items = page::finding_items(informative.collect(), shown_text, false);
     items.extend(losses::group_items(doc));
     let leads = |item: &FindingItem| {
         lead.is_some_and(|lead| (lead.code, lead.severity) == (item.code, item.severity))
@@ -177,18 +180,19 @@ fn shown_findings(
     let reworded = lead.filter(|lead| {
         lead.code == Code::SingleReplica
             && losses::describe_impact(doc, lead)
-                .is_some_and(|cost| phrasing::contains_clause(said, &cost))
+                .is_some_and(|cost| phrasing::contains_clause(shown_text, &cost))
     });
-    for (place, item) in items.iter_mut().enumerate() {
-        if phrasing::contains_clause(said, &item.message) || place == 0 && reworded.is_some() {
+    for (index, item) in items.iter_mut().enumerate() {
+        if phrasing::contains_clause(shown_text, &item.message) || index == 0 && reworded.is_some()
+        {
             item.message.clear();
         }
-        item.facts.retain(|fact| !phrasing::contains_clause(said, fact));
+        item.facts.retain(|fact| !phrasing::contains_clause(shown_text, fact));
         // A plan fixes all findings, so it replaces their individual remedies.
-        if place >= detail.in_full || !doc.ways.is_empty() {
+        if index >= detail.in_full || !doc.ways.is_empty() {
             (item.remedy, item.commands) = Default::default();
         }
-        if place >= detail.in_full {
+        if index >= detail.in_full {
             (item.why, item.facts, item.explain) = Default::default();
         }
     }
@@ -201,7 +205,7 @@ fn shown_findings(
 }
 
 /// Returns whether a finding adds information that is not elsewhere on the page.
-fn adds_information(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool {
+fn adds_information(doc: &DrainPreflight, finding: &Finding, shown_text: &str) -> bool {
     let worse = |other: &Finding| other.affects_verdict() && other.object == finding.object;
     match finding.code {
         _ if losses::is_already_covered(doc, finding) => false,
@@ -209,7 +213,10 @@ fn adds_information(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool
         Code::DaemonSetPods | Code::NodeAlreadyCordoned | Code::SingleReplica => false,
         Code::LocalData => true,
         Code::ServiceUnserved => !doc.losses.iter().any(WorkloadLoss::is_down),
-        _ => !phrasing::contains_clause(said, &finding.message) && !doc.findings.iter().any(worse),
+        _ => {
+            !phrasing::contains_clause(shown_text, &finding.message)
+                && !doc.findings.iter().any(worse)
+        }
     }
 }
 
@@ -217,8 +224,8 @@ fn adds_information(doc: &DrainPreflight, finding: &Finding, said: &str) -> bool
 fn node_table(doc: &DrainPreflight, wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "OUTCOME", "WHY"], 2);
     let nodes = &doc.drain.per_node;
-    let news = wide || doc.drain.outcome != DrainOutcome::Finishes;
-    for node in nodes.iter().filter(|_| news && nodes.len() > 1) {
+    let informative = wide || doc.drain.outcome != DrainOutcome::Finishes;
+    for node in nodes.iter().filter(|_| informative && nodes.len() > 1) {
         let outcome = match node.certainty {
             Certainty::Certain => node.outcome.as_str().to_owned(),
             Certainty::Possible => format!("{} (possible)", node.outcome.as_str()),
@@ -271,8 +278,8 @@ fn leader_table(doc: &DrainPreflight) -> Table {
     table
 }
 
-const fn kind_label(what: ServedKind) -> &'static str {
-    match what {
+const fn kind_label(kind: ServedKind) -> &'static str {
+    match kind {
         ServedKind::Webhook => "webhook",
         ServedKind::ApiService => "apiservice",
         ServedKind::Conversion => "conversion",
@@ -336,9 +343,12 @@ mod tests {
                     for line in render(&doc, columns, wide).lines() {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
-                        let alone = !line.trim().trim_end_matches(" \\").contains(' ')
+                        let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')
                             && (columns < 60 || line.contains('\''));
-                        assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");
+                        assert!(
+                            single_argument || width(line) <= columns,
+                            "{name} at {columns}: {line}"
+                        );
                     }
                 }
             }

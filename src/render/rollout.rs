@@ -37,7 +37,7 @@ impl RolloutPreflight {
         self.rollouts.iter().filter(|row| row.outcome != RolloutOutcome::Finishes).count()
     }
 
-    fn all_finish(&self) -> String {
+    fn describe_all_finished(&self) -> String {
         match self.rollouts.as_slice() {
             [] => "no workload restarts".to_owned(),
             [row] => format!("the rollout of {} finishes", row.name),
@@ -46,30 +46,33 @@ impl RolloutPreflight {
     }
 
     /// Summarizes a result in which no finding counts.
-    fn good(&self) -> String {
+    fn healthy_summary(&self) -> String {
         let is_down = |row: &&RolloutRow| row.lowest == 0 && row.before > 0 && row.replicas > 0;
         let down = Vec::from_iter(self.rollouts.iter().filter(is_down).map(|it| it.name.clone()));
         match self.rollouts.as_slice() {
             _ if self.unfinished() > 0 => {
                 format!("{} may not finish", pluralize(self.unfinished(), "rollout"))
             }
-            [] => self.all_finish(),
+            [] => self.describe_all_finished(),
             _ if !down.is_empty() => {
                 format!(
                     "{}, but {} may have no Ready pod for some time",
-                    self.all_finish(),
+                    self.describe_all_finished(),
                     abbreviated_list(&down, MAX_LISTED_NAMES)
                 )
             }
             [row] if row.before > 0 => {
                 format!(
                     "{}, and keeps at least {} of {} pods Ready",
-                    self.all_finish(),
+                    self.describe_all_finished(),
                     row.lowest,
                     row.replicas
                 )
             }
-            _ => format!("{}, and no workload loses its last Ready pod", self.all_finish()),
+            _ => format!(
+                "{}, and no workload loses its last Ready pod",
+                self.describe_all_finished()
+            ),
         }
     }
 
@@ -81,8 +84,8 @@ impl RolloutPreflight {
             Some(it) if self.rollouts.len() == 1 => {
                 format!("the rollout finishes, but {}", it.message)
             }
-            Some(it) => format!("{}, but {}", self.all_finish(), it.message),
-            None => self.good(),
+            Some(it) => format!("{}, but {}", self.describe_all_finished(), it.message),
+            None => self.healthy_summary(),
         };
         if let Some(unknown) = worst.filter(|it| it.severity == Severity::Unknown) {
             text = format!("{}. As far as is known, {text}", unknown.message);
@@ -129,9 +132,9 @@ impl RolloutPreflight {
                 Cell::new(name),
                 outcome(row),
                 Cell::new(format!("{}/{}", row.lowest, row.replicas)),
-                Cell::new(down_for(row)),
+                Cell::new(downtime_text(row)),
                 Cell::new(&row.strategy),
-                Cell::new(afterwards(row)),
+                Cell::new(final_state_text(row)),
             ];
             let example = (wide && !row.nodes.is_empty())
                 .then(|| format!("for example on {}", abbreviated_list(&row.nodes, 10)));
@@ -171,7 +174,7 @@ fn outcome(row: &RolloutRow) -> Cell {
     Cell::new(text).tinted(tint)
 }
 
-fn down_for(row: &RolloutRow) -> String {
+fn downtime_text(row: &RolloutRow) -> String {
     match row.downtime_seconds {
         _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => String::new(),
         _ if row.after.least == 0 => "until you act".to_owned(),
@@ -180,7 +183,7 @@ fn down_for(row: &RolloutRow) -> String {
     }
 }
 
-fn afterwards(row: &RolloutRow) -> String {
+fn final_state_text(row: &RolloutRow) -> String {
     match (row.outcome, row.node_count) {
         (RolloutOutcome::Finishes, CountRange { most: 1, .. }) => "1 node".to_owned(),
         (RolloutOutcome::Finishes, nodes) => format!("{} nodes", range(nodes)),
@@ -200,12 +203,12 @@ impl Report for RolloutPreflight {
     fn page(&self, wide: bool) -> Page {
         let headline = self.headline(wide);
         let notes = headline.notes.iter().map(|note| note.text.as_str());
-        let said = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
+        let shown_text = Vec::from_iter(notes.chain([headline.text.as_str()])).join(" ");
         let mut page = Page::new("Rollout preflight");
         page.picture = wide.then(|| super::pictures::timeline::rollouts(self)).flatten();
         page.add_section("", [headline.into()]);
         page.add_section("Rollouts", self.table(wide));
-        page.add_findings(&self.findings, &said, wide);
+        page.add_findings(&self.findings, &shown_text, wide);
         if let Some(finding) = self.worst(|_| true).filter(|_| !wide) {
             page.move_fix_to_headline(&finding.remedy);
         }

@@ -25,12 +25,12 @@ impl DrainerTimeout {
             Some(seconds) => format!("in {}", format_duration(seconds)),
             None => format!("at {}", self.at),
         };
-        let what = match self.then {
+        let action = match self.then {
             "deletes-pods" => "deletes them anyway",
             "leaves-out" => "leaves the node out",
             _ => "fails",
         };
-        format!("{} {what} {when}", node.who.as_deref().unwrap_or("it"))
+        format!("{} {action} {when}", node.who.as_deref().unwrap_or("it"))
     }
 }
 
@@ -81,51 +81,51 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
     let (unknown, broken) =
         (nodes_in_state(doc, HeldState::Unknown), nodes_in_state(doc, HeldState::BrokenOff));
     let reason = doc.findings.iter().find(|finding| finding.node.as_ref() == stuck.first());
-    let mut said = Vec::new();
+    let mut sentences = Vec::new();
     match (stuck.as_slice(), reason) {
         ([], _) => {}
         ([only], Some(reason)) => {
             let is = if reason.certainty == Certainty::Certain { "is" } else { "may be" };
-            said.push(format!("{only} {is} stuck: {}", reason.message));
+            sentences.push(format!("{only} {is} stuck: {}", reason.message));
         }
-        _ => said.push(format!(
+        _ => sentences.push(format!(
             "{} are stuck: {}",
             pluralize(stuck.len(), "node"),
             abbreviated_list(&stuck, MAX_LISTED_NAMES)
         )),
     }
-    let goes_on = doc
+    let can_finish = doc
         .header
         .provided
         .as_ref()
         .filter(|provided| provided.outcome == Some(DrainOutcome::Finishes));
-    match goes_on {
+    match can_finish {
         Some(provided) => {
             let can = format!("can be drained, provided that {}", provided.describe_conditions());
-            push_node_sentence(&mut said, &unknown, &can, &can);
+            push_node_sentence(&mut sentences, &unknown, &can, &can);
         }
-        None => push_node_sentence(&mut said, &unknown, "may be stuck", "may be stuck"),
+        None => push_node_sentence(&mut sentences, &unknown, "may be stuck", "may be stuck"),
     }
     push_node_sentence(
-        &mut said,
+        &mut sentences,
         &forgotten,
         "is drained and still cordoned",
         "are drained and still cordoned",
     );
     push_node_sentence(
-        &mut said,
+        &mut sentences,
         &broken,
         "is cordoned, but no pod leaves it",
         "are cordoned, but no pod leaves them",
     );
     let failed = Vec::from_iter(doc.failed_nodes.iter().map(|node| node.node.clone()));
     push_node_sentence(
-        &mut said,
+        &mut sentences,
         &failed,
         "does not respond, and has pods to replace",
         "do not respond, and have pods to replace",
     );
-    let text = match said.as_slice() {
+    let text = match sentences.as_slice() {
         [] if doc.nodes.is_empty() => "No node is cordoned, or being drained or deleted".to_owned(),
         [] => format!(
             "No drain is stuck. {} in progress",
@@ -134,7 +134,7 @@ fn headline(doc: &StuckNodes, wide: bool) -> Headline {
                 several => format!("{several} are"),
             }
         ),
-        said => said.join(". "),
+        sentences => sentences.join(". "),
     };
     let mut notes = Vec::new();
     if let Some(text) = accepted_reminder(&doc.findings).or(to_do_text(doc)) {
@@ -259,22 +259,22 @@ fn failed_node_blocks(node: &FailedNode, wide: bool) -> Vec<Block> {
 fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     let shown = if wide { node.ways.len() } else { 1 };
-    for way in node.ways.iter().take(shown) {
+    for plan in node.ways.iter().take(shown) {
         blocks.push(
             Prose::text(format!(
                 "With these commands for {}, {}",
                 node.node,
-                plans::describe_result(way)
+                plans::describe_result(plan)
             ))
             .into(),
         );
-        blocks.extend(plans::chain_commands(&way.before, None));
-        blocks.extend(plans::restart_note(way));
+        blocks.extend(plans::chain_commands(&plan.before, None));
+        blocks.extend(plans::restart_note(plan));
         if node.by.is_none_or(|by| by == "kubectl") {
             blocks.push(Prose::text("If kubectl drain does not run any more:").into());
-            blocks.push(command_block(&way.drain_command));
+            blocks.push(command_block(&plan.drain_command));
         }
-        blocks.extend(plans::cleanup_blocks(&way.after));
+        blocks.extend(plans::cleanup_blocks(&plan.after));
     }
     if node.ways.is_empty() && !node.no_way_out.is_empty() {
         let reasons = Vec::from_iter(node.no_way_out.iter().map(NoFixReason::to_string)).join("; ");
@@ -287,13 +287,13 @@ fn plan_blocks(node: &HeldNode, wide: bool) -> Vec<Block> {
 
 /// Returns the remedies for nodes without a plan. All forgotten nodes share one command.
 fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
-    let helped = |finding: &&Finding| {
+    let has_no_plan = |finding: &&Finding| {
         let mut nodes = doc.nodes.iter().filter(|node| !node.ways.is_empty());
         !nodes.any(|node| Some(&node.node) == finding.node.as_ref())
     };
     let open = doc.findings.iter().filter(|finding| !finding.accepted);
     let (forgotten, others): (Vec<&Finding>, Vec<&Finding>) =
-        open.filter(helped).partition(|finding| finding.code == Code::NodeForgotten);
+        open.filter(has_no_plan).partition(|finding| finding.code == Code::NodeForgotten);
     let mut blocks = Vec::new();
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };

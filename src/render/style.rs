@@ -52,11 +52,11 @@ impl Style {
             ColorChoice::Never => false,
             ColorChoice::Always | ColorChoice::AlwaysAnsi => true,
         };
-        let asked = std::env::var("COLUMNS")
+        let from_env = std::env::var("COLUMNS")
             .ok()
             .and_then(|columns| columns.parse().ok())
             .filter(|columns| *columns > 0);
-        let width = match asked {
+        let width = match from_env {
             Some(columns) => columns,
             None if !stdout.is_terminal() => usize::MAX,
             None => terminal_size::terminal_size_of(&stdout)

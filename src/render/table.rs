@@ -148,7 +148,7 @@ impl Table {
             layout.write_row(&headers.iter().collect::<Vec<_>>(), style, out)?;
         }
         for row in &self.rows {
-            let mut standing = Vec::new();
+            let mut in_row = Vec::new();
             let mut moved = Vec::new();
             for (index, cell) in row.cells.iter().enumerate() {
                 // Only the last column moves an overlong cell below the row instead of truncating
@@ -159,7 +159,7 @@ impl Table {
                         || width(&cell.text) <= *columns
                 });
                 if fits {
-                    standing.push(cell);
+                    in_row.push(cell);
                 } else if cell.text != EMPTY_CELL && cell.text != "-" {
                     moved.push(format!(
                         "{}: {}",
@@ -170,7 +170,7 @@ impl Table {
                     ));
                 }
             }
-            layout.write_row(&standing, style, out)?;
+            layout.write_row(&in_row, style, out)?;
             let moved = (!moved.is_empty()).then(|| moved.join("; "));
             let below = row.notes.iter().filter(|_| !row.shares_notes_with_next);
             for text in moved.iter().chain(below) {

@@ -33,8 +33,8 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
         if index > 0 {
             writeln!(terminal.out)?;
         }
-        for (place, block) in section.blocks.iter().enumerate() {
-            if needs_blank_line(&section.blocks, place) {
+        for (position, block) in section.blocks.iter().enumerate() {
+            if needs_blank_line(&section.blocks, position) {
                 writeln!(terminal.out)?;
             }
             terminal.write_block(block)?;
@@ -53,14 +53,14 @@ pub fn fits_on_one_screen(page: &Page) -> bool {
 
 /// Returns whether a block needs a blank line above it. Each list of commands forms one paragraph
 /// with its introduction, so that copying a paragraph copies commands that belong together.
-fn needs_blank_line(blocks: &[Block], place: usize) -> bool {
-    let Some(above) = place.checked_sub(1) else { return false };
+fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
+    let Some(above) = position.checked_sub(1) else { return false };
     let listed = |block: &Block| matches!(block, Block::Prose(prose) if prose.depth > 0);
     let command = |block: &Block| matches!(block, Block::Command { .. });
-    match &blocks[place] {
+    match &blocks[position] {
         Block::Command { .. } => listed(&blocks[above]),
         Block::Prose(prose) if prose.depth == 0 => {
-            blocks.get(place + 1).is_some_and(|next| command(next) || listed(next))
+            blocks.get(position + 1).is_some_and(|next| command(next) || listed(next))
         }
         _ => false,
     }
@@ -109,13 +109,13 @@ impl TerminalWriter<'_> {
 
     /// Writes built-in Markdown, with blank lines between parts but not between list items.
     fn write_markdown(&mut self, text: &str) -> io::Result<()> {
-        let mut before = None;
+        let mut previous_was_item = None;
         for part in parse_blocks(text) {
             let item = matches!(part, MarkdownBlock::Item(_));
-            if before.is_some_and(|before| !(before && item)) {
+            if previous_was_item.is_some_and(|was_item| !(was_item && item)) {
                 writeln!(self.out)?;
             }
-            before = Some(item);
+            previous_was_item = Some(item);
             match part {
                 MarkdownBlock::Heading(heading) => {
                     writeln!(self.out, "{}", heading.to_uppercase())?
@@ -199,8 +199,8 @@ impl TerminalWriter<'_> {
         let codes = items.iter().map(|item| item.code.as_str().len()).max().unwrap_or(0);
         for item in items {
             self.write_title(item, codes)?;
-            if let Some(place) = &item.location {
-                for line in place.excerpt.render(
+            if let Some(location) = &item.location {
+                for line in location.excerpt.render(
                     self.style.width.min(Style::MAX_PROSE_WIDTH) - BODY_INDENT,
                     self.style.ascii,
                 ) {

@@ -26,18 +26,20 @@ impl Verification {
 
 impl Report for Verification {
     fn page(&self, wide: bool) -> Page {
-        let open = self.header.provided.is_some();
-        let good = if open { "Nothing that was read fails" } else { self.survives.as_str() };
-        let mut headline = view::headline(&self.header, self.verdict, &self.findings, good, wide);
+        let conditional = self.header.provided.is_some();
+        let healthy_text =
+            if conditional { "Nothing that was read fails" } else { self.survives.as_str() };
+        let mut headline =
+            view::headline(&self.header, self.verdict, &self.findings, healthy_text, wide);
         // The statement about surviving a node loss already implies these findings.
-        let told = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
+        let implied = [Code::BelowHaReplicas, Code::ReplicasShareNode, Code::WebhookSingleEndpoint];
         headline.text = match view::most_urgent_finding(&self.findings) {
-            _ if open => headline.text,
+            _ if conditional => headline.text,
             Some(finding) if finding.severity == Severity::Unknown => {
                 with_period(&format!("{}: {}", self.survives, finding.message))
             }
             Some(_) if self.survives_any_node != Some(false) => headline.text,
-            Some(finding) if !told.contains(&finding.code) => {
+            Some(finding) if !implied.contains(&finding.code) => {
                 format!(
                     "{} {}",
                     with_period(&sentence_start(&finding.message)),
@@ -53,14 +55,14 @@ impl Report for Verification {
             let text = "For how long it is down: kubectl gpustack-ha node-failure --each";
             headline.notes.push(Prose::text(text));
         }
-        let said = headline.text.clone();
+        let headline_text = headline.text.clone();
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.add_section("", [headline.into()]);
         let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
         // Without a GPUStack installation, each row already summarizes all workloads.
-        let whole = wide || self.header.install.is_none();
-        let mut checks = Vec::from_iter(self.checks.iter().filter(|it| whole || !it.passed()));
+        let show_all = wide || self.header.install.is_none();
+        let mut checks = Vec::from_iter(self.checks.iter().filter(|it| show_all || !it.passed()));
         checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
         for check in checks {
             let (mark, tint) = match check.state {
@@ -83,7 +85,7 @@ impl Report for Verification {
                 vec![],
             );
         }
-        if !whole {
+        if !show_all {
             for (component, passed) in self.passed_per_component() {
                 let mark = Cell::new("[ok]").tinted(Some(Tint::Good));
                 let passed = Cell::new(format!("{} passed", pluralize(passed, "check")));
@@ -91,7 +93,7 @@ impl Report for Verification {
             }
         }
         page.add_section("Checks", [table.into()]);
-        page.add_findings(&self.findings, &said, wide);
+        page.add_findings(&self.findings, &headline_text, wide);
         if let Some(finding) = view::most_urgent_finding(&self.findings).filter(|_| !wide) {
             page.move_fix_to_headline(&finding.remedy);
         }

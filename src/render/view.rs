@@ -29,11 +29,11 @@ impl<T: ViewContent> Report for View<T> {
     fn page(&self, wide: bool) -> Page {
         let headline =
             headline(&self.header, self.verdict, &self.findings, &T::healthy_headline(self), wide);
-        let said = headline.text.clone();
+        let headline_text = headline.text.clone();
         let mut page = Page::new(T::TITLE);
         page.add_section("", [headline.into()]);
         T::add_tables(self, &mut page, wide);
-        page.add_findings(&self.findings, &said, wide);
+        page.add_findings(&self.findings, &headline_text, wide);
         if let Some(finding) = most_urgent_finding(&self.findings).filter(|_| !wide) {
             page.move_fix_to_headline(&finding.remedy);
         }
@@ -185,9 +185,12 @@ mod tests {
                     for line in render(page, columns, wide).lines() {
                         // A single argument may exceed the width, because splitting it would break
                         // pasting.
-                        let alone = !line.trim().trim_end_matches(" \\").contains(' ')
+                        let single_argument = !line.trim().trim_end_matches(" \\").contains(' ')
                             || line.contains('\'');
-                        assert!(alone || width(line) <= columns, "{name} at {columns}: {line}");
+                        assert!(
+                            single_argument || width(line) <= columns,
+                            "{name} at {columns}: {line}"
+                        );
                     }
                 }
             }

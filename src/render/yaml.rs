@@ -43,17 +43,21 @@ impl YamlFormatter {
     fn begin_collection(&mut self, list: bool) {
         let (indent, inline) = match self.open.last() {
             None => (0, true),
-            Some(around) if around.is_list => (around.indent + 2, true),
-            Some(around) if list => (around.indent, false),
-            Some(around) => (around.indent + 2, false),
+            Some(parent) if parent.is_list => (parent.indent + 2, true),
+            Some(parent) if list => (parent.indent, false),
+            Some(parent) => (parent.indent + 2, false),
         };
         let empty = true;
         self.open.push(Collection { is_list: list, indent, inline, empty });
     }
 
-    fn end_collection<W: ?Sized + Write>(&mut self, out: &mut W, nothing: &str) -> io::Result<()> {
+    fn end_collection<W: ?Sized + Write>(
+        &mut self,
+        out: &mut W,
+        empty_form: &str,
+    ) -> io::Result<()> {
         match self.open.pop() {
-            Some(collection) if collection.empty => write!(out, "{nothing}"),
+            Some(collection) if collection.empty => write!(out, "{empty_form}"),
             _ => Ok(()),
         }
     }

@@ -101,12 +101,12 @@ pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> 
             gpustack_keys(&root).into_iter().for_each(|(path, _)| remove_entry(&mut root, path));
         }
     }
-    let carries = match release.chart {
+    let is_parent_chart = match release.chart {
         ChartKind::Operator => false,
         ChartKind::Gpustack => true,
         ChartKind::Unknown => has_subchart || is_gpustack,
     };
-    if !carries {
+    if !is_parent_chart {
         return root;
     }
     release.location.prefix = SUBCHART_PREFIX;
@@ -114,17 +114,17 @@ pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> 
     if is_gpustack || find_entry(&root, "worker.gpuVendors").is_some() {
         release.chart = ChartKind::Gpustack;
     }
-    let place = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
-    let mut own = match place.map(|place| root.entries.remove(place)) {
+    let position = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
+    let mut operator_values = match position.map(|position| root.entries.remove(position)) {
         Some(MapEntry { value: YamlNode { data: YamlData::Map(map), .. }, .. }) => map,
         _ => YamlMap::default(),
     };
     // Helm passes `global` down to subcharts, and the parent's values take precedence.
     if let Some(global) = root.get("global") {
-        own.merge(YamlMap { entries: vec![global.clone()], overridden: Vec::new() });
+        operator_values.merge(YamlMap { entries: vec![global.clone()], overridden: Vec::new() });
     }
     release.parent_values = root;
-    own
+    operator_values
 }
 
 fn weigh_keys(root: &YamlMap) -> ChartEvidence {

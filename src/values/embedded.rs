@@ -26,17 +26,21 @@ pub fn parse_embedded(
 ) -> Result<(Documents, Option<Span>), ReadError> {
     let lines = LineMap::for_entry(source, entry, text);
     let inner = SourceFile::from_text(&source.name, text);
-    let place = |spot: Span| lines.file_span(spot);
-    let read = parse_documents(&inner, entry.span.file)
+    let to_file_span = |span: Span| lines.file_span(span);
+    let documents = parse_documents(&inner, entry.span.file)
         .map_err(|error| lines.relocate_error(source, error))?;
-    let solid = lines.starts.is_empty().then_some(lines.whole);
-    let read = Documents {
-        roots: read.roots.into_iter().map(|root: YamlNode| root.map_spans(&place)).collect(),
-        unread: read.unread.map(|(key, at)| (key, place(at))),
-        anchors: read.anchors.into_iter().map(place).collect(),
-        later_error: read.later_error.map(|error| lines.relocate_error(source, error)),
+    let uneditable = lines.starts.is_empty().then_some(lines.whole);
+    let documents = Documents {
+        roots: documents
+            .roots
+            .into_iter()
+            .map(|root: YamlNode| root.map_spans(&to_file_span))
+            .collect(),
+        unread: documents.unread.map(|(key, at)| (key, to_file_span(at))),
+        anchors: documents.anchors.into_iter().map(to_file_span).collect(),
+        later_error: documents.later_error.map(|error| lines.relocate_error(source, error)),
     };
-    Ok((read, solid))
+    Ok((documents, uneditable))
 }
 
 impl LineMap {
@@ -61,8 +65,8 @@ impl LineMap {
 
     fn file_offset(&self, within: usize) -> Option<usize> {
         let line = self.starts.partition_point(|(start, _)| *start <= within).checked_sub(1)?;
-        let (start, there) = self.starts.get(line)?;
-        Some(there + within - start)
+        let (start, in_file) = self.starts.get(line)?;
+        Some(in_file + within - start)
     }
 
     /// Maps an error's location in the string to the file.
@@ -71,7 +75,7 @@ impl LineMap {
         let offset = self
             .starts
             .get(place.line - 1)
-            .map_or(self.whole.start, |(_, there)| there + place.marked.start);
+            .map_or(self.whole.start, |(_, in_file)| in_file + place.marked.start);
         ReadError { hint: error.hint, ..source.error_at(offset, error.message) }
     }
 }
@@ -83,19 +87,19 @@ fn block_scalar_lines(
     entry: &MapEntry,
     text: &str,
 ) -> Option<Vec<(usize, usize)>> {
-    let mut there = entry.span.end + source.text.get(entry.span.end..)?.find('\n')? + 1;
-    let mut here = 0;
+    let mut in_file = entry.span.end + source.text.get(entry.span.end..)?.find('\n')? + 1;
+    let mut in_string = 0;
     let mut starts = Vec::new();
     for line in text.split_inclusive('\n') {
-        let written = source.text.get(there..)?.split('\n').next()?;
-        let said = line.trim_end_matches('\n');
-        let indentation = written.trim_end_matches('\r').strip_suffix(said)?;
+        let written = source.text.get(in_file..)?.split('\n').next()?;
+        let content = line.trim_end_matches('\n');
+        let indentation = written.trim_end_matches('\r').strip_suffix(content)?;
         if !indentation.trim().is_empty() {
             return None;
         }
-        starts.push((here, there + indentation.len()));
-        here += line.len();
-        there += written.len() + 1;
+        starts.push((in_string, in_file + indentation.len()));
+        in_string += line.len();
+        in_file += written.len() + 1;
     }
     (text.contains('\n')).then_some(starts)
 }

@@ -67,10 +67,10 @@ pub fn safe_fixes<'f>(
     faults: &'f [Fault],
 ) -> Vec<&'f Fault> {
     let fixable: Vec<&Fault> = faults.iter().filter(|fault| !fault.edits.is_empty()).collect();
-    let before = breaking_faults(faults);
+    let baseline = breaking_faults(faults);
     let harms = |fixes: &[&Fault]| {
         let after = read_releases(apply_fixes(sources, fixes), known);
-        after.map_or(true, |after| !breaking_faults(&lint_all(&after, nodes)).is_subset(&before))
+        after.map_or(true, |after| !breaking_faults(&lint_all(&after, nodes)).is_subset(&baseline))
     };
     if fixable.is_empty() || !harms(&fixable) {
         return fixable;
@@ -95,12 +95,12 @@ fn explain_withheld(
 ) -> String {
     let source = &sources[fault.span.file];
     let line = source.excerpt(fault.span.start, fault.span.end).line;
-    let before = breaking_faults(faults);
+    let baseline = breaking_faults(faults);
     let after = read_releases(apply_fixes(sources, &[fault]), known)
         .map(|after| lint_all(&after, nodes))
         .unwrap_or_default();
     let new =
-        after.iter().find(|new| !breaking_faults(std::slice::from_ref(new)).is_subset(&before));
+        after.iter().find(|new| !breaking_faults(std::slice::from_ref(new)).is_subset(&baseline));
     let why = new.map_or("another mistake would come up", |new| &new.message);
     format!("{}:{line} stays as it is: if it were fixed automatically, {why}", source.name)
 }

@@ -36,13 +36,13 @@ pub fn declared_releases(
     documents: &Documents,
 ) -> Result<Option<Vec<DeclaredRelease>>, ReadError> {
     let finder = ReleaseFinder { source, roots: &documents.roots };
-    let mut found = Vec::new();
-    let mut objects = false;
+    let mut releases = Vec::new();
+    let mut is_manifest = false;
     for root in &documents.roots {
-        objects |= root.find(&["apiVersion"]).is_some() && root.find(&["kind"]).is_some();
-        objects |= finder.collect_releases(root, &mut found)?;
+        is_manifest |= root.find(&["apiVersion"]).is_some() && root.find(&["kind"]).is_some();
+        is_manifest |= finder.collect_releases(root, &mut releases)?;
     }
-    Ok(objects.then_some(found))
+    Ok(is_manifest.then_some(releases))
 }
 
 struct ReleaseFinder<'a> {
@@ -71,39 +71,39 @@ fn string_items(node: Option<&YamlNode>) -> impl Iterator<Item = String> {
 }
 
 impl ReleaseFinder<'_> {
-    /// Adds a document's releases to `found`. Returns whether the document is a kustomization or a
+    /// Adds a document's releases to `declared`. Returns whether the document is a kustomization or a
     /// helmfile, which need not have `apiVersion` and `kind`.
     fn collect_releases(
         &self,
         root: &YamlNode,
-        found: &mut Vec<DeclaredRelease>,
+        declared: &mut Vec<DeclaredRelease>,
     ) -> Result<bool, ReadError> {
         let kind = string_at(root, &["kind"]).unwrap_or_default();
         match (string_at(root, &["apiVersion"]).unwrap_or_default().split('/').next(), kind) {
             (Some("helm.toolkit.fluxcd.io" | "helm.fluxcd.io"), "HelmRelease") => {
-                found.push(self.read_flux(root)?);
+                declared.push(self.read_flux(root)?);
             }
-            (Some("argoproj.io"), "Application") => self.read_argo(root, &["spec"], found)?,
+            (Some("argoproj.io"), "Application") => self.read_argo(root, &["spec"], declared)?,
             (Some("argoproj.io"), "ApplicationSet") => {
-                self.read_argo(root, &["spec", "template", "spec"], found)?;
+                self.read_argo(root, &["spec", "template", "spec"], declared)?;
             }
             (Some("helm.cattle.io"), "HelmChart" | "HelmChartConfig") => {
-                found.push(self.read_k3s(root)?);
+                declared.push(self.read_k3s(root)?);
             }
-            (_, "HelmChartInflationGenerator") => found.push(read_kustomize(root)),
+            (_, "HelmChartInflationGenerator") => declared.push(read_kustomize(root)),
             (Some("v1"), "List") => {
                 for item in root.find(&["items"]).map(YamlNode::items).unwrap_or_default() {
-                    self.collect_releases(item, found)?;
+                    self.collect_releases(item, declared)?;
                 }
             }
             _ => {}
         }
         let charts = root.find(&["helmCharts"]).map(YamlNode::items).unwrap_or_default();
-        found.extend(charts.iter().map(read_kustomize));
+        declared.extend(charts.iter().map(read_kustomize));
         let releases = root.find(&["releases"]).map(YamlNode::items).unwrap_or_default();
         let releases: Vec<&YamlNode> =
             releases.iter().filter(|release| release.find(&["chart"]).is_some()).collect();
-        found.extend(releases.iter().map(|release| read_helmfile(release)));
+        declared.extend(releases.iter().map(|release| read_helmfile(release)));
         Ok(!charts.is_empty() || !releases.is_empty())
     }
 
@@ -122,14 +122,14 @@ impl ReleaseFinder<'_> {
             .or_else(|| string_at(origin?, &["spec", "ref", "tag"]));
         let from = root.find(&["spec", "valuesFrom"]).map(YamlNode::items).unwrap_or_default();
         let from = from.iter().map(|from| {
-            let said = |key| string_at(from, &[key]).unwrap_or_default();
-            format!("{} {}", said("kind"), said("name"))
+            let field = |key| string_at(from, &[key]).unwrap_or_default();
+            format!("{} {}", field("kind"), field("name"))
         });
-        let mut held = self.new_release(root, [chart, address, referred], tag);
-        held.other_sources.extend(from);
-        held.release_name = string_at(root, &["spec", "releaseName"]).map(str::to_owned);
-        self.add_values(&mut held, entry_at(root, &["spec", "values"]))?;
-        Ok(held)
+        let mut release = self.new_release(root, [chart, address, referred], tag);
+        release.other_sources.extend(from);
+        release.release_name = string_at(root, &["spec", "releaseName"]).map(str::to_owned);
+        self.add_values(&mut release, entry_at(root, &["spec", "values"]))?;
+        Ok(release)
     }
 
     /// Reads each Helm source of an Argo CD application.
@@ -137,42 +137,43 @@ impl ReleaseFinder<'_> {
         &self,
         root: &YamlNode,
         spec: &[&str],
-        found: &mut Vec<DeclaredRelease>,
+        releases: &mut Vec<DeclaredRelease>,
     ) -> Result<(), ReadError> {
         let Some(spec) = root.find(spec) else { return Ok(()) };
         let several = spec.find(&["sources"]).map(YamlNode::items).unwrap_or_default();
         for origin in spec.find(&["source"]).into_iter().chain(several) {
             let Some(helm) = origin.find(&["helm"]) else { continue };
-            let said = |key| string_at(origin, &[key]);
-            let names = [said("chart"), said("path"), said("repoURL")];
-            let mut held = self.new_release(root, names, said("targetRevision"));
-            held.release_name = string_at(helm, &["releaseName"]).map(str::to_owned);
-            held.other_sources.extend(string_items(helm.find(&["valueFiles"])));
+            let field = |key| string_at(origin, &[key]);
+            let names = [field("chart"), field("path"), field("repoURL")];
+            let mut release = self.new_release(root, names, field("targetRevision"));
+            release.release_name = string_at(helm, &["releaseName"]).map(str::to_owned);
+            release.other_sources.extend(string_items(helm.find(&["valueFiles"])));
             // `valuesObject` replaces `values` entirely instead of being merged with it.
             let object = entry_at(helm, &["valuesObject"]).filter(|entry| !entry.value.is_empty());
-            self.add_values(&mut held, object.or_else(|| entry_at(helm, &["values"])))?;
+            self.add_values(&mut release, object.or_else(|| entry_at(helm, &["values"])))?;
             let parameters = helm.find(&["parameters"]).map(YamlNode::items).unwrap_or_default();
-            held.values.extend(parameters.iter().filter_map(set_parameter));
-            found.push(held);
+            release.values.extend(parameters.iter().filter_map(set_parameter));
+            releases.push(release);
         }
         Ok(())
     }
 
     /// Reads a k3s or RKE2 `HelmChart` or `HelmChartConfig`.
     fn read_k3s(&self, root: &YamlNode) -> Result<DeclaredRelease, ReadError> {
-        let said = |key| string_at(root, &["spec", key]);
-        let mut held = self.new_release(root, [said("chart"), said("repo"), None], said("version"));
-        held.name =
+        let field = |key| string_at(root, &["spec", key]);
+        let mut release =
+            self.new_release(root, [field("chart"), field("repo"), None], field("version"));
+        release.name =
             format!("HelmChart {}", string_at(root, &["metadata", "name"]).unwrap_or_default());
-        held.release_name = string_at(root, &["metadata", "name"]).map(str::to_owned);
-        self.add_values(&mut held, entry_at(root, &["spec", "valuesContent"]))?;
-        self.add_values(&mut held, entry_at(root, &["spec", "values"]))?;
+        release.release_name = string_at(root, &["metadata", "name"]).map(str::to_owned);
+        self.add_values(&mut release, entry_at(root, &["spec", "valuesContent"]))?;
+        self.add_values(&mut release, entry_at(root, &["spec", "values"]))?;
         let set = root.find(&["spec", "set"]).and_then(YamlNode::as_map);
         let set = set.map(|map| map.entries.as_slice()).unwrap_or_default();
-        held.values.extend(
+        release.values.extend(
             set.iter().map(|entry| expand_dotted_key(&entry.key, entry.span, &entry.value)),
         );
-        Ok(held)
+        Ok(release)
     }
 
     /// Creates a release named after its object. The first recognized entry of `charts` determines
@@ -183,15 +184,15 @@ impl ReleaseFinder<'_> {
         charts: [Option<&str>; 3],
         tag: Option<&str>,
     ) -> DeclaredRelease {
-        let said = |key| string_at(root, &["metadata", key]).unwrap_or_default();
-        let name = said("name");
+        let field = |key| string_at(root, &["metadata", key]).unwrap_or_default();
+        let name = field("name");
         let chart = charts.into_iter().flatten().find_map(ChartKind::from_name);
-        let unsaid = charts.iter().all(Option::is_none);
+        let chart_omitted = charts.iter().all(Option::is_none);
         DeclaredRelease {
             name: format!("{}/{name}", string_at(root, &["kind"]).unwrap_or_default()),
             // A patch does not repeat the chart, so fall back to the object's name.
             chart: chart.or_else(|| {
-                ChartKind::from_name(name).filter(|_| unsaid).map(|_| ChartKind::Unknown)
+                ChartKind::from_name(name).filter(|_| chart_omitted).map(|_| ChartKind::Unknown)
             }),
             version: tag.and_then(parse_chart_version),
             ..DeclaredRelease::default()
@@ -201,18 +202,18 @@ impl ReleaseFinder<'_> {
     /// Adds a layer of values, given as a map or as a YAML string.
     fn add_values(
         &self,
-        held: &mut DeclaredRelease,
+        release: &mut DeclaredRelease,
         entry: Option<&MapEntry>,
     ) -> Result<(), ReadError> {
         let Some(entry) = entry else { return Ok(()) };
         match &entry.value.data {
-            YamlData::Map(map) => held.values.push(map.clone()),
+            YamlData::Map(map) => release.values.push(map.clone()),
             YamlData::Text(text) => {
-                let (read, solid) = embedded::parse_embedded(self.source, entry, text)?;
-                held.uneditable.extend(solid);
-                held.anchors.extend(read.anchors);
-                let root = read.roots.into_iter().next();
-                held.values.push(super::reader::root_map(self.source, root)?);
+                let (documents, uneditable) = embedded::parse_embedded(self.source, entry, text)?;
+                release.uneditable.extend(uneditable);
+                release.anchors.extend(documents.anchors);
+                let root = documents.roots.into_iter().next();
+                release.values.push(super::reader::root_map(self.source, root)?);
             }
             _ => {}
         }
@@ -222,19 +223,19 @@ impl ReleaseFinder<'_> {
 
 /// Reads a helmfile release.
 fn read_helmfile(release: &YamlNode) -> DeclaredRelease {
-    let said = |key| string_at(release, &[key]);
+    let field = |key| string_at(release, &[key]);
     let values = release.find(&["values"]).map(YamlNode::items).unwrap_or_default();
     let set = release.find(&["set"]).map(YamlNode::items).unwrap_or_default();
     let maps = values.iter().filter_map(YamlNode::as_map).cloned();
     DeclaredRelease {
         name: format!(
             "release {}/{}",
-            said("namespace").unwrap_or_default(),
-            said("name").unwrap_or_default()
+            field("namespace").unwrap_or_default(),
+            field("name").unwrap_or_default()
         ),
-        release_name: said("name").map(str::to_owned),
-        chart: said("chart").and_then(ChartKind::from_name),
-        version: said("version").and_then(parse_chart_version),
+        release_name: field("name").map(str::to_owned),
+        chart: field("chart").and_then(ChartKind::from_name),
+        version: field("version").and_then(parse_chart_version),
         values: maps.chain(set.iter().filter_map(set_parameter)).collect(),
         other_sources: string_items(release.find(&["values"])).collect(),
         ..DeclaredRelease::default()
@@ -243,13 +244,13 @@ fn read_helmfile(release: &YamlNode) -> DeclaredRelease {
 
 /// Reads a chart entry of a kustomization.
 fn read_kustomize(chart: &YamlNode) -> DeclaredRelease {
-    let said = |key| string_at(chart, &[key]);
-    let files = said("valuesFile").map(str::to_owned).into_iter();
+    let field = |key| string_at(chart, &[key]);
+    let files = field("valuesFile").map(str::to_owned).into_iter();
     DeclaredRelease {
-        name: format!("chart {}", said("releaseName").or(said("name")).unwrap_or_default()),
-        release_name: said("releaseName").map(str::to_owned),
-        chart: said("name").or(said("repo")).and_then(ChartKind::from_name),
-        version: said("version").and_then(parse_chart_version),
+        name: format!("chart {}", field("releaseName").or(field("name")).unwrap_or_default()),
+        release_name: field("releaseName").map(str::to_owned),
+        chart: field("name").or(field("repo")).and_then(ChartKind::from_name),
+        version: field("version").and_then(parse_chart_version),
         values: chart
             .find(&["valuesInline"])
             .and_then(YamlNode::as_map)

@@ -282,8 +282,8 @@ pub fn root_map(source: &SourceFile, root: Option<YamlNode>) -> Result<YamlMap, 
         None | Some(YamlNode { data: YamlData::Null, .. }) => Ok(YamlMap::default()),
         Some(YamlNode { data: YamlData::Map(map), .. }) => Ok(map),
         Some(YamlNode { span: at, data }) => {
-            let what = format!("values are a map of keys, and this is {}", data.type_name());
-            let mut error = source.error_at(at.start, what);
+            let message = format!("values are a map of keys, and this is {}", data.type_name());
+            let mut error = source.error_at(at.start, message);
             if matches!(data, YamlData::Text(_)) {
                 error.hint =
                     Some("`a.b=3` is for helm's --set; in a file it is `a: {b: 3}`".to_owned());
@@ -541,10 +541,10 @@ fn insert_entry(
     match known.get(&entry.key) {
         Some(&index) => {
             let by = entry.span;
-            let before = std::mem::replace(&mut map.entries[index], entry);
+            let previous = std::mem::replace(&mut map.entries[index], entry);
             // A merged entry has one location for key and value. Overriding it is intentional.
-            if stated && before.span != before.value.span {
-                map.overridden.push((before, by));
+            if stated && previous.span != previous.value.span {
+                map.overridden.push((previous, by));
             }
         }
         None => {
@@ -586,22 +586,22 @@ fn syntax_error(source: &SourceFile, error: &granit_parser::ScanError) -> ReadEr
     let offset = error.marker().byte_offset().unwrap_or(source.text.len());
     let excerpt = source.excerpt(offset, offset);
     let indentation = &excerpt.text[..excerpt.text.len() - excerpt.text.trim_start().len()];
-    let mut refused = source.error_at(offset, format!("not YAML: {}", error.info()));
+    let mut read_error = source.error_at(offset, format!("not YAML: {}", error.info()));
     if indentation.contains('\t') {
-        refused.message = "a tab cannot indent in YAML".to_owned();
-        refused.hint = Some("indent with spaces".to_owned());
+        read_error.message = "a tab cannot indent in YAML".to_owned();
+        read_error.hint = Some("indent with spaces".to_owned());
     } else if source.text.starts_with("```") {
-        refused.hint = Some(
+        read_error.hint = Some(
             "remove the lines with ```, which belong to the page that it was copied from"
                 .to_owned(),
         );
     } else if let Some((line, odd)) = find_non_ascii_space(source, excerpt.line) {
-        refused.hint = Some(format!(
+        read_error.hint = Some(format!(
             "line {line} has the character U+{:04X} where a space belongs",
             u32::from(odd)
         ));
     }
-    refused
+    read_error
 }
 
 /// Finds non-ASCII whitespace in `line` or the line before it, whose value would then continue into
@@ -699,7 +699,7 @@ mod tests {
 
     #[test]
     fn rejects_invalid_input_with_its_location() {
-        for (text, says) in [
+        for (text, expected) in [
             ("a:\n\tb: 1\n", "line 2"),
             ("- a\n", "this is a list"),
             ("a.b=3\n", "this is text"),
@@ -710,7 +710,7 @@ mod tests {
             ("a: *b\n", "not YAML"),
         ] {
             let error = read(&[text]).unwrap_err();
-            assert!(error.to_string().contains(says), "{text:?}: {error}");
+            assert!(error.to_string().contains(expected), "{text:?}: {error}");
             assert!(error.place.is_some(), "{text:?}");
         }
         assert_eq!(json(&["# nothing\n"]), serde_json::json!({}));

@@ -36,14 +36,14 @@ pub fn read_releases(
             let raw = unrendered::detect_unrendered(source).filter(|raw| raw.may_break_yaml);
             raw.map_or(error, |raw| raw.to_read_error(source, None))
         };
-        let read = parse_documents(source, file).map_err(raw)?;
-        anchors.extend(read.anchors.iter().copied());
-        layers.push(classify_file(source, read).map_err(raw)?);
+        let documents = parse_documents(source, file).map_err(raw)?;
+        anchors.extend(documents.anchors.iter().copied());
+        layers.push(classify_file(source, documents).map_err(raw)?);
     }
     let mut names: Vec<&str> = Vec::new();
     for layer in &layers {
-        if let FileContents::Releases(held) = layer {
-            names.extend(held.iter().map(|held| held.name.as_str()));
+        if let FileContents::Releases(releases) = layer {
+            names.extend(releases.iter().map(|declared| declared.name.as_str()));
         }
     }
     let mut seen = std::collections::HashSet::new();
@@ -68,20 +68,20 @@ fn build_release(
     Ok(values)
 }
 
-fn classify_file(source: &SourceFile, read: Documents) -> Result<FileContents, ReadError> {
-    let Some(found) = declared_releases(source, &read)? else {
-        let root = root_map(source, read.roots.into_iter().next())?;
-        return Ok(FileContents::Values(root, read.unread));
+fn classify_file(source: &SourceFile, documents: Documents) -> Result<FileContents, ReadError> {
+    let Some(releases) = declared_releases(source, &documents)? else {
+        let root = root_map(source, documents.roots.into_iter().next())?;
+        return Ok(FileContents::Values(root, documents.unread));
     };
-    if let Some(error) = read.later_error {
+    if let Some(error) = documents.later_error {
         return Err(error);
     }
     let ours: Vec<DeclaredRelease> =
-        found.into_iter().filter(|held| held.chart.is_some()).collect();
+        releases.into_iter().filter(|declared| declared.chart.is_some()).collect();
     if !ours.is_empty() {
         return Ok(FileContents::Releases(ours));
     }
-    Ok(FileContents::Objects(root_map(source, read.roots.into_iter().next())?))
+    Ok(FileContents::Objects(root_map(source, documents.roots.into_iter().next())?))
 }
 
 impl Values {
@@ -92,20 +92,23 @@ impl Values {
                 self.root.merge(root.clone());
                 self.unread.extend(unread.clone());
             }
-            FileContents::Releases(held) => {
-                for held in held.iter().filter(|held| Some(held.name.as_str()) == name) {
-                    held.values.iter().for_each(|values| self.root.merge(values.clone()));
-                    self.anchors.extend(&held.anchors);
-                    self.release.other_sources.extend(held.other_sources.iter().cloned());
-                    self.release.name = held.release_name.clone().or(self.release.name.take());
-                    let home = &mut self.release.location;
-                    home.version = held
+            FileContents::Releases(releases) => {
+                for declared in
+                    releases.iter().filter(|declared| Some(declared.name.as_str()) == name)
+                {
+                    declared.values.iter().for_each(|values| self.root.merge(values.clone()));
+                    self.anchors.extend(&declared.anchors);
+                    self.release.other_sources.extend(declared.other_sources.iter().cloned());
+                    self.release.name = declared.release_name.clone().or(self.release.name.take());
+                    let location = &mut self.release.location;
+                    location.version = declared
                         .version
-                        .filter(|_| held.chart == Some(ChartKind::Operator))
-                        .or(home.version);
-                    self.uneditable.extend(&held.uneditable);
-                    if let Some(of) = held.chart.filter(|of| *of != ChartKind::Unknown) {
-                        self.release.chart = of;
+                        .filter(|_| declared.chart == Some(ChartKind::Operator))
+                        .or(location.version);
+                    self.uneditable.extend(&declared.uneditable);
+                    if let Some(chart) = declared.chart.filter(|chart| *chart != ChartKind::Unknown)
+                    {
+                        self.release.chart = chart;
                     }
                 }
             }

@@ -490,7 +490,7 @@ pub fn is_read(path: &str) -> bool {
 pub fn child_keys(path: &str) -> Vec<&'static str> {
     let mut keys: Vec<&str> = KEYS
         .iter()
-        .filter(|(_, takes)| !matches!(takes, Misspelled(_) | Ignored(_)))
+        .filter(|(_, kind)| !matches!(kind, Misspelled(_) | Ignored(_)))
         .filter_map(|(known, _)| match known.rsplit_once('.') {
             Some((parent, key)) => (parent == path).then_some(key),
             None => (path.is_empty() && !known.is_empty()).then_some(*known),
@@ -510,19 +510,19 @@ mod tests {
     #[test]
     fn table_is_consistent() {
         assert_eq!(TABLE.len(), KEYS.len(), "a key is there twice");
-        for (path, takes) in KEYS {
+        for (path, kind) in KEYS {
             let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
             assert!(
                 path.is_empty() || matches!(TABLE.get(parent), Some(Section(_))),
                 "{path}: its map"
             );
-            if let Misspelled(meant) = takes {
+            if let Misspelled(intended) = kind {
                 // `strategy.type` is inside an `Object`, so look up its parent.
-                let known =
-                    super::key_type(meant).or_else(|| super::key_type(meant.rsplit_once('.')?.0));
+                let known = super::key_type(intended)
+                    .or_else(|| super::key_type(intended.rsplit_once('.')?.0));
                 assert!(
                     !matches!(known, None | Some(Misspelled(_) | Ignored(_))),
-                    "{path} means {meant}"
+                    "{path} means {intended}"
                 );
             }
         }

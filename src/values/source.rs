@@ -117,16 +117,16 @@ impl SourceFile {
     }
 
     /// Returns the source text of a span.
-    pub fn slice(&self, spot: Span) -> &str {
-        self.text.get(spot.start..spot.end).unwrap_or_default()
+    pub fn slice(&self, span: Span) -> &str {
+        self.text.get(span.start..span.end).unwrap_or_default()
     }
 
     /// Builds an error at a byte offset.
-    pub fn error_at(&self, offset: usize, what: impl Into<String>) -> ReadError {
+    pub fn error_at(&self, offset: usize, message: impl Into<String>) -> ReadError {
         ReadError {
             name: self.name.clone(),
             place: Some(Box::new(self.excerpt(offset, offset))),
-            message: what.into(),
+            message: message.into(),
             hint: None,
         }
     }
@@ -148,10 +148,11 @@ fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadErro
         let readable = String::from_utf8_lossy(&bytes[..error.valid_up_to()]).into_owned();
         let offset = readable.len();
         let byte = bytes.get(offset).copied().unwrap_or_default();
-        let what = format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
+        let message =
+            format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
         ReadError {
             hint: Some("save the file as UTF-8".to_owned()),
-            ..SourceFile::from_text(name, readable).error_at(offset, what)
+            ..SourceFile::from_text(name, readable).error_at(offset, message)
         }
     })
 }

@@ -74,15 +74,15 @@ fn detect_template(source: &SourceFile) -> Option<Unrendered> {
 /// they can remove other lines.
 fn find_template_marker(line: &str) -> Option<(usize, &'static str)> {
     let comment = line.trim_start().starts_with('#');
-    let found = ["{%", "{{", "${"].into_iter().filter_map(|mark| Some((line.find(mark)?, mark)));
-    let (offset, mark) = found.min()?;
-    let said = line[offset + mark.len()..].trim_start_matches(['-', ' ']);
+    let markers = ["{%", "{{", "${"].into_iter().filter_map(|mark| Some((line.find(mark)?, mark)));
+    let (offset, mark) = markers.min()?;
+    let rest = line[offset + mark.len()..].trim_start_matches(['-', ' ']);
     let word =
-        said.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next()?;
+        rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next()?;
     let counts = match mark {
         "${" => !comment && !word.is_empty(),
         // Without a closing `}}`, this is a nested YAML flow map.
-        "{{" if !said.contains("}}") => false,
+        "{{" if !rest.contains("}}") => false,
         _ if comment => ["if", "else", "end", "endif", "range", "for", "with"].contains(&word),
         _ => true,
     };
@@ -137,10 +137,10 @@ impl Unrendered {
 
     /// Builds the error for a file that cannot be linted without preprocessing.
     pub fn to_read_error(&self, source: &SourceFile, at: Option<usize>) -> ReadError {
-        let what = format!("it is {}, and what stands here is not known", self.what);
+        let message = format!("it is {}, and what stands here is not known", self.what);
         ReadError {
             hint: Some(format!("make it readable first: {}", self.command)),
-            ..source.error_at(at.unwrap_or(self.offset), what)
+            ..source.error_at(at.unwrap_or(self.offset), message)
         }
     }
 }

@@ -225,7 +225,7 @@ impl Grid {
         [Some(ColumnUnit::Node), (zones > 1).then_some(ColumnUnit::Zone)].into_iter().flatten()
     }
 
-    fn unit_for_a_page(&self) -> Option<ColumnUnit> {
+    fn page_unit(&self) -> Option<ColumnUnit> {
         self.units().find(|unit| self.columns(*unit).len() <= MAX_COLUMNS)
     }
 
@@ -242,7 +242,7 @@ impl Grid {
 
     /// Returns the cells for Markdown, or `None` if there would be too many columns.
     pub(in crate::render) fn for_markdown(&self, ascii: bool) -> Option<TextGrid> {
-        self.unit_for_a_page().map(|unit| self.text(unit, ascii))
+        self.page_unit().map(|unit| self.text(unit, ascii))
     }
 
     fn text(&self, unit: ColumnUnit, ascii: bool) -> TextGrid {
@@ -319,7 +319,7 @@ impl Grid {
     }
 
     pub(super) fn html(&self, markup: Markup) -> String {
-        let unit = self.unit_for_a_page().unwrap_or(ColumnUnit::Cluster);
+        let unit = self.page_unit().unwrap_or(ColumnUnit::Cluster);
         let columns = self.columns(unit);
         let mut rows = Vec::from_iter(&self.rows);
         rows.sort_by_key(|row| urgency(row.effect.tint).min(urgency(row.ready.tint)));

@@ -148,7 +148,7 @@ pub(in crate::render) fn picture(doc: &DrainPreflight) -> Option<Picture> {
         loads.clear();
     }
     let drained = phrasing::describe_nodes(&doc.nodes);
-    let has_plan = doc.ways.first().is_some_and(|way| !way.is_unchanged_drain);
+    let has_plan = doc.ways.first().is_some_and(|plan| !plan.is_unchanged_drain);
     (!lanes.is_empty()).then_some(Picture::Moves(Moves { drained, has_plan, lanes, loads }))
 }
 
@@ -325,7 +325,7 @@ mod tests {
     use super::*;
     use crate::render::documents;
 
-    fn drawn(doc: &DrainPreflight) -> String {
+    fn render_html(doc: &DrainPreflight) -> String {
         picture(doc).unwrap().html(Markup { ascii: false })
     }
 
@@ -341,7 +341,7 @@ mod tests {
 
     #[test]
     fn a_blocked_pod_comes_first() {
-        let html = drawn(&documents::hanging_drain());
+        let html = render_html(&documents::hanging_drain());
         let first = html.split("class=\"lane\"").nth(1).unwrap();
         assert!(first.contains("kueue") && first.contains("Blocks the drain"), "{html}");
     }
@@ -350,7 +350,7 @@ mod tests {
     fn only_nodes_that_can_change_have_a_bar() {
         let mut doc = documents::safe_drain();
         doc.node_loads = vec![cpu_load("idle", 50, 50), cpu_load("target", 50, 80)];
-        let html = drawn(&doc);
+        let html = render_html(&doc);
         assert!(html.contains("<b>50 to 80 %</b>") && !html.contains("idle"), "{html}");
     }
 }

@@ -6,7 +6,7 @@
 //! Every key is written, even if it has the chart's default, because an upgrade that reuses old
 //! values keeps whatever the file omits.
 
-mod site;
+mod cluster;
 mod text;
 
 use crate::gpustack::components::{ComponentId, NAME_LABEL};
@@ -44,123 +44,123 @@ impl From<HelmSetting> for CommentedSetting {
 }
 
 /// Generates the values file for a cluster.
-pub fn generate(site: &TargetCluster) -> String {
-    text::render_values(&header_comments(site), site.location, &all_settings(site))
+pub fn generate(cluster: &TargetCluster) -> String {
+    text::render_values(&header_comments(cluster), cluster.location, &all_settings(cluster))
 }
 
 /// Returns the header comments of the generated file.
-fn header_comments(site: &TargetCluster) -> Vec<String> {
-    let nodes = match site.nodes {
+fn header_comments(cluster: &TargetCluster) -> Vec<String> {
+    let nodes = match cluster.nodes {
         1 => "one node".to_owned(),
         nodes => format!("{nodes} nodes"),
     };
-    let mut said = vec![format!("GPUStack's operator, as available as {nodes} can make it.")];
-    if site.nodes < 2 {
-        said.push(
+    let mut comments = vec![format!("GPUStack's operator, as available as {nodes} can make it.")];
+    if cluster.nodes < 2 {
+        comments.push(
             "One node alone has nowhere to move replicas to: more of them would only hold \
             up its drain."
                 .to_owned(),
         );
-    } else if site.nodes <= MAX_USEFUL_NODES {
-        said.push(
+    } else if cluster.nodes <= MAX_USEFUL_NODES {
+        comments.push(
             "The worker and Kueue have a replica for every node: that of a drained one is \
             Pending until its uncordon."
                 .to_owned(),
         );
     }
-    if !site.cordoned.is_empty() {
-        said.push(format!("Counted though cordoned now: {}.", site.cordoned.join(", ")));
+    if !cluster.cordoned.is_empty() {
+        comments.push(format!("Counted though cordoned now: {}.", cluster.cordoned.join(", ")));
     }
-    if !site.supports_key(WORKER_PDB_KEY) {
-        let (minor, patch) = site.location.version.unwrap_or_default();
-        said.push(format!(
+    if !cluster.supports_key(WORKER_PDB_KEY) {
+        let (minor, patch) = cluster.location.version.unwrap_or_default();
+        comments.push(format!(
             "The installed chart 0.{minor}.{patch} has no PDBs and no spreads: upgrade it, and \
                 ask again."
         ));
     }
-    said
+    comments
 }
 
-fn all_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
-    let replicas = replica_count(site);
-    if !site.supports_key(WORKER_PDB_KEY) {
+fn all_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
+    let replicas = replica_count(cluster);
+    if !cluster.supports_key(WORKER_PDB_KEY) {
         return vec![replicas_setting(ComponentId::Worker, replicas).into()];
     }
     [
-        worker_settings(site),
-        kueue_settings(site),
-        nfd_settings(site),
-        nfs_settings(site),
-        s3_settings(site),
+        worker_settings(cluster),
+        kueue_settings(cluster),
+        nfd_settings(cluster),
+        nfs_settings(cluster),
+        s3_settings(cluster),
     ]
     .concat()
 }
 
-fn replica_count(site: &TargetCluster) -> u32 {
-    site.nodes.clamp(1, MAX_USEFUL_NODES).try_into().unwrap_or(1)
+fn replica_count(cluster: &TargetCluster) -> u32 {
+    cluster.nodes.clamp(1, MAX_USEFUL_NODES).try_into().unwrap_or(1)
 }
 
-fn worker_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+fn worker_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::Worker;
-    let mut lines = vec![replicas_setting(id, replica_count(site)).into()];
-    lines.extend(budget_line(site, id));
+    let mut lines = vec![replicas_setting(id, replica_count(cluster)).into()];
+    lines.extend(budget_line(cluster, id));
     // The chart adds the worker's label selector itself.
     lines.extend(spread_line(
-        site,
+        cluster,
         id,
         None,
         "On different nodes, so that losing one takes one replica.",
     ));
-    lines.extend(tolerations_line(site, id));
+    lines.extend(tolerations_line(cluster, id));
     lines
 }
 
-fn kueue_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+fn kueue_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::Kueue;
-    let (name, given) = component_name(site, "kueue.nameOverride", "kueue");
+    let (name, given) = component_name(cluster, "kueue.nameOverride", "kueue");
     let labels = [(NAME_LABEL, name.as_str()), ("control-plane", "controller-manager")];
     let mut lines: Vec<CommentedSetting> = given.into_iter().map(CommentedSetting::from).collect();
-    lines.push(replicas_setting(id, replica_count(site)).into());
-    lines.extend(budget_line(site, id));
+    lines.push(replicas_setting(id, replica_count(cluster)).into());
+    lines.extend(budget_line(cluster, id));
     lines.extend(spread_line(
-        site,
+        cluster,
         id,
         Some(label_selector(&labels)),
         "The chart adds no selector here, and without one it would count no pod.",
     ));
-    lines.extend(tolerations_line(site, id));
+    lines.extend(tolerations_line(cluster, id));
     lines
 }
 
-fn nfd_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+fn nfd_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::NfdMaster;
-    let mut lines = vec![replicas_setting(id, replica_count(site)).into()];
-    lines.extend(budget_line(site, id));
-    if site.nodes > 1 {
+    let mut lines = vec![replicas_setting(id, replica_count(cluster)).into()];
+    lines.extend(budget_line(cluster, id));
+    if cluster.nodes > 1 {
         let labels = label_selector(&[(NAME_LABEL, "node-feature-discovery"), ("role", "master")]);
-        let apart = affinity_setting(id, preferred_anti_affinity(labels));
-        lines.extend(apart.map(|apart| {
+        let anti_affinity = affinity_setting(id, preferred_anti_affinity(labels));
+        lines.extend(anti_affinity.map(|anti_affinity| {
             CommentedSetting::with_comment(
-                apart,
+                anti_affinity,
                 "Its chart has no spread. Its own preference for control-plane nodes stays.",
             )
         }));
     }
-    lines.extend(tolerations_line(site, id));
-    lines.extend(tolerations_line(site, ComponentId::NfdGc));
+    lines.extend(tolerations_line(cluster, id));
+    lines.extend(tolerations_line(cluster, ComponentId::NfdGc));
     lines
 }
 
 /// Returns the NFS controller's settings. It uses the host network, so two replicas cannot share a
 /// node and a rolling update needs a free one.
-fn nfs_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+fn nfs_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::NfsController;
     let (name, given) =
-        component_name(site, "csi-driver-nfs.controller.name", "csi-nfs-controller");
+        component_name(cluster, "csi-driver-nfs.controller.name", "csi-nfs-controller");
     let spreads =
-        site.spreads_nfs || id.info().spread_key.is_some_and(|key| site.supports_key(key));
-    let several = site.nodes > 1 && spreads;
-    let rolls = site.nodes >= MAX_USEFUL_NODES;
+        cluster.spreads_nfs || id.info().spread_key.is_some_and(|key| cluster.supports_key(key));
+    let several = cluster.nodes > 1 && spreads;
+    let rolls = cluster.nodes >= MAX_USEFUL_NODES;
     let why = match (several, rolls) {
         (true, true) => {
             "A second replica. Both bind the same port, so they need a node each, and an \
@@ -170,7 +170,7 @@ fn nfs_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
             "A second replica. Both bind the same port, so they need a node each, and an \
                 upgrade has to stop them first."
         }
-        (false, _) if site.nodes < 2 => {
+        (false, _) if cluster.nodes < 2 => {
             "One: a second would need a node of its own, as they bind a port of it."
         }
         (false, _) => {
@@ -186,7 +186,7 @@ fn nfs_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
     lines.extend(strategy_line(id, several && rolls));
     if several {
         lines.extend(spread_line(
-            site,
+            cluster,
             id,
             Some(label_selector(&[("app", &name)])),
             "Never leave this out with two replicas.",
@@ -196,23 +196,24 @@ fn nfs_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
             id.info().spread_key.map(|key| HelmSetting::new(key, Vec::<HelmValue>::new()).into()),
         );
     }
-    lines.extend(tolerations_line(site, id));
+    lines.extend(tolerations_line(cluster, id));
     lines
 }
 
-fn s3_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
+fn s3_settings(cluster: &TargetCluster) -> Vec<CommentedSetting> {
     let id = ComponentId::S3Controller;
-    let (name, given) = component_name(site, "csi-driver-s3.controller.name", "csi-s3-controller");
-    let several = site.nodes > 1;
+    let (name, given) =
+        component_name(cluster, "csi-driver-s3.controller.name", "csi-s3-controller");
+    let several = cluster.nodes > 1;
     let mut lines: Vec<CommentedSetting> = given.into_iter().map(CommentedSetting::from).collect();
     lines.push(replicas_setting(id, if several { 2 } else { 1 }).into());
     lines.extend(strategy_line(id, several));
     if several {
-        let apart =
+        let anti_affinity =
             affinity_setting(id, preferred_anti_affinity(label_selector(&[("app", &name)])));
-        lines.extend(apart.map(|apart| {
+        lines.extend(anti_affinity.map(|anti_affinity| {
             CommentedSetting::with_comment(
-                apart,
+                anti_affinity,
                 "Without the nodeAffinity the chart would drop the rest, too.",
             )
         }));
@@ -223,14 +224,14 @@ fn s3_settings(site: &TargetCluster) -> Vec<CommentedSetting> {
                 .map(|key| HelmSetting::new(key, HelmValue::Map(Vec::new())).into()),
         );
     }
-    lines.extend(tolerations_line(site, id));
+    lines.extend(tolerations_line(cluster, id));
     lines
 }
 
 /// Returns a PDB that allows one eviction at a time. It is disabled for a single replica.
-fn budget_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
+fn budget_line(cluster: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
     let (key, switch) = id.info().budget?;
-    let replicas = replica_count(site);
+    let replicas = replica_count(cluster);
     let setting = HelmSetting::new(
         key,
         ordered_map([
@@ -253,18 +254,18 @@ fn budget_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSetting
 /// Returns a hard spread constraint across nodes and a soft one across zones, so that losing a zone
 /// does not block scheduling.
 fn spread_line(
-    site: &TargetCluster,
+    cluster: &TargetCluster,
     id: ComponentId,
     selector: Option<HelmValue>,
     why: &str,
 ) -> Option<CommentedSetting> {
     let key = id.info().spread_key?;
-    if site.nodes < 2 {
+    if cluster.nodes < 2 {
         return Some(HelmSetting::new(key, Vec::<HelmValue>::new()).into());
     }
     let mut constraints =
         vec![spread_constraint(HOSTNAME_LABEL, "DoNotSchedule", selector.clone())];
-    if site.zones > 1 {
+    if cluster.zones > 1 {
         constraints.push(spread_constraint(
             "topology.kubernetes.io/zone",
             "ScheduleAnyway",
@@ -273,7 +274,8 @@ fn spread_line(
     }
     // `matchLabelKeys` keeps the pods spread after a rolling update. NFS cannot use it, because an
     // old and a new pod could then share a node and collide on a port.
-    if id == ComponentId::Kueue && site.minor.is_none_or(|minor| minor >= MATCH_LABEL_KEYS_SINCE) {
+    if id == ComponentId::Kueue && cluster.minor.is_none_or(|minor| minor >= MATCH_LABEL_KEYS_SINCE)
+    {
         for constraint in &mut constraints {
             if let HelmValue::Map(fields) = constraint {
                 fields.push(("matchLabelKeys".to_owned(), vec!["pod-template-hash"].into()));
@@ -288,8 +290,8 @@ fn strategy_line(id: ComponentId, several: bool) -> Option<CommentedSetting> {
     Some(HelmSetting::new(id.info().strategy_key?, kind).into())
 }
 
-fn tolerations_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
-    let taint = site.dedicated_taint.as_ref()?;
+fn tolerations_line(cluster: &TargetCluster, id: ComponentId) -> Option<CommentedSetting> {
+    let taint = cluster.dedicated_taint.as_ref()?;
     let why =
         format!("The chart's own, and {}, without which too few nodes take replicas.", taint.key);
     Some(CommentedSetting::with_comment(
@@ -299,11 +301,15 @@ fn tolerations_line(site: &TargetCluster, id: ComponentId) -> Option<CommentedSe
 }
 
 /// Returns the name in a component's pod labels, and the installation's override of it, if any.
-fn component_name(site: &TargetCluster, key: &str, usual: &str) -> (String, Option<HelmSetting>) {
-    let given = site.name_overrides.iter().find(|setting| setting.path == key).cloned();
+fn component_name(
+    cluster: &TargetCluster,
+    key: &str,
+    default: &str,
+) -> (String, Option<HelmSetting>) {
+    let given = cluster.name_overrides.iter().find(|setting| setting.path == key).cloned();
     let name = match &given {
         Some(HelmSetting { value: HelmValue::Text(name), .. }) => name.as_str(),
-        _ => usual,
+        _ => default,
     };
     (name.to_owned(), given)
 }

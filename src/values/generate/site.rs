@@ -119,10 +119,10 @@ fn schedulable_nodes<'a>(
 ) -> Vec<&'a Node> {
     let tolerations = objects::from_json(&tolerations_value(dedicated));
     let spec = PodSpec { tolerations: tolerations.unwrap_or_default(), ..PodSpec::default() };
-    let choice = NodeConstraints::from_spec(&spec);
-    let suits =
-        |node: &&&Node| scheduling::could_ever_run(snapshot, node, &choice) == Decision::Fits;
-    nodes.iter().filter(suits).copied().collect()
+    let constraints = NodeConstraints::from_spec(&spec);
+    let fits =
+        |node: &&&Node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits;
+    nodes.iter().filter(fits).copied().collect()
 }
 
 fn is_linux(node: &Node) -> bool {
@@ -135,9 +135,9 @@ fn has_extended_resource(node: &Node) -> bool {
 }
 
 fn name_overrides(install: &Install<'_>) -> Vec<HelmSetting> {
-    let given = NAME_OVERRIDES.iter().filter_map(|(id, label, key, usual)| {
+    let given = NAME_OVERRIDES.iter().filter_map(|(id, label, key, default)| {
         let pods = &install.component(*id)?.spec.template.metadata.labels;
-        let name = pods.get_str(label).filter(|name| name != usual)?;
+        let name = pods.get_str(label).filter(|name| name != default)?;
         Some(HelmSetting::new(key, name))
     });
     given.collect()

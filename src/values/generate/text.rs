@@ -9,11 +9,15 @@ use super::CommentedSetting;
 const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
-pub fn render_values(head: &[String], home: ValuesLocation, lines: &[CommentedSetting]) -> String {
-    let mut text: String = head.iter().map(|said| render_comment(said, "")).collect();
+pub fn render_values(
+    header: &[String],
+    location: ValuesLocation,
+    lines: &[CommentedSetting],
+) -> String {
+    let mut text: String = header.iter().map(|line| render_comment(line, "")).collect();
     let mut open: Vec<String> = Vec::new();
     for CommentedSetting { setting, comment: why } in lines {
-        let path = home.full_key(setting.path);
+        let path = location.full_key(setting.path);
         let keys: Vec<&str> = path.split('.').collect();
         let shared = open.iter().zip(&keys).take_while(|(before, key)| before == key).count();
         let (last, parents) = (keys.len() - 1, &keys[..keys.len() - 1]);

@@ -8,18 +8,18 @@ use crate::values::reader::{YamlData, YamlNode};
 use super::spread::{Separation, node_separation, own_selector, term_mismatch};
 use super::{ConfiguredChart, Fault, join_path};
 
-/// Appends the affinity faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+/// Appends the affinity faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     if chart.is_enabled(ComponentId::Worker) {
-        found.extend(replaced_worker_default(chart));
+        faults.extend(replaced_worker_default(chart));
     }
     for id in [ComponentId::NfsController, ComponentId::S3Controller] {
         if chart.is_enabled(id) {
-            found.extend(csi_affinity_fault(chart, id));
+            faults.extend(csi_affinity_fault(chart, id));
         }
     }
     for id in chart.enabled_components().filter(|id| chart.replicas(*id) > 1) {
-        found.extend(anti_affinity_fault(chart, id));
+        faults.extend(anti_affinity_fault(chart, id));
     }
 }
 
@@ -27,21 +27,21 @@ pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
 fn anti_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
     let entry = chart.get(path).filter(|entry| is_rendered(id, &entry.value))?;
-    let apart = entry.value.find(&["podAntiAffinity"])?;
-    let listed = |key: &str| apart.find(&[key]).map(YamlNode::items).unwrap_or_default();
+    let anti_affinity = entry.value.find(&["podAntiAffinity"])?;
+    let listed = |key: &str| anti_affinity.find(&[key]).map(YamlNode::items).unwrap_or_default();
     let required = listed("requiredDuringSchedulingIgnoredDuringExecution").iter();
     let preferred = listed("preferredDuringSchedulingIgnoredDuringExecution").iter();
     let terms =
         required.chain(preferred.filter_map(|weighted| weighted.find(&["podAffinityTerm"])));
     // One matching term is enough, because the others may target other pods on purpose.
-    let missed: Option<Vec<_>> = terms.map(|term| term_mismatch(chart, id, term)).collect();
-    let (at, what) = missed?.into_iter().next()?;
+    let mismatches: Option<Vec<_>> = terms.map(|term| term_mismatch(chart, id, term)).collect();
+    let (at, reason) = mismatches?.into_iter().next()?;
     let title = id.info().title;
     let fault = Fault::at(
         Code::ValuesSelectorMismatch,
         at,
         join_path(path, "podAntiAffinity"),
-        format!("the anti-affinity does not mean {title}'s own pods: {what}"),
+        format!("the anti-affinity does not mean {title}'s own pods: {reason}"),
     );
     let fault = fault
         .with_rendered("the affinity as it is")
@@ -103,7 +103,7 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
         _ => ("csi-driver-nfs.controller.name", "csi-nfs-controller"),
     };
     let name = chart.get(app.0).and_then(|entry| entry.value.as_str()).unwrap_or(app.1);
-    let right = affinity_setting(
+    let suggested = affinity_setting(
         id,
         preferred_anti_affinity(match_labels_selector([("app".to_owned(), name.to_owned())])),
     );
@@ -124,7 +124,7 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
                     .with_advice(
                         "put a nodeAffinity that every node meets next to it: then both render",
                     )
-                    .with_setting(right),
+                    .with_setting(suggested),
             );
         }
         let below = path.replace("affinity", "runOnControlPlane");
@@ -158,6 +158,6 @@ fn csi_affinity_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fa
     Some(
         fault
             .with_advice("add an anti-affinity, next to a nodeAffinity that every node meets")
-            .with_setting(right),
+            .with_setting(suggested),
     )
 }

@@ -8,9 +8,9 @@ use crate::values::reader::{YamlData, YamlNode};
 
 use super::{ConfiguredChart, Fault, TextEdit};
 
-/// Appends the PDB faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
-    found.extend(
+/// Appends the PDB faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+    faults.extend(
         chart
             .enabled_components()
             .filter_map(|id| invalid_or_blocking_pdb(chart, id).or_else(|| missing_pdb(chart, id))),
@@ -47,8 +47,8 @@ fn missing_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let fault = Fault::at(Code::PdbMissing, entry.span, path, message);
     let fault =
         fault.with_rendered("no PDB").with_consequence("a drain may take every replica together");
-    let right = budget_setting(id, u32::try_from(replicas - 1).ok()?);
-    let fault = fault.with_advice("allow one eviction at a time").with_setting(right);
+    let suggested = budget_setting(id, u32::try_from(replicas - 1).ok()?);
+    let fault = fault.with_advice("allow one eviction at a time").with_setting(suggested);
     // Use the same severities as `verify`.
     Some(if matches!(id, ComponentId::Worker | ComponentId::Kueue) {
         fault
@@ -120,14 +120,14 @@ fn invalid_or_blocking_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Opti
                 keys.min,
                 format!("without minAvailable {title}'s PDB never allows an eviction"),
             );
-            let right = u32::try_from(replicas - 1).unwrap_or_default().max(1);
+            let suggested = u32::try_from(replicas - 1).unwrap_or_default().max(1);
             let fault = fault
                 .with_rendered("a PDB with neither minAvailable nor maxUnavailable")
                 .with_consequence(blocks);
             return Some(
                 fault
                     .with_advice("give a number below the replicas")
-                    .with_setting(Some(HelmSetting::new(keys.min, right))),
+                    .with_setting(Some(HelmSetting::new(keys.min, suggested))),
             );
         }
         (_, Some(max)) => {
@@ -171,8 +171,8 @@ fn invalid_or_blocking_pdb(chart: &ConfiguredChart<'_>, id: ComponentId) -> Opti
         let off = HelmSetting::new(keys.enabled, false);
         fault.with_advice("switch the PDB off, or run more replicas").with_setting(Some(off))
     } else {
-        let right = HelmSetting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
-        fault.with_advice("allow one eviction at a time").with_setting(Some(right))
+        let suggested = HelmSetting::new(keys.min, u32::try_from(replicas - 1).unwrap_or_default());
+        fault.with_advice("allow one eviction at a time").with_setting(Some(suggested))
     })
 }
 

@@ -16,14 +16,14 @@ pub(super) struct UnderIndentedBlock<'m> {
 }
 
 impl<'m> UnderIndentedBlock<'m> {
-    /// Finds the slipped entries after `entries[0]`, in the map at `place`.
+    /// Finds the slipped entries after `entries[0]`, in the map at `map_path`.
     pub(super) fn find_after(
         chart: &ConfiguredChart<'_>,
-        place: &str,
+        map_path: &str,
         entries: &'m [MapEntry],
     ) -> Option<Self> {
         let (parent, rest) = entries.split_first().filter(|(first, _)| is_blank(chart, first))?;
-        let mut open = vec![join_path(place, &parent.key)];
+        let mut open = vec![join_path(map_path, &parent.key)];
         if !matches!(schema::key_type(&open[0]), Some(KeyType::Section(_))) {
             return None;
         }
@@ -37,7 +37,7 @@ impl<'m> UnderIndentedBlock<'m> {
                 open.push(join_path(&open[level], &entry.key));
             }
         }
-        let ambiguous = is_read(&join_path(place, &lines.last()?.0.key));
+        let ambiguous = is_read(&join_path(map_path, &lines.last()?.0.key));
         Some(Self { parent, lines, ambiguous })
     }
 
@@ -68,15 +68,15 @@ impl<'m> UnderIndentedBlock<'m> {
 /// Returns the advice to indent a misplaced entry, if it belongs into the block above it.
 pub(super) fn indent_advice(
     chart: &ConfiguredChart<'_>,
-    place: &str,
+    map_path: &str,
     entry: &MapEntry,
     map: &YamlMap,
 ) -> Option<String> {
     let mut earlier =
         map.entries.iter().rev().filter(|other| is_on_later_line(chart, other, entry));
     // Skip the lines above that have slipped too.
-    let mut above = earlier.find(|other| is_read(&join_path(place, &other.key)))?;
-    let mut path = join_path(place, &above.key);
+    let mut above = earlier.find(|other| is_read(&join_path(map_path, &other.key)))?;
+    let mut path = join_path(map_path, &above.key);
     // An empty key whose content is not checked, such as `resources`, accepts any line.
     let unchecked =
         matches!(schema::key_type(&path), Some(KeyType::Any | KeyType::Labels | KeyType::Object));

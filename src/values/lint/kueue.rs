@@ -13,21 +13,21 @@ const CONFIG_KEY: &str = "kueue.managerConfig.controllerManagerConfigYaml";
 /// The integrations that Kueue needs in order to manage pods.
 const FRAMEWORKS: [&str; 3] = ["pod", "deployment", "statefulset"];
 
-/// Appends the Kueue and leader election faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+/// Appends the Kueue and leader election faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     if let Some(entry) = chart.get(CONFIG_KEY).filter(|_| chart.is_enabled(ComponentId::Kueue))
         && let Some(text) = entry.value.as_str()
     {
-        check_configuration(chart, entry, text, found);
+        check_configuration(chart, entry, text, faults);
     }
-    found.extend(worker_election_fault(chart));
+    faults.extend(worker_election_fault(chart));
 }
 
 fn check_configuration(
     chart: &ConfiguredChart<'_>,
     entry: &MapEntry,
     text: &str,
-    found: &mut Vec<Fault>,
+    faults: &mut Vec<Fault>,
 ) {
     let config = match Values::parse_plain(SourceFile::from_text("it", text)) {
         Ok(config) => config,
@@ -37,7 +37,7 @@ fn check_configuration(
                 .as_ref()
                 .map(|place| format!(" in its line {}", place.line))
                 .unwrap_or_default();
-            found.push(
+            faults.push(
                 invalid_configuration(
                     entry,
                     format!("Kueue's configuration is no YAML{line}: {}", error.message),
@@ -49,7 +49,7 @@ fn check_configuration(
     };
     if let Some(missing) = ["apiVersion", "kind"].into_iter().find(|key| config.get(key).is_none())
     {
-        found.push(
+        faults.push(
             invalid_configuration(entry, format!("Kueue's configuration has no {missing}"))
                 .with_rendered("as written"),
         );
@@ -81,14 +81,14 @@ fn check_configuration(
         let fault = fault
             .with_rendered("this text alone")
             .with_consequence("workloads stay inadmissible, or pods are not managed at all");
-        found.push(fault.with_advice("start from the chart's own text: helm show values"));
+        faults.push(fault.with_advice("start from the chart's own text: helm show values"));
     }
     if let Some(elect) = config
         .get("leaderElection.leaderElect")
         .filter(|elect| elect.value.data == YamlData::Bool(false))
     {
         let at = span_in_file(chart, entry, &config.sources[0], elect.span);
-        found.extend(election_disabled(chart, ComponentId::Kueue, at, CONFIG_KEY));
+        faults.extend(election_disabled(chart, ComponentId::Kueue, at, CONFIG_KEY));
     }
 }
 

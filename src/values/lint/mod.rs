@@ -94,67 +94,67 @@ const RULES: &[LintRule] = &[
 
 /// Lints all releases, and returns the faults in file order.
 pub fn lint_all(releases: &[Values], nodes: NodeInfo<'_>) -> Vec<Fault> {
-    let mut found: Vec<Fault> = Vec::new();
+    let mut faults: Vec<Fault> = Vec::new();
     for values in releases {
         for fault in lint(&ConfiguredChart { values, nodes }) {
             // Report a fault once, even if its file applies to several releases.
-            if !found.iter().any(|known| (known.code, known.span) == (fault.code, fault.span)) {
-                found.push(fault);
+            if !faults.iter().any(|known| (known.code, known.span) == (fault.code, fault.span)) {
+                faults.push(fault);
             }
         }
     }
-    found.sort_by_key(|fault| fault.span);
-    found
+    faults.sort_by_key(|fault| fault.span);
+    faults
 }
 
 /// Lints one release, and returns the faults in file order.
 pub fn lint(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
-    let mut found = Vec::new();
+    let mut faults = Vec::new();
     // Skip the other rules if the input is not a values file at all.
-    if shape::check(chart, &mut found) {
-        RULES.iter().for_each(|rule| rule(chart, &mut found));
+    if shape::check(chart, &mut faults) {
+        RULES.iter().for_each(|rule| rule(chart, &mut faults));
     }
-    let solid = |edit: &TextEdit| chart.values.uneditable.contains(&edit.span);
-    for fault in &mut found {
-        fault.edits.retain(|edit| !solid(edit));
+    let is_uneditable = |edit: &TextEdit| chart.values.uneditable.contains(&edit.span);
+    for fault in &mut faults {
+        fault.edits.retain(|edit| !is_uneditable(edit));
         fault.add_subchart_prefix(chart.values.release.location);
     }
-    found.extend(parent_chart::misplaced_keys(chart));
+    faults.extend(parent_chart::misplaced_keys(chart));
     if let Some(fault) = parent_chart::ambiguous_chart(chart) {
         // An edit that is right for one chart may break the other.
-        found.iter_mut().for_each(|fault| fault.edits.clear());
-        found.push(fault);
+        faults.iter_mut().for_each(|fault| fault.edits.clear());
+        faults.push(fault);
     }
-    found.sort_by_key(|fault| fault.span);
-    found
+    faults.sort_by_key(|fault| fault.span);
+    faults
 }
 
 /// Adds the subchart prefix to each values key that `text` mentions.
-fn prefix_keys(text: &str, home: ValuesLocation) -> String {
-    text.split(' ').map(|word| prefix_key(word, home)).collect::<Vec<_>>().join(" ")
+fn prefix_keys(text: &str, location: ValuesLocation) -> String {
+    text.split(' ').map(|word| prefix_key(word, location)).collect::<Vec<_>>().join(" ")
 }
 
 /// Adds the subchart prefix to a word if it is a values key, keeping any punctuation around it.
-fn prefix_key(word: &str, home: ValuesLocation) -> String {
+fn prefix_key(word: &str, location: ValuesLocation) -> String {
     let path = word.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
     let known = path.contains('.') && !path.starts_with("global.");
     match known && schema::key_type(path).is_some() {
-        true => word.replacen(path, &home.full_key(path), 1),
+        true => word.replacen(path, &location.full_key(path), 1),
         false => word.to_owned(),
     }
 }
 
 impl Fault {
     /// Adds the subchart prefix to the keys in the fault, if the operator is a subchart.
-    fn add_subchart_prefix(&mut self, home: ValuesLocation) {
-        if home.prefix.is_empty() {
+    fn add_subchart_prefix(&mut self, location: ValuesLocation) {
+        if location.prefix.is_empty() {
             return;
         }
         for text in [&mut self.message, &mut self.advice] {
-            *text = prefix_keys(text, home);
+            *text = prefix_keys(text, location);
         }
-        self.path = home.full_key(&self.path);
-        self.setting = self.setting.take().map(|setting| home.full_key(&setting));
+        self.path = location.full_key(&self.path);
+        self.setting = self.setting.take().map(|setting| location.full_key(&setting));
     }
 
     /// Creates a fault at a key, with the default severity for its code.
@@ -186,18 +186,18 @@ impl Fault {
         Self { severity, ..self }
     }
 
-    fn with_rendered(self, what: impl Into<String>) -> Self {
-        let renders = what.into();
+    fn with_rendered(self, text: impl Into<String>) -> Self {
+        let renders = text.into();
         Self { renders, ..self }
     }
 
-    fn with_consequence(self, what: impl Into<String>) -> Self {
-        let consequence = what.into();
+    fn with_consequence(self, text: impl Into<String>) -> Self {
+        let consequence = text.into();
         Self { consequence, ..self }
     }
 
-    fn with_advice(self, what: impl Into<String>) -> Self {
-        let advice = what.into();
+    fn with_advice(self, text: impl Into<String>) -> Self {
+        let advice = text.into();
         Self { advice, ..self }
     }
 
@@ -271,16 +271,21 @@ impl<'a> ConfiguredChart<'a> {
             NodeInfo::Count(count) => count,
             NodeInfo::Snapshot(snapshot) => {
                 let spec = self.pod_spec(id)?;
-                let choice = NodeConstraints::from_spec(&spec);
+                let constraints = NodeConstraints::from_spec(&spec);
                 let keys = self.required_topology_keys(id);
-                let placed = |node: &&objects::Node| {
+                let has_topology_keys = |node: &&objects::Node| {
                     keys.iter().all(|key| node.metadata.labels.contains_key(*key))
                 };
-                let nodes =
-                    snapshot.nodes.all().ok()?.iter().filter(|node| node.is_ready()).filter(placed);
+                let nodes = snapshot
+                    .nodes
+                    .all()
+                    .ok()?
+                    .iter()
+                    .filter(|node| node.is_ready())
+                    .filter(has_topology_keys);
                 nodes
                     .filter(|node| {
-                        scheduling::could_ever_run(snapshot, node, &choice) == Decision::Fits
+                        scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits
                     })
                     .count()
             }

@@ -38,15 +38,15 @@ pub fn misplaced_keys(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
             },
         )
     });
-    let told = top.chain(worker).map(|(code, entry, path, right)| {
-        let meant = format!("{SUBCHART_PREFIX}{right}");
-        let message = format!("GPUStack's chart does not read `{path}`, but `{meant}`");
+    let faults = top.chain(worker).map(|(code, entry, path, operator_path)| {
+        let intended = format!("{SUBCHART_PREFIX}{operator_path}");
+        let message = format!("GPUStack's chart does not read `{path}`, but `{intended}`");
         Fault::at(code, entry.span, path, message)
             .with_rendered("the operator's defaults")
             .with_consequence("it has no effect")
-            .with_advice(format!("move it to `{meant}`"))
+            .with_advice(format!("move it to `{intended}`"))
     });
-    told.collect()
+    faults.collect()
 }
 
 /// Reports values that have keys of both charts. Some have no effect, whichever chart is installed.

@@ -11,20 +11,20 @@ use super::{ConfiguredChart, Fault, NodeInfo};
 
 const NFS: ComponentId = ComponentId::NfsController;
 
-/// Appends the replica faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+/// Appends the replica faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components() {
-        found.extend(
+        faults.extend(
             negative_replicas(chart, id)
                 .or_else(|| no_eligible_node(chart, id))
                 .or_else(|| too_many_replicas(chart, id)),
         );
-        found.extend(recreate_strategy(chart, id));
+        faults.extend(recreate_strategy(chart, id));
     }
-    found.extend(external_worker_replicas(chart));
+    faults.extend(external_worker_replicas(chart));
     if chart.is_enabled(NFS) {
-        found.extend(replica_port_collision(chart).or_else(|| surge_port_collision(chart)));
-        found.extend(health_port_collision(chart));
+        faults.extend(replica_port_collision(chart).or_else(|| surge_port_collision(chart)));
+        faults.extend(health_port_collision(chart));
     }
 }
 
@@ -106,11 +106,11 @@ fn too_many_replicas(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fau
         wanted - nodes,
         info.title
     ));
-    let right = u32::try_from(nodes.max(1)).ok()?;
+    let suggested = u32::try_from(nodes.max(1)).ok()?;
     let fault = fault.with_advice(
         "run as many as there are nodes, or make the constraint a preference (ScheduleAnyway)",
     );
-    Some(fault.with_setting(Some(replicas_setting(id, right))))
+    Some(fault.with_setting(Some(replicas_setting(id, suggested))))
 }
 
 /// Reports extra worker replicas if the cluster calls the worker at one external address, so that
@@ -186,8 +186,8 @@ fn replica_port_collision(chart: &ConfiguredChart<'_>) -> Option<Fault> {
         .with_consequence("the second one crash-loops, and the Deployment never completes");
     let name = chart.get("csi-driver-nfs.controller.name").and_then(|entry| entry.value.as_str());
     let app = name.unwrap_or("csi-nfs-controller").to_owned();
-    let right = spread_setting(NFS, match_labels_selector([("app".to_owned(), app)]));
-    Some(fault.with_advice("keep them on different nodes, or run one").with_setting(right))
+    let suggested = spread_setting(NFS, match_labels_selector([("app".to_owned(), app)]));
+    Some(fault.with_advice("keep them on different nodes, or run one").with_setting(suggested))
 }
 
 /// Reports an NFS controller rolling update whose surge pod has no free node.

@@ -23,24 +23,24 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const MAX_REPLICAS: usize = 20;
 
 /// Appends the faults of components that are updated by a rolling update.
-pub fn faults(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
-    for id in chart.enabled_components().filter(|id| rolls(chart, *id)) {
+pub fn faults(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+    for id in chart.enabled_components().filter(|id| uses_rolling_update(chart, *id)) {
         // The host port of the NFS controller decides its rollout, which is reported separately.
         if id.info().health_port_key.is_none() && node_separation(chart, id) == Separation::Enforced
         {
-            found.extend(stall(chart, id).or_else(|| broken_spread(chart, id)));
+            faults.extend(stall_fault(chart, id).or_else(|| broken_spread(chart, id)));
         }
     }
 }
 
-fn rolls(chart: &ConfiguredChart<'_>, id: ComponentId) -> bool {
+fn uses_rolling_update(chart: &ConfiguredChart<'_>, id: ComponentId) -> bool {
     match id.info().strategy_key {
         Some(key) => chart.get(key).and_then(|entry| entry.value.as_str()) == Some("RollingUpdate"),
         None => id != ComponentId::SnapshotController,
     }
 }
 
-fn is(node: &YamlNode, key: &str, value: &str) -> bool {
+fn field_equals(node: &YamlNode, key: &str, value: &str) -> bool {
     node.find(&[key]).and_then(YamlNode::as_str) == Some(value)
 }
 
@@ -53,14 +53,14 @@ fn simulated_rule(rule: &YamlNode) -> Value {
 }
 
 /// Reports a required anti-affinity that leaves no node for the extra pod of a rollout.
-fn stall(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
+fn stall_fault(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> {
     let path = id.info().affinity_key?;
     let affinity = chart.get(path).filter(|entry| is_rendered(id, &entry.value))?;
     let mut rules = affinity.value.find(&["podAntiAffinity"])?.as_map()?.entries.iter();
     let required = rules.find(|entry| entry.key == REQUIRED)?;
     let mut terms = required.value.items().iter();
     let term = terms.find(|it| {
-        is(it, "topologyKey", HOSTNAME_LABEL) && term_mismatch(chart, id, it).is_none()
+        field_equals(it, "topologyKey", HOSTNAME_LABEL) && term_mismatch(chart, id, it).is_none()
     })?;
     let spec = json!({"affinity": {"podAntiAffinity": {REQUIRED: [simulated_rule(term)]}}});
     let nodes = chart.eligible_node_count(id)?;
@@ -86,7 +86,8 @@ fn broken_spread(chart: &ConfiguredChart<'_>, id: ComponentId) -> Option<Fault> 
     let path = id.info().spread_key?;
     let mut constraints = chart.get(path)?.value.items().iter();
     let constraint = constraints.find(|it| {
-        is(it, "topologyKey", HOSTNAME_LABEL) && is(it, "whenUnsatisfiable", "DoNotSchedule")
+        field_equals(it, "topologyKey", HOSTNAME_LABEL)
+            && field_equals(it, "whenUnsatisfiable", "DoNotSchedule")
     })?;
     let mut rule = simulated_rule(constraint);
     json_patch::merge(&mut rule, &json!({"maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}));

@@ -45,14 +45,14 @@ const API_FIELDS: &[(&str, &[&str])] = &[
     ("affinity", &["nodeAffinity", "podAffinity", "podAntiAffinity"]),
 ];
 
-/// Appends the key and type faults to `found`. Returns whether the input is a values file at all.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) -> bool {
+/// Appends the key and type faults to `faults`. Returns whether the input is a values file at all.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) -> bool {
     let root = &chart.values.root;
     if let (Some(first), Some(kind)) = (root.get("apiVersion"), root.get("kind")) {
-        found.push(manifest_fault(first, kind));
+        faults.push(manifest_fault(first, kind));
         return false;
     }
-    let mut shape = ShapeChecker { chart, found };
+    let mut shape = ShapeChecker { chart, faults };
     shape.check_map("", root);
     for (key, at) in &chart.values.unread {
         let fault = Fault::at(
@@ -62,7 +62,7 @@ pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) -> bool {
             "helm reads only the first document of a file, and this is another",
         );
         let fault = fault.with_consequence("nothing from here on has an effect");
-        shape.found.push(
+        shape.faults.push(
             fault.with_advice("remove the `---` above, or give helm a file of its own with -f"),
         );
     }
@@ -88,7 +88,7 @@ fn manifest_fault(first: &MapEntry, kind: &MapEntry) -> Fault {
 
 struct ShapeChecker<'a> {
     chart: &'a ConfiguredChart<'a>,
-    found: &'a mut Vec<Fault>,
+    faults: &'a mut Vec<Fault>,
 }
 
 impl ShapeChecker<'_> {
@@ -100,16 +100,16 @@ impl ShapeChecker<'_> {
         let mut rest = map.entries.as_slice();
         while let Some(entry) = rest.first() {
             let below = join_path(path, &entry.key);
-            let slip = UnderIndentedBlock::find_after(self.chart, path, rest)
+            let under_indented = UnderIndentedBlock::find_after(self.chart, path, rest)
                 .filter(|_| !is_in_disabled_component(self.chart, &below));
-            rest = &rest[1 + slip.as_ref().map_or(0, UnderIndentedBlock::entry_count)..];
-            match (slip, schema::key_type(&below).filter(|_| !entry.key.contains('.'))) {
+            rest = &rest[1 + under_indented.as_ref().map_or(0, UnderIndentedBlock::entry_count)..];
+            match (under_indented, schema::key_type(&below).filter(|_| !entry.key.contains('.'))) {
                 _ if shared && entry.key == "global" => {}
-                (Some(slip), _) => {
+                (Some(under_indented), _) => {
                     let empty_parent = null_map_fault(self.chart, &below, entry);
-                    self.found.push(slip.explain(self.chart, empty_parent));
+                    self.faults.push(under_indented.explain(self.chart, empty_parent));
                 }
-                (None, Some(takes)) => self.check_entry(&below, takes, entry, map),
+                (None, Some(key_type)) => self.check_entry(&below, key_type, entry, map),
                 (None, None) => self.report_unknown(path, entry, map),
             }
         }
@@ -127,11 +127,11 @@ impl ShapeChecker<'_> {
                 format!("`{key}` is given again in line {line}, and only that one counts"),
             );
             let fault = fault.with_consequence("nothing that stands below this one has an effect");
-            self.found.push(fault.with_advice("put both into one"));
+            self.faults.push(fault.with_advice("put both into one"));
         }
     }
 
-    fn check_entry(&mut self, path: &str, takes: KeyType, entry: &MapEntry, map: &YamlMap) {
+    fn check_entry(&mut self, path: &str, key_type: KeyType, entry: &MapEntry, map: &YamlMap) {
         let value = &entry.value;
         if let Some((minor, patch)) = self.chart.values.release.location.required_version(path) {
             let message = format!("charts before 0.{minor}.{patch} do not read `{path}`");
@@ -139,17 +139,17 @@ impl ShapeChecker<'_> {
             let fault = fault
                 .with_rendered(describe_default(path, path))
                 .with_consequence(consequence_if_unset(path));
-            return self.found.push(fault.with_advice("upgrade the chart, or leave it out"));
+            return self.faults.push(fault.with_advice("upgrade the chart, or leave it out"));
         }
-        match (takes, &value.data) {
-            (KeyType::Misspelled(meant), _) => self.report_misplaced(path, meant, entry, map),
+        match (key_type, &value.data) {
+            (KeyType::Misspelled(intended), _) => self.report_misplaced(path, intended, entry, map),
             (KeyType::Ignored(instead), _) => self.report_ignored(path, instead, entry, map),
             (KeyType::Section(_), YamlData::Map(map)) => self.check_map(path, map),
             // A disabled component is not rendered, so its null maps do no harm.
             (KeyType::Section(_), YamlData::Null) if is_in_disabled_component(self.chart, path) => {
             }
             (KeyType::Section(_), YamlData::Null) => {
-                self.found.push(null_map_fault(self.chart, path, entry))
+                self.faults.push(null_map_fault(self.chart, path, entry))
             }
             // Null removes the default, which is valid for any type.
             (KeyType::Any, _) | (_, YamlData::Null) => {}
@@ -162,60 +162,60 @@ impl ShapeChecker<'_> {
                 items.iter().for_each(|item| self.check_list_item(path, item, entry))
             }
             (KeyType::StringList, YamlData::List(_)) => {}
-            _ => self.found.push(self.wrong_type_fault(path, takes, entry)),
+            _ => self.faults.push(self.wrong_type_fault(path, key_type, entry)),
         }
     }
 
     /// Reports a key that is a known misspelling or is in the wrong place.
-    fn report_misplaced(&mut self, path: &str, meant: &str, entry: &MapEntry, map: &YamlMap) {
-        let (place, right) = meant.rsplit_once('.').unwrap_or(("", meant));
-        let here = path.rsplit_once('.').map_or("", |(place, _)| place);
+    fn report_misplaced(&mut self, path: &str, intended: &str, entry: &MapEntry, map: &YamlMap) {
+        let (map_path, correct) = intended.rsplit_once('.').unwrap_or(("", intended));
+        let here = path.rsplit_once('.').map_or("", |(map_path, _)| map_path);
         let fault =
             Fault::at(code_for_path(path, Code::ValuesWrongKey), entry.span, path, String::new());
         let fault = fault
-            .with_rendered(describe_default(path, meant))
-            .with_consequence(consequence_if_unset(meant));
-        self.found.push(if place == here && map.get(right).is_some() {
+            .with_rendered(describe_default(path, intended))
+            .with_consequence(consequence_if_unset(intended));
+        self.faults.push(if map_path == here && map.get(correct).is_some() {
             Fault {
                 message: format!(
-                    "the chart reads `{right}`, which is here too, and not `{}`",
+                    "the chart reads `{correct}`, which is here too, and not `{}`",
                     entry.key
                 ),
                 consequence: "what reads manifests strictly rejects the field".to_owned(),
                 renders: "a field that the API server does not know".to_owned(),
                 ..fault.with_advice(format!("remove `{}`", entry.key))
             }
-        } else if place == here && would_disable(meant, &entry.value) {
+        } else if map_path == here && would_disable(intended, &entry.value) {
             Fault {
-                message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
+                message: format!("the chart does not read `{}` here, but `{correct}`", entry.key),
                 consequence: "it has no effect, so the component is there".to_owned(),
                 ..fault.with_advice(format!(
-                    "remove it: with `{right}` the next upgrade would delete the component"
+                    "remove it: with `{correct}` the next upgrade would delete the component"
                 ))
             }
-        } else if place == here && self.is_single_replica_pdb(place) {
+        } else if map_path == here && self.is_single_replica_pdb(map_path) {
             Fault {
-                message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
+                message: format!("the chart does not read `{}` here, but `{correct}`", entry.key),
                 consequence: "a PDB over one replica would stop every drain".to_owned(),
                 ..fault
                     .with_advice(format!(
-                        "run two replicas or more and write `{right}`, or remove it"
+                        "run two replicas or more and write `{correct}`, or remove it"
                     ))
-                    .with_edit(self.rename_edit(here, entry, right))
+                    .with_edit(self.rename_edit(here, entry, correct))
             }
-        } else if place == here {
+        } else if map_path == here {
             Fault {
-                message: format!("the chart does not read `{}` here, but `{right}`", entry.key),
+                message: format!("the chart does not read `{}` here, but `{correct}`", entry.key),
                 ..fault
-                    .with_advice(format!("write `{right}`"))
-                    .with_edit(self.rename_edit(here, entry, right))
+                    .with_advice(format!("write `{correct}`"))
+                    .with_edit(self.rename_edit(here, entry, correct))
             }
         } else if let Some(advice) = indentation::indent_advice(self.chart, here, entry, map) {
             Fault { message: format!("nothing reads `{path}`"), ..fault.with_advice(advice) }
         } else {
             Fault {
-                message: format!("nothing reads `{path}`; the key is `{meant}`"),
-                ..fault.with_advice(format!("move it to `{meant}`"))
+                message: format!("nothing reads `{path}`; the key is `{intended}`"),
+                ..fault.with_advice(format!("move it to `{intended}`"))
             }
         });
     }
@@ -240,27 +240,27 @@ impl ShapeChecker<'_> {
             }
             false => format!("remove it: {instead}"),
         };
-        let place = path.rsplit_once('.').map_or("", |(place, _)| place);
-        let fix = indentation::indent_advice(self.chart, place, entry, map).unwrap_or(fix);
-        self.found.push(fault.with_advice(fix));
+        let map_path = path.rsplit_once('.').map_or("", |(map_path, _)| map_path);
+        let fix = indentation::indent_advice(self.chart, map_path, entry, map).unwrap_or(fix);
+        self.faults.push(fault.with_advice(fix));
     }
 
     /// Reports a key that the chart does not have.
-    fn report_unknown(&mut self, place: &str, entry: &MapEntry, map: &YamlMap) {
+    fn report_unknown(&mut self, map_path: &str, entry: &MapEntry, map: &YamlMap) {
         let key = &entry.key;
-        let path = join_path(place, key);
+        let path = join_path(map_path, key);
         // Keys with these prefixes, and keys that hold an anchor, are the user's own YAML helpers.
-        let own = key.starts_with("x-") || key.starts_with(['_', '.']);
-        let carries = |at: &Span| {
+        let is_helper = key.starts_with("x-") || key.starts_with(['_', '.']);
+        let is_in_entry = |at: &Span| {
             at.file == entry.span.file
                 && (entry.span.start..=entry.value.span.end).contains(&at.start)
         };
         // SOPS stores its decryption metadata under this key.
-        let sealed = key == "sops" && entry.value.find(&["mac"]).is_some();
-        if own
-            || sealed
-            || self.chart.values.anchors.iter().any(carries)
-            || place.is_empty() && HELM_GET_HEADERS.contains(&key.as_str())
+        let is_sops_metadata = key == "sops" && entry.value.find(&["mac"]).is_some();
+        if is_helper
+            || is_sops_metadata
+            || self.chart.values.anchors.iter().any(is_in_entry)
+            || map_path.is_empty() && HELM_GET_HEADERS.contains(&key.as_str())
         {
             return;
         }
@@ -274,18 +274,18 @@ impl ShapeChecker<'_> {
             let value = self.chart.values.sources[entry.span.file].slice(entry.value.span);
             let value = if value.contains('\n') { "…" } else { value };
             let fix = format!("write `{nested}: {value}{braces}`; the dots are for helm's --set");
-            self.found.push(fault.with_consequence(consequence_if_unset(&path)).with_advice(fix));
+            self.faults.push(fault.with_consequence(consequence_if_unset(&path)).with_advice(fix));
             return;
         }
         if let Some(odd) = key.chars().find(|character| !character.is_ascii_graphic()) {
             let plain: String = key.chars().filter(char::is_ascii_graphic).collect();
-            let known = schema::key_type(&join_path(place, &plain)).is_some();
+            let known = schema::key_type(&join_path(map_path, &plain)).is_some();
             let fault = fault(format!(
                 "the key has the character U+{:04X} in it, which nothing reads",
                 u32::from(odd)
             ));
-            let rename = known.then(|| self.rename_edit(place, entry, &plain)).flatten();
-            self.found.push(
+            let rename = known.then(|| self.rename_edit(map_path, entry, &plain)).flatten();
+            self.faults.push(
                 fault
                     .with_consequence(consequence_if_unset(&path))
                     .with_advice(format!("write `{plain}`"))
@@ -293,37 +293,37 @@ impl ShapeChecker<'_> {
             );
             return;
         }
-        let what = if place.is_empty() { "the chart" } else { place };
+        let parent = if map_path.is_empty() { "the chart" } else { map_path };
         let unknown =
-            fault(format!("{what} has no key `{key}`")).with_consequence("it has no effect");
+            fault(format!("{parent} has no key `{key}`")).with_consequence("it has no effect");
         // A near miss in the same map is more likely than a lost indentation, unless the key above
         // has exactly this child.
-        let is_typo = nearest_name(key, &schema::child_keys(place)).is_some()
+        let is_typo = nearest_name(key, &schema::child_keys(map_path)).is_some()
             && valid_paths_for_key(key).is_empty();
         if let Some(advice) =
-            indentation::indent_advice(self.chart, place, entry, map).filter(|_| !is_typo)
+            indentation::indent_advice(self.chart, map_path, entry, map).filter(|_| !is_typo)
         {
-            return self.found.push(unknown.with_advice(advice));
+            return self.faults.push(unknown.with_advice(advice));
         }
-        let Some(meant) = suggest_key(place, key) else {
+        let Some(intended) = suggest_key(map_path, key) else {
             // The Topograph subchart, whose keys are not checked, may read further global keys.
-            if place != "global" || !self.chart.bool_or("topograph.enabled", false) {
-                self.found.push(unknown.with_advice(move_or_remove(place, key)));
+            if map_path != "global" || !self.chart.bool_or("topograph.enabled", false) {
+                self.faults.push(unknown.with_advice(move_or_remove(map_path, key)));
             }
             return;
         };
-        let (home, right) = meant.rsplit_once('.').unwrap_or(("", &meant));
-        let rename = (home == place && map.get(right).is_none())
-            .then(|| self.rename_edit(place, entry, right));
-        let fault = fault(format!("nothing reads `{path}`; did you mean `{meant}`?"));
-        let fix = if home == place {
-            format!("write `{right}`")
+        let (intended_parent, correct) = intended.rsplit_once('.').unwrap_or(("", &intended));
+        let rename = (intended_parent == map_path && map.get(correct).is_none())
+            .then(|| self.rename_edit(map_path, entry, correct));
+        let fault = fault(format!("nothing reads `{path}`; did you mean `{intended}`?"));
+        let fix = if intended_parent == map_path {
+            format!("write `{correct}`")
         } else {
-            format!("move it to `{meant}`")
+            format!("move it to `{intended}`")
         };
-        self.found.push(
+        self.faults.push(
             fault
-                .with_consequence(consequence_if_unset(&meant))
+                .with_consequence(consequence_if_unset(&intended))
                 .with_advice(fix)
                 .with_edit(rename.flatten()),
         );
@@ -331,8 +331,8 @@ impl ShapeChecker<'_> {
 
     /// Returns the edit that renames a key. Returns `None` if the key comes from an alias, or if
     /// the rename would disable a component.
-    fn rename_edit(&self, place: &str, entry: &MapEntry, name: &str) -> Option<TextEdit> {
-        if would_disable(&join_path(place, name), &entry.value) {
+    fn rename_edit(&self, map_path: &str, entry: &MapEntry, name: &str) -> Option<TextEdit> {
+        if would_disable(&join_path(map_path, name), &entry.value) {
             return None;
         }
         let written = self.chart.values.sources[entry.span.file].slice(entry.span);
@@ -361,7 +361,7 @@ impl ShapeChecker<'_> {
             );
             let edit = (written == text)
                 .then(|| TextEdit { span: entry.value.span, text: format!("\"{text}\"") });
-            self.found.push(if entry.key.starts_with("node-role.kubernetes.io/") {
+            self.faults.push(if entry.key.starts_with("node-role.kubernetes.io/") {
                 fault.with_advice(format!(
                     "write \"{text}\", or \"\", as your nodes have it: kubectl get nodes \
                         --show-labels"
@@ -392,7 +392,7 @@ impl ShapeChecker<'_> {
             Some(edit) => format!("write `{}`", edit.text),
             None => "write a map".to_owned(),
         };
-        self.found.push(fault.with_advice(fix).with_edit(edit));
+        self.faults.push(fault.with_advice(fix).with_edit(edit));
     }
 
     /// Checks the field names of a structure that is passed to the API server unchanged.
@@ -410,39 +410,39 @@ impl ShapeChecker<'_> {
                 }
                 continue;
             }
-            let right = nearest_name(&entry.key, fields);
+            let correct = nearest_name(&entry.key, fields);
             let fault = Fault::at(
                 Code::ValuesWrongKey,
                 entry.span,
                 &below,
-                match right {
-                    Some(right) => {
-                        format!("the API server knows no `{}` here, but `{right}`", entry.key)
+                match correct {
+                    Some(correct) => {
+                        format!("the API server knows no `{}` here, but `{correct}`", entry.key)
                     }
                     None => format!("the API server knows no `{}` here", entry.key),
                 },
             );
             let fault = fault.with_rendered("a field that the API server drops").with_consequence(
-                match right {
+                match correct {
                     Some("labelSelector") => {
                         "the constraint counts no pod, and spreads nothing".to_owned()
                     }
                     _ => "it has no effect".to_owned(),
                 },
             );
-            let rename = right
-                .filter(|right| map.get(right).is_none())
-                .and_then(|right| self.rename_edit(path, entry, right));
-            let fix = right
-                .map(|right| format!("write `{right}`"))
+            let rename = correct
+                .filter(|correct| map.get(correct).is_none())
+                .and_then(|correct| self.rename_edit(path, entry, correct));
+            let fix = correct
+                .map(|correct| format!("write `{correct}`"))
                 .or_else(|| indentation::advice_after_blank(self.chart, entry, map))
                 .unwrap_or_else(|| "remove it".to_owned());
-            self.found.push(fault.with_advice(fix).with_edit(rename));
+            self.faults.push(fault.with_advice(fix).with_edit(rename));
         }
     }
 
-    fn wrong_type_fault(&self, path: &str, takes: KeyType, entry: &MapEntry) -> Fault {
-        let (wanted, right) = match (takes, entry.value.as_str()) {
+    fn wrong_type_fault(&self, path: &str, key_type: KeyType, entry: &MapEntry) -> Fault {
+        let (wanted, correct) = match (key_type, entry.value.as_str()) {
             (KeyType::Bool, text) => {
                 ("true or false", text.filter(|text| ["true", "false"].contains(text)))
             }
@@ -458,7 +458,7 @@ impl ShapeChecker<'_> {
             (KeyType::MapList | KeyType::StringList, _) => ("a list", None),
             _ => ("a map", None),
         };
-        let kind = match (&entry.value.data, takes) {
+        let kind = match (&entry.value.data, key_type) {
             (YamlData::Text(text), _) if text.len() < 30 => format!("the text \"{text}\""),
             (data, _) => data.type_name().to_owned(),
         };
@@ -469,12 +469,13 @@ impl ShapeChecker<'_> {
             format!("`{}` takes {wanted}, and this is {kind}", entry.key),
         );
         let fault = fault.with_consequence("helm stops: nothing is installed");
-        let edit = right.map(|right| TextEdit { span: entry.value.span, text: right.to_owned() });
+        let edit =
+            correct.map(|correct| TextEdit { span: entry.value.span, text: correct.to_owned() });
         let written = self.chart.values.sources[entry.span.file].slice(entry.value.span);
         fault
-            .with_advice(right.map_or_else(
+            .with_advice(correct.map_or_else(
                 || format!("write {wanted}"),
-                |right| format!("write `{}: {right}`", entry.key),
+                |correct| format!("write `{}: {correct}`", entry.key),
             ))
             .with_edit(
                 edit.filter(|_| !written.starts_with('*') && !would_disable(path, &entry.value)),
@@ -501,7 +502,7 @@ impl ShapeChecker<'_> {
                 "images, tolerations and configuration of the chart that they were copied from",
             )
             .with_consequence("after an upgrade the new chart runs the old images");
-        self.found.push(fault.with_advice(
+        self.faults.push(fault.with_advice(
             "keep what is your own: `helm get values RELEASE`, without -a, prints that",
         ));
     }
@@ -554,16 +555,16 @@ fn code_for_path(path: &str, within: Code) -> Code {
 
 /// Suggests the path of the intended key: a similar key in the same map, or else the only key with
 /// that name elsewhere.
-fn suggest_key(place: &str, key: &str) -> Option<String> {
-    let here = schema::child_keys(place);
-    if let Some(right) = nearest_name(key, &here) {
-        return Some(join_path(place, right));
+fn suggest_key(map_path: &str, key: &str) -> Option<String> {
+    let here = schema::child_keys(map_path);
+    if let Some(correct) = nearest_name(key, &here) {
+        return Some(join_path(map_path, correct));
     }
     let all = valid_paths_for_key(key);
     let below: Vec<&str> = all
         .iter()
         .copied()
-        .filter(|path| !place.is_empty() && path.starts_with(&format!("{place}.")))
+        .filter(|path| !map_path.is_empty() && path.starts_with(&format!("{map_path}.")))
         .collect();
     match (below.as_slice(), all.as_slice()) {
         ([one], _) | ([], [one]) => Some((*one).to_owned()),
@@ -575,17 +576,17 @@ fn suggest_key(place: &str, key: &str) -> Option<String> {
 fn valid_paths_for_key(key: &str) -> Vec<&'static str> {
     let live = KEYS
         .iter()
-        .filter(|(_, takes)| !matches!(takes, KeyType::Misspelled(_) | KeyType::Ignored(_)));
+        .filter(|(_, key_type)| !matches!(key_type, KeyType::Misspelled(_) | KeyType::Ignored(_)));
     let named =
         |path: &&str| path.rsplit('.').next().is_some_and(|name| same_normalized(name, key));
     live.map(|(path, _)| *path).filter(named).collect()
 }
 
 /// Advises on a key that has no single correct place.
-fn move_or_remove(place: &str, key: &str) -> String {
-    let homes = valid_paths_for_key(key);
-    let below = homes.iter().find(|path| path.starts_with(&format!("{place}.")));
-    match below.or(homes.first()) {
+fn move_or_remove(map_path: &str, key: &str) -> String {
+    let valid_paths = valid_paths_for_key(key);
+    let below = valid_paths.iter().find(|path| path.starts_with(&format!("{map_path}.")));
+    match below.or(valid_paths.first()) {
         Some(example) => format!("move it below the component that it is for, such as `{example}`"),
         None => "remove it".to_owned(),
     }
@@ -611,31 +612,33 @@ fn normalized_bytes(text: &str) -> impl Iterator<Item = u8> {
 const MAX_UNAVAILABLE: &str = "podDisruptionBudget.maxUnavailable";
 
 /// Describes what the chart renders when the intended key is not set.
-fn describe_default(path: &str, meant: &str) -> &'static str {
-    match meant {
-        _ if meant.ends_with(MAX_UNAVAILABLE) => "the PDB by its minAvailable",
-        _ if meant.contains("podDisruptionBudget") => "no PDB for it",
-        _ if meant.ends_with("replicas") || meant.ends_with("replicaCount") => "one replica",
-        _ if meant.contains("ffinity") || meant.contains("topologySpread") => "no such constraint",
+fn describe_default(path: &str, intended: &str) -> &'static str {
+    match intended {
+        _ if intended.ends_with(MAX_UNAVAILABLE) => "the PDB by its minAvailable",
+        _ if intended.contains("podDisruptionBudget") => "no PDB for it",
+        _ if intended.ends_with("replicas") || intended.ends_with("replicaCount") => "one replica",
+        _ if intended.contains("ffinity") || intended.contains("topologySpread") => {
+            "no such constraint"
+        }
         _ if path.contains("olerations") => "the default tolerations",
         _ => "the chart's default",
     }
 }
 
 /// Describes the consequence of the intended key not being set.
-fn consequence_if_unset(meant: &str) -> &'static str {
-    match meant {
-        _ if meant.ends_with(MAX_UNAVAILABLE) => {
+fn consequence_if_unset(intended: &str) -> &'static str {
+    match intended {
+        _ if intended.ends_with(MAX_UNAVAILABLE) => {
             "a drain may take as many replicas together as minAvailable leaves"
         }
-        _ if meant.contains("podDisruptionBudget") && meant.starts_with("kueue") => {
+        _ if intended.contains("podDisruptionBudget") && intended.starts_with("kueue") => {
             "a drain may take every replica together, and then no pod can be created"
         }
-        _ if meant.contains("podDisruptionBudget") => "a drain may take every replica together",
-        _ if meant.ends_with("replicas") || meant.ends_with("replicaCount") => {
+        _ if intended.contains("podDisruptionBudget") => "a drain may take every replica together",
+        _ if intended.ends_with("replicas") || intended.ends_with("replicaCount") => {
             "no other replica takes over when its node is lost"
         }
-        _ if meant.contains("ffinity") || meant.contains("topologySpread") => {
+        _ if intended.contains("ffinity") || intended.contains("topologySpread") => {
             "replicas may share a node, and be lost with it"
         }
         _ => "it has no effect",

@@ -27,8 +27,8 @@ pub(super) enum Separation {
     No,
 }
 
-/// Appends the topology spread faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+/// Appends the topology spread faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components() {
         let Some(path) = id.info().spread_key else { continue };
         let mut seen: Vec<(&str, &str)> = Vec::new();
@@ -36,11 +36,11 @@ pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
             if item.as_map().is_none() {
                 continue;
             }
-            found.extend(selector_fault(chart, id, path, item));
+            faults.extend(selector_fault(chart, id, path, item));
             let text = |key| item.find(&[key]).and_then(YamlNode::as_str).unwrap_or_default();
             let pair = (text("topologyKey"), text("whenUnsatisfiable"));
             match rejection_reason(item, pair, seen.contains(&pair)) {
-                Some(why) => found.push(rejected_constraint(item, path, &why)),
+                Some(why) => faults.push(rejected_constraint(item, path, &why)),
                 None => seen.push(pair),
             }
         }
@@ -81,7 +81,7 @@ fn selector_fault(
     let entry =
         item.as_map()?.entries.iter().find(|entry| entry.key.eq_ignore_ascii_case("labelSelector"));
     let labels = ordered_map([("matchLabels", own_labels(chart, id))]);
-    let right = format!("labelSelector: {}", to_flow_yaml(&labels));
+    let suggested = format!("labelSelector: {}", to_flow_yaml(&labels));
     let Some(entry) = entry else {
         // The worker's template adds its own selector.
         if id == ComponentId::Worker {
@@ -98,17 +98,17 @@ fn selector_fault(
             .with_consequence("it spreads nothing, and holds nothing back");
         return Some(
             fault
-                .with_advice(format!("add `{right}`"))
-                .with_edit(add_selector_edit(chart, item, &right)),
+                .with_advice(format!("add `{suggested}`"))
+                .with_edit(add_selector_edit(chart, item, &suggested)),
         );
     };
     if entry.key != "labelSelector" {
         return None;
     }
-    let all = |node: &YamlNode| {
+    let has_only_empty_fields = |node: &YamlNode| {
         node.as_map().is_some_and(|map| map.entries.iter().all(|entry| entry.value.is_empty()))
     };
-    if entry.value.is_empty() || all(&entry.value) {
+    if entry.value.is_empty() || has_only_empty_fields(&entry.value) {
         let fault = Fault::at(
             Code::ValuesMissingSelector,
             entry.span,
@@ -131,7 +131,7 @@ fn selector_fault(
                 ..fault
                     .with_rendered("the constraint as it is")
                     .with_consequence("it spreads nothing, and holds nothing back")
-                    .with_advice(format!("write `{right}`"))
+                    .with_advice(format!("write `{suggested}`"))
                     .with_edit(
                         written.starts_with('{').then(|| TextEdit {
                             span: entry.value.span,
@@ -142,18 +142,18 @@ fn selector_fault(
         });
     }
     let pod = pod_labels(chart, id);
-    let (at, what) =
+    let (at, reason) =
         first_mismatch(&pod, entry).or_else(|| other_components_matched(chart, id, entry))?;
     let fault = Fault::at(
         Code::ValuesSelectorMismatch,
         at.0,
         join_path(path, &format!("labelSelector{}", at.1)),
-        format!("the constraint does not count {title}'s pods alone: {what}"),
+        format!("the constraint does not count {title}'s pods alone: {reason}"),
     );
     let fault = fault
         .with_rendered("the constraint as it is")
         .with_consequence("it keeps no two replicas apart");
-    Some(fault.with_advice(format!("write `{right}`")))
+    Some(fault.with_advice(format!("write `{suggested}`")))
 }
 
 /// Returns the edit that adds a selector to a constraint. In block style, it goes on a new line
@@ -161,13 +161,13 @@ fn selector_fault(
 fn add_selector_edit(
     chart: &ConfiguredChart<'_>,
     item: &YamlNode,
-    right: &str,
+    suggested: &str,
 ) -> Option<TextEdit> {
     let source = &chart.values.sources[item.span.file];
     if source.slice(item.span).starts_with('{') {
         let end = item.span.end - 1;
         let at = super::Span { start: end, end, ..item.span };
-        return Some(TextEdit { span: at, text: format!(", {right}") });
+        return Some(TextEdit { span: at, text: format!(", {suggested}") });
     }
     let plain = |entry: &&MapEntry| {
         !matches!(entry.value.data, YamlData::Map(_) | YamlData::List(_) | YamlData::Null)
@@ -179,14 +179,14 @@ fn add_selector_edit(
     let newline = if source.text[end..].starts_with("\r\n") { "\r\n" } else { "\n" };
     let column = source.excerpt(entry.span.start, entry.span.start).column() - 1;
     let at = super::Span { start: end, end, ..item.span };
-    Some(TextEdit { span: at, text: format!("{newline}{:column$}{right}", "") })
+    Some(TextEdit { span: at, text: format!("{newline}{:column$}{suggested}", "") })
 }
 
 /// Returns the labels that distinguish a component's pods from all others.
 fn own_labels(chart: &ConfiguredChart<'_>, id: ComponentId) -> HelmValue {
     let labels = pod_labels(chart, id);
-    let told = labels.into_iter().filter(|(key, _)| identifies_component(id, key));
-    ordered_map(told.filter_map(|(key, value)| Some((key, HelmValue::Text(value?)))))
+    let identifying = labels.into_iter().filter(|(key, _)| identifies_component(id, key));
+    ordered_map(identifying.filter_map(|(key, value)| Some((key, HelmValue::Text(value?)))))
 }
 
 /// Returns whether a label key is one of those that identify the component's pods.
@@ -201,11 +201,11 @@ fn identifies_component(id: ComponentId, key: &str) -> bool {
 /// A wildcard prefix in a label value, for the part that depends on the release name.
 const WILDCARD: &str = "*";
 
-/// Returns whether `value` matches the pattern `has`, which may start with the wildcard.
-fn label_may_match(has: &str, value: &str) -> bool {
-    match has.strip_prefix(WILDCARD) {
+/// Returns whether `value` matches the pattern `actual`, which may start with the wildcard.
+fn label_may_match(actual: &str, value: &str) -> bool {
+    match actual.strip_prefix(WILDCARD) {
         Some(end) => value.ends_with(end),
-        None => has == value,
+        None => actual == value,
     }
 }
 
@@ -290,32 +290,32 @@ fn first_mismatch(
     let wanted = selector.value.find(&["matchLabels"]).and_then(YamlNode::as_map);
     for entry in wanted.map(|map| map.entries.as_slice()).unwrap_or_default() {
         let value = entry.value.as_str().unwrap_or_default();
-        let what = match pod.iter().find(|(key, _)| *key == entry.key) {
+        let reason = match pod.iter().find(|(key, _)| *key == entry.key) {
             None => format!("they have no label `{}`", entry.key),
-            Some((_, Some(has))) if !label_may_match(has, value) => {
-                match has.strip_prefix(WILDCARD) {
+            Some((_, Some(actual))) if !label_may_match(actual, value) => {
+                match actual.strip_prefix(WILDCARD) {
                     Some(end) => format!("their `{}` ends in {end}, and is not {value}", entry.key),
-                    None => format!("their `{}` is {has}, not {value}", entry.key),
+                    None => format!("their `{}` is {actual}, not {value}", entry.key),
                 }
             }
             Some((INSTANCE_LABEL, None)) if !may_name_release(value) => foreign_instance(value),
             Some(_) => continue,
         };
-        return Some(((entry.span, format!(".matchLabels.{}", entry.key)), what));
+        return Some(((entry.span, format!(".matchLabels.{}", entry.key)), reason));
     }
     for item in selector.value.find(&["matchExpressions"]).map(YamlNode::items).unwrap_or_default()
     {
         let key = item.find(&["key"]).and_then(YamlNode::as_str).unwrap_or_default();
-        let has = pod.iter().find(|(known, _)| *known == key);
-        if let (Some((INSTANCE_LABEL, None)), Some(name)) = (has, only_foreign_instances(item)) {
+        let actual = pod.iter().find(|(known, _)| *known == key);
+        if let (Some((INSTANCE_LABEL, None)), Some(name)) = (actual, only_foreign_instances(item)) {
             return Some(((item.span, ".matchExpressions".to_owned()), foreign_instance(name)));
         }
-        if has.is_some_and(|(_, value)| {
+        if actual.is_some_and(|(_, value)| {
             value.as_ref().is_none_or(|value| value.starts_with(WILDCARD))
         }) {
             continue;
         }
-        let labels = has.and_then(|(key, value)| Some(((*key).to_owned(), value.clone()?)));
+        let labels = actual.and_then(|(key, value)| Some(((*key).to_owned(), value.clone()?)));
         if !selector_matches(&serde_json::json!({"matchExpressions": [item.to_json()]}), labels) {
             return Some((
                 (item.span, ".matchExpressions".to_owned()),
@@ -356,7 +356,7 @@ pub(super) fn term_mismatch(
 ) -> Option<(super::Span, String)> {
     let mut fields = term.as_map()?.entries.iter();
     let selector = fields.find(|entry| entry.key == "labelSelector")?;
-    first_mismatch(&pod_labels(chart, id), selector).map(|((at, _), what)| (at, what))
+    first_mismatch(&pod_labels(chart, id), selector).map(|((at, _), reason)| (at, reason))
 }
 
 /// Returns a selector for the component's own pods, in YAML flow style.

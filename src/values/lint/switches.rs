@@ -67,9 +67,9 @@ const SWITCHES: &[Switch] = &[
     },
 ];
 
-/// Appends a fault for each disabled component to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
-    found.extend(SWITCHES.iter().filter_map(|switch| disabled_component_fault(chart, switch)));
+/// Appends a fault for each disabled component to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+    faults.extend(SWITCHES.iter().filter_map(|switch| disabled_component_fault(chart, switch)));
 }
 
 fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Option<Fault> {
@@ -87,9 +87,9 @@ fn disabled_component_fault(chart: &ConfiguredChart<'_>, switch: &Switch) -> Opt
         }),
         _ => false,
     };
-    let (home, _) = switch.key.rsplit_once('.')?;
+    let (parent, _) = switch.key.rsplit_once('.')?;
     // An empty `podDisruptionBudget` next to the switch suggests an indentation mistake.
-    let slipped = chart.get(&format!("{home}.podDisruptionBudget"));
+    let slipped = chart.get(&format!("{parent}.podDisruptionBudget"));
     let slipped = slipped.is_some_and(|budget| budget.value.data == YamlData::Null);
     let fault = fault.with_rendered("nothing of it");
     Some(match (gone, slipped) {
@@ -122,8 +122,8 @@ fn is_off(key: &str, value: &YamlNode) -> bool {
 /// Returns whether `path` belongs to a disabled component.
 pub(super) fn is_in_disabled_component(chart: &ConfiguredChart<'_>, path: &str) -> bool {
     SWITCHES.iter().any(|switch| {
-        let home = switch.key.rsplit_once('.').map_or("", |(home, _)| home);
-        let below = path.strip_prefix(home).is_some_and(|rest| rest.starts_with('.'));
+        let parent = switch.key.rsplit_once('.').map_or("", |(parent, _)| parent);
+        let below = path.strip_prefix(parent).is_some_and(|rest| rest.starts_with('.'));
         below && chart.get(switch.key).is_some_and(|entry| is_off(switch.key, &entry.value))
     })
 }

@@ -38,7 +38,7 @@ fn tolerates_everything(item: &YamlNode) -> bool {
 }
 
 /// Reports DaemonSets whose tolerations keep them off nodes that need them.
-fn check_node_agents(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
+fn check_node_agents(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for (path, title, consequence) in NODE_AGENTS {
         let Some(entry) = chart.get(path).filter(|_| !is_in_disabled_component(chart, path)) else {
             continue;
@@ -53,7 +53,7 @@ fn check_node_agents(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
             format!("this replaces the toleration of every taint that {title} has by default"),
         );
         let every = ordered_map([("operator", "Exists".into())]);
-        found.push(
+        faults.push(
             fault
                 .with_rendered("this list alone")
                 .with_consequence(consequence)
@@ -63,9 +63,9 @@ fn check_node_agents(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
     }
 }
 
-/// Appends the toleration faults to `found`.
-pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
-    check_node_agents(chart, found);
+/// Appends the toleration faults to `faults`.
+pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+    check_node_agents(chart, faults);
     let mut seen = Vec::new();
     for id in chart.enabled_components() {
         let info = id.info();
@@ -90,7 +90,7 @@ pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
             let fault = fault
                 .with_rendered("as written")
                 .with_consequence("evicted pods may be scheduled on the drained node again, and pods on a dead node are never replaced");
-            found.push(
+            faults.push(
                 fault.with_advice("name the taint").with_setting(Some(tolerations_setting(id))),
             );
         } else if !items.is_empty()
@@ -108,7 +108,7 @@ pub fn check(chart: &ConfiguredChart<'_>, found: &mut Vec<Fault>) {
             let fault = fault
                 .with_rendered("this list alone")
                 .with_consequence("it does not run on control-plane nodes any more");
-            found.push(
+            faults.push(
                 fault
                     .with_advice("state those as well")
                     .with_setting(Some(tolerations_setting(id))),
