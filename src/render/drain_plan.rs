@@ -265,7 +265,7 @@ fn headline(doc: &DrainPlan) -> Headline {
     }
 }
 
-/// Says how long the plan takes.
+/// Returns the note with the plan's estimated duration.
 fn duration_note(doc: &DrainPlan) -> Option<Prose> {
     let estimate = doc.estimate.filter(|estimate| estimate.seconds.most > 0)?;
     let unknown = match estimate.unknown_pods {

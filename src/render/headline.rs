@@ -192,7 +192,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
     })
 }
 
-/// Returns a "To do" text that says why it is about something else than the first line.
+/// Returns the "To do" text for a remedy that concerns another object than the first line does.
 fn to_do_for_other_object(lead: &Finding, other: &Finding) -> String {
     let unavoidable = format!("no command avoids that for {}", lead.object.name);
     format!("{unavoidable}. For {}, {}", other.object.name, other.remedy.instruction())

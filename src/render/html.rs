@@ -175,7 +175,7 @@ impl HtmlWriter<'_> {
     fn write_findings(&mut self, items: &[FindingItem]) -> io::Result<()> {
         let key = |item: &FindingItem| (item.code, item.severity, item.accepted);
         for group in items.chunk_by(|one, next| key(one) == key(next)) {
-            // Each finding with a place in a file needs its own edit.
+            // Each finding with a file location needs its own edit.
             let has_locations = group.iter().any(|item| item.location.is_some());
             let few = has_locations || group.len() <= MAX_OPEN_FINDINGS + 1;
             let (open, rest) = group.split_at(if few { group.len() } else { MAX_OPEN_FINDINGS });
@@ -194,7 +194,7 @@ impl HtmlWriter<'_> {
         Ok(())
     }
 
-    /// Writes a finding. One that only informs shows its title until it is opened.
+    /// Writes a finding. An `info` finding without a location starts collapsed.
     fn write_item(&mut self, item: &FindingItem) -> io::Result<()> {
         let is_info = item.severity == Severity::Info;
         let tint = severity_tint(item.severity);

@@ -57,7 +57,7 @@ fn lease_table(doc: &LeaseStatus, wide: bool) -> Table {
     }
     let mut table = Table::new(&headers, 3);
     if !wide {
-        // Without a holding pod, that column is the only one that says why.
+        // If a lease has no holder, only the HOLDER column says why, so it must stay.
         let held = doc.leases.iter().all(|lease| lease.holder.is_some());
         table = table.optional(if held { &["HOLDER", "TRANSITIONS"] } else { &["TRANSITIONS"] });
     }

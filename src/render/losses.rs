@@ -134,7 +134,7 @@ fn list_workloads(losses: &[&WorkloadLoss]) -> String {
         };
         let possible = loss.after.most >= loss.before && loss.after.least < loss.before;
         let (key, name) = ((possible, loss.namespace.as_str()), format!("{}{left}", loss.title()));
-        // Only neighbors share a namespace, which keeps the order by harm.
+        // Group only adjacent workloads by namespace, to preserve the order by harm.
         match groups.last_mut().filter(|(last, _)| *last == key) {
             Some((_, names)) => names.push(name),
             None => groups.push((key, vec![name])),

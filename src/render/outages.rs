@@ -11,11 +11,11 @@ use crate::render::table::{Cell, Table};
 /// Builds a table with at most `rows` outages, and a line that counts the rest.
 pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let down = Vec::from_iter(doc.losses.iter().filter(|loss| loss.is_down()));
-    // The headline says all about a single outage. With unread data, the losses are a worst case.
+    // The headline covers a single outage. With unread data, the losses are only a worst case.
     if rows == 0 || down.len() < 2 || doc.header.provided.is_some() {
         return Vec::new();
     }
-    // One more row takes no more room than counting it.
+    // A single extra row takes no more space than the line that would count it.
     let (shown, rest) = down.split_at(if down.len() - 1 <= rows { down.len() } else { rows });
     let mut table = Table::new(&["WORKLOAD", "DOWN FOR", "AVOIDABLE"], 2);
     for loss in shown {

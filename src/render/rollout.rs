@@ -27,7 +27,7 @@ const BY_HARM: [Code; 8] = [
 ];
 
 impl RolloutPreflight {
-    /// Returns the finding that the headline tells, among those that pass the filter.
+    /// Returns the finding that the headline describes, among those that pass the filter.
     fn worst(&self, filter: impl Fn(&Finding) -> bool) -> Option<&Finding> {
         let open = self.findings.iter().filter(|it| it.affects_verdict() && filter(it));
         open.rev().max_by_key(|it| (it.severity, BY_HARM.iter().position(|code| *code == it.code)))
@@ -45,7 +45,7 @@ impl RolloutPreflight {
         }
     }
 
-    /// Summarizes a result in which no finding counts.
+    /// Summarizes a result in which no finding affects the verdict.
     fn healthy_summary(&self) -> String {
         let is_down = |row: &&RolloutRow| row.lowest == 0 && row.before > 0 && row.replicas > 0;
         let down = Vec::from_iter(self.rollouts.iter().filter(is_down).map(|it| it.name.clone()));

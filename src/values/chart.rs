@@ -36,10 +36,10 @@ const OPERATOR_KEY: (&str, [&str; 4]) =
 /// The keys from which the chart was inferred, where they leave room for doubt.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum ChartEvidence {
-    /// The chart is stated or certain, or no key is the GPUStack chart's.
+    /// The chart is stated or certain, or no key belongs to the GPUStack chart.
     #[default]
     Clear,
-    /// This key is the GPUStack chart's, and none is only the operator's.
+    /// This key belongs to the GPUStack chart, and no key is specific to the operator chart.
     Suggests(&'static str),
     /// The values have a key of each chart.
     Mixed { gpustack: String, at: Span, operator: String },
@@ -96,7 +96,7 @@ pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> 
     match release.evidence {
         ChartEvidence::Clear => {}
         ChartEvidence::Suggests(_) => release.chart = ChartKind::Gpustack,
-        // They are reported together, as one fault.
+        // Remove the GPUStack chart's keys, because one fault reports them all.
         ChartEvidence::Mixed { .. } => {
             gpustack_keys(&root).into_iter().for_each(|(path, _)| remove_entry(&mut root, path));
         }

@@ -143,7 +143,7 @@ pub(in crate::render) fn picture(doc: &DrainPreflight) -> Option<Picture> {
         let CountRange { least, most } = load.after_range;
         (!doc.nodes.contains(&load.node), least <= load.before, Reverse((most, load.before)))
     });
-    // That a drained node gets emptier is no news on its own.
+    // Omit the chart if only the drained nodes change, which is expected.
     if loads.iter().all(|load| doc.nodes.contains(&load.node)) {
         loads.clear();
     }
@@ -210,7 +210,8 @@ fn workload_name(row: &EvictionRow) -> &str {
     }
 }
 
-/// The hash has no vowels (`SafeEncodeString` in apimachinery's `pkg/util/rand/rand.go`).
+/// Returns whether `text` can be a pod template hash, which has no vowels (`SafeEncodeString` in
+/// apimachinery's `pkg/util/rand/rand.go`).
 fn is_template_hash(text: &str) -> bool {
     !text.is_empty() && !text.contains(['a', 'e', 'i', 'o', 'u'])
 }

@@ -16,7 +16,7 @@ pub(super) struct UnderIndentedBlock<'m> {
 }
 
 impl<'m> UnderIndentedBlock<'m> {
-    /// Finds the slipped entries after `entries[0]`, in the map at `map_path`.
+    /// Finds the under-indented entries after `entries[0]`, in the map at `map_path`.
     pub(super) fn find_after(
         chart: &ConfiguredChart<'_>,
         map_path: &str,
@@ -41,7 +41,7 @@ impl<'m> UnderIndentedBlock<'m> {
         Some(Self { parent, lines, ambiguous })
     }
 
-    /// Returns the number of slipped entries.
+    /// Returns the number of under-indented entries.
     pub(super) fn entry_count(&self) -> usize {
         self.lines.len()
     }
@@ -65,7 +65,7 @@ impl<'m> UnderIndentedBlock<'m> {
     }
 }
 
-/// Returns the advice to indent a misplaced entry, if it belongs into the block above it.
+/// Returns the advice to indent a misplaced entry, if it belongs in the block above it.
 pub(super) fn indent_advice(
     chart: &ConfiguredChart<'_>,
     map_path: &str,
@@ -74,7 +74,7 @@ pub(super) fn indent_advice(
 ) -> Option<String> {
     let mut earlier =
         map.entries.iter().rev().filter(|other| is_on_later_line(chart, other, entry));
-    // Skip the lines above that have slipped too.
+    // Skip the lines above that are under-indented too.
     let mut above = earlier.find(|other| is_read(&join_path(map_path, &other.key)))?;
     let mut path = join_path(map_path, &above.key);
     // An empty key whose content is not checked, such as `resources`, accepts any line.
@@ -134,7 +134,7 @@ fn indent_edits(chart: &ConfiguredChart<'_>, entry: &MapEntry, levels: usize) ->
     for line in text.split_inclusive('\n') {
         let content = line.trim_start_matches(' ');
         let depth = line.len() - content.len();
-        // The items of a list may stand in the column of its key.
+        // YAML allows list items at the same indentation as their key.
         let is_item = depth == column && (content.starts_with("- ") || content.trim_end() == "-");
         let is_filler = content.trim().is_empty() || content.starts_with('#') && depth <= column;
         if !is_filler {

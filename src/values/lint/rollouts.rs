@@ -117,7 +117,7 @@ pub(super) fn stalls_on_host_port(replicas: i64, nodes: i64) -> bool {
 }
 
 /// Simulates the restart of a Deployment with the default strategy and one pod on each of the first
-/// nodes. Returns `None` if the replicas do not fit so.
+/// nodes. Returns `None` if there are too few nodes, or too many replicas to simulate.
 fn simulate(spec: &Value, replicas: i64, nodes: i64) -> Option<Predicted> {
     let replicas = usize::try_from(replicas).ok().filter(|it| (1..=MAX_REPLICAS).contains(it))?;
     let nodes = usize::try_from(nodes).ok().filter(|it| *it >= replicas)?.min(2 * MAX_REPLICAS);
