@@ -6,7 +6,7 @@
 //! Every key is written, even if it has the chart's default, because an upgrade that reuses old
 //! values keeps whatever the file omits.
 
-mod cluster;
+mod site;
 mod text;
 
 use crate::gpustack::components::{ComponentId, NAME_LABEL};
