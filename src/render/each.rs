@@ -75,17 +75,10 @@ fn headline(doc: &PerNodePreflights, wide: bool) -> Headline {
 
 /// Counts the drains by outcome and by impact. Each count matches its column in the table.
 fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
-    let all = doc.nodes.len();
-    let count =
-        |is: &dyn Fn(&NodePreflight) -> bool| doc.nodes.iter().filter(|row| is(row)).count();
-    let mut parts = Vec::new();
-    let mut say = |some: usize, one: &str, several: &str| {
-        let of = if parts.is_empty() { pluralize(all, "drain") } else { all.to_string() };
-        parts.extend(
-            (some > 0)
-                .then(|| format!("{some} of {of} {}", singular_or_plural(some, one, several))),
-        );
+    let count = |predicate: &dyn Fn(&NodePreflight) -> bool| {
+        doc.nodes.iter().filter(|row| predicate(row)).count()
     };
+    let mut summary = DrainSummary { total: doc.nodes.len(), clauses: Vec::new() };
     for (one, several) in [
         ("hangs", "hang"),
         ("fails", "fail"),
@@ -95,33 +88,58 @@ fn summarize_outcomes(doc: &PerNodePreflights) -> Vec<String> {
         ("is unknown", "are unknown"),
         ("finishes", "finish"),
     ] {
-        say(count(&|row| outcome_phrase(row) == one), one, several);
+        summary.add_count(count(&|row| outcome_phrase(row) == one), one, several);
     }
     let known = |row: &NodePreflight| row.verdict != Verdict::Unknown;
-    say(
+    summary.add_count(
         count(&|row| !known(row) && row.outcome != DrainOutcome::Unknown),
         "has unknown effects",
         "have unknown effects",
     );
-    let surely =
+    let certainly_down =
         |row: &NodePreflight| row.outages.iter().any(|down| down.kind == OutageKind::NoReadyPod);
-    say(count(&|row| known(row) && surely(row)), "takes a workload down", "take a workload down");
-    say(
-        count(&|row| known(row) && !surely(row) && !row.outages.is_empty()),
+    summary.add_count(
+        count(&|row| known(row) && certainly_down(row)),
+        "takes a workload down",
+        "take a workload down",
+    );
+    summary.add_count(
+        count(&|row| known(row) && !certainly_down(row) && !row.outages.is_empty()),
         "may take a workload down",
         "may take a workload down",
     );
-    say(
+    summary.add_count(
         count(&|row| known(row) && row.pending_pods.least > 0),
         "leaves pods Pending",
         "leave pods Pending",
     );
-    say(
+    summary.add_count(
         count(&|row| known(row) && row.pending_pods.least == 0 && row.pending_pods.most > 0),
         "may leave pods Pending",
         "may leave pods Pending",
     );
-    parts
+    summary.clauses
+}
+
+/// The clauses of the headline, such as `2 of 5 drains hang`.
+struct DrainSummary {
+    total: usize,
+    clauses: Vec<String>,
+}
+
+impl DrainSummary {
+    /// Adds a clause, unless `count` is zero. Only the first clause names the unit.
+    fn add_count(&mut self, count: usize, one: &str, several: &str) {
+        if count == 0 {
+            return;
+        }
+        let total = match self.clauses.is_empty() {
+            true => pluralize(self.total, "drain"),
+            false => self.total.to_string(),
+        };
+        self.clauses
+            .push(format!("{count} of {total} {}", singular_or_plural(count, one, several)));
+    }
 }
 
 /// Returns the phrase for a drain's outcome, used in both the table and the headline.
@@ -182,15 +200,9 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         };
         let codes = Vec::from_iter(row.codes.iter().map(|code| code.as_str()));
         let known = row.verdict != Verdict::Unknown;
-        let cell = |shown: bool, text: String| {
-            Cell::new(if shown {
-                &text
-            } else if known {
-                "-"
-            } else {
-                "?"
-            })
-        };
+        let placeholder = if known { "-" } else { "?" };
+        let cell =
+            |shown: bool, text: String| Cell::new(if shown { text.as_str() } else { placeholder });
         let cells = vec![
             Cell::new(&row.node),
             Cell::new(verdict).tinted(Some(Tint::for_verdict(row.verdict, row.accepted))),
@@ -207,8 +219,8 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         causes.extend(new);
         table.push(cells, Vec::from_iter(new.map(|new| cause_with_nodes(doc, new))));
     }
-    let alone = "Each row assumes that you drain only this node, in the cluster as it is now.";
-    let alone = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(alone).into());
+    let caveat = "Each row assumes that you drain only this node, in the cluster as it is now.";
+    let caveat = (doc.nodes.len() > 1 && doc.by.is_none()).then(|| Prose::text(caveat).into());
     let codes = BTreeSet::from_iter(doc.findings.iter().map(|finding| finding.code.as_str()));
     let codes = (!wide && !codes.is_empty()).then(|| {
         Prose::labelled(
@@ -217,7 +229,7 @@ fn node_blocks(doc: &PerNodePreflights, wide: bool) -> Vec<Block> {
         )
         .into()
     });
-    std::iter::once(table.into()).chain(codes).chain(alone).collect()
+    std::iter::once(table.into()).chain(codes).chain(caveat).collect()
 }
 
 /// Returns why a node's verdict is not `safe`.
@@ -242,9 +254,9 @@ fn cause_with_nodes(doc: &PerNodePreflights, why: &String) -> String {
 /// only the worst and counts the rest.
 pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
     let all = sorted_by_harm(all).into_iter();
-    let of_workloads =
+    let outages =
         all.filter(|it| matches!(it.kind, OutageKind::NoReadyPod | OutageKind::MayHaveNoReadyPod));
-    let names = Vec::from_iter(of_workloads.map(name_with_duration));
+    let names = Vec::from_iter(outages.map(name_with_duration));
     match names.as_slice() {
         [worst, others @ ..] if !wide && !others.is_empty() => {
             format!("{worst} and {} more", others.len())

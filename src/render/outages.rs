@@ -11,11 +11,11 @@ use crate::render::table::{Cell, Table};
 /// Builds a table with at most `rows` outages, and a line that counts the rest.
 pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let down = Vec::from_iter(doc.losses.iter().filter(|loss| loss.is_down()));
-    // The headline says all about a single outage. With unread data, the losses are a worst case.
+    // The headline covers a single outage. With unread data, the losses are only a worst case.
     if rows == 0 || down.len() < 2 || doc.header.provided.is_some() {
         return Vec::new();
     }
-    // One more row takes no more room than counting it.
+    // A single extra row takes no more space than the line that would count it.
     let (shown, rest) = down.split_at(if down.len() - 1 <= rows { down.len() } else { rows });
     let mut table = Table::new(&["WORKLOAD", "DOWN FOR", "AVOIDABLE"], 2);
     for loss in shown {
@@ -53,9 +53,9 @@ fn duration_cell(loss: &WorkloadLoss) -> String {
 
 /// Says whether the advised commands avoid the outage.
 fn avoidable_cell(doc: &DrainPreflight, loss: &WorkloadLoss) -> &'static str {
-    let Some(way) = doc.ways.first().filter(|way| !way.is_unchanged_drain) else { return "-" };
-    let what = Downtime::from_loss(loss).subject;
-    if way.downtime.iter().all(|down| down.subject != what) {
+    let Some(plan) = doc.ways.first().filter(|plan| !plan.is_unchanged_drain) else { return "-" };
+    let subject = Downtime::from_loss(loss).subject;
+    if plan.downtime.iter().all(|down| down.subject != subject) {
         return "yes";
     }
     let findings = doc.findings.iter().filter(|finding| loss.matches_finding(finding));

@@ -148,7 +148,7 @@ impl Table {
             layout.write_row(&headers.iter().collect::<Vec<_>>(), style, out)?;
         }
         for row in &self.rows {
-            let mut standing = Vec::new();
+            let mut in_row = Vec::new();
             let mut moved = Vec::new();
             for (index, cell) in row.cells.iter().enumerate() {
                 // Only the last column moves an overlong cell below the row instead of truncating
@@ -159,7 +159,7 @@ impl Table {
                         || width(&cell.text) <= *columns
                 });
                 if fits {
-                    standing.push(cell);
+                    in_row.push(cell);
                 } else if cell.text != EMPTY_CELL && cell.text != "-" {
                     moved.push(format!(
                         "{}: {}",
@@ -170,7 +170,7 @@ impl Table {
                     ));
                 }
             }
-            layout.write_row(&standing, style, out)?;
+            layout.write_row(&in_row, style, out)?;
             let moved = (!moved.is_empty()).then(|| moved.join("; "));
             let below = row.notes.iter().filter(|_| !row.shares_notes_with_next);
             for text in moved.iter().chain(below) {
@@ -256,22 +256,24 @@ impl Layout {
 mod tests {
     use super::*;
 
+    fn push_row(table: &mut Table, pod: &str, budget: &str, replacement: &str, notes: &[&str]) {
+        table.push(
+            vec![Cell::new("1"), Cell::new(pod), Cell::new(budget), Cell::new(replacement)],
+            notes.iter().map(|text| (*text).to_owned()).collect(),
+        );
+    }
+
     fn table() -> Table {
         let mut table = Table::new(&["ROUND", "POD", "BUDGET", "REPLACEMENT"], 2);
-        let mut row = |pod: &str, budget: &str, replacement: &str, below: &[&str]| {
-            table.push(
-                vec![Cell::new("1"), Cell::new(pod), Cell::new(budget), Cell::new(replacement)],
-                below.iter().map(|text| (*text).to_owned()).collect(),
-            );
-        };
-        row(
+        push_row(
+            &mut table,
             "gpustack-operator-worker-645ff7d7c5-dv2rt",
             "gpustack-operator-worker",
             "Pending",
             &["cp-1: cordoned; 2 nodes: spread on hostname"],
         );
-        row("csi-s3-controller-65d776b67f-vxst2", "", "on cp-2 or cp-3", &[]);
-        row("web-0", "web", "on one of the many nodes that are left", &[]);
+        push_row(&mut table, "csi-s3-controller-65d776b67f-vxst2", "", "on cp-2 or cp-3", &[]);
+        push_row(&mut table, "web-0", "web", "on one of the many nodes that are left", &[]);
         table
     }
 

@@ -36,10 +36,10 @@ const OPERATOR_KEY: (&str, [&str; 4]) =
 /// The keys from which the chart was inferred, where they leave room for doubt.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum ChartEvidence {
-    /// The chart is stated or certain, or no key is the GPUStack chart's.
+    /// The chart is stated or certain, or no key belongs to the GPUStack chart.
     #[default]
     Clear,
-    /// This key is the GPUStack chart's, and none is only the operator's.
+    /// This key belongs to the GPUStack chart, and no key is specific to the operator chart.
     Suggests(&'static str),
     /// The values have a key of each chart.
     Mixed { gpustack: String, at: Span, operator: String },
@@ -96,17 +96,17 @@ pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> 
     match release.evidence {
         ChartEvidence::Clear => {}
         ChartEvidence::Suggests(_) => release.chart = ChartKind::Gpustack,
-        // They are reported together, as one fault.
+        // Remove the GPUStack chart's keys, because one fault reports them all.
         ChartEvidence::Mixed { .. } => {
             gpustack_keys(&root).into_iter().for_each(|(path, _)| remove_entry(&mut root, path));
         }
     }
-    let carries = match release.chart {
+    let is_parent_chart = match release.chart {
         ChartKind::Operator => false,
         ChartKind::Gpustack => true,
         ChartKind::Unknown => has_subchart || is_gpustack,
     };
-    if !carries {
+    if !is_parent_chart {
         return root;
     }
     release.location.prefix = SUBCHART_PREFIX;
@@ -114,17 +114,17 @@ pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> 
     if is_gpustack || find_entry(&root, "worker.gpuVendors").is_some() {
         release.chart = ChartKind::Gpustack;
     }
-    let place = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
-    let mut own = match place.map(|place| root.entries.remove(place)) {
+    let position = root.entries.iter().position(|entry| entry.key == SUBCHART_KEY);
+    let mut operator_values = match position.map(|position| root.entries.remove(position)) {
         Some(MapEntry { value: YamlNode { data: YamlData::Map(map), .. }, .. }) => map,
         _ => YamlMap::default(),
     };
     // Helm passes `global` down to subcharts, and the parent's values take precedence.
     if let Some(global) = root.get("global") {
-        own.merge(YamlMap { entries: vec![global.clone()], overridden: Vec::new() });
+        operator_values.merge(YamlMap { entries: vec![global.clone()], overridden: Vec::new() });
     }
     release.parent_values = root;
-    own
+    operator_values
 }
 
 fn weigh_keys(root: &YamlMap) -> ChartEvidence {

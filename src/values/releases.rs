@@ -36,51 +36,52 @@ pub fn read_releases(
             let raw = unrendered::detect_unrendered(source).filter(|raw| raw.may_break_yaml);
             raw.map_or(error, |raw| raw.to_read_error(source, None))
         };
-        let read = parse_documents(source, file).map_err(raw)?;
-        anchors.extend(read.anchors.iter().copied());
-        layers.push(classify_file(source, read).map_err(raw)?);
+        let documents = parse_documents(source, file).map_err(raw)?;
+        anchors.extend(documents.anchors.iter().copied());
+        layers.push(classify_file(source, documents).map_err(raw)?);
     }
     let mut names: Vec<&str> = Vec::new();
     for layer in &layers {
-        if let FileContents::Releases(held) = layer {
-            names.extend(held.iter().map(|held| held.name.as_str()));
+        if let FileContents::Releases(releases) = layer {
+            names.extend(releases.iter().map(|declared| declared.name.as_str()));
         }
     }
     let mut seen = std::collections::HashSet::new();
     names.retain(|name| seen.insert(*name));
     let names = if names.is_empty() { vec![None] } else { names.into_iter().map(Some).collect() };
-    let one = |name| {
-        let mut values = Values {
-            sources: sources.clone(),
-            anchors: anchors.clone(),
-            release: known.clone(),
-            ..Values::default()
-        };
-        for layer in &layers {
-            values.merge_release(layer, name);
-        }
-        let root = std::mem::take(&mut values.root);
-        values.root = extract_operator_values(root, &mut values.release);
-        unrendered::check_no_placeholders(&values)?;
-        Ok(values)
-    };
-    names.into_iter().map(one).collect()
+    let base = Values { sources, anchors, release: known.clone(), ..Values::default() };
+    names.into_iter().map(|name| build_release(base.clone(), &layers, name)).collect()
 }
 
-fn classify_file(source: &SourceFile, read: Documents) -> Result<FileContents, ReadError> {
-    let Some(found) = declared_releases(source, &read)? else {
-        let root = root_map(source, read.roots.into_iter().next())?;
-        return Ok(FileContents::Values(root, read.unread));
+/// Merges all files into `values` for the release `name`, and extracts the operator's values.
+fn build_release(
+    mut values: Values,
+    layers: &[FileContents],
+    name: Option<&str>,
+) -> Result<Values, ReadError> {
+    for layer in layers {
+        values.merge_release(layer, name);
+    }
+    let root = std::mem::take(&mut values.root);
+    values.root = extract_operator_values(root, &mut values.release);
+    unrendered::check_no_placeholders(&values)?;
+    Ok(values)
+}
+
+fn classify_file(source: &SourceFile, documents: Documents) -> Result<FileContents, ReadError> {
+    let Some(releases) = declared_releases(source, &documents)? else {
+        let root = root_map(source, documents.roots.into_iter().next())?;
+        return Ok(FileContents::Values(root, documents.unread));
     };
-    if let Some(error) = read.later_error {
+    if let Some(error) = documents.later_error {
         return Err(error);
     }
     let ours: Vec<DeclaredRelease> =
-        found.into_iter().filter(|held| held.chart.is_some()).collect();
+        releases.into_iter().filter(|declared| declared.chart.is_some()).collect();
     if !ours.is_empty() {
         return Ok(FileContents::Releases(ours));
     }
-    Ok(FileContents::Objects(root_map(source, read.roots.into_iter().next())?))
+    Ok(FileContents::Objects(root_map(source, documents.roots.into_iter().next())?))
 }
 
 impl Values {
@@ -91,20 +92,23 @@ impl Values {
                 self.root.merge(root.clone());
                 self.unread.extend(unread.clone());
             }
-            FileContents::Releases(held) => {
-                for held in held.iter().filter(|held| Some(held.name.as_str()) == name) {
-                    held.values.iter().for_each(|values| self.root.merge(values.clone()));
-                    self.anchors.extend(&held.anchors);
-                    self.release.other_sources.extend(held.other_sources.iter().cloned());
-                    self.release.name = held.release_name.clone().or(self.release.name.take());
-                    let home = &mut self.release.location;
-                    home.version = held
+            FileContents::Releases(releases) => {
+                for declared in
+                    releases.iter().filter(|declared| Some(declared.name.as_str()) == name)
+                {
+                    declared.values.iter().for_each(|values| self.root.merge(values.clone()));
+                    self.anchors.extend(&declared.anchors);
+                    self.release.other_sources.extend(declared.other_sources.iter().cloned());
+                    self.release.name = declared.release_name.clone().or(self.release.name.take());
+                    let location = &mut self.release.location;
+                    location.version = declared
                         .version
-                        .filter(|_| held.chart == Some(ChartKind::Operator))
-                        .or(home.version);
-                    self.uneditable.extend(&held.uneditable);
-                    if let Some(of) = held.chart.filter(|of| *of != ChartKind::Unknown) {
-                        self.release.chart = of;
+                        .filter(|_| declared.chart == Some(ChartKind::Operator))
+                        .or(location.version);
+                    self.uneditable.extend(&declared.uneditable);
+                    if let Some(chart) = declared.chart.filter(|chart| *chart != ChartKind::Unknown)
+                    {
+                        self.release.chart = chart;
                     }
                 }
             }

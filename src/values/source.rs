@@ -86,15 +86,8 @@ impl SourceFile {
     }
 
     fn new(name: &str, text: String, encoding: Encoding) -> Self {
-        let bytes = text.as_bytes();
-        // A lone carriage return also ends a line (YAML 1.2, 5.4).
-        let ends = |(index, byte): (usize, &u8)| match byte {
-            b'\n' => Some(index + 1),
-            b'\r' if bytes.get(index + 1) != Some(&b'\n') => Some(index + 1),
-            _ => None,
-        };
-        let lines = std::iter::once(0).chain(bytes.iter().enumerate().filter_map(ends)).collect();
-        Self { name: name.to_owned(), text, encoding, line_starts: lines }
+        let line_starts = find_line_starts(text.as_bytes());
+        Self { name: name.to_owned(), text, encoding, line_starts }
     }
 
     /// Returns a source with the same name and encoding, but different text.
@@ -124,19 +117,30 @@ impl SourceFile {
     }
 
     /// Returns the source text of a span.
-    pub fn slice(&self, spot: Span) -> &str {
-        self.text.get(spot.start..spot.end).unwrap_or_default()
+    pub fn slice(&self, span: Span) -> &str {
+        self.text.get(span.start..span.end).unwrap_or_default()
     }
 
     /// Builds an error at a byte offset.
-    pub fn error_at(&self, offset: usize, what: impl Into<String>) -> ReadError {
+    pub fn error_at(&self, offset: usize, message: impl Into<String>) -> ReadError {
         ReadError {
             name: self.name.clone(),
             place: Some(Box::new(self.excerpt(offset, offset))),
-            message: what.into(),
+            message: message.into(),
             hint: None,
         }
     }
+}
+
+/// Returns the byte offset at which each line starts.
+fn find_line_starts(bytes: &[u8]) -> Vec<usize> {
+    let after_breaks = bytes.iter().enumerate().filter_map(|(index, byte)| match byte {
+        b'\n' => Some(index + 1),
+        // A lone carriage return also ends a line (YAML 1.2, 5.4).
+        b'\r' if bytes.get(index + 1) != Some(&b'\n') => Some(index + 1),
+        _ => None,
+    });
+    std::iter::once(0).chain(after_breaks).collect()
 }
 
 fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadError> {
@@ -144,10 +148,11 @@ fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadErro
         let readable = String::from_utf8_lossy(&bytes[..error.valid_up_to()]).into_owned();
         let offset = readable.len();
         let byte = bytes.get(offset).copied().unwrap_or_default();
-        let what = format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
+        let message =
+            format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
         ReadError {
             hint: Some("save the file as UTF-8".to_owned()),
-            ..SourceFile::from_text(name, readable).error_at(offset, what)
+            ..SourceFile::from_text(name, readable).error_at(offset, message)
         }
     })
 }

@@ -1,6 +1,6 @@
-//! `drain-plan --by` on a real control plane: beside it, something stands for the drainer and does what
-//! its entry in `src/catalog/drainers/table.rs` says, with a patience of seconds; it evicts by the real
-//! `kubectl drain`. `stuck` is asked about what it leaves.
+//! Tests `drain-plan --by` on a real control plane. A simulated drainer follows its entry in
+//! `src/catalog/drainers/table.rs`, with timeouts of seconds, and evicts with the real `kubectl
+//! drain`. Afterwards, `stuck` must explain a drain that did not finish.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -17,21 +17,21 @@ use crate::cluster::Cluster;
 use crate::harness::{self, Harness};
 use crate::settling;
 
-/// Names the drainer for which a process inside a namespace stands.
+/// The environment variable that passes the drainer's name to the namespaced child process.
 pub const DRAINER_ENV_VAR: &str = "CONTROL_PLANE_DRAINER";
 
 const STATE: &str = "tests/control_plane/fixtures/pool.yaml";
 
 const POOL: [&str; 3] = ["old-1", "old-2", "old-3"];
 
-/// Behind the name of a drainer: without the budget that never allows an eviction.
+/// The suffix of a trial that runs without the PDB that never allows an eviction.
 const NO_PDB_SUFFIX: &str = "-free";
 
-/// Those that are always played.
+/// The drainers that always run.
 const CORE_DRAINERS: [&str; 3] = ["eks", "gke", "cluster-api-free"];
 
-/// The others, with `ALL=1`. cluster-autoscaler is not among them: it first simulates where pods
-/// would go, which no stand-in does.
+/// The drainers that run only with `ALL=1`. cluster-autoscaler is left out: it first simulates
+/// where pods would go, which the simulated drainer does not.
 const EXTRA_DRAINERS: [&str; 8] = [
     "aks",
     "cluster-api",
@@ -56,11 +56,11 @@ fn run_isolated_trial(name: &str) -> Result<(), Failed> {
     harness::run_isolated_trial(&[(DRAINER_ENV_VAR, Path::new(name))])
 }
 
-/// Asks, lets the drainer do its work, and returns what was predicted wrongly.
+/// Predicts the run, simulates the drainer, and returns the wrong predictions.
 pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(STATE);
-    Harness::run(&file, components, |scene| {
-        compare_with_drainer(scene, name.to_str().expect("a name"))
+    Harness::run(&file, components, |harness| {
+        compare_with_drainer(harness, name.to_str().expect("a name"))
     })
 }
 
@@ -81,30 +81,30 @@ fn compare_with_drainer(Harness { cluster, api, .. }: &Harness, name: &str) -> V
             .expect("the budget");
     }
     let drainer = drainers::find_by_name(by).expect("a drainer");
-    let mut stand_in = SimulatedDrainer { drainer, cluster, api, new };
-    stand_in.wait_until_settled();
-    let asked = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
-    let predicted = run_plugin(cluster, &asked);
-    // The same of one node, for which less is read.
-    let alone = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
-    let happened = stand_in.run();
-    println!("{happened:#?}");
-    let mut problems = happened.compare(&predicted);
-    let outcomes = [&alone, &predicted].map(|document| str_at(document, "/drain/outcome"));
+    let mut simulated = SimulatedDrainer { drainer, cluster, api, new };
+    simulated.wait_until_settled();
+    let args = ["drain-plan", POOL[0], POOL[1], POOL[2], "--by", by];
+    let predicted = run_plugin(cluster, &args);
+    // Also predict a single node, for which the plugin reads fewer objects.
+    let single_node = run_plugin(cluster, &["drain-preflight", POOL[1], "--by", by]);
+    let observed = simulated.run();
+    println!("{observed:#?}");
+    let mut problems = observed.compare(&predicted);
+    let outcomes = [&single_node, &predicted].map(|document| str_at(document, "/drain/outcome"));
     if by != name && outcomes[0] != "finishes" || by == name && outcomes[0] != outcomes[1] {
-        problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], alone["findings"]));
+        problems.push(format!("{} alone: {outcomes:?}, {}", POOL[1], single_node["findings"]));
     }
     // The cordon came from kubectl, on behalf of the drainer.
-    problems.extend(check_stuck(cluster, &POOL, &happened, "kubectl"));
+    problems.extend(check_stuck(cluster, &POOL, &observed, "kubectl"));
     if !problems.is_empty() {
         println!("{}", serde_json::to_string_pretty(&predicted).expect("a document"));
     }
     problems
 }
 
-pub fn run_plugin(cluster: &Cluster, words: &[&str]) -> Value {
+pub fn run_plugin(cluster: &Cluster, args: &[&str]) -> Value {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
-        .args(words)
+        .args(args)
         .args(["-o", "json"])
         .env("KUBECONFIG", &cluster.kubeconfig)
         .output()
@@ -117,7 +117,7 @@ pub fn run_plugin(cluster: &Cluster, words: &[&str]) -> Value {
     })
 }
 
-/// What a run for Prometheus says of every node.
+/// Returns the Prometheus metrics of `drain-preflight --each`.
 pub fn check_metrics(kubeconfig: &Path) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .args(["drain-preflight", "--each", "-o", "prometheus"])
@@ -131,36 +131,35 @@ pub fn check_metrics(kubeconfig: &Path) -> String {
 #[derive(Debug, Default)]
 pub struct ObservedRun {
     pub refused: bool,
-    /// The node at which it stopped for good.
+    /// The index of the node at which the drainer stopped permanently.
     pub stopped: Option<usize>,
-    /// Nodes that it left out.
+    /// The nodes that the drainer skipped.
     pub skipped: Vec<usize>,
-    /// Nodes on which it deleted pods past their budgets.
+    /// The nodes on which the drainer deleted pods despite their PDBs.
     pub forced: Vec<usize>,
     pub done: i64,
-    /// Pods without a node in the end.
+    /// Number of unscheduled pods at the end.
     pub pending: usize,
 }
 
 impl ObservedRun {
     pub fn compare(&self, predicted: &Value) -> Vec<String> {
         let mut problems = Vec::new();
-        let mut check = |what: &str, told: String, real: String| {
-            if told != real {
-                problems.push(format!("{what}: predicted {told}, but it was {real}"));
-            }
-        };
-        let ends = self.refused || self.stopped.is_some() || !self.skipped.is_empty();
+        let incomplete = self.refused || self.stopped.is_some() || !self.skipped.is_empty();
         let finishes = str_at(predicted, "/drain/outcome") == "finishes";
-        check("whether it goes through", finishes.to_string(), (!ends).to_string());
+        problems.extend(mismatch(
+            "whether it goes through",
+            finishes.to_string(),
+            (!incomplete).to_string(),
+        ));
         let steps: Vec<&Value> = predicted["steps"].as_array().into_iter().flatten().collect();
-        let held = |step: &&Value| step["outcome"] != "finishes" || step["forced"] != 0;
+        let is_blocked = |step: &&Value| step["outcome"] != "finishes" || step["forced"] != 0;
         let first = [self.stopped, self.skipped.first().copied(), self.forced.first().copied()];
-        check(
+        problems.extend(mismatch(
             "the first node with a pod that may not go",
-            format!("{:?}", steps.iter().position(held)),
+            format!("{:?}", steps.iter().position(is_blocked)),
             format!("{:?}", first.into_iter().flatten().min()),
-        );
+        ));
         let number = |pointer: &str| predicted.pointer(pointer).and_then(Value::as_i64);
         let done = (number("/done/least"), number("/done/most"));
         if done.0 > Some(self.done) || done.1 < Some(self.done) {
@@ -174,24 +173,28 @@ impl ObservedRun {
     }
 }
 
-/// Whether `stuck` tells of the node at which it stopped, and who holds it.
+fn mismatch(what: &str, predicted: String, real: String) -> Option<String> {
+    (predicted != real).then(|| format!("{what}: predicted {predicted}, but it was {real}"))
+}
+
+/// Checks that `stuck` reports the node at which the drainer stopped, and who is draining it.
 pub fn check_stuck(
     cluster: &Cluster,
     nodes: &[&str],
-    happened: &ObservedRun,
+    observed: &ObservedRun,
     by: &str,
 ) -> Option<String> {
-    let stopped = nodes[happened.stopped?];
+    let stopped = nodes[observed.stopped?];
     let document = run_plugin(cluster, &["stuck"]);
     let mut nodes = document["nodes"].as_array().into_iter().flatten();
     let node = nodes.find(|node| node["node"] == stopped);
-    let told = node.is_some_and(|node| {
+    let reported = node.is_some_and(|node| {
         node["state"] == "stuck" && node["by"] == by && node["since"].is_string()
     });
-    (!told).then(|| format!("stuck does not tell of {stopped}, held by {by}: {document:#}"))
+    (!reported).then(|| format!("stuck does not tell of {stopped}, held by {by}: {document:#}"))
 }
 
-/// How many pods have no node.
+/// Counts the unscheduled pods.
 pub fn count_pending(api: &Api) -> usize {
     let pods = api.list("/api/v1/pods");
     pods.iter().filter(|pod| str_at(pod, "/spec/nodeName").is_empty()).count()
@@ -201,48 +204,52 @@ struct SimulatedDrainer<'a> {
     drainer: &'static Drainer,
     cluster: &'a Cluster,
     api: &'a Api,
-    /// The nodes that are still to come, the next one last.
+    /// The nodes that have not been added yet, in reverse order.
     new: Vec<Value>,
 }
 
 impl SimulatedDrainer<'_> {
     fn run(&mut self) -> ObservedRun {
-        let mut happened =
+        let mut observed =
             ObservedRun { refused: self.refuses_to_start(), ..ObservedRun::default() };
-        if happened.refused {
-            return happened;
+        if observed.refused {
+            return observed;
         }
-        let (goes, all) = (self.drainer.old_node == OldNodeFate::Gone, self.drainer.cordons_all);
-        if all {
+        let (deletes_node, cordons_all) =
+            (self.drainer.old_node == OldNodeFate::Gone, self.drainer.cordons_all);
+        if cordons_all {
             self.add_node();
             POOL.iter().for_each(|node| drop(self.kubectl(&["cordon", node])));
         }
         for (index, node) in POOL.into_iter().enumerate() {
-            if self.drainer.new_node == NewNodeTiming::First && !all && (goes || index == 0) {
+            if self.drainer.new_node == NewNodeTiming::First
+                && !cordons_all
+                && (deletes_node || index == 0)
+            {
                 self.add_node();
             }
             self.wait_until_settled();
             if !self.drain(node, "--timeout=12s") {
                 match self.drainer.on_timeout {
                     TimeoutAction::Never | TimeoutAction::Fails | TimeoutAction::Refuses => {
-                        happened.stopped = Some(index);
+                        observed.stopped = Some(index);
                         break;
                     }
                     TimeoutAction::Skips => {
-                        happened.skipped.push(index);
+                        observed.skipped.push(index);
                         self.kubectl(&["uncordon", node]);
                         continue;
                     }
                     TimeoutAction::ForcesDeletion => {
-                        happened.forced.push(index);
+                        observed.forced.push(index);
                         assert!(self.drain(node, "--disable-eviction"), "{node} is not free");
                     }
                 }
             }
-            happened.done += 1;
-            if goes {
+            observed.done += 1;
+            if deletes_node {
                 self.kubectl(&["delete", "node", node]);
-                if all && !self.new.is_empty() {
+                if cordons_all && !self.new.is_empty() {
                     self.add_node();
                 }
             } else {
@@ -250,8 +257,8 @@ impl SimulatedDrainer<'_> {
             }
         }
         self.wait_until_settled();
-        happened.pending = count_pending(self.api);
-        happened
+        observed.pending = count_pending(self.api);
+        observed
     }
 
     fn refuses_to_start(&self) -> bool {
@@ -272,16 +279,16 @@ impl SimulatedDrainer<'_> {
         }
     }
 
-    fn drain(&self, node: &str, more: &str) -> bool {
+    fn drain(&self, node: &str, flag: &str) -> bool {
         let flags = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
-        let words: Vec<&str> = ["drain", node, more].into_iter().chain(flags).collect();
-        self.kubectl(&words).status.success()
+        let args: Vec<&str> = ["drain", node, flag].into_iter().chain(flags).collect();
+        self.kubectl(&args).status.success()
     }
 
-    fn kubectl(&self, words: &[&str]) -> Output {
-        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let output = self.cluster.run_kubectl(&words);
-        println!("{words:?}: {}", output.status);
+    fn kubectl(&self, args: &[&str]) -> Output {
+        let args: Vec<String> = args.iter().map(|word| (*word).to_owned()).collect();
+        let output = self.cluster.run_kubectl(&args);
+        println!("{args:?}: {}", output.status);
         output
     }
 

@@ -1,6 +1,6 @@
-//! The examples for clusters, run as their pods would: with the account that the manifest makes and
-//! nothing else. A budget that became too tight changes the metric within one run, and holds back
-//! the upgrade of a node and the deletion of a machine.
+//! Runs the in-cluster examples as their pods would, with only the ServiceAccount from the
+//! manifest. A PDB that becomes too strict must change the metric within one run, and block both a
+//! node upgrade and the deletion of a Machine.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -18,13 +18,13 @@ use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
 use crate::harness::{self, Harness};
 
-/// Names the state that a process inside a namespace plays.
+/// The environment variable that passes the state file to the namespaced child process.
 pub const IN_CLUSTER_ENV_VAR: &str = "CONTROL_PLANE_IN_CLUSTER";
 
 const STATE: &str = "tests/control_plane/in-cluster/ledger.yaml";
 
-/// Where a program finds its account in a pod, on a file system of its own; and the names of others
-/// that the examples have.
+/// A script that imitates a pod. It mounts the ServiceAccount's files on a private tmpfs, and an
+/// `/etc/hosts` with the service names that the examples use.
 const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
     ln -s \"$0\" /var/run/secrets/kubernetes.io/serviceaccount && mount --bind \"$0/hosts\" /etc/hosts && \
     exec env -i KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=6443 \"$@\"";
@@ -35,11 +35,11 @@ pub fn trial() -> Trial {
     harness::trial("in_cluster", IN_CLUSTER_ENV_VAR, STATE)
 }
 
-/// Runs the examples before and after the budget is changed, and returns what is wrong.
+/// Runs the examples before and after the PDB is changed, and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        scene.run_steps();
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        harness.run_steps();
         let (sender, pushed) = channel();
         let gateway = TcpListener::bind("127.0.0.1:9091").expect("a free port");
         std::thread::spawn(move || start_pushgateway(&gateway, &sender));
@@ -64,7 +64,7 @@ pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     })
 }
 
-/// Passes on what is put to it.
+/// Serves as a Pushgateway that forwards each request body to `pushed`.
 fn start_pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
     for stream in listener.incoming() {
         let mut stream = stream.expect("a connection");
@@ -88,7 +88,7 @@ fn start_pushgateway(listener: &TcpListener, pushed: &Sender<String>) {
     }
 }
 
-/// The program as a pod with the account runs it.
+/// Builds a command that runs `program` as if in a pod with this ServiceAccount.
 pub fn command_as_pod(
     cluster: &Cluster,
     namespace: &str,
@@ -97,8 +97,8 @@ pub fn command_as_pod(
 ) -> Command {
     let folder = cluster.file_path(account);
     fs::create_dir_all(&folder).expect("a folder");
-    let words = ["create", "token", account, "-n", namespace].map(str::to_owned);
-    let token = cluster.run_kubectl(&words);
+    let args = ["create", "token", account, "-n", namespace].map(str::to_owned);
+    let token = cluster.run_kubectl(&args);
     assert!(token.status.success(), "{}", String::from_utf8_lossy(&token.stderr));
     let authority = fs::read_to_string(cluster.file_path("ca.pem")).expect("the authority");
     for (name, content) in [
@@ -130,19 +130,19 @@ struct Examples<'a> {
 }
 
 impl Examples<'_> {
-    fn kubectl(&self, words: &[&str]) -> String {
-        let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        let output = self.cluster.run_kubectl(&words);
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.success(), "kubectl {}: {said}", words.join(" "));
+    fn kubectl(&self, args: &[&str]) -> String {
+        let args: Vec<String> = args.iter().map(|word| (*word).to_owned()).collect();
+        let output = self.cluster.run_kubectl(&args);
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "kubectl {}: {stderr}", args.join(" "));
         String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
     }
 
-    fn wait_for<T>(&self, what: &str, found: impl Fn() -> Option<T>) -> T {
+    fn wait_for<T>(&self, what: &str, poll: impl Fn() -> Option<T>) -> T {
         let started = Instant::now();
         loop {
-            if let Some(found) = found() {
-                return found;
+            if let Some(value) = poll() {
+                return value;
             }
             assert!(
                 started.elapsed() < Duration::from_secs(60),
@@ -153,7 +153,7 @@ impl Examples<'_> {
         }
     }
 
-    /// Applies the manifest, and has its CronJob make a pod now.
+    /// Applies the manifest, triggers its CronJob, and returns the pod.
     fn install(&self) -> Value {
         self.kubectl(&["apply", "-f", &example_path("metrics.yaml").display().to_string()]);
         let job = ["create", "job", "now", "--from=cronjob/gpustack-ha", "-n", "gpustack-ha"];
@@ -162,18 +162,18 @@ impl Examples<'_> {
     }
 
     /// Runs the binary with these arguments as a pod with the account would.
-    fn run(&self, namespace: &str, account: &str, words: &[&str]) -> Output {
+    fn run(&self, namespace: &str, account: &str, args: &[&str]) -> Output {
         let mut command = command_as_pod(self.cluster, namespace, account, Path::new(BINARY));
-        command.args(words).output().expect("unshare")
+        command.args(args).output().expect("unshare")
     }
 
-    /// Runs the pod's container, and looks for lines in what it pushes.
+    /// Runs the pod's container, and checks that the pushed metrics contain the `wanted` lines.
     fn check_metrics(&mut self, pod: &Value, wanted: &[&str]) {
         let container = &pod["spec"]["containers"][0];
-        let words = container["args"].as_array().expect("arguments");
-        let words: Vec<&str> = words.iter().filter_map(Value::as_str).collect();
-        let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &words);
-        let said = format!(
+        let args = container["args"].as_array().expect("arguments");
+        let args: Vec<&str> = args.iter().filter_map(Value::as_str).collect();
+        let output = self.run("gpustack-ha", str_at(pod, "/spec/serviceAccountName"), &args);
+        let printed = format!(
             "{}{}",
             String::from_utf8_lossy(&output.stdout),
             String::from_utf8_lossy(&output.stderr)
@@ -182,11 +182,12 @@ impl Examples<'_> {
         let missing = wanted.iter().any(|line| !metrics.lines().any(|known| known == *line));
         if !output.status.success() || missing || metrics.contains("unknown") {
             let status = output.status;
-            self.problems.push(format!("{status}, wanted {wanted:?}:\n{said}\n{metrics}"));
+            self.problems.push(format!("{status}, wanted {wanted:?}:\n{printed}\n{metrics}"));
         }
     }
 
-    /// Asks as an assistant of the pod's account whether n1 may be drained.
+    /// Calls the MCP tool `drain_preflight` for n1 as the pod's ServiceAccount, and checks the
+    /// reply.
     fn check_mcp(&mut self, wanted: &str) {
         let call = json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call",
             "params": {"name": "drain_preflight", "arguments": {"nodes": ["n1"]}}});
@@ -198,15 +199,15 @@ impl Examples<'_> {
             .stdin(fs::File::open(&calls).expect("the calls"))
             .output()
             .expect("the binary");
-        let said = String::from_utf8_lossy(&output.stdout);
-        if said.lines().filter(|line| line.contains(wanted)).count() != 2 {
-            self.problems.push(format!("mcp: {}: {said}", output.status));
+        let printed = String::from_utf8_lossy(&output.stdout);
+        if printed.lines().filter(|line| line.contains(wanted)).count() != 2 {
+            self.problems.push(format!("mcp: {}: {printed}", output.status));
         }
     }
 
-    /// Sets how many replicas have to stay, and waits until that is in force.
-    fn set_min_available(&self, stay: u32) {
-        let change = json!({"spec": {"minAvailable": stay}});
+    /// Sets the PDB's `minAvailable`, and waits until the controller has observed it.
+    fn set_min_available(&self, min_available: u32) {
+        let change = json!({"spec": {"minAvailable": min_available}});
         let path = "/apis/policy/v1/namespaces/app/poddisruptionbudgets/ledger";
         self.api.merge_patch(path, &change).expect("the budget");
         self.wait_for("the budget is not computed", || {
@@ -216,7 +217,8 @@ impl Examples<'_> {
         });
     }
 
-    /// What the system-upgrade-controller runs before it cordons n1, and the exit code that is wanted.
+    /// Runs the hook that system-upgrade-controller runs before it cordons n1, and checks its exit
+    /// code.
     fn check_upgrade_hook(&mut self, wanted: i32) {
         let file =
             fs::read_to_string(example_path("system-upgrade-controller.yaml")).expect("the plan");
@@ -225,27 +227,27 @@ impl Examples<'_> {
             .collect();
         let [plan, binding] = objects.as_slice() else { panic!("a plan and a binding") };
         let (namespace, account) = ("system-upgrade", str_at(plan, "/spec/serviceAccountName"));
-        // They are there from the first time on.
+        // Ignore errors, because these objects already exist after the first call.
         let named = |kind: &str, name: &str| json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}});
         let _ = self.api.post("/api/v1/namespaces", &named("Namespace", namespace));
         let accounts = format!("/api/v1/namespaces/{namespace}/serviceaccounts");
         let _ = self.api.post(&accounts, &named("ServiceAccount", account));
         let bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
         let _ = self.api.post(bindings, binding);
-        let words = plan["spec"]["prepare"]["args"].as_array().expect("arguments");
-        let words: Vec<&str> = words
+        let args = plan["spec"]["prepare"]["args"].as_array().expect("arguments");
+        let args: Vec<&str> = args
             .iter()
             .filter_map(Value::as_str)
             .map(|word| if word == "$(SYSTEM_UPGRADE_NODE_NAME)" { "n1" } else { word })
             .collect();
-        let output = self.run(namespace, account, &words);
+        let output = self.run(namespace, account, &args);
         if output.status.code() != Some(wanted) {
-            let said = String::from_utf8_lossy(&output.stderr).into_owned();
-            self.problems.push(format!("prepare: {}, not {wanted}: {said}", output.status));
+            let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+            self.problems.push(format!("prepare: {}, not {wanted}: {stderr}", output.status));
         }
     }
 
-    /// Whether Cluster API still waits with the drain of a machine after the script ran.
+    /// Runs the Cluster API script, and checks whether the Machine's pre-drain hook is still set.
     fn check_machine_hook(&mut self, waits: bool) {
         let machines = "/apis/cluster.x-k8s.io/v1beta2/namespaces/default/machines";
         if self.api.get(machines).is_err() {
@@ -267,12 +269,12 @@ impl Examples<'_> {
         let machine = self.api.get(&format!("{machines}/m1")).expect("the machine");
         let hooks = machine["metadata"]["annotations"].as_object().map_or(0, serde_json::Map::len);
         if (hooks > 0) != waits || !output.status.success() {
-            let said = String::from_utf8_lossy(&output.stderr).into_owned();
-            self.problems.push(format!("machine: {hooks} hooks, {}: {said}", output.status));
+            let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+            self.problems.push(format!("machine: {hooks} hooks, {}: {stderr}", output.status));
         }
     }
 
-    /// Makes the machine of n1 as Cluster API has it once it is to go.
+    /// Creates a Machine for n1 and deletes it, so that it waits on its pre-drain hook.
     fn delete_a_machine(&self, machines: &str) {
         let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
             "metadata": {"name": "machines.cluster.x-k8s.io",

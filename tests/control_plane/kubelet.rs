@@ -1,5 +1,5 @@
-//! All kubelets of a cluster: real sockets for every bound pod, statuses, deletions, heartbeats;
-//! Kueue's removal of its finalizer; and a provisioner of volumes.
+//! Simulates all kubelets of a cluster: sockets for each bound pod, pod statuses, deletions and
+//! heartbeats. Also simulates a volume provisioner, and Kueue's removal of its finalizer.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
@@ -19,9 +19,9 @@ use crate::sockets::Sockets;
 use crate::state::State;
 use crate::volumes::Volumes;
 
-/// Why a pod has failed whose operating system the node does not have, and why one waits whose
-/// volumes are not mounted.
-pub const IDLE: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
+/// The reasons why a pod cannot run: its node has another operating system, or its volumes are not
+/// mounted.
+pub const NOT_RUNNING_REASONS: [&str; 2] = ["PodOSNotSupported", "ContainerCreating"];
 
 const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 const KUEUE_LABELS: [(&str, &str); 2] =
@@ -31,14 +31,14 @@ const WORKER_LABELS: [(&str, &str); 2] = [
     ("app.kubernetes.io/component", "operator"),
 ];
 
-/// Who sets the readiness gates of others.
+/// The labels of the controller that sets the readiness gates of other pods.
 const GATE_CONTROLLER_LABELS: [(&str, &str); 1] =
     [("app.kubernetes.io/name", "aws-load-balancer-controller")];
 
-/// Play until `stop`.
+/// The simulated kubelets, which run on a background thread until `stop` is called.
 pub struct Kubelets {
     stop: Arc<AtomicBool>,
-    /// Nodes whose kubelet has fallen silent.
+    /// The nodes whose kubelet has stopped reporting.
     silent: Arc<Mutex<BTreeSet<String>>>,
     thread: JoinHandle<()>,
 }
@@ -47,7 +47,7 @@ impl Kubelets {
     pub fn start(cluster: &Cluster, state: &State) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let silent = Arc::<Mutex<BTreeSet<String>>>::default();
-        let mut player = KubeletLoop {
+        let mut kubelets = KubeletLoop {
             api: Api::new(&cluster.kubeconfig),
             sockets: Sockets::new(cluster.authority.server_config()),
             addresses: state
@@ -68,7 +68,7 @@ impl Kubelets {
                 .map(|folder| kueue::Processes::new(&folder, &cluster.kubeconfig)),
             gpustack: gpustack::Workers::default(),
             pods: BTreeMap::new(),
-            addresses_given: 0,
+            assigned_addresses: 0,
         };
         let thread = std::thread::spawn({
             let stop = Arc::clone(&stop);
@@ -76,17 +76,17 @@ impl Kubelets {
                 let (mut heartbeat, mut provision) = (Instant::now(), Instant::now());
                 while !stop.load(Ordering::Relaxed) {
                     if heartbeat <= Instant::now() {
-                        player.adopt_new_nodes();
-                        player.renew_node_leases();
+                        kubelets.adopt_new_nodes();
+                        kubelets.renew_node_leases();
                         // With many nodes, renewing all leases would leave no time for the pods.
-                        let seconds = if player.addresses.len() > 30 { 20 } else { 5 };
+                        let seconds = if kubelets.addresses.len() > 30 { 20 } else { 5 };
                         heartbeat = Instant::now() + Duration::from_secs(seconds);
                     }
                     if provision <= Instant::now() {
                         provision = Instant::now() + Duration::from_millis(500);
-                        player.provision_volumes();
+                        kubelets.provision_volumes();
                     }
-                    player.sync_pods();
+                    kubelets.sync_pods();
                     std::thread::sleep(Duration::from_millis(100));
                 }
             }
@@ -99,22 +99,22 @@ impl Kubelets {
         self.silent.lock().expect("nodes").insert(node.to_owned());
     }
 
-    /// The kubelet of `node` answers no more: no heartbeat, no confirmed deletion; its Ready
-    /// condition becomes Unknown.
+    /// Stops the heartbeats and deletions of `node`, and sets its Ready condition to Unknown right
+    /// away.
     pub fn make_unresponsive(&self, api: &Api, node: &str) {
         self.power_off(node);
         let unknown = json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown", "reason": "NodeStatusUnknown",
             "message": "Kubelet stopped posting node status.", "lastTransitionTime": now()}]}});
         api.strategic_merge(&format!("/api/v1/nodes/{node}/status"), &unknown)
             .expect("the node's status");
-        // The node controller does so where it finds out by itself.
+        // Mark the pods not Ready, as the node controller does when it detects the failure itself.
         let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False", "reason": "NodeNotReady", "lastTransitionTime": now()}]}});
         let pods = api.list("/api/v1/pods");
         for pod in pods
             .iter()
             .filter(|pod| str_at(pod, "/spec/nodeName") == node && has_condition(pod, "Ready"))
         {
-            // A webhook may refuse it, as it does the node controller.
+            // A webhook may reject this update, as it would the node controller's.
             let _ = api.strategic_merge(&format!("{}/status", pod_path(pod)), &unready);
         }
     }
@@ -125,12 +125,12 @@ impl Kubelets {
     }
 }
 
-/// The address of the node that stands at `index` in the state file.
+/// Returns the address of the node at `index` in the state file.
 pub fn node_address(index: u8) -> IpAddr {
     IpAddr::V4(Ipv4Addr::new(10, 10, 0, index + 1))
 }
 
-/// Seconds, as the API writes times.
+/// Returns the current time in the API's format, with a precision of seconds.
 pub fn now() -> String {
     jiff::Timestamp::now().strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
@@ -142,14 +142,14 @@ struct KubeletLoop {
     /// The operating system of nodes that do not run Linux.
     systems: BTreeMap<String, String>,
     silent: Arc<Mutex<BTreeSet<String>>>,
-    /// What runs in Kueue's pods, where it is not played.
+    /// The processes of Kueue's pods; `None` if Kueue is simulated.
     kueue: Option<kueue::Processes>,
     gpustack: gpustack::Workers,
     pods: BTreeMap<String, PodRecord>,
-    addresses_given: u16,
+    assigned_addresses: u16,
 }
 
-/// What the kubelet knows of a pod, by uid.
+/// The kubelet's state for one pod.
 struct PodRecord {
     address: IpAddr,
     started: Instant,
@@ -164,12 +164,12 @@ enum PodStage {
     Starting,
     Crashing,
     Ready,
-    /// Ended by itself or confirmed as ended; nothing is left to do.
+    /// The pod has completed, or its deletion was confirmed.
     Done,
 }
 
 impl KubeletLoop {
-    /// Starts the kubelets of nodes that a drainer has made for them.
+    /// Starts kubelets for the KWOK nodes that a drainer has created.
     fn adopt_new_nodes(&mut self) {
         for node in self.api.list("/api/v1/nodes") {
             let name = str_at(&node, "/metadata/name");
@@ -187,7 +187,7 @@ impl KubeletLoop {
         }
     }
 
-    /// Renews the lease of every node that is heard of.
+    /// Renews the Lease of every node whose kubelet is running.
     fn renew_node_leases(&self) {
         for name in self.addresses.keys() {
             if self.silent.lock().expect("nodes").contains(name) {
@@ -204,8 +204,7 @@ impl KubeletLoop {
         }
     }
 
-    /// Makes the volumes of claims for which the scheduler has chosen a node, as a provisioner
-    /// does.
+    /// Provisions volumes for the claims for which the scheduler has selected a node.
     fn provision_volumes(&self) {
         for claim in self.api.list_cached("/api/v1/persistentvolumeclaims") {
             let chosen =
@@ -257,7 +256,7 @@ impl KubeletLoop {
         }
     }
 
-    /// One step of a pod's life.
+    /// Advances a pod by one step of its lifecycle.
     fn sync_pod(
         &mut self,
         pod: &Value,
@@ -268,8 +267,8 @@ impl KubeletLoop {
         let uid = str_at(pod, "/metadata/uid");
         let host = pod["spec"]["hostNetwork"] == true;
         if !self.pods.contains_key(uid) {
-            self.addresses_given += 1;
-            let [high, low] = self.addresses_given.to_be_bytes();
+            self.assigned_addresses += 1;
+            let [high, low] = self.assigned_addresses.to_be_bytes();
             let address =
                 if host { node_address } else { IpAddr::V4(Ipv4Addr::new(10, 20, high, low)) };
             let fresh = PodRecord {
@@ -281,35 +280,35 @@ impl KubeletLoop {
             };
             self.pods.insert(uid.to_owned(), fresh);
         }
-        let Some(known) = self.pods.get_mut(uid) else {
+        let Some(record) = self.pods.get_mut(uid) else {
             return;
         };
-        if known.stage == PodStage::Done {
+        if record.stage == PodStage::Done {
             return;
         }
-        let mut real = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
+        let mut real_kueue = self.kueue.as_mut().filter(|_| kueue::is_kueue_pod(pod));
         let status =
-            |stage, taken: &[u16]| pod_status(pod, stage, known.address, node_address, taken);
+            |stage, taken: &[u16]| pod_status(pod, stage, record.address, node_address, taken);
         if pod["metadata"]["deletionTimestamp"].is_string() {
-            let ending = *known.ending.get_or_insert_with(|| {
+            let ending = *record.ending.get_or_insert_with(|| {
                 Instant::now()
                     + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
-            // The process goes on answering until it has ended.
-            let ended = real.as_mut().is_none_or(|kueue| kueue.terminate(uid));
+            // The process keeps serving until it exits.
+            let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate(uid));
             if Instant::now() < ending || !ended {
                 return;
             }
             self.sockets.close(uid);
             let path = pod_path(pod);
-            let terminated = known.stage == PodStage::Done
+            let terminated = record.stage == PodStage::Done
                 || self
                     .api
                     .strategic_merge(&format!("{path}/status"), &status(PodStage::Done, &[]))
                     .is_ok();
             let options = json!({"apiVersion": "v1", "kind": "DeleteOptions", "gracePeriodSeconds": 0, "preconditions": {"uid": uid}});
             if terminated && self.api.delete(&path, &options).is_ok() {
-                known.stage = PodStage::Done;
+                record.stage = PodStage::Done;
             }
             return;
         }
@@ -320,18 +319,18 @@ impl KubeletLoop {
         let system =
             self.systems.get(str_at(pod, "/spec/nodeName")).map_or("linux", String::as_str);
         if pod["spec"]["os"]["name"].as_str().is_some_and(|own| own != system) {
-            let rejected = json!({"metadata": {"uid": uid}, "status": {"phase": "Failed", "reason": IDLE[0],
+            let rejected = json!({"metadata": {"uid": uid}, "status": {"phase": "Failed", "reason": NOT_RUNNING_REASONS[0],
                 "message": "Pod was rejected: Failed to admit pod as the OS field doesn't match \
                     node OS", "startTime": now()}});
             let _ = self.api.strategic_merge(&format!("{}/status", pod_path(pod)), &rejected);
             return;
         }
-        if known.stage == PodStage::New
+        if record.stage == PodStage::New
             && !(volumes.are_attached(pod) && can_mount_volumes(&self.api, pod))
         {
             let containers = [
                 json!({"name": str_at(pod, "/spec/containers/0/name"), "image": "", "imageID": "", "ready": false, "restartCount": 0,
-                "state": {"waiting": {"reason": IDLE[1]}}}),
+                "state": {"waiting": {"reason": NOT_RUNNING_REASONS[1]}}}),
             ];
             let waits = json!({"metadata": {"uid": uid}, "status": {"phase": "Pending", "containerStatuses": containers, "startTime": now()}});
             if pod["status"]["containerStatuses"].is_null() {
@@ -339,20 +338,20 @@ impl KubeletLoop {
             }
             return;
         }
-        let age = known.started.elapsed();
-        let (mut stage, mut taken) = (known.stage, Vec::new());
-        if let Some(kueue) = real {
+        let age = record.started.elapsed();
+        let (mut stage, mut taken) = (record.stage, Vec::new());
+        if let Some(kueue) = real_kueue {
             let others = listening_ports(pod).into_keys().filter(|port| !kueue::owns_port(*port));
-            taken = self.sockets.open(uid, known.address, others);
-            stage = if kueue.is_ready(pod, known.address) {
+            taken = self.sockets.open(uid, record.address, others);
+            stage = if kueue.is_ready(pod, record.address) {
                 PodStage::Ready
             } else {
                 PodStage::Starting
             };
-        } else if stage != PodStage::Ready && known.next_try <= Instant::now() {
-            taken = self.sockets.open(uid, known.address, listening_ports(pod).keys().copied());
+        } else if stage != PodStage::Ready && record.next_try <= Instant::now() {
+            taken = self.sockets.open(uid, record.address, listening_ports(pod).keys().copied());
             stage = if !taken.is_empty() || annotation_flag(pod, "crash") {
-                known.next_try = Instant::now() + Duration::from_secs(1);
+                record.next_try = Instant::now() + Duration::from_secs(1);
                 PodStage::Crashing
             } else if age
                 < annotation_duration(pod, "start-delay").unwrap_or(Duration::from_millis(300))
@@ -370,41 +369,36 @@ impl KubeletLoop {
             self.sockets.close(uid);
             stage = PodStage::Done;
         }
-        // Patched only when something changed: a quiet cluster must look quiet.
-        if stage != known.stage
+        // Patch only on a change, because the harness detects a settled cluster by the absence of
+        // updates.
+        if stage != record.stage
             && self
                 .api
                 .strategic_merge(&format!("{}/status", pod_path(pod)), &status(stage, &taken))
                 .is_ok()
         {
-            known.stage = stage;
+            record.stage = stage;
         }
     }
 
-    /// The worker's part where Kueue is real: once none of a ModelDeployment's group stands any
-    /// more, it deletes the group's Workload, which makes Kueue let the pods go.
+    /// Simulates the GPUStack worker next to a real Kueue. Once all pods in a ModelDeployment's
+    /// group are terminating, it deletes the group's Workload, and Kueue then releases the pods.
     fn clean_up_workloads(&self, pods: &[&Value]) {
         if !has_ready_pod(pods, &WORKER_LABELS) {
             return;
         }
-        let group = |pod: &Value| {
-            (
-                namespace(pod).to_owned(),
-                str_at(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
-            )
-        };
         let ordinal = |pod: &&Value| {
             pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"].is_string()
         };
-        let (standing, ending): (Vec<&Value>, Vec<&Value>) = pods
+        let (active, terminating): (Vec<&Value>, Vec<&Value>) = pods
             .iter()
             .copied()
             .filter(|pod| is_model_deployment_pod(pod))
             .filter(ordinal)
             .partition(|pod| !pod["metadata"]["deletionTimestamp"].is_string());
-        let standing: BTreeSet<_> = standing.into_iter().map(group).collect();
-        let ending: BTreeSet<_> = ending.into_iter().map(group).collect();
-        for (namespace, name) in ending.difference(&standing) {
+        let active: BTreeSet<_> = active.into_iter().map(pod_group).collect();
+        let terminating: BTreeSet<_> = terminating.into_iter().map(pod_group).collect();
+        for (namespace, name) in terminating.difference(&active) {
             let _ = self.api.delete(
                 &format!("/apis/kueue.x-k8s.io/v1beta2/namespaces/{namespace}/workloads/{name}"),
                 &json!({"apiVersion": "v1", "kind": "DeleteOptions"}),
@@ -412,40 +406,25 @@ impl KubeletLoop {
         }
     }
 
-    /// Kueue at work: while a replica is ready, and not itself on its way out, it takes its
-    /// finalizer off deleted pods that have ended. A ModelDeployment's pod needs the worker as
-    /// well, and a worker that knows it: an older one gives it no ordinal.
+    /// Simulates Kueue: while a replica is Ready and not terminating, it removes its finalizer from
+    /// deleted pods that have stopped. A ModelDeployment's pod also needs a Ready worker, and the
+    /// ordinal label that older workers do not set.
     fn remove_kueue_finalizers(&self, pods: &[&Value]) {
         if !has_ready_pod(pods, &KUEUE_LABELS) {
             return;
         }
-        let worker = has_ready_pod(pods, &WORKER_LABELS);
-        let swept = |pod: &Value| {
-            !is_model_deployment_pod(pod)
-                || (worker
-                    && pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"]
-                        .is_string())
-        };
-        let ended = |pod: &&Value| {
-            // Of a pod in no group it takes it off at once
-            // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That shows only where nothing
-            // else is waited for.
-            let at_once =
-                !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
-            at_once
-                || self
-                    .pods
-                    .get(str_at(pod, "/metadata/uid"))
-                    .and_then(|known| known.ending)
-                    .is_some_and(|end| end <= Instant::now())
-        };
-        for pod in pods.iter().copied().filter(ended).filter(|pod| swept(pod)) {
+        let worker_is_ready = has_ready_pod(pods, &WORKER_LABELS);
+        for pod in pods
+            .iter()
+            .copied()
+            .filter(|pod| self.has_stopped(pod) && can_release(pod, worker_is_ready))
+        {
             let held: Vec<&Value> =
                 pod["metadata"]["finalizers"].as_array().into_iter().flatten().collect();
             if held.iter().any(|finalizer| **finalizer == KUEUE_FINALIZER) {
                 let left: Vec<_> =
                     held.into_iter().filter(|finalizer| **finalizer != KUEUE_FINALIZER).collect();
-                // Refused while nobody answers Kueue's webhook; tried again next time.
+                // This fails while Kueue's webhook is down, and is retried on the next pass.
                 let _ = self.api.merge_patch(
                     &pod_path(pod),
                     &json!({"metadata": {"finalizers": left, "uid": pod["metadata"]["uid"]}}),
@@ -453,11 +432,41 @@ impl KubeletLoop {
             }
         }
     }
+
+    /// Returns whether Kueue considers a deleted pod stopped.
+    fn has_stopped(&self, pod: &Value) -> bool {
+        // Kueue removes the finalizer of a pod without a group immediately
+        // (`pkg/controller/jobs/pod/pod_controller.go`, Load). That is visible only if there is no
+        // grace period to wait for.
+        let at_once =
+            !is_model_deployment_pod(pod) && pod["metadata"]["deletionGracePeriodSeconds"] == 0;
+        at_once
+            || self
+                .pods
+                .get(str_at(pod, "/metadata/uid"))
+                .and_then(|record| record.ending)
+                .is_some_and(|end| end <= Instant::now())
+    }
 }
 
-/// Whether the drivers of a pod's claims are registered on its node
-/// (`pkg/volume/csi/csi_client.go`, newCsiDriverClient). A node of which the state does not say
-/// what is registered has them all.
+/// Returns whether Kueue can remove its finalizer from a pod. A ModelDeployment's pod needs a Ready
+/// worker and an ordinal.
+fn can_release(pod: &Value, worker_is_ready: bool) -> bool {
+    !is_model_deployment_pod(pod)
+        || (worker_is_ready
+            && pod["metadata"]["labels"]["modeldeployment.gpustack.ai/pod-ordinal"].is_string())
+}
+
+/// Returns the namespace and name of a pod's Kueue pod group.
+fn pod_group(pod: &Value) -> (String, String) {
+    (
+        namespace(pod).to_owned(),
+        str_at(pod, "/metadata/labels/kueue.x-k8s.io~1pod-group-name").to_owned(),
+    )
+}
+
+/// Returns whether the CSI drivers of a pod's claims are registered on its node
+/// (`pkg/volume/csi/csi_client.go`, newCsiDriverClient). A node without a CSINode has all drivers.
 fn can_mount_volumes(api: &Api, pod: &Value) -> bool {
     let volumes = pod["spec"]["volumes"].as_array().into_iter().flatten();
     let mut claims = volumes
@@ -483,7 +492,7 @@ fn can_mount_volumes(api: &Api, pod: &Value) -> bool {
     })
 }
 
-/// Whether a ready pod with these labels is there, and not on its way out.
+/// Returns whether a pod with these labels is Ready and not terminating.
 fn has_ready_pod(pods: &[&Value], labels: &[(&str, &str)]) -> bool {
     pods.iter().any(|pod| {
         let own = &pod["metadata"]["labels"];
@@ -515,7 +524,7 @@ fn annotation_duration(pod: &Value, name: &str) -> Option<Duration> {
         .map(|value| Duration::from_secs_f64(value.parse().expect("seconds in an annotation")))
 }
 
-/// The containers that run side by side: the ordinary ones and the init containers that restart.
+/// Returns the regular containers and the sidecars.
 fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
     let sidecars = pod["spec"]["initContainers"]
         .as_array()
@@ -525,19 +534,10 @@ fn long_running_containers(pod: &Value) -> impl Iterator<Item = &Value> {
     pod["spec"]["containers"].as_array().into_iter().flatten().chain(sidecars)
 }
 
-/// The TCP ports that a pod's processes listen on, each with the container that does: those named
-/// by arguments, declared, or probed.
+/// Returns the TCP ports that a pod listens on, each with its container. They are taken from
+/// arguments, declared ports and probes.
 fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
     let mut ports = BTreeMap::new();
-    let strings = |value: &'_ Value| -> Vec<String> {
-        value
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(Value::as_str)
-            .map(str::to_owned)
-            .collect()
-    };
     for container in long_running_containers(pod) {
         for argument in
             strings(&container["args"]).into_iter().chain(strings(&container["command"]))
@@ -569,7 +569,12 @@ fn listening_ports(pod: &Value) -> BTreeMap<u16, &str> {
     ports
 }
 
-/// The port in an argument like `--http-endpoint=localhost:29652` or
+/// Returns the strings in a JSON array.
+fn strings(value: &Value) -> Vec<String> {
+    value.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+/// Extracts the port from an argument like `--http-endpoint=localhost:29652` or
 /// `--metrics-bind-address=:8080`.
 fn port_in_argument(argument: &str) -> Option<u16> {
     let (host, port) = argument.split_once('=')?.1.rsplit_once(':')?;

@@ -1,4 +1,4 @@
-//! Brings a state into a cluster, and does to it what its steps say.
+//! Loads a state into a cluster, and runs its steps.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -14,8 +14,8 @@ use crate::settling;
 use crate::state::{Drain, Kueue, Node, State, Step};
 use crate::volumes;
 
-/// Kinds that only make sense once the pods behind them are ready, or that must count them all;
-/// Kueue's own are as late.
+/// Kinds that are created last, because they need Ready pods or must count all pods. Kueue's kinds
+/// are created with them.
 const LATE_KINDS: [&str; 5] = [
     "ResourceQuota",
     "MutatingWebhookConfiguration",
@@ -23,12 +23,12 @@ const LATE_KINDS: [&str; 5] = [
     "APIService",
     "Lease",
 ];
-/// Annotation of a Lease: the workload, `Kind/namespace/name`, one of whose pods holds it.
+/// The Lease annotation that names the holder's workload, as `Kind/namespace/name`.
 pub const HOLDER_ANNOTATION: &str = "test.gpustack-ha/holder";
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Creates everything, binds what the state places, lets the scheduler do the rest, and waits until
-/// nothing moves.
+/// Creates all objects, binds the pods that the state places, lets the scheduler place the rest,
+/// and waits for the cluster to settle.
 pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     for (node, index) in state.nodes.iter().zip(0..) {
         create_with_retries(api, &node_object(node, index));
@@ -76,7 +76,7 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
         });
     early.sort_by_key(|object| match str_at(object, "/kind") {
         "Namespace" => 0,
-        // A claim that comes before its volume waits for the controller's next look, up to 15 s.
+        // A claim that is created before its volume waits up to 15 s for the controller's resync.
         "CustomResourceDefinition"
         | "PriorityClass"
         | "RuntimeClass"
@@ -94,10 +94,11 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     bind_placed_pods(state, api);
     settling::settle(api, Duration::from_secs(2), DEADLINE, || true);
     cluster.start_scheduler();
-    // Until the taint that a node begins with is gone, and what the scheduler placed is ready.
+    // Wait until the nodes' initial taint is gone and the scheduled pods are Ready.
     settling::settle(api, settle_timeout(state), DEADLINE, || all_pods_ready(api));
     for object in late {
-        // Where no pod of the workload has a node, nobody has made its lease.
+        // Skip a Lease if no pod of its workload is scheduled, because nothing would have created
+        // it.
         if let Some(object) =
             set_lease_holder(state, api, inject_ca_bundle(cluster, object.clone()))
         {
@@ -110,16 +111,14 @@ pub fn load(state: &State, api: &Api, cluster: &mut Cluster) {
     settling::settle(api, Duration::from_secs(8), DEADLINE, counted);
     let silent: Vec<&Node> = state.nodes.iter().filter(|node| node.not_ready).collect();
     if !silent.is_empty() || state.objects.iter().any(|object| object["kind"] == "APIService") {
-        let available = || {
-            api.list("/apis/apiregistration.k8s.io/v1/apiservices")
-                .iter()
-                .all(|service| has_condition(service, "Available"))
-        };
-        settling::settle(api, Duration::from_secs(8), DEADLINE, available);
+        settling::settle(api, Duration::from_secs(8), DEADLINE, || {
+            settling::api_services_available(api)
+        });
     }
 }
 
-/// Silences nodes, does every step but the last, and returns that last one, the drain to predict.
+/// Makes the `notReady` nodes unresponsive, runs all steps but the last, and returns the last one,
+/// which is the drain to predict.
 pub fn run_steps<'a>(
     state: &'a State,
     api: &Api,
@@ -129,18 +128,18 @@ pub fn run_steps<'a>(
     for node in state.nodes.iter().filter(|node| node.not_ready) {
         kubelets.make_unresponsive(api, &node.name);
     }
-    let Some((Step::Drain(drain), before)) = state.steps.split_last() else {
+    let Some((Step::Drain(drain), earlier_steps)) = state.steps.split_last() else {
         panic!("the last step must be `drain`")
     };
-    for step in before {
+    for step in earlier_steps {
         for arguments in step_commands(step) {
             let output = cluster.run_kubectl(&arguments);
-            let words = format!(
+            let printed = format!(
                 "{}{}",
                 String::from_utf8_lossy(&output.stdout),
                 String::from_utf8_lossy(&output.stderr)
             );
-            println!("kubectl {}:\n{words}", arguments.join(" "));
+            println!("kubectl {}:\n{printed}", arguments.join(" "));
         }
         match step {
             Step::Apply(objects) => objects
@@ -160,8 +159,8 @@ pub fn run_steps<'a>(
     let silent = |pod: &Value| {
         state.nodes.iter().any(|node| node.not_ready && node.name == str_at(pod, "/spec/nodeName"))
     };
-    if !before.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
-        // The node controller looks every 5 s for nodes whose pods are not Ready any more.
+    if !earlier_steps.is_empty() || state.nodes.iter().any(|node| node.not_ready) {
+        // The node controller checks every 5 s for nodes whose pods must be marked not Ready.
         settling::settle(api, Duration::from_secs(8), DEADLINE, || {
             !api.list_cached("/api/v1/pods")
                 .iter()
@@ -172,7 +171,7 @@ pub fn run_steps<'a>(
     drain
 }
 
-/// How long nothing may change before the steps, until nothing will.
+/// Returns how long the cluster must be unchanged to count as settled before the drain.
 fn settle_timeout(state: &State) -> Duration {
     match state.kueue {
         Kueue::Real => kueue::STARTUP_TIMEOUT,
@@ -180,7 +179,7 @@ fn settle_timeout(state: &State) -> Duration {
     }
 }
 
-/// Whether every pod that is wanted is there and ready.
+/// Returns whether every desired pod exists and is Ready.
 fn all_pods_ready(api: &Api) -> bool {
     let waiting = |pod: &Value| settling::is_active(pod) && !has_condition(pod, "Ready");
     !api.list_cached("/api/v1/pods").iter().any(|pod| waiting(pod))
@@ -188,16 +187,6 @@ fn all_pods_ready(api: &Api) -> bool {
 }
 
 fn step_commands(step: &Step) -> Vec<Vec<String>> {
-    let on = |verb: &[&str], key: &str, rest: &[String]| {
-        let mut parts = key.splitn(3, '/');
-        let (kind, namespace, name) = (
-            parts.next().unwrap_or_default(),
-            parts.next().unwrap_or_default(),
-            parts.next().unwrap_or_default(),
-        );
-        let target = [format!("{kind}/{name}"), format!("--namespace={namespace}")];
-        verb.iter().map(|&word| word.to_owned()).chain(target).chain(rest.iter().cloned()).collect()
-    };
     let plain = |verb: &str, nodes: &[String]| {
         [verb.to_owned()].into_iter().chain(nodes.iter().cloned()).collect::<Vec<_>>()
     };
@@ -205,13 +194,14 @@ fn step_commands(step: &Step) -> Vec<Vec<String>> {
         Step::Cordon(nodes) => vec![plain("cordon", nodes)],
         Step::Uncordon(nodes) => vec![plain("uncordon", nodes)],
         Step::Delete(keys) => {
-            keys.iter().map(|key| on(&["delete", "--wait=false"], key, &[])).collect()
+            keys.iter().map(|key| object_command(&["delete", "--wait=false"], key, &[])).collect()
         }
-        Step::Orphan(keys) => {
-            keys.iter().map(|key| on(&["delete", "--cascade=orphan"], key, &[])).collect()
-        }
+        Step::Orphan(keys) => keys
+            .iter()
+            .map(|key| object_command(&["delete", "--cascade=orphan"], key, &[]))
+            .collect(),
         Step::Restart(keys) => {
-            keys.iter().map(|key| on(&["rollout", "restart"], key, &[])).collect()
+            keys.iter().map(|key| object_command(&["rollout", "restart"], key, &[])).collect()
         }
         Step::DrainBefore(drain) => {
             let arguments =
@@ -224,7 +214,19 @@ fn step_commands(step: &Step) -> Vec<Vec<String>> {
     }
 }
 
-/// What `kubectl scale` asks for, without a process for each of many workloads.
+/// Builds the kubectl arguments that apply `verb` to the object `Kind/namespace/name`.
+fn object_command(verb: &[&str], key: &str, rest: &[String]) -> Vec<String> {
+    let mut parts = key.splitn(3, '/');
+    let (kind, namespace, name) = (
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+    );
+    let target = [format!("{kind}/{name}"), format!("--namespace={namespace}")];
+    verb.iter().map(|&word| word.to_owned()).chain(target).chain(rest.iter().cloned()).collect()
+}
+
+/// Sends the same request as `kubectl scale`, without starting a process for each workload.
 fn scale(api: &Api, key: &str, replicas: u32) {
     let mut parts = key.splitn(3, '/');
     let (kind, namespace, name) = (parts.next(), parts.next(), parts.next().unwrap_or_default());
@@ -232,10 +234,10 @@ fn scale(api: &Api, key: &str, replicas: u32) {
         json!({"apiVersion": "apps/v1", "kind": kind, "metadata": {"namespace": namespace}});
     let path = api.collection_path(&workload).expect("a kind with a scale");
     api.merge_patch(&format!("{path}/{name}/scale"), &json!({"spec": {"replicas": replicas}}))
-        .unwrap_or_else(|refusal| panic!("{key} cannot be scaled: {refusal:?}"));
+        .unwrap_or_else(|error| panic!("{key} cannot be scaled: {error:?}"));
 }
 
-/// Scales workloads with a pod that waits for a node down to those of their pods that have one.
+/// Scales each workload that has unscheduled pods down to the number of its scheduled ones.
 fn scale_down_to_scheduled(api: &Api) {
     settling::settle(api, Duration::from_secs(4), DEADLINE, || all_pods_ready(api));
     let (pods, sets) = (api.list("/api/v1/pods"), api.list("/apis/apps/v1/replicasets"));
@@ -256,45 +258,45 @@ fn node_object(node: &Node, index: u8) -> Value {
         ("kubernetes.io/arch", "amd64"),
     ]);
     labels.extend(node.labels.iter().map(|(key, value)| (key.as_str(), value.as_str())));
-    let mut room = BTreeMap::from([
+    let mut allocatable = BTreeMap::from([
         ("cpu", "16"),
         ("memory", "64Gi"),
         ("pods", "110"),
         ("ephemeral-storage", "100Gi"),
     ]);
-    room.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
+    allocatable.extend(node.allocatable.iter().map(|(key, value)| (key.as_str(), value.as_str())));
     let condition = |kind: &str, status: &str| json!({"type": kind, "status": status, "reason": "Kubelet", "message": "", "lastTransitionTime": kubelet::now(), "lastHeartbeatTime": kubelet::now()});
     let attaches = labels.contains_key(volumes::ATTACH_LABEL);
     let annotations =
         BTreeMap::from_iter(attaches.then_some((volumes::MANAGED_ATTACH_ANNOTATION, "true")));
     json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": node.name, "labels": labels, "annotations": annotations}, "spec": {"taints": node.taints},
-        "status": {"capacity": room, "allocatable": room,
+        "status": {"capacity": allocatable, "allocatable": allocatable,
             "addresses": [{"type": "InternalIP", "address": kubelet::node_address(index)}, {"type": "Hostname", "address": node.name}],
             "conditions": [condition("Ready", "True"), condition("MemoryPressure", "False"), condition("DiskPressure", "False"), condition("PIDPressure", "False")],
             "nodeInfo": {"kubeletVersion": crate::components::version().unwrap_or_default(), "operatingSystem": "linux", "architecture": "amd64", "osImage": "", "kernelVersion": "",
                 "containerRuntimeVersion": "", "bootID": "", "machineID": "", "systemUUID": "", "kubeProxyVersion": ""}}})
 }
 
-/// Fills in the uids of owners: the real one if the owner is there, else one of nobody.
+/// Fills in the UIDs of owner references, with a placeholder if the owner does not exist.
 fn resolve_owner_uids(api: &Api, mut object: Value) -> Value {
-    let space = namespace(&object).to_owned();
+    let owner_namespace = namespace(&object).to_owned();
     for owner in object["metadata"]["ownerReferences"].as_array_mut().into_iter().flatten() {
         if owner["uid"].is_string() {
             continue;
         }
         let mut stub = owner.clone();
-        stub["metadata"] = json!({"namespace": space});
-        let found = api
+        stub["metadata"] = json!({"namespace": owner_namespace});
+        let existing = api
             .collection_path(&stub)
             .and_then(|path| api.get(&format!("{path}/{}", str_at(owner, "/name"))));
-        owner["uid"] = found.map_or(json!("00000000-0000-4000-8000-000000000000"), |found| {
-            found["metadata"]["uid"].clone()
+        owner["uid"] = existing.map_or(json!("00000000-0000-4000-8000-000000000000"), |existing| {
+            existing["metadata"]["uid"].clone()
         });
     }
     object
 }
 
-/// Puts the test's authority wherever the object names a CA for a Service.
+/// Sets the test CA as the `caBundle` of webhooks, APIServices and conversion webhooks.
 fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     let bundle = cluster.ca_bundle();
     for webhook in object["webhooks"].as_array_mut().into_iter().flatten() {
@@ -312,12 +314,12 @@ fn inject_ca_bundle(cluster: &Cluster, mut object: Value) -> Value {
     object
 }
 
-/// How far ahead a lease is renewed.
+/// How far in the future a Lease's `renewTime` is set.
 const LEASE_RENEWAL_LEAD: jiff::SignedDuration = jiff::SignedDuration::from_secs(30);
 
-/// Writes who holds a Lease that names its workload: the pod on the node that the state gives the
-/// lease, else on the first node that has one. `{pod}` and `{node}` in the holder are that pod's;
-/// `None` if there is none.
+/// Sets the holder of a Lease that has the holder annotation. It picks the workload's pod on the
+/// node that the state gives for the Lease, or else on the first node that has one, and substitutes
+/// it for `{pod}` and `{node}`. Returns `None` if there is no such pod.
 fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value> {
     let workload = object["metadata"]["annotations"]
         .as_object_mut()
@@ -346,8 +348,8 @@ fn set_lease_holder(state: &State, api: &Api, mut object: Value) -> Option<Value
     Some(object)
 }
 
-/// When a lease was renewed: nobody does it again until the preflight has read it, which takes a
-/// while on a busy machine.
+/// Returns a `renewTime` in the future. Nothing renews the Lease until the preflight has read it,
+/// which can take a while on a busy machine.
 pub fn future_renew_time() -> Value {
     format_micro_time(jiff::Timestamp::now() + LEASE_RENEWAL_LEAD)
 }
@@ -356,8 +358,7 @@ fn format_micro_time(time: jiff::Timestamp) -> Value {
     json!(time.strftime("%Y-%m-%dT%H:%M:%S.%6fZ").to_string())
 }
 
-/// The ServiceAccounts that the pod templates of included files name and that the files do not
-/// hold.
+/// Returns the ServiceAccounts that the pod templates in `objects` use but that `objects` lacks.
 fn missing_service_accounts(objects: &[Value]) -> Vec<Value> {
     let named: BTreeSet<(&str, &str)> = objects
         .iter()
@@ -373,8 +374,8 @@ fn missing_service_accounts(objects: &[Value]) -> Vec<Value> {
         .collect()
 }
 
-/// Takes out what no rule reads and a rendered chart may state in a way that the API refuses:
-/// `value: 19e5` without quotes is a number.
+/// Removes fields that no rule reads and that the API server may reject in a rendered chart. For
+/// example, an unquoted `value: 19e5` is parsed as a number.
 pub fn strip_unread_fields(value: &mut Value) {
     match value {
         Value::Object(fields) => {
@@ -388,7 +389,7 @@ pub fn strip_unread_fields(value: &mut Value) {
     }
 }
 
-/// Creates an object, or changes the one of its name.
+/// Creates an object, or patches it if it exists.
 pub fn apply(api: &Api, object: &Value) {
     let path = api
         .collection_path(object)
@@ -399,24 +400,24 @@ pub fn apply(api: &Api, object: &Value) {
     }
 }
 
-/// Creates an object, again and again while what it needs is still being made.
+/// Creates an object, and retries while its dependencies are still being created.
 fn create_with_retries(api: &Api, object: &Value) {
     let start = Instant::now();
     loop {
-        let refusal = match api.collection_path(object).and_then(|path| api.post(&path, object)) {
+        let error = match api.collection_path(object).and_then(|path| api.post(&path, object)) {
             Ok(_) => return,
-            Err(refusal) => refusal,
+            Err(error) => error,
         };
-        let passing = refusal.code == 404
-            || refusal.code == 0
-            || refusal.code >= 500
-            || refusal.message.contains("serviceaccount");
+        let transient = error.code == 404
+            || error.code == 0
+            || error.code >= 500
+            || error.message.contains("serviceaccount");
         assert!(
-            passing && start.elapsed() < Duration::from_secs(20),
+            transient && start.elapsed() < Duration::from_secs(20),
             "{} is refused: {} {}",
             observed::object_key(object),
-            refusal.code,
-            refusal.message
+            error.code,
+            error.message
         );
         std::thread::sleep(Duration::from_millis(100));
     }
@@ -442,7 +443,8 @@ fn bind_placed_pods(state: &State, api: &Api) {
             let Some(node) = nodes.pop() else { continue };
             let name = str_at(pod, "/metadata/name");
             let binding = json!({"apiVersion": "v1", "kind": "Binding", "metadata": {"name": name}, "target": {"apiVersion": "v1", "kind": "Node", "name": node}});
-            // Read from a cache, the pod may be bound already: then the node is still to be used.
+            // The list comes from a cache, so the pod may be bound already. If so, keep the node
+            // for another pod.
             if api
                 .post(
                     &format!("/api/v1/namespaces/{}/pods/{name}/binding", namespace(pod)),

@@ -1,4 +1,4 @@
-//! `mcp`, as an assistant's client speaks to it: a message a line, each request answered by its id.
+//! Tests `mcp` as a client uses it: one JSON-RPC message per line, with responses matched by id.
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
-/// A client that has begun to speak.
+/// An MCP client and the server process that it talks to.
 struct Client {
     server: Child,
     input: ChildStdin,
@@ -31,9 +31,9 @@ impl Client {
 
     fn new(file: &str) -> Self {
         let mut client = Self::start(file);
-        let asked = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
-        let begun = client.request("initialize", &asked);
-        assert_eq!(begun["result"]["protocolVersion"], "2025-06-18");
+        let params = json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
+        let response = client.request("initialize", &params);
+        assert_eq!(response["result"]["protocolVersion"], "2025-06-18");
         client.send(&json!({"jsonrpc": "2.0", "method": "notifications/initialized"}).to_string());
         client
     }
@@ -59,7 +59,7 @@ impl Client {
         answer
     }
 
-    /// The text of a tool's answer, and whether it went wrong.
+    /// Calls a tool, and returns the text of its result and whether it is an error.
     fn call_tool(&mut self, tool: &str, arguments: &Value) -> (String, bool) {
         let answer = self.request("tools/call", &json!({"name": tool, "arguments": arguments}));
         let result = &answer["result"];
@@ -74,7 +74,7 @@ impl Client {
 }
 
 #[test]
-fn may_i_drain_cp_1() {
+fn drain_preflight_returns_the_verdict_and_the_fix() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let (text, failed) = client.call_tool("drain_preflight", &json!({"nodes": ["cp-1"]}));
     assert!(!failed && text.split_whitespace().count() < 300, "{text}");
@@ -122,7 +122,7 @@ fn every_tool_answers_briefly_and_only_reads() {
 }
 
 #[test]
-fn what_goes_wrong_is_told_and_the_session_goes_on() {
+fn errors_are_reported_and_the_session_continues() {
     let mut client = Client::new(BLOCKING_PDB_EXAMPLE);
     let mut fails = |tool: &str, arguments: Value, part: &str| {
         let (text, failed) = client.call_tool(tool, &arguments);

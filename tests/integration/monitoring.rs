@@ -1,5 +1,5 @@
-//! What tells of a bad drain before anybody drains: `--since`, metrics, and what runs in the
-//! cluster for them.
+//! Tests the features that warn of a bad drain in advance: `--since`, metrics, and the in-cluster
+//! examples.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -14,15 +14,15 @@ use serde_json::{Value, json};
 
 use crate::support::schema;
 
-/// Each node drains.
+/// A cluster in which every node can be drained.
 const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
-/// The same install with a budget that never allows an eviction: cp-1 and cp-2 hang.
+/// The same installation with a PDB that never allows an eviction, so drains of cp-1 and cp-2 hang.
 const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
 const EACH_ARGS: [&str; 2] = ["drain-preflight", "--each"];
 
-/// Asks about a whole cluster in a file.
+/// Runs a command on a file with `--complete`.
 fn run_on_file(command: &[&str], file: &str, words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
         .current_dir(env!("CARGO_MANIFEST_DIR"))
@@ -43,7 +43,7 @@ fn stderr_of(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
-/// Saves what a command printed as JSON, as one would each day.
+/// Saves a command's JSON output as a baseline for `--since`, and returns its path.
 fn save_json(folder: &Path, command: &[&str], file: &str) -> String {
     let path = folder.join("yesterday.json");
     std::fs::write(&path, run_on_file(command, file, &["-o", "json"]).stdout).unwrap();
@@ -57,12 +57,12 @@ fn changes(output: &Output, name: &str) -> Value {
 }
 
 #[test]
-fn a_budget_that_became_too_tight_is_news() {
+fn since_reports_a_newly_blocking_pdb() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, HA_EXAMPLE);
-    // A document and the cluster itself, as it was, tell the same.
-    for before in [yesterday.as_str(), HA_EXAMPLE] {
-        let since = ["--since", before, "--fail-on", "new"];
+    // A saved document and the earlier cluster state must give the same result.
+    for baseline in [yesterday.as_str(), HA_EXAMPLE] {
+        let since = ["--since", baseline, "--fail-on", "new"];
         let text = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &since);
         assert_eq!(text.status.code(), Some(1));
         let first = "UNSAFE   cp-1 and cp-2 no longer drain: PDB kueue-manager-pdb";
@@ -77,7 +77,7 @@ fn a_budget_that_became_too_tight_is_news() {
 }
 
 #[test]
-fn what_was_there_yesterday_does_not_fail_today() {
+fn fail_on_new_ignores_existing_findings() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
     let exit = |file, words: &[&str]| {
@@ -96,10 +96,10 @@ fn what_was_there_yesterday_does_not_fail_today() {
 }
 
 #[test]
-fn what_is_not_known_never_passes_the_gate() {
+fn fail_on_new_does_not_pass_an_unknown_verdict() {
     let folder = tempfile::tempdir().unwrap();
     let yesterday = save_json(folder.path(), &EACH_ARGS, BLOCKING_PDB_EXAMPLE);
-    // Without its budgets nobody can tell whether one is new.
+    // Without the PDBs, the command cannot tell whether a finding is new.
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(HA_EXAMPLE)).unwrap();
     let documents =
@@ -116,7 +116,7 @@ fn what_is_not_known_never_passes_the_gate() {
     assert_eq!(changes(&output, "drain-preflights")["gone"], json!([]));
 }
 
-/// What a change would break, before it is applied.
+/// `--with` and `--since` together show what a change would break before it is applied.
 #[test]
 fn a_change_is_compared_with_the_cluster_as_it_is() {
     let command =
@@ -140,22 +140,30 @@ fn verify_compares_too() {
     assert_eq!(changes(&output, "verify")["new"][0]["code"], "pdb-never-allows");
 }
 
+/// Asserts that the command exits with `code` and an error that contains `part`.
+#[track_caller]
+fn assert_refused(command: &[&str], words: &[&str], code: i32, part: &str) {
+    let output = run_on_file(command, HA_EXAMPLE, words);
+    let text = stderr_of(&output);
+    assert_eq!(output.status.code(), Some(code), "{text}");
+    assert!(text.starts_with("error: ") && text.contains(part), "{text}");
+}
+
 #[test]
-fn another_question_is_not_compared() {
+fn since_rejects_an_incomparable_baseline() {
     let folder = tempfile::tempdir().unwrap();
-    let of_verify = save_json(folder.path(), &["verify"], HA_EXAMPLE);
-    let refuses = |command: &[&str], words: &[&str], code: i32, part: &str| {
-        let output = run_on_file(command, HA_EXAMPLE, words);
-        let text = stderr_of(&output);
-        assert_eq!(output.status.code(), Some(code), "{text}");
-        assert!(text.starts_with("error: ") && text.contains(part), "{text}");
-    };
-    refuses(&EACH_ARGS, &["--since", &of_verify], 2, "answers another command (Verification)");
-    refuses(&EACH_ARGS, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
-    refuses(&EACH_ARGS, &["--fail-on", "new"], 2, "needs something to compare with");
-    refuses(&["drain-preflight", "cp-1"], &["--since", HA_EXAMPLE], 2, "--each");
+    let verify_document = save_json(folder.path(), &["verify"], HA_EXAMPLE);
+    assert_refused(
+        &EACH_ARGS,
+        &["--since", &verify_document],
+        2,
+        "answers another command (Verification)",
+    );
+    assert_refused(&EACH_ARGS, &["--since", "/nonexistent"], 3, "cannot read /nonexistent");
+    assert_refused(&EACH_ARGS, &["--fail-on", "new"], 2, "needs something to compare with");
+    assert_refused(&["drain-preflight", "cp-1"], &["--since", HA_EXAMPLE], 2, "--each");
     let forced = save_json(folder.path(), &["drain-preflight", "--each", "--force"], HA_EXAMPLE);
-    refuses(&EACH_ARGS, &["--since", &forced], 2, "other flags: --force");
+    assert_refused(&EACH_ARGS, &["--since", &forced], 2, "other flags: --force");
 }
 
 #[test]
@@ -199,7 +207,7 @@ fn metrics_name_verdict_outcome_and_cause_of_each_node() {
 }
 
 #[test]
-fn what_changes_a_cluster_refuses_a_form_that_its_report_has_not() {
+fn mutating_commands_reject_unsupported_formats() {
     for command in [&["drain", "cp-1"][..], &["failover-drill"]] {
         for format in ["prometheus", "sh"] {
             let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
@@ -213,8 +221,9 @@ fn what_changes_a_cluster_refuses_a_form_that_its_report_has_not() {
     }
 }
 
-/// Answers one request with a status, and returns its first line and its body.
-fn start_pushgateway(listener: TcpListener, status: &str) -> (String, String) {
+/// Acts as a Pushgateway for one request: responds with `status`, and returns the request line and
+/// body.
+fn answer_one_push(listener: TcpListener, status: &str) -> (String, String) {
     let (mut stream, _) = listener.accept().unwrap();
     let mut reader = BufReader::new(stream.try_clone().unwrap());
     let (mut first, mut length) = (String::new(), 0);
@@ -241,7 +250,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     let file = folder.path().join("drain.prom");
     let words = ["--fail-on", "never", "--metrics-to", file.to_str().unwrap()];
     let output = run_on_file(&EACH_ARGS, BLOCKING_PDB_EXAMPLE, &words);
-    // The log of a pod is for people.
+    // Standard output stays human-readable, because it becomes the pod's log.
     assert!(output.status.success() && stdout_of(&output).starts_with("UNSAFE"));
     assert_eq!(std::fs::read_to_string(&file).unwrap(), metrics);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1);
@@ -253,7 +262,7 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     for (status, code) in [("200 OK", Some(0)), ("400 Bad Request", Some(3))] {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = format!("http://{}", listener.local_addr().unwrap());
-        let gateway = std::thread::spawn(move || start_pushgateway(listener, status));
+        let gateway = std::thread::spawn(move || answer_one_push(listener, status));
         let output = run_on_file(
             &EACH_ARGS,
             BLOCKING_PDB_EXAMPLE,
@@ -268,9 +277,9 @@ fn metrics_reach_a_file_and_a_pushgateway() {
     }
 }
 
-/// An alert about a metric that is called otherwise never fires.
+/// An alert on a misspelled metric would never fire.
 #[test]
-fn alerts_ask_for_metrics_that_there_are() {
+fn alerts_use_existing_metrics() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &str| std::fs::read_to_string(root.join(path)).unwrap();
     let (alerts, metrics) =
@@ -283,12 +292,12 @@ fn alerts_ask_for_metrics_that_there_are() {
     for name in names {
         assert!(metrics.contains(&format!("name: \"{name}\"")), "{name}");
     }
-    // kured waits for the first of them.
+    // The kured example blocks reboots on this alert.
     assert!(alerts.contains("- alert: DrainDoesNotFinish\n"));
     assert!(read("examples/in-cluster/kured.yaml").contains("^DrainDoesNotFinish$"));
 }
 
-/// Answers every request with what the text is by then.
+/// Serves the current value of `text` on loopback, and returns the address.
 fn serve_text(text: Arc<Mutex<String>>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
@@ -306,7 +315,7 @@ fn serve_text(text: Arc<Mutex<String>>) -> String {
     address
 }
 
-/// The alerts for which kured reboots no node, as it asks for them itself (kubereboot/kured:
+/// Returns the active alerts that block a reboot, with the query that kured uses (kubereboot/kured:
 /// `pkg/alerts/prometheus.go`, ActiveAlerts).
 fn blocking_alerts(prometheus: &str, filter: &str) -> Option<BTreeSet<String>> {
     let mut stream = TcpStream::connect(prometheus).ok()?;
@@ -329,7 +338,16 @@ impl Drop for ChildGuard {
     }
 }
 
-/// The whole way: our metrics, our alert, Prometheus, and what kured asks it.
+/// Returns whether the blocking alerts become `wanted` within about 30 seconds.
+fn wait_for_alerts(prometheus: &str, wanted: &[&str]) -> bool {
+    let wanted: BTreeSet<String> = wanted.iter().map(|name| (*name).to_owned()).collect();
+    (0..300).any(|_| {
+        std::thread::sleep(Duration::from_millis(100));
+        blocking_alerts(prometheus, "DrainDoesNotFinish").as_ref() == Some(&wanted)
+    })
+}
+
+/// Tests the whole chain: the metrics, the alert rule, Prometheus and kured's query.
 #[test]
 #[ignore = "needs prometheus in PATH"]
 fn kured_reboots_no_node_while_a_drain_would_not_finish() {
@@ -353,21 +371,14 @@ fn kured_reboots_no_node_while_a_drain_would_not_finish() {
         .stderr(Stdio::null())
         .spawn();
     let _running = ChildGuard(prometheus.expect("prometheus in PATH"));
-    let soon = |wanted: &[&str]| {
-        let wanted: BTreeSet<String> = wanted.iter().map(|name| (*name).to_owned()).collect();
-        (0..300).any(|_| {
-            std::thread::sleep(Duration::from_millis(100));
-            blocking_alerts(&address, "DrainDoesNotFinish").as_ref() == Some(&wanted)
-        })
-    };
-    assert!(soon(&[]), "Prometheus does not answer");
+    assert!(wait_for_alerts(&address, &[]), "Prometheus does not answer");
     *text.lock().unwrap() = metrics(BLOCKING_PDB_EXAMPLE);
-    assert!(soon(&["DrainDoesNotFinish"]), "kured would reboot");
+    assert!(wait_for_alerts(&address, &["DrainDoesNotFinish"]), "kured would reboot");
     *text.lock().unwrap() = metrics(HA_EXAMPLE);
-    assert!(soon(&[]), "kured waits for nothing");
+    assert!(wait_for_alerts(&address, &[]), "kured waits for nothing");
 }
 
-/// The objects of an example for clusters.
+/// Reads the objects of a manifest in `examples/in-cluster`.
 fn example_objects(name: &str) -> Vec<Value> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/in-cluster").join(name);
     let text = std::fs::read_to_string(path).unwrap();

@@ -1,4 +1,5 @@
-//! `snapshot`: what it writes, and that it reads back as what was there.
+//! Tests what `snapshot` writes, and that commands give the same results on it as on the live
+//! cluster.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,7 +11,7 @@ use gpustack_ha::cluster::kinds::Kind;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-/// Every command that reads, for a cluster's node.
+/// Returns the read-only command lines to compare, for a cluster that has `node`.
 fn read_only_commands(node: &str) -> Vec<Vec<String>> {
     [
         vec!["drain-preflight", node],
@@ -42,7 +43,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).unwrap()
 }
 
-/// Standard output of a command that must answer.
+/// Runs a command and returns its standard output, which must not be empty.
 #[track_caller]
 fn successful_stdout(words: &[impl AsRef<str>]) -> String {
     let output = run_binary(words);
@@ -82,7 +83,33 @@ fn first_node(objects: &[Value]) -> String {
     node["metadata"]["name"].as_str().unwrap().to_owned()
 }
 
-/// Holds every command's answer from a snapshot against the live one.
+/// Runs a command, and returns the part of its output that must not depend on the source.
+fn comparable_output(command: &[String], more: &[&str]) -> String {
+    let words: Vec<&str> = command
+        .iter()
+        .map(String::as_str)
+        .chain(["-o", "json"])
+        .chain(more.iter().copied())
+        .collect();
+    let output = run_binary(&words);
+    // If there is no document, compare standard error. Skip the notes, which describe attempts that
+    // only happen on a live cluster.
+    match output.stdout.is_empty() {
+        true => text(&output.stderr)
+            .lines()
+            .filter(|line| !line.starts_with("note: "))
+            .collect::<Vec<_>>()
+            .join("\n"),
+        false => {
+            // A live run makes no assumptions about kinds that it did not request.
+            let mut document: Value = serde_json::from_slice(&output.stdout).unwrap();
+            document.as_object_mut().unwrap().remove("assumed");
+            format!("{document:#}")
+        }
+    }
+}
+
+/// Runs each command on a fake API server and on a snapshot of it, and returns the differences.
 fn assert_round_trip(
     objects: Vec<Value>,
     reply: impl Fn(&ListRequest) -> Reply + Send + Sync + 'static,
@@ -96,32 +123,12 @@ fn assert_round_trip(
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
     let mut problems = Vec::new();
     for command in read_only_commands(&node) {
-        let ask = |more: &[&str]| {
-            let words: Vec<&str> = command
-                .iter()
-                .map(String::as_str)
-                .chain(["-o", "json"])
-                .chain(more.iter().copied())
-                .collect();
-            let output = run_binary(&words);
-            // Without a document, what it says is compared; notes tell of tries that only a live
-            // cluster has.
-            match output.stdout.is_empty() {
-                true => text(&output.stderr)
-                    .lines()
-                    .filter(|line| !line.starts_with("note: "))
-                    .collect::<Vec<_>>()
-                    .join("\n"),
-                false => {
-                    // Of what was not asked for nothing is supposed.
-                    let mut document: Value = serde_json::from_slice(&output.stdout).unwrap();
-                    document.as_object_mut().unwrap().remove("assumed");
-                    format!("{document:#}")
-                }
-            }
-        };
-        let live = ask(&[&kubeconfig]).replacen("\"source\": \"live\"", "\"source\": \"files\"", 1);
-        let read = ask(&[&kubeconfig, "-f", &file]);
+        let live = comparable_output(&command, &[&kubeconfig]).replacen(
+            "\"source\": \"live\"",
+            "\"source\": \"files\"",
+            1,
+        );
+        let read = comparable_output(&command, &[&kubeconfig, "-f", &file]);
         if live != read {
             let pairs = live.lines().zip(read.lines()).filter(|(live, read)| live != read);
             let lines: Vec<String> = pairs
@@ -135,7 +142,7 @@ fn assert_round_trip(
 }
 
 #[test]
-fn every_command_answers_as_live() {
+fn snapshot_gives_the_same_results_as_the_live_cluster() {
     let mut problems = Vec::new();
     for file in recordings() {
         for problem in assert_round_trip(read_objects(&file), |_| Reply::Normal) {
@@ -145,8 +152,18 @@ fn every_command_answers_as_live() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
+/// Returns the numbers in the row for `path` of the request table that `-v` prints.
+fn request_row(command: &[&str], stderr: &str, path: &str) -> Vec<u64> {
+    let words = stderr.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
+    let mut rows =
+        words.filter(|words| words.len() > 4 && words.join(" ").starts_with(&format!("{path} ")));
+    let row = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {stderr}"));
+    assert_eq!(rows.next(), None, "{command:?}: {path} twice");
+    row.iter().filter_map(|word| word.parse().ok()).collect()
+}
+
 #[test]
-fn requests_are_accounted_for() {
+fn verbose_output_counts_every_request() {
     let folder = TempDir::new().unwrap();
     let mut objects = example_objects();
     for index in 0..1200 {
@@ -166,66 +183,64 @@ fn requests_are_accounted_for() {
     ] {
         server.requests.lock().unwrap().clear();
         let output = run_binary(&[command, &[&kubeconfig, "-v"]].concat());
-        let told = text(&output.stderr);
-        let row = |path: &str| -> Vec<u64> {
-            let words = told.lines().map(|line| line.split_whitespace().collect::<Vec<_>>());
-            let mut rows = words.filter(|words| {
-                words.len() > 4 && words.join(" ").starts_with(&format!("{path} "))
-            });
-            let found = rows.next().unwrap_or_else(|| panic!("{command:?}: no {path}: {told}"));
-            assert_eq!(rows.next(), None, "{command:?}: {path} twice");
-            found.iter().filter_map(|word| word.parse().ok()).collect()
-        };
+        let stderr = text(&output.stderr);
         let lists = server.requests.lock().unwrap().len() as u64;
-        // kubeadm's configuration is no list of a kind that is read.
-        let configuration = u64::from(told.contains("\n/api/v1/namespaces/kube-system/configmaps"));
+        // The test server does not log the request for kubeadm's ConfigMap.
+        let configuration =
+            u64::from(stderr.contains("\n/api/v1/namespaces/kube-system/configmaps"));
         assert_eq!(
-            row("in all")[0],
+            request_row(command, &stderr, "in all")[0],
             lists + 1 + configuration,
-            "{command:?}: the lists and /version: {told}"
+            "{command:?}: the lists and /version: {stderr}"
         );
         if command[0] != "leases" {
-            let all = row("/api/v1/pods");
-            assert_eq!(all[..2], [3, pods as u64], "{command:?}: {told}");
-            assert!(all[2] > 50_000 && row("in all")[2] > all[2], "{told}");
+            let all = request_row(command, &stderr, "/api/v1/pods");
+            assert_eq!(all[..2], [3, pods as u64], "{command:?}: {stderr}");
+            assert!(
+                all[2] > 50_000 && request_row(command, &stderr, "in all")[2] > all[2],
+                "{stderr}"
+            );
         }
-        // A cache of any age could hide a budget.
-        assert!(!told.contains("resourceVersion"), "{told}");
+        // A stale watch cache could hide a PDB.
+        assert!(!stderr.contains("resourceVersion"), "{stderr}");
     }
     assert!(text(&run_binary(&["leases", &kubeconfig]).stderr).is_empty());
 }
 
 #[test]
-fn what_was_not_allowed_is_kept() {
+fn forbidden_kinds_survive_the_round_trip() {
     let mut problems = Vec::new();
     const DECISIVE_KINDS: &[Kind] = &[Kind::Pod, Kind::PodDisruptionBudget, Kind::Deployment];
     for kind in if sample::is_exhaustive() { Kind::ALL } else { DECISIVE_KINDS } {
-        let found = assert_round_trip(example_objects(), move |asked| match asked.kind == *kind {
-            true => forbidden_response(asked),
-            false => Reply::Normal,
-        });
-        problems.extend(found.into_iter().map(|problem| format!("without {kind}: {problem}")));
+        let differences =
+            assert_round_trip(example_objects(), move |request| match request.kind == *kind {
+                true => forbidden_response(request),
+                false => Reply::Normal,
+            });
+        problems
+            .extend(differences.into_iter().map(|problem| format!("without {kind}: {problem}")));
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn with_rights_in_one_namespace_what_it_gives_is_kept() {
-    let problems = assert_round_trip(example_objects(), |asked| match asked.namespace.as_deref() {
-        None if asked.kind.info().namespaced && asked.kind != Kind::Pod => {
-            forbidden_response(asked)
-        }
-        Some(namespace) if namespace != "gpustack-system" => forbidden_response(asked),
-        _ => Reply::Normal,
-    });
+fn namespaced_access_survives_the_round_trip() {
+    let problems =
+        assert_round_trip(example_objects(), |request| match request.namespace.as_deref() {
+            None if request.kind.info().namespaced && request.kind != Kind::Pod => {
+                forbidden_response(request)
+            }
+            Some(namespace) if namespace != "gpustack-system" => forbidden_response(request),
+            _ => Reply::Normal,
+        });
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
-fn it_says_what_was_read_and_what_was_not() {
+fn snapshot_records_what_was_read_and_what_was_not() {
     let folder = TempDir::new().unwrap();
-    let server = ApiServer::start(example_objects(), |asked| match asked.kind {
-        Kind::PodDisruptionBudget => forbidden_response(asked),
+    let server = ApiServer::start(example_objects(), |request| match request.kind {
+        Kind::PodDisruptionBudget => forbidden_response(request),
         Kind::Lease => Reply::Bytes(crate::support::api_server::status_response(
             "400 Bad Request",
             "",
@@ -235,14 +250,14 @@ fn it_says_what_was_read_and_what_was_not() {
     });
     let kubeconfig = server.write_kubeconfig(folder.path());
     let output = run_binary(&["snapshot", &kubeconfig]);
-    let said = text(&output.stderr);
-    assert!(said.contains("note: not allowed to list poddisruptionbudgets.policy\n"), "{said}");
+    let stderr = text(&output.stderr);
+    assert!(stderr.contains("note: not allowed to list poddisruptionbudgets.policy\n"), "{stderr}");
     assert!(
-        said.contains("note: cannot list leases.coordination.k8s.io: the server answers 400"),
-        "{said}"
+        stderr.contains("note: cannot list leases.coordination.k8s.io: the server answers 400"),
+        "{stderr}"
     );
     let written = text(&output.stdout);
-    assert!(!written.contains('\u{1b}') && !said.contains('\u{1b}'));
+    assert!(!written.contains('\u{1b}') && !stderr.contains('\u{1b}'));
     let document: Value = serde_json::from_str(&written).unwrap();
     assert_eq!(document["apiVersion"], "gpustack-ha/v1");
     assert_eq!(document["kind"], "Snapshot");
@@ -266,12 +281,12 @@ fn it_says_what_was_read_and_what_was_not() {
         read.contains(&json!({"group": "", "resource": "nodes", "namespace": null})),
         "{read:?}"
     );
-    // A second one has the same bytes, and so has one that is made from it.
+    // A second snapshot is byte-identical, and so is a snapshot of the snapshot.
     assert_eq!(text(&run_binary(&["snapshot", &kubeconfig]).stdout), written);
     let file = folder.path().join("first.json");
     fs::write(&file, &written).unwrap();
     assert_eq!(successful_stdout(&["snapshot", "-f", &file.display().to_string()]), written);
-    // A file beside it gives what it lacks; a claim that it is complete does not.
+    // Another file can supply a missing kind, but `--complete` cannot.
     let file = file.display().to_string();
     let verdict = |more: &[&str]| {
         let words = [&["drain-preflight", "cp-1", "-o", "json", "-f", &file], more].concat();
@@ -299,7 +314,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     let kubeconfig = server.write_kubeconfig(folder.path());
     let written = successful_stdout(&["snapshot", &kubeconfig]);
     fs::write(path("a.json"), &written).unwrap();
-    // With `items` before `kind`, as a tool that sorts writes it, and as YAML.
+    // Rewrite it with sorted keys, which puts `items` before `kind`, and as YAML.
     let Value::Object(document) = serde_json::from_str(&written).unwrap() else {
         panic!("{written}")
     };
@@ -310,7 +325,7 @@ fn the_order_of_fields_and_objects_changes_nothing() {
     for name in ["a.json", "b.json", "c.yaml"] {
         assert_eq!(successful_stdout(&["snapshot", "-f", &path(name)]), written, "{name}");
     }
-    // Nothing but `read` says that a kind was.
+    // Only the `read` field marks a kind as read.
     sorted["read"] = json!([]);
     fs::write(path("d.json"), sorted.to_string()).unwrap();
     let output = run_binary(&["placement", "-A", "-f", &path("d.json")]);
@@ -331,14 +346,17 @@ fn a_snapshot_of_files_keeps_their_time_or_none() {
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "--complete", "-O", &path];
     assert_eq!(run_binary(&words).status.code(), Some(0));
-    let ask = |words: &[&str]| {
+    let preflight = |words: &[&str]| {
         successful_stdout(&[&["drain-preflight", "cp-1", "-o", "json"], words].concat())
     };
-    assert_eq!(ask(&["-f", &path]), ask(&["-f", "examples/two-kueue-replicas.yaml", "--complete"]));
+    assert_eq!(
+        preflight(&["-f", &path]),
+        preflight(&["-f", "examples/two-kueue-replicas.yaml", "--complete"])
+    );
 }
 
 #[test]
-fn a_file_says_of_which_time_it_tells() {
+fn output_shows_the_capture_time() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
     let written = successful_stdout(&["snapshot", "-f", "examples/two-kueue-replicas.yaml"]);
@@ -363,7 +381,7 @@ fn a_file_says_of_which_time_it_tells() {
 }
 
 #[test]
-fn nothing_secret_is_in_it() {
+fn snapshot_contains_no_secrets() {
     let mut objects = example_objects();
     let hidden = "h1dden";
     for object in &mut objects {
@@ -395,7 +413,7 @@ fn nothing_secret_is_in_it() {
 }
 
 #[test]
-fn a_file_is_written_whole_or_not_at_all() {
+fn output_file_is_written_atomically() {
     let folder = TempDir::new().unwrap();
     let path = |name: &str| folder.path().join(name).display().to_string();
     let write = |target: &str, from: &str| run_binary(&["snapshot", "-f", from, "-O", target]);
@@ -415,13 +433,13 @@ fn a_file_is_written_whole_or_not_at_all() {
     let output = write(&path("no/folder"), "examples/two-kueue-replicas.yaml");
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).starts_with("error: cannot write "));
-    // What is no file is not replaced by one.
+    // A directory is not replaced with a file.
     let output = write(&folder.path().display().to_string(), "examples/two-kueue-replicas.yaml");
     assert_eq!(output.status.code(), Some(2), "{}", text(&output.stderr));
 }
 
 #[test]
-fn two_snapshots_are_not_one() {
+fn second_snapshot_or_unknown_version_is_rejected() {
     let folder = TempDir::new().unwrap();
     let path = folder.path().join("s.json").display().to_string();
     let words = ["snapshot", "-f", "examples/two-kueue-replicas.yaml", "-O", &path];
@@ -429,7 +447,7 @@ fn two_snapshots_are_not_one() {
     let output = run_binary(&["drain-preflight", "cp-1", "-f", &path, "-f", &path]);
     assert_eq!(output.status.code(), Some(3));
     assert!(text(&output.stderr).contains("a second snapshot"), "{}", text(&output.stderr));
-    // One of a version to come is not understood by half.
+    // A snapshot of a future version is rejected instead of being read in part.
     let later = fs::read_to_string(&path).unwrap().replacen("gpustack-ha/v1", "gpustack-ha/v9", 1);
     fs::write(&path, later).unwrap();
     let output = run_binary(&["drain-preflight", "cp-1", "-f", &path]);

@@ -12,7 +12,7 @@ fn node(name: &str, cpu: &str) -> Value {
         "status": {"allocatable": {"cpu": cpu, "memory": "32Gi", "pods": "110"}, "conditions": [{"type": "Ready", "status": "True"}]}})
 }
 
-/// A Deployment with its ReplicaSet and one ready pod on each of the nodes.
+/// Builds a Deployment with its ReplicaSet and one Ready pod on each of `nodes`.
 fn deployment(name: &str, nodes: &[&str], spec: &Value) -> Vec<Value> {
     let owner = |kind: &str, name: &str| json!([{"apiVersion": "apps/v1", "kind": kind, "name": name, "uid": name, "controller": true}]);
     let labels = json!({"app": name, "pod-template-hash": "1"});
@@ -43,7 +43,7 @@ fn spec_requesting(cpu: &str, priority: i64) -> Value {
     json!({"priority": priority, "containers": [{"name": "main", "image": "example", "resources": {"requests": {"cpu": cpu}}}]})
 }
 
-/// A webhook that fails closed, and whose Service does not exist.
+/// Builds a webhook that fails closed, and whose Service does not exist.
 fn dead_webhook(group: &str, resource: &str, operation: &str) -> Value {
     json!({"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": {"name": "dead"},
         "webhooks": [{"name": "dead.example.com", "failurePolicy": "Fail", "sideEffects": "None", "admissionReviewVersions": ["v1"],
@@ -170,18 +170,20 @@ fn replacement_with_node_name_returns_to_the_drained_node() {
     assert!(document.to_string().contains("replacement-returns"), "{document}");
 }
 
+/// Builds `web` with priority 1000 and a Deployment with priority `low`, which together fill n2.
+fn competing_deployments(low: i64) -> Vec<Value> {
+    let mut objects = deployment("web", &["n1", "n2"], &spec_requesting("1", 1000));
+    objects.extend(deployment("low", &["n2"], &spec_requesting("1", low)));
+    objects
+}
+
 #[test]
 fn replacement_that_preempts_another_workload_is_unsafe() {
-    let cluster = |low: i64| {
-        let mut objects = deployment("web", &["n1", "n2"], &spec_requesting("1", 1000));
-        objects.extend(deployment("low", &["n2"], &spec_requesting("1", low)));
-        objects
-    };
-    let document = preflight_n1(cluster(0), &[]);
+    let document = preflight_n1(competing_deployments(0), &[]);
     assert_eq!(document["verdict"], "unsafe");
     assert!(document.to_string().contains("replacement-preempts"), "{document}");
-    assert_eq!(preflight_n1(cluster(1000), &[])["verdict"], "at-risk");
-    let mut never = cluster(0);
+    assert_eq!(preflight_n1(competing_deployments(1000), &[])["verdict"], "at-risk");
+    let mut never = competing_deployments(0);
     never[2]["spec"]["preemptionPolicy"] = json!("Never");
     assert_eq!(preflight_n1(never, &[])["verdict"], "at-risk");
 }

@@ -187,6 +187,12 @@ fn merge(into: &mut Value, from: &Value) {
     }
 }
 
+fn check_equal(problems: &mut Vec<String>, field: &str, expected: &Value, actual: &Value) {
+    if expected != actual {
+        problems.push(format!("{field}: expected {expected}, found {actual}"));
+    }
+}
+
 impl Case {
     /// Rejects a case that would also pass for the wrong reason.
     fn require_named_cause(&self) -> Result<(), Failed> {
@@ -225,18 +231,23 @@ impl Case {
             false => input.run_through_binary(&arguments, Formats::JsonAndText)?,
         };
         let mut problems = Vec::new();
-        let mut same = |what: &str, stated: &Value, found: &Value| {
-            if stated != found {
-                problems.push(format!("{what}: expected {stated}, found {found}"));
-            }
-        };
-        same("exit", &json!(self.exit), &json!(answer.exit));
+        check_equal(&mut problems, "exit", &json!(self.exit), &json!(answer.exit));
         let none = Value::Null;
         let document = answer.document.as_ref().unwrap_or(&none);
-        same("verdict", &json!(self.verdict), &document["verdict"]);
-        same("drain.outcome", &json!(self.outcome), &document["drain"]["outcome"]);
-        for (pointer, stated) in &self.document {
-            same(pointer, stated, document.pointer(pointer).unwrap_or(&none));
+        check_equal(&mut problems, "verdict", &json!(self.verdict), &document["verdict"]);
+        check_equal(
+            &mut problems,
+            "drain.outcome",
+            &json!(self.outcome),
+            &document["drain"]["outcome"],
+        );
+        for (pointer, expected) in &self.document {
+            check_equal(
+                &mut problems,
+                pointer,
+                expected,
+                document.pointer(pointer).unwrap_or(&none),
+            );
         }
         let findings: Vec<(&str, &str)> = document["findings"]
             .as_array()
@@ -244,16 +255,18 @@ impl Case {
             .flatten()
             .filter_map(|finding| Some((finding["code"].as_str()?, finding["severity"].as_str()?)))
             .collect();
-        for stated in &self.findings {
-            let found = match stated {
+        for expected in &self.findings {
+            let found = match expected {
                 Value::String(code) => findings.iter().any(|(found, _)| found == code),
                 Value::Object(fields) => fields.iter().all(|(code, severity)| {
-                    findings.iter().any(|(found, how)| found == code && how == severity)
+                    findings.iter().any(|(found, actual_severity)| {
+                        found == code && actual_severity == severity
+                    })
                 }),
                 _ => panic!("a code, or code: severity"),
             };
             if !found {
-                problems.push(format!("no finding {stated} among {findings:?}"));
+                problems.push(format!("no finding {expected} among {findings:?}"));
             }
         }
         for code in &self.absent {
@@ -267,15 +280,15 @@ impl Case {
                 problems.push(format!("nothing is supposed of {kind}: {}", document["assumed"]));
             }
         }
-        for what in &self.not_assessed {
-            let said = document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
+        for part in &self.not_assessed {
+            let reported = document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
                 let has =
-                    |field: &str| entry[field].as_str().is_some_and(|text| text.contains(what));
+                    |field: &str| entry[field].as_str().is_some_and(|text| text.contains(part));
                 entry["affectsVerdict"] == true && (has("what") || has("why"))
             });
-            if !said {
+            if !reported {
                 problems.push(format!(
-                    "{what:?} is not said to affect the verdict: {}",
+                    "{part:?} is not said to affect the verdict: {}",
                     document["notAssessed"]
                 ));
             }

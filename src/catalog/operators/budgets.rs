@@ -4,7 +4,7 @@ use crate::cluster::objects::{OwnerReference, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 
-use super::entry::{BudgetEntry, DrainReaction, Operator, labels_match};
+use super::entry::{BudgetEntry, CustomResource, DrainReaction, Operator, labels_match};
 use super::pods::{self, OperatorInfo, advice_applies};
 use super::step::{OwningResource, RemedyStep};
 use super::{OPERATORS, owners};
@@ -36,18 +36,13 @@ pub fn identify_manager_with_pods<'a>(
     budget: &'a PodDisruptionBudget,
     pods: &[&'a Pod],
 ) -> Option<ManagedBudget<'a>> {
-    let above = owners::owner_chain(snapshot, &budget.metadata);
-    let fitting = |operator: &&'static Operator| {
-        let found =
-            operator.budgets.iter().find(|entry| matches_entry(entry, budget, &above, pods))?;
-        Some((*operator, found))
-    };
-    let known = OPERATORS.iter().find_map(fitting);
-    let owner = above.iter().rev().find(|owner| owners::is_custom_resource(owner));
-    let theirs = !pods.is_empty()
+    let owner_chain = owners::owner_chain(snapshot, &budget.metadata);
+    let known = find_entry(budget, &owner_chain, pods);
+    let owner = owner_chain.iter().rev().find(|owner| owners::is_custom_resource(owner));
+    let selects_operator_pods = !pods.is_empty()
         && pods.iter().all(|pod| pod.metadata.controller().is_some_and(owners::is_custom_resource));
     let info = pods.first().and_then(|pod| pods::identify_operator(snapshot, pod));
-    let by_user = !theirs
+    let by_user = !selects_operator_pods
         || is_installed_by_helm(budget)
         || info.as_ref().is_some_and(OperatorInfo::creates_no_budgets);
     if known.is_none() && owner.is_none() && by_user {
@@ -83,31 +78,52 @@ fn selected_pods<'a>(snapshot: &'a Snapshot, budget: &PodDisruptionBudget) -> Ve
     .collect()
 }
 
+/// Returns the first catalog entry that matches the PDB, and its operator.
+fn find_entry(
+    budget: &PodDisruptionBudget,
+    owner_chain: &[&OwnerReference],
+    pods: &[&Pod],
+) -> Option<(&'static Operator, &'static BudgetEntry)> {
+    OPERATORS.iter().find_map(|operator| {
+        let entry = operator
+            .budgets
+            .iter()
+            .find(|entry| matches_entry(entry, budget, owner_chain, pods))?;
+        Some((*operator, entry))
+    })
+}
+
 fn matches_entry(
     entry: &BudgetEntry,
     budget: &PodDisruptionBudget,
-    above: &[&OwnerReference],
+    owner_chain: &[&OwnerReference],
     pods: &[&Pod],
 ) -> bool {
-    let of_resource = |pod: &&Pod| {
-        let owner = pod.metadata.controller();
-        owner.is_some_and(|owner| {
-            entry.resources.iter().any(|resource| resource.matches_owner(owner))
-        })
-    };
-    let only_theirs = !pods.is_empty() && pods.iter().all(of_resource);
+    let selects_only_entry_pods =
+        !pods.is_empty() && pods.iter().all(|pod| is_controlled_by(pod, entry.resources));
     let selector = budget.spec.selector.clone().unwrap_or_default();
-    entry.matches_budget(&budget.metadata.name, &selector.match_labels, above, only_theirs)
+    entry.matches_budget(
+        &budget.metadata.name,
+        &selector.match_labels,
+        owner_chain,
+        selects_only_entry_pods,
+    )
+}
+
+fn is_controlled_by(pod: &Pod, resources: &[CustomResource]) -> bool {
+    let owner = pod.metadata.controller();
+    owner.is_some_and(|owner| resources.iter().any(|resource| resource.matches_owner(owner)))
 }
 
 /// Returns the operator that defines the referenced custom resource.
 fn operator_for_resource(owner: &OwnerReference) -> Option<&'static Operator> {
-    let names = |operator: &&&'static Operator| {
-        let of_pods = operator.pods.iter().flat_map(|pods| pods.resources);
-        let of_budgets = operator.budgets.iter().flat_map(|budget| budget.resources);
-        of_pods.chain(of_budgets).any(|resource| resource.matches_owner(owner))
-    };
-    OPERATORS.iter().find(names).copied()
+    OPERATORS.iter().find(|operator| defines_resource(operator, owner)).copied()
+}
+
+fn defines_resource(operator: &Operator, owner: &OwnerReference) -> bool {
+    let pod_owners = operator.pods.iter().flat_map(|class| class.resources);
+    let budget_owners = operator.budgets.iter().flat_map(|budget| budget.resources);
+    pod_owners.chain(budget_owners).any(|resource| resource.matches_owner(owner))
 }
 
 /// Returns whether Helm installed the PDB.
@@ -189,22 +205,23 @@ impl<'a> ManagedBudget<'a> {
 
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
     /// operator's custom resource, never the PDB itself.
-    pub fn remedy_steps(&self, held: &Pod) -> Vec<RemedyStep> {
-        let info = pods::identify_operator(self.snapshot, held);
-        let mut names = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
+    pub fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
+        let info = pods::identify_operator(self.snapshot, blocked_pod);
+        let mut placeholders = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
         if let Some(resource) = &self.owning_resource {
-            (names.kind, names.name, names.kubectl_type) =
+            (placeholders.kind, placeholders.name, placeholders.kubectl_type) =
                 (resource.kind, resource.name, &resource.kubectl_type);
         }
-        (names.namespace, names.pod) = (&self.budget.metadata.namespace, &held.metadata.name);
-        let alone = match self.entry.map(|entry| entry.reaction) {
+        (placeholders.namespace, placeholders.pod) =
+            (&self.budget.metadata.namespace, &blocked_pod.metadata.name);
+        let has_no_peer = match self.entry.map(|entry| entry.reaction) {
             Some(DrainReaction::UnblocksWithPeers(roles)) => self.has_no_failover_peer(roles),
             _ => info.as_ref().and_then(OperatorInfo::has_no_peer),
         };
         let advice = self.entry.map_or(&[][..], |entry| entry.advice).iter();
         let mut steps: Vec<RemedyStep> = advice
-            .filter(|advice| advice_applies(advice.when, alone))
-            .filter_map(|advice| names.build_step(advice))
+            .filter(|advice| advice_applies(advice.when, has_no_peer))
+            .filter_map(|advice| placeholders.build_step(advice))
             .collect();
         if steps.is_empty() {
             steps.push(self.owning_resource.as_ref().map_or_else(

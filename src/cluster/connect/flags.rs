@@ -130,36 +130,29 @@ impl ConnectionFlags {
     /// user. Secrets are replaced with `"$TOKEN"` and `"$PASSWORD"`.
     pub fn to_shell_args(&self) -> Vec<String> {
         let mut words = Vec::new();
-        let mut add = |flag: &str, value: &str| {
-            if value.starts_with('-') {
-                words.push(format!("{flag}={}", shell_quote(value)));
-            } else {
-                words.extend([flag.to_owned(), shell_quote(value)]);
-            }
-        };
         for (flag, path) in [("--kubeconfig", &self.kubeconfig), ("--kuberc", &self.kuberc)] {
             if let Some(path) = path {
-                add(flag, &path.to_string_lossy());
+                push_flag(&mut words, flag, &path.to_string_lossy());
             }
         }
-        let before = [
+        let identity_flags = [
             ("--context", &self.context),
             ("--cluster", &self.cluster),
             ("--user", &self.user),
             ("--as", &self.as_user),
         ];
-        for (flag, value) in before {
+        for (flag, value) in identity_flags {
             if let Some(value) = value.as_ref().filter(|value| !value.is_empty()) {
-                add(flag, value);
+                push_flag(&mut words, flag, value);
             }
         }
         for group in &self.as_group {
-            add("--as-group", group);
+            push_flag(&mut words, "--as-group", group);
         }
         for extra in &self.as_user_extra {
-            add("--as-user-extra", extra);
+            push_flag(&mut words, "--as-user-extra", extra);
         }
-        let after = [
+        let other_flags = [
             ("--as-uid", &self.as_uid),
             ("--server", &self.server),
             ("--username", &self.username),
@@ -168,9 +161,9 @@ impl ConnectionFlags {
             ("--client-key", &self.client_key),
             ("--tls-server-name", &self.tls_server_name),
         ];
-        for (flag, value) in after {
+        for (flag, value) in other_flags {
             if let Some(value) = value {
-                add(flag, value);
+                push_flag(&mut words, flag, value);
             }
         }
         if self.insecure_skip_tls_verify {
@@ -186,6 +179,16 @@ impl ConnectionFlags {
             words.push(r#"--password="$PASSWORD""#.to_owned());
         }
         words
+    }
+}
+
+/// Appends a flag and its quoted value. A value that starts with `-` is joined with `=`, so that it
+/// is not parsed as a flag.
+fn push_flag(words: &mut Vec<String>, flag: &str, value: &str) {
+    if value.starts_with('-') {
+        words.push(format!("{flag}={}", shell_quote(value)));
+    } else {
+        words.extend([flag.to_owned(), shell_quote(value)]);
     }
 }
 

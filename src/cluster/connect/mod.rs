@@ -163,22 +163,16 @@ impl Connection {
         };
         let server_shown = without_password(&server);
         let proxy_shown = proxy.as_deref().map(without_password);
-        let proxy_error = |message: String| ConnectError::Proxy {
-            server: server_shown.clone(),
-            proxy: proxy_shown.clone().unwrap_or_default(),
-            message,
-        };
-        let proxy =
-            proxy.map(|url| proxy::parse_proxy_url(&url).map_err(proxy_error)).transpose()?;
+        let proxy = proxy.map(|url| parse_proxy(&url, &server_shown)).transpose()?;
 
         // Build the `Config` by hand. kube's loader applies HTTPS_PROXY and NO_PROXY differently
         // from kubectl, and rejects some NO_PROXY values that Go accepts.
         let address = server.parse().map_err(|error| {
             ConnectError::Settings(format!("the API server's URL is invalid: {error}"))
         })?;
-        let described = ExecAuthCluster::try_from(&cluster).map_err(kubeconfig_error)?;
+        let cluster_info = ExecAuthCluster::try_from(&cluster).map_err(kubeconfig_error)?;
         let mut config = Config::new(address);
-        config.root_cert = described
+        config.root_cert = cluster_info
             .certificate_authority_data
             .as_deref()
             .map(tls::parse_certificates)
@@ -202,10 +196,10 @@ impl Connection {
                 Kuberc::read(flags.kuberc.as_deref(), environment)?
                     .check_plugin_allowed(command)?;
                 let exec = user.exec.take().unwrap_or_default();
-                let described = exec.provide_cluster_info.then_some(described);
+                let cluster_info = exec.provide_cluster_info.then_some(cluster_info);
                 Some(CredentialSource::Plugin(ExecPlugin::get_or_create(
                     exec,
-                    described,
+                    cluster_info,
                     environment.quiet,
                 )))
             }
@@ -349,6 +343,15 @@ impl Connection {
     }
 }
 
+/// Parses the URL of the proxy for `server`. The error shows the URL without its password.
+fn parse_proxy(url: &str, server: &str) -> Result<http::Uri, ConnectError> {
+    proxy::parse_proxy_url(url).map_err(|message| ConnectError::Proxy {
+        server: server.to_owned(),
+        proxy: without_password(url),
+        message,
+    })
+}
+
 /// Returns the message of the root cause.
 fn root_cause(error: &(dyn StdError + 'static)) -> String {
     match error.source() {
@@ -385,16 +388,18 @@ fn auth_method(user: &AuthInfo) -> AuthMethod {
 }
 
 fn kubeconfig_error(error: KubeconfigError) -> ConnectError {
-    let material = |what, error: &LoadDataError| ConnectError::CredentialData {
+    let data_error = |what, error: &LoadDataError| ConnectError::CredentialData {
         what,
         message: load_error(error),
     };
     match error {
         KubeconfigError::LoadCertificateAuthority(error) => {
-            material("the certificate authority", &error)
+            data_error("the certificate authority", &error)
         }
-        KubeconfigError::LoadClientCertificate(error) => material("the client certificate", &error),
-        KubeconfigError::LoadClientKey(error) => material("the client certificate's key", &error),
+        KubeconfigError::LoadClientCertificate(error) => {
+            data_error("the client certificate", &error)
+        }
+        KubeconfigError::LoadClientKey(error) => data_error("the client certificate's key", &error),
         error => ConnectError::Settings(sanitize(&error.to_string())),
     }
 }

@@ -14,33 +14,35 @@ use crate::cluster::snapshot::Scope;
 pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
     for &kind in Kind::ALL {
         if let Some(meta) = objects.metas(kind).find(|meta| meta.name.starts_with('-')) {
-            let what = format!(
+            let message = format!(
                 "{} {}: metadata.name begins with `-`",
                 kind.info().kind,
                 sanitize(&meta.name)
             );
-            return Err(InputError::new(what).with_hint(super::INVALID_OBJECT_HINT));
+            return Err(InputError::new(message).with_hint(super::INVALID_OBJECT_HINT));
         }
     }
     Ok(())
 }
 
-/// Returns whether an object outside `namespaces` has an owner of `kind`. A ReplicaSet owner counts
-/// as a Deployment, because most ReplicaSets belong to one.
+/// Returns whether an object outside `namespaces` has an owner of `kind`.
 pub(super) fn has_owner_outside_namespaces(
     objects: &Listings,
     kind: Kind,
     namespaces: &[String],
 ) -> bool {
-    let above = |owner: &str| {
-        owner == kind.info().kind || kind == Kind::Deployment && owner == "ReplicaSet"
-    };
-    let owned = |meta: &Meta| {
-        let mut owners = meta.owner_references.iter();
-        owners.any(|owner| above(&owner.kind))
-            && !namespaces.iter().any(|namespace| *namespace == *meta.namespace)
-    };
-    Kind::ALL.iter().any(|owned_kind| objects.metas(*owned_kind).any(owned))
+    let is_outside =
+        |meta: &Meta| !namespaces.iter().any(|namespace| *namespace == *meta.namespace);
+    let mut metas = Kind::ALL.iter().flat_map(|owned_kind| objects.metas(*owned_kind));
+    metas.any(|meta| has_owner_of_kind(meta, kind) && is_outside(meta))
+}
+
+/// Returns whether an object has an owner of `kind`. A ReplicaSet owner counts as a Deployment,
+/// because most ReplicaSets belong to one.
+fn has_owner_of_kind(meta: &Meta, kind: Kind) -> bool {
+    meta.owner_references.iter().any(|owner| {
+        owner.kind == kind.info().kind || kind == Kind::Deployment && owner.kind == "ReplicaSet"
+    })
 }
 
 /// Returns the namespaces in which running pods have a controller of `kind` that is not in the
@@ -82,16 +84,16 @@ pub(super) fn namespaces_lacking_claims(objects: &Listings) -> BTreeSet<&str> {
     let claims = objects.metas(Kind::PersistentVolumeClaim);
     let claims =
         BTreeSet::from_iter(claims.map(|meta| (meta.namespace.as_str(), meta.name.as_str())));
-    let mut lacking = BTreeSet::new();
+    let mut namespaces = BTreeSet::new();
     for pod in objects.pods.loaded().iter().filter(|pod| pod.status.phase == "Running") {
         let namespace = pod.metadata.namespace.as_str();
         let mut mounted =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
         if mounted.any(|source| !claims.contains(&(namespace, source.claim_name.as_str()))) {
-            lacking.insert(namespace);
+            namespaces.insert(namespace);
         }
     }
-    lacking
+    namespaces
 }
 
 /// Returns whether the volume of a Bound claim is not in the files. A claim whose volume was
@@ -121,13 +123,13 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
         return Ok(());
     };
     let meta = &deployment.metadata;
-    let what = format!(
+    let message = format!(
         "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} has \
             ready ones",
         meta.namespace,
         sanitize(&meta.name)
     );
-    Err(InputError::new(what).with_hint(super::CAPTURE_HINT))
+    Err(InputError::new(message).with_hint(super::CAPTURE_HINT))
 }
 
 /// Returns the kinds that are absent from the files although objects refer to them, through an
@@ -135,11 +137,11 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
 pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
     let absent = |kind: &Kind| !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
-    let mut named: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
+    let mut references: BTreeMap<Kind, BTreeSet<(&str, &str)>> = BTreeMap::new();
     for meta in Kind::ALL.iter().flat_map(|kind| objects.metas(*kind)) {
         for owner in &meta.owner_references {
             if let Some(kind) = Kind::from_type_meta(&owner.api_version, &owner.kind) {
-                named.entry(kind).or_default().insert((&meta.namespace, &owner.name));
+                references.entry(kind).or_default().insert((&meta.namespace, &owner.name));
             }
         }
     }
@@ -148,23 +150,23 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
         if let (Some(owner), true) =
             (pod.metadata.controller(), pod.metadata.labels.contains_key("pod-template-hash"))
         {
-            let names = named.entry(Kind::Deployment).or_default();
+            let names = references.entry(Kind::Deployment).or_default();
             names.insert((&pod.metadata.namespace, &owner.name));
         }
         let claims =
             pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
         for claim in claims.filter(|_| !pod.is_finished()) {
             for kind in [Kind::PersistentVolumeClaim, Kind::PersistentVolume] {
-                let names = named.entry(kind).or_default();
+                let names = references.entry(kind).or_default();
                 names.insert((&pod.metadata.namespace, &claim.claim_name));
             }
         }
     }
-    let thorough = is_thorough(objects, &named);
-    let lacking = named
+    let thorough = is_thorough(objects, &references);
+    let missing = references
         .into_iter()
         .filter(|(kind, names)| !thorough || *kind == Kind::DaemonSet && names.len() > 1);
-    lacking.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
+    missing.map(|(kind, _)| kind).filter(|kind| absent.contains(kind)).collect()
 }
 
 /// Returns whether the garbage collector is deleting every pod that has a controller.
@@ -175,13 +177,14 @@ fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
 
 /// Returns whether owners of an absent kind were probably deleted, rather than left out.
 ///
-/// That takes a capture with PriorityClasses, which few people ask for, and either some controller
-/// or a single missing one. A cluster with real kubelets has too many workloads for a whole kind to
+/// The capture must include PriorityClasses, which few people request. It must also include some
+/// controller kind, refer to at most one controller, or have controllers only on terminating pods.
+/// A cluster with real kubelets never qualifies: it has too many workloads for a whole kind to
 /// vanish while its pods run.
-fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
+fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, BTreeSet<(&str, &str)>>) -> bool {
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let referenced: usize =
-        controllers.iter().filter_map(|kind| named.get(kind)).map(BTreeSet::len).sum();
+        controllers.iter().filter_map(|kind| references.get(kind)).map(BTreeSet::len).sum();
     objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
         && (referenced < 2
@@ -193,36 +196,47 @@ fn is_thorough(objects: &Listings, named: &BTreeMap<Kind, BTreeSet<(&str, &str)>
 mod tests {
     use super::*;
 
+    fn missing_for_replica_set_pod(labels: serde_json::Value) -> BTreeSet<Kind> {
+        let mut objects = Listings::default();
+        let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet",
+                "name": "web-5d", "controller": true}]);
+        let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
+                "labels": labels, "ownerReferences": owner}});
+        objects.insert(Kind::Pod, pod).unwrap();
+        missing_kinds(&objects)
+    }
+
     #[test]
     fn pods_of_a_deployment_show_that_deployments_are_missing() {
-        let lacking = |labels: serde_json::Value| {
-            let mut objects = Listings::default();
-            let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet",
-                "name": "web-5d", "controller": true}]);
-            let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
-                "labels": labels, "ownerReferences": owner}});
-            objects.insert(Kind::Pod, pod).unwrap();
-            missing_kinds(&objects)
-        };
         let hash = serde_json::json!({"pod-template-hash": "5d"});
-        assert_eq!(lacking(hash), BTreeSet::from([Kind::Deployment, Kind::ReplicaSet]));
-        assert_eq!(lacking(serde_json::json!({})), BTreeSet::from([Kind::ReplicaSet]));
+        assert_eq!(
+            missing_for_replica_set_pod(hash),
+            BTreeSet::from([Kind::Deployment, Kind::ReplicaSet])
+        );
+        assert_eq!(
+            missing_for_replica_set_pod(serde_json::json!({})),
+            BTreeSet::from([Kind::ReplicaSet])
+        );
+    }
+
+    fn missing_for_daemon_set_pods(sets: &[&str]) -> BTreeSet<Kind> {
+        let mut objects = Listings::default();
+        objects.record_coverage(Kind::PriorityClass, Scope::Cluster, Ok(()));
+        for set in sets {
+            let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "DaemonSet",
+                    "name": set, "controller": true}]);
+            let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
+            objects.insert(Kind::Pod, pod).unwrap();
+        }
+        missing_kinds(&objects)
     }
 
     #[test]
     fn thorough_capture_tolerates_one_missing_daemon_set() {
-        let lacking = |sets: &[&str]| {
-            let mut objects = Listings::default();
-            objects.record_coverage(Kind::PriorityClass, Scope::Cluster, Ok(()));
-            for set in sets {
-                let owner = serde_json::json!([{"apiVersion": "apps/v1", "kind": "DaemonSet",
-                    "name": set, "controller": true}]);
-                let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
-                objects.insert(Kind::Pod, pod).unwrap();
-            }
-            missing_kinds(&objects)
-        };
-        assert_eq!(lacking(&["proxy"]), BTreeSet::new());
-        assert_eq!(lacking(&["proxy", "logs"]), BTreeSet::from([Kind::DaemonSet]));
+        assert_eq!(missing_for_daemon_set_pods(&["proxy"]), BTreeSet::new());
+        assert_eq!(
+            missing_for_daemon_set_pods(&["proxy", "logs"]),
+            BTreeSet::from([Kind::DaemonSet])
+        );
     }
 }

@@ -7,6 +7,9 @@ use http::StatusCode;
 use crate::cluster::connect::ConnectError;
 use crate::cluster::snapshot::NotReadReason;
 
+/// Maximum number of retries per request after a 429, a 5xx or a dropped connection.
+pub(super) const MAX_RETRIES: u32 = 4;
+
 /// Limits of the exponential backoff between retries.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Backoff {
@@ -74,7 +77,7 @@ impl RequestError {
             Self::Refused(ErrorResponse { status, retry_after, .. })
                 if *status == StatusCode::TOO_MANY_REQUESTS || status.is_server_error() =>
             {
-                Some(retry_after.map_or(backoff, |asked| asked.min(retry_backoff.max)))
+                Some(retry_after.map_or(backoff, |requested| requested.min(retry_backoff.max)))
             }
             _ => None,
         }

@@ -2,9 +2,10 @@
 
 use serde::Deserialize;
 
+use super::ApiReader;
 use super::decode::BufferedJson;
 use super::dry_run::ReadOnlyRequest;
-use super::{ApiReader, percent_encode};
+use super::paths::percent_encode;
 use crate::cluster::kubeadm::{CONFIG_MAP_NAME, ConfigMap};
 
 /// Maximum size in bytes of a response with one ConfigMap.
@@ -28,10 +29,10 @@ impl ApiReader {
     pub async fn control_plane_endpoint(&self) -> Option<String> {
         let selector = percent_encode(&format!("metadata.name={CONFIG_MAP_NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");
-        let found: ConfigMaps = self
+        let config_maps: ConfigMaps = self
             .get_with_retries(&path, || BufferedJson::with_limit(MAX_RESPONSE_BYTES))
             .await
             .ok()?;
-        found.items.iter().find_map(ConfigMap::control_plane_endpoint)
+        config_maps.items.iter().find_map(ConfigMap::control_plane_endpoint)
     }
 }

@@ -1,19 +1,28 @@
+use std::collections::BTreeSet;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpListener};
 use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use http::{Request, Response};
+use http::{Request, Response, StatusCode};
 use kube::Client;
+use kube::client::Body;
 use serde_json::json;
 
-use super::binary::BinaryDecoder;
-use super::decode::{ListDecoder, MIN_REPARSE_BYTES};
+use super::binary::{BinaryDecoder, MEDIA_TYPE};
+use super::decode::{BodyReceiver, ListDecoder, ListPage, MIN_REPARSE_BYTES};
+use super::fault::{DEFAULT_BACKOFF, ErrorResponse, MAX_RETRIES, RequestError};
 use super::json::JsonDecoder;
-use super::*;
-use crate::cluster::connect::AuthMethod;
+use super::list::MAX_RESTARTS;
+use super::paths::percent_encode;
+use super::{ApiReader, ListError};
+use crate::cluster::connect::{AuthMethod, ConnectError, Connection};
+use crate::cluster::kinds::Kind;
+use crate::cluster::listings::Listings;
 use crate::cluster::protobuf::encode::{self as binary, encode_page, wrap_in_envelope};
 use crate::cluster::protobuf::fields::{POD, STATUS};
+use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 
 /// A response: status, headers and body.
 type MockResponse = (u16, Vec<(&'static str, &'static str)>, String);
@@ -48,15 +57,15 @@ fn pod_list_response(names: &[&str], token: &str) -> MockResponse {
 fn mock_server(
     answer: impl Fn(usize, &str) -> MockResponse + Send + Sync + 'static,
 ) -> (ApiReader, Arc<Mutex<Vec<String>>>) {
-    let asked = Arc::new(Mutex::new(Vec::new()));
-    let (noted, answer) = (asked.clone(), Arc::new(answer));
+    let requests = Arc::new(Mutex::new(Vec::new()));
+    let (recorded, answer) = (requests.clone(), Arc::new(answer));
     let service = tower::service_fn(move |request: Request<Body>| {
         assert_eq!(request.method(), http::Method::GET, "nothing but GET is ever sent");
         let path = request.uri().to_string();
         let index = {
-            let mut noted = noted.lock().unwrap();
-            noted.push(path.clone());
-            noted.len() - 1
+            let mut recorded = recorded.lock().unwrap();
+            recorded.push(path.clone());
+            recorded.len() - 1
         };
         let (code, headers, body) = answer(index, &path);
         let mut response = Response::builder().status(code);
@@ -66,7 +75,7 @@ fn mock_server(
         let response = response.body(Body::from(body.into_bytes()));
         async move { response }
     });
-    (reader(Client::new(service, "default")), asked)
+    (reader(Client::new(service, "default")), requests)
 }
 
 fn reader(client: Client) -> ApiReader {
@@ -141,14 +150,14 @@ async fn failure_message(reader: &ApiReader) -> String {
 
 #[tokio::test]
 async fn pages_are_followed_to_the_last() {
-    let (reader, asked) = mock_server(|index, _| match index {
+    let (reader, requests) = mock_server(|index, _| match index {
         0 => pod_list_response(&["a", "b"], "next/=&"),
         1 => pod_list_response(&[], "other"),
         _ => pod_list_response(&["c"], ""),
     });
     assert_eq!(listed_pod_names(&reader).await, ["a", "b", "c"]);
     assert_eq!(
-        *asked.lock().unwrap(),
+        *requests.lock().unwrap(),
         [
             "/api/v1/pods?limit=2000",
             "/api/v1/pods?limit=2000&continue=next%2F%3D%26",
@@ -159,20 +168,24 @@ async fn pages_are_followed_to_the_last() {
     assert!(reader.bytes_received() > 200);
 }
 
-#[tokio::test]
-async fn truncated_page_is_retried() {
-    let page = |path: &str| match path.split_once("continue=p").map_or("0", |(_, page)| page) {
+/// Returns the requested page of a list that has eight pages with one pod each.
+fn numbered_page(path: &str) -> MockResponse {
+    match path.split_once("continue=p").map_or("0", |(_, page)| page) {
         "7" => pod_list_response(&["pod-7"], ""),
         page => pod_list_response(
             &[&format!("pod-{page}")],
             &format!("p{}", page.parse::<u32>().unwrap() + 1),
         ),
-    };
+    }
+}
+
+#[tokio::test]
+async fn truncated_page_is_retried() {
     // Truncate once before the continue token and once after it.
     for length in [20, 110] {
         let seen = Mutex::new(BTreeSet::new());
-        let (reader, asked) = mock_server(move |_, path| {
-            let (code, headers, mut body) = page(path);
+        let (reader, requests) = mock_server(move |_, path| {
+            let (code, headers, mut body) = numbered_page(path);
             if seen.lock().unwrap().insert(path.to_owned()) {
                 body.truncate(length);
             }
@@ -180,10 +193,10 @@ async fn truncated_page_is_retried() {
         });
         let expected: Vec<String> = (0..8).map(|page| format!("pod-{page}")).collect();
         assert_eq!(listed_pod_names(&reader).await, expected);
-        assert_eq!(asked.lock().unwrap().len(), 16);
+        assert_eq!(requests.lock().unwrap().len(), 16);
     }
     let (reader, _) = mock_server(move |_, path| {
-        let (code, headers, mut body) = page(path);
+        let (code, headers, mut body) = numbered_page(path);
         body.truncate(if path.ends_with("p3") { 110 } else { body.len() });
         (code, headers, body)
     });
@@ -192,7 +205,7 @@ async fn truncated_page_is_retried() {
 
 #[tokio::test]
 async fn requests_carry_scope_and_selector() {
-    let (reader, asked) = mock_server(|_, _| pod_list_response(&["a"], ""));
+    let (reader, requests) = mock_server(|_, _| pod_list_response(&["a"], ""));
     let node = Scope::Node("cp-1".to_owned());
     let list = reader.list(Kind::Pod, &node, None).await.unwrap();
     assert!(list.pods.on_node("cp-1").is_ok());
@@ -202,7 +215,7 @@ async fn requests_carry_scope_and_selector() {
     assert_eq!(list.count(Kind::Pod), 1);
     assert!(!list.was_attempted(Kind::Pod), "a part of a list is not the list");
     assert_eq!(
-        *asked.lock().unwrap(),
+        *requests.lock().unwrap(),
         [
             "/api/v1/pods?limit=2000&fieldSelector=spec.nodeName%3Dcp-1",
             "/api/v1/namespaces/..%2F..%2Fx%20y/pods?limit=2000&labelSelector=a%3Db%2Cc%20in%20%28d%29"
@@ -258,16 +271,18 @@ async fn rejected_credentials_are_fatal() {
 
 #[tokio::test]
 async fn denied_impersonation_is_fatal_unless_some_list_succeeds() {
-    let no = || status_response(403, "forbidden: User 'b' cannot impersonate-on:user-info:get");
+    let denied = || status_response(403, "forbidden: User 'b' cannot impersonate-on:user-info:get");
     let wanted = [(Kind::Node, Scope::Cluster), (Kind::Pod, Scope::Cluster)];
-    let (reader, _) = mock_server(move |_, _| no());
+    let (reader, _) = mock_server(move |_, _| denied());
     let mut snapshot = reader.start_snapshot(&[]).await.unwrap();
     let error = reader.read(&wanted, &mut snapshot).await.unwrap_err();
     assert!(matches!(error, ConnectError::Impersonation { .. }), "{error:?}");
 
     let (reader, _) =
         mock_server(
-            move |_, path| if path.contains("pods") { pod_list_response(&["a"], "") } else { no() },
+            move |_, path| {
+                if path.contains("pods") { pod_list_response(&["a"], "") } else { denied() }
+            },
         );
     let mut snapshot = reader.start_snapshot(&[]).await.unwrap();
     reader.read(&wanted, &mut snapshot).await.unwrap();
@@ -299,35 +314,39 @@ async fn a_forbidden_list_is_not_an_empty_one() {
     assert!(failure_message(&reader).await.contains("blocked"));
 }
 
+/// Creates a mock server that serves only discovery. `resources` maps each group version to its
+/// resources.
+fn discovery_server(
+    groups: &'static str,
+    resources: &'static [(&'static str, &'static str)],
+) -> ApiReader {
+    let (reader, _) = mock_server(move |_, path| {
+        if path == "/apis" {
+            return json_response(format!(r#"{{"kind":"APIGroupList","groups":[{groups}]}}"#));
+        }
+        match resources.iter().find(|(version, _)| path == format!("/apis/{version}")) {
+            Some((version, names)) => json_response(format!(
+                r#"{{"kind":"APIResourceList","groupVersion":"{version}","resources":[{names}]}}"#
+            )),
+            None => (404, vec![("content-type", "text/plain")], "404 page not found".to_owned()),
+        }
+    });
+    reader
+}
+
 #[tokio::test]
 async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
     const OTHER_RESOURCE: &str = r#"{"name":"podsecuritypolicies"}"#;
     const PDB_RESOURCE: &str = r#"{"name":"poddisruptionbudgets"}"#;
-    let discovery = |groups: &'static str, resources: &'static [(&'static str, &'static str)]| {
-        mock_server(move |_, path| {
-            if path == "/apis" {
-                return json_response(format!(r#"{{"kind":"APIGroupList","groups":[{groups}]}}"#));
-            }
-            let saw_items = resources.iter().find(|(version, _)| path == format!("/apis/{version}"));
-            saw_items.map_or_else(
-                || (404, vec![("content-type", "text/plain")], "404 page not found".to_owned()),
-                |(version, names)| {
-                    json_response(format!(
-                        r#"{{"kind":"APIResourceList","groupVersion":"{version}","resources":[{names}]}}"#
-                    ))
-                },
-            )
-        })
-        .0
-    };
     let budgets = async |reader: ApiReader| {
         reader.list(Kind::PodDisruptionBudget, &Scope::Cluster, None).await
     };
-    let no_group = budgets(discovery(r#"{"name":"apps","versions":[]}"#, &[])).await.unwrap();
+    let no_group =
+        budgets(discovery_server(r#"{"name":"apps","versions":[]}"#, &[])).await.unwrap();
     assert_eq!(no_group.budgets.all().unwrap().len(), 0);
 
     let both = r#"{"name":"policy","versions":[{"version":"v1"},{"version":"v1beta1"}]}"#;
-    let nowhere = budgets(discovery(
+    let nowhere = budgets(discovery_server(
         both,
         &[("policy/v1", OTHER_RESOURCE), ("policy/v1beta1", OTHER_RESOURCE)],
     ))
@@ -342,28 +361,28 @@ async fn not_found_means_empty_only_if_no_version_serves_the_kind() {
         &[("policy/v1", OTHER_RESOURCE), ("policy/v2", OTHER_RESOURCE)],
     ] {
         assert!(
-            matches!(budgets(discovery(both, there)).await, Err(ListError::NotRead(_))),
+            matches!(budgets(discovery_server(both, there)).await, Err(ListError::NotRead(_))),
             "{there:?}"
         );
     }
     // Core kinds always exist, and a server without group discovery proves nothing.
-    assert!(failure_message(&discovery("", &[])).await.contains("404"));
+    assert!(failure_message(&discovery_server("", &[])).await.contains("404"));
     let (mute, _) = mock_server(|_, _| (404, vec![], String::new()));
     assert!(matches!(budgets(mute).await, Err(ListError::NotRead(_))));
 }
 
 #[tokio::test]
 async fn expired_list_is_restarted() {
-    let (reader, asked) = mock_server(|index, _| match index {
+    let (reader, requests) = mock_server(|index, _| match index {
         0 => pod_list_response(&["gone"], "t1"),
         1 => status_response(410, "too old"),
         2 => pod_list_response(&["a"], "t2"),
         _ => pod_list_response(&["b"], ""),
     });
     assert_eq!(listed_pod_names(&reader).await, ["a", "b"]);
-    assert_eq!(asked.lock().unwrap()[2], "/api/v1/pods?limit=2000");
+    assert_eq!(requests.lock().unwrap()[2], "/api/v1/pods?limit=2000");
 
-    let (reader, asked) = mock_server(|_, path| {
+    let (reader, requests) = mock_server(|_, path| {
         if path.contains("continue") {
             status_response(410, "too old")
         } else {
@@ -371,7 +390,7 @@ async fn expired_list_is_restarted() {
         }
     });
     assert!(failure_message(&reader).await.contains("expired"));
-    assert_eq!(asked.lock().unwrap().len(), 2 * (MAX_RESTARTS as usize + 1));
+    assert_eq!(requests.lock().unwrap().len(), 2 * (MAX_RESTARTS as usize + 1));
 }
 
 #[tokio::test]
@@ -408,23 +427,23 @@ async fn server_errors_are_retried_up_to_a_limit() {
         if index < 2 { status_response(500, "etcd") } else { pod_list_response(&["a"], "") }
     });
     assert_eq!(listed_pod_names(&reader).await, ["a"]);
-    let (reader, asked) = mock_server(|_, _| status_response(500, "etcd is down"));
+    let (reader, requests) = mock_server(|_, _| status_response(500, "etcd is down"));
     assert!(failure_message(&reader).await.contains("etcd is down"));
-    assert_eq!(asked.lock().unwrap().len(), MAX_RETRIES as usize + 1);
+    assert_eq!(requests.lock().unwrap().len(), MAX_RETRIES as usize + 1);
     let (reader, _) = mock_server(|_, _| (503, vec![], "<html>no backend</html>".to_owned()));
     assert!(matches!(reader.start_snapshot(&[]).await, Err(ConnectError::Unreachable { .. })));
 }
 
 #[tokio::test]
 async fn a_bad_request_is_not_repeated() {
-    let (reader, asked) = mock_server(|_, _| status_response(400, "unable to parse selector"));
+    let (reader, requests) = mock_server(|_, _| status_response(400, "unable to parse selector"));
     assert!(failure_message(&reader).await.contains("unable to parse"));
-    assert_eq!(asked.lock().unwrap().len(), 1);
+    assert_eq!(requests.lock().unwrap().len(), 1);
 }
 
 #[tokio::test]
 async fn malformed_list_is_rejected() {
-    for (body, said) in [
+    for (body, expected_text) in [
         ("", "ends after 0"),
         ("{", "ends after 0"),
         ("nonsense", "not a JSON list"),
@@ -448,7 +467,7 @@ async fn malformed_list_is_rejected() {
     ] {
         let (reader, _) = mock_server(move |_, _| json_response(body));
         let message = failure_message(&reader).await;
-        assert!(message.contains(said), "{body}: {message}");
+        assert!(message.contains(expected_text), "{body}: {message}");
     }
     let deep = format!(
         r#"{{"kind":"PodList","other":{0}{1},"items":[{{"spec":{0}{1}}}]}}"#,
@@ -479,9 +498,9 @@ async fn html_response_is_rejected() {
 
 #[tokio::test]
 async fn endless_list_is_aborted() {
-    let (reader, asked) = mock_server(|_, _| pod_list_response(&[], "again"));
+    let (reader, requests) = mock_server(|_, _| pod_list_response(&[], "again"));
     assert!(failure_message(&reader).await.contains("repeats"));
-    assert_eq!(asked.lock().unwrap().len(), 2);
+    assert_eq!(requests.lock().unwrap().len(), 2);
     let (reader, _) = mock_server(|index, _| pod_list_response(&[], &index.to_string()));
     assert!(failure_message(&reader).await.contains("empty pages"));
 }
@@ -549,13 +568,14 @@ fn protobuf_decoding_ignores_chunk_boundaries() {
     }
 }
 
+fn decode_pod_page(bytes: &[u8]) -> Result<ListPage, RequestError> {
+    let mut decoder = ListDecoder::new(Kind::Pod);
+    decoder.push_chunk(&to_bytes(bytes)).map_err(RequestError::Malformed)?;
+    decoder.finish()
+}
+
 #[test]
 fn protobuf_response_must_be_a_pod_list() {
-    let decoded = |bytes: &[u8]| {
-        let mut decoder = ListDecoder::new(Kind::Pod);
-        decoder.push_chunk(&to_bytes(bytes)).map_err(RequestError::Malformed)?;
-        decoder.finish()
-    };
     let other = encode_page("NodeList", "", &[]);
     let twice =
         [encode_page("PodList", "", &[]), encode_page("PodList", "", &[])[4..].to_vec()].concat();
@@ -569,10 +589,12 @@ fn protobuf_response_must_be_a_pod_list() {
         (broken, "object 1 of a page cannot be read"),
         (b"kubernetes".to_vec(), "neither JSON nor protobuf"),
     ] {
-        let Err(RequestError::Malformed(error)) = decoded(&bytes) else { panic!("{message}") };
+        let Err(RequestError::Malformed(error)) = decode_pod_page(&bytes) else {
+            panic!("{message}")
+        };
         assert!(error.contains(message), "{error}");
     }
-    assert_eq!(decoded(&encode_page("PodList", "", &[])).unwrap().continue_token, None);
+    assert_eq!(decode_pod_page(&encode_page("PodList", "", &[])).unwrap().continue_token, None);
 }
 
 #[tokio::test]

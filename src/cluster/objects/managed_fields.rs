@@ -43,8 +43,8 @@ impl ManagedFields {
         REMOVED_HPA_VERSIONS.get(usize::from(self.0.as_ref()?.removed?)).copied()
     }
 
-    /// Returns the fields of a workload's pod spec, and `strategy`, that others
-    /// than its creator have set. `None` if that is not known.
+    /// Returns the pod spec fields, and `strategy`, that were set by managers other than the
+    /// workload's creator. Returns `None` if that is not known.
     pub fn edited_fields(&self) -> Option<&BTreeSet<String>> {
         self.0.as_ref()?.edited.as_ref()
     }
@@ -100,6 +100,18 @@ struct SpecFields {
 struct TemplateFields {
     #[serde(rename = "f:spec", deserialize_with = "nullable")]
     spec: BTreeMap<String, Nothing>,
+}
+
+/// Returns the index in [`REMOVED_HPA_VERSIONS`] of the first version whose manager has no entry
+/// with another API version that is still served.
+fn removed_version_in_use(entries: &[Entry]) -> Option<usize> {
+    let removed_index = |entry: &Entry| {
+        REMOVED_HPA_VERSIONS.iter().position(|removed| *removed == entry.api_version)
+    };
+    let has_moved_on = |old: &Entry| {
+        entries.iter().any(|entry| entry.manager == old.manager && removed_index(entry).is_none())
+    };
+    entries.iter().find_map(|entry| removed_index(entry).filter(|_| !has_moved_on(entry)))
 }
 
 /// Returns the fields of a workload that were set by managers who do not own its selector.
@@ -166,14 +178,7 @@ impl<'de> Deserialize<'de> for RelevantEntries {
 impl<'de> Deserialize<'de> for ManagedFields {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let RelevantEntries(entries) = nullable(deserializer)?;
-        let of = |entry: &Entry| {
-            REMOVED_HPA_VERSIONS.iter().position(|removed| *removed == entry.api_version)
-        };
-        let still = |old: &&Entry| {
-            !entries.iter().any(|entry| entry.manager == old.manager && of(entry).is_none())
-        };
-        let old = entries.iter().filter(|entry| of(entry).is_some()).find(still);
-        let removed = old.and_then(of).and_then(|index| u8::try_from(index).ok());
+        let removed = removed_version_in_use(&entries).and_then(|index| u8::try_from(index).ok());
         let cordons = entries.iter().filter(|entry| entry.fields.spec.unschedulable.is_some());
         let cordon = cordons
             .max_by_key(|entry| entry.time)
@@ -232,9 +237,9 @@ mod tests {
         let labels = r#"{"manager": "kubelet", "apiVersion": "v1", "time": "2026-01-02T00:00:00Z", "fieldsV1": {"f:metadata": {"f:labels": {}}, "f:spec": null}}"#;
         let cordon = r#"{"manager": "kubectl", "apiVersion": "v1", "time": "2026-01-01T00:00:00Z", "fieldsV1": {"f:spec": {"f:unschedulable": {}}}}"#;
         let managed = read(&format!("[{labels}, {cordon}]"));
-        let found = managed.cordon().unwrap();
-        assert_eq!(found.manager, "kubectl");
-        assert_eq!(found.time.get().unwrap().to_string(), "2026-01-01T00:00:00Z");
+        let record = managed.cordon().unwrap();
+        assert_eq!(record.manager, "kubectl");
+        assert_eq!(record.time.get().unwrap().to_string(), "2026-01-01T00:00:00Z");
         assert_eq!(read(&serde_json::to_string(&managed).unwrap()), managed);
         assert_eq!(read(&format!("[{labels}]")), ManagedFields::default());
     }

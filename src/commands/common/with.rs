@@ -27,7 +27,7 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
     }
 }
 
-/// Returns what kubectl would take from the user's shell.
+/// Returns the namespace defaults that kubectl would apply to the `--with` changes.
 pub fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
     let namespace = context_namespace(snapshot, connection, &Environment::from_process());
     Invocation::new(namespace, connection.namespace.clone())
@@ -64,9 +64,9 @@ pub(super) fn evaluate_with_changes<D>(
             why: "follows from --with".to_owned(),
             given: true,
         });
-        let answer = evaluate(&other)?;
-        if answer.1 != Verdict::Safe {
-            return Ok(answer);
+        let result = evaluate(&other)?;
+        if result.1 != Verdict::Safe {
+            return Ok(result);
         }
     }
     Ok(first)

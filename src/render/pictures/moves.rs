@@ -143,12 +143,12 @@ pub(in crate::render) fn picture(doc: &DrainPreflight) -> Option<Picture> {
         let CountRange { least, most } = load.after_range;
         (!doc.nodes.contains(&load.node), least <= load.before, Reverse((most, load.before)))
     });
-    // That a drained node gets emptier is no news on its own.
+    // Omit the chart if only the drained nodes change, which is expected.
     if loads.iter().all(|load| doc.nodes.contains(&load.node)) {
         loads.clear();
     }
     let drained = phrasing::describe_nodes(&doc.nodes);
-    let has_plan = doc.ways.first().is_some_and(|way| !way.is_unchanged_drain);
+    let has_plan = doc.ways.first().is_some_and(|plan| !plan.is_unchanged_drain);
     (!lanes.is_empty()).then_some(Picture::Moves(Moves { drained, has_plan, lanes, loads }))
 }
 
@@ -210,7 +210,8 @@ fn workload_name(row: &EvictionRow) -> &str {
     }
 }
 
-/// The hash has no vowels (`SafeEncodeString` in apimachinery's `pkg/util/rand/rand.go`).
+/// Returns whether `text` can be a pod template hash, which has no vowels (`SafeEncodeString` in
+/// apimachinery's `pkg/util/rand/rand.go`).
 fn is_template_hash(text: &str) -> bool {
     !text.is_empty() && !text.contains(['a', 'e', 'i', 'o', 'u'])
 }
@@ -325,29 +326,32 @@ mod tests {
     use super::*;
     use crate::render::documents;
 
-    fn drawn(doc: &DrainPreflight) -> String {
+    fn render_html(doc: &DrainPreflight) -> String {
         picture(doc).unwrap().html(Markup { ascii: false })
+    }
+
+    fn cpu_load(node: &str, least: i64, most: i64) -> NodeLoad {
+        NodeLoad {
+            node: node.to_owned(),
+            resource: "cpu",
+            before: 50,
+            after: most,
+            after_range: CountRange { least, most },
+        }
     }
 
     #[test]
     fn a_blocked_pod_comes_first() {
-        let html = drawn(&documents::hanging_drain());
+        let html = render_html(&documents::hanging_drain());
         let first = html.split("class=\"lane\"").nth(1).unwrap();
         assert!(first.contains("kueue") && first.contains("Blocks the drain"), "{html}");
     }
 
     #[test]
     fn only_nodes_that_can_change_have_a_bar() {
-        let load = |node: &str, least, most| NodeLoad {
-            node: node.to_owned(),
-            resource: "cpu",
-            before: 50,
-            after: most,
-            after_range: CountRange { least, most },
-        };
         let mut doc = documents::safe_drain();
-        doc.node_loads = vec![load("idle", 50, 50), load("target", 50, 80)];
-        let html = drawn(&doc);
+        doc.node_loads = vec![cpu_load("idle", 50, 50), cpu_load("target", 50, 80)];
+        let html = render_html(&doc);
         assert!(html.contains("<b>50 to 80 %</b>") && !html.contains("idle"), "{html}");
     }
 }

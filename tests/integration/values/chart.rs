@@ -13,13 +13,17 @@ use gpustack_ha::values::source::SourceFile;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-/// What a chart renders: every scalar by its object and the way to it.
+/// The rendered chart: every scalar, keyed by its object and path.
 type Rendered = BTreeMap<String, String>;
 
 struct Helm {
     chart: String,
-    /// What differs from one rendering to the next: certificates and what is computed from them.
+    /// Paths that differ between renderings: certificates and values derived from them.
     random: BTreeSet<String>,
+}
+
+fn string_at<'a>(object: &'a serde_yaml::Value, keys: &[&str]) -> Option<&'a str> {
+    keys.iter().try_fold(object, |value, key| value.get(key)).and_then(|value| value.as_str())
 }
 
 impl Helm {
@@ -42,8 +46,7 @@ impl Helm {
                 "-f",
                 "-",
             ])
-            // A helm that was not built by a release renders for a Kubernetes that the chart
-            // refuses.
+            // A development build of helm defaults to a Kubernetes version that the chart rejects.
             .args(["--kube-version", "1.36.0"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -57,18 +60,13 @@ impl Helm {
         }
         let mut rendered = Rendered::new();
         for document in serde_yaml::Deserializer::from_slice(&output.stdout) {
-            // What is no YAML is no manifest either.
+            // Invalid YAML counts as a failed rendering.
             let object =
                 serde_yaml::Value::deserialize(document).map_err(|error| error.to_string())?;
-            let text = |keys: &[&str]| {
-                keys.iter()
-                    .try_fold(&object, |value, key| value.get(key))
-                    .and_then(|value| value.as_str())
-            };
             let name = format!(
                 "{}/{}",
-                text(&["kind"]).unwrap_or_default(),
-                text(&["metadata", "name"]).unwrap_or_default()
+                string_at(&object, &["kind"]).unwrap_or_default(),
+                string_at(&object, &["metadata", "name"]).unwrap_or_default()
             );
             collect_scalars(&name, &object, &mut rendered);
         }
@@ -96,13 +94,13 @@ fn collect_scalars(path: &str, value: &serde_yaml::Value, into: &mut Rendered) {
     }
 }
 
-/// What is different, or there only once.
+/// Returns the paths whose values differ, or that only one side has.
 fn diff_rendered(one: &Rendered, other: &Rendered) -> BTreeSet<String> {
     let paths = one.keys().chain(other.keys());
     paths.filter(|path| one.get(*path) != other.get(*path)).cloned().collect()
 }
 
-/// The values with something set, or taken away.
+/// Returns `values` with `path` set, or removed if `set` is `None`.
 fn with_value(values: &Value, path: &str, set: Option<Value>) -> Value {
     let mut values = values.clone();
     let (parents, key) = path.rsplit_once('.').unwrap_or(("", path));
@@ -129,7 +127,7 @@ fn json(values: &Values) -> Value {
 
 #[test]
 #[ignore = "needs helm and a chart's folder in CHART"]
-fn helm_does_with_the_cases_what_the_linter_says() {
+fn helm_agrees_with_the_linter() {
     let helm = Helm::new();
     let mut wrong = Vec::new();
     for case in super::cases() {
@@ -150,9 +148,9 @@ fn helm_does_with_the_cases_what_the_linter_says() {
             Err(_) => continue,
             Ok(rendered) => rendered,
         };
-        let dead = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
-        for fault in faults.iter().filter(|fault| dead.contains(&fault.code)) {
-            // What is given again further down is not in the merged values.
+        let ineffective = [Code::ValuesUnknownKey, Code::ValuesWrongKey, Code::ValuesIgnoredKey];
+        for fault in faults.iter().filter(|fault| ineffective.contains(&fault.code)) {
+            // A key that is repeated later in the file is not in the merged values.
             if values.get(&fault.path).is_none_or(|entry| entry.span != fault.span) {
                 continue;
             }
@@ -166,10 +164,10 @@ fn helm_does_with_the_cases_what_the_linter_says() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// A value that the chart does not have, of the type that a key takes.
-fn sample_value(path: &str, takes: KeyType) -> Vec<Value> {
+/// Returns sample values of the key's type, to probe whether the key has an effect.
+fn sample_value(path: &str, value_type: KeyType) -> Vec<Value> {
     let toleration = json!([{"key": "probe", "operator": "Exists"}]);
-    match takes {
+    match value_type {
         KeyType::Bool => vec![json!(true), json!(false)],
         KeyType::Integer => vec![json!(7)],
         KeyType::IntOrPercent => vec![json!(1), json!("40%")],
@@ -197,14 +195,22 @@ fn sample_value(path: &str, takes: KeyType) -> Vec<Value> {
     }
 }
 
+/// Returns whether setting `path` to `value` changes what the chart renders, or makes it fail.
+fn has_effect(helm: &Helm, path: &str, values: &Value, baseline: &Rendered, value: Value) -> bool {
+    match helm.render(&with_value(values, path, Some(value))) {
+        Ok(rendered) => !diff_rendered(baseline, &rendered).is_empty(),
+        Err(_) => true,
+    }
+}
+
 #[test]
 #[ignore = "needs helm and a chart's folder in CHART"]
-fn the_table_of_keys_is_the_charts() {
+fn key_table_matches_the_chart() {
     let helm = Helm::new();
     let plain = json!({});
     let full = json(&read("generated", &generate(&TargetCluster::with_nodes(3))));
-    // All that other keys depend on; beside an affinity that prints, `runOnControlPlane` has no
-    // effect.
+    // Enable everything that other keys depend on. Remove the affinity, because `runOnControlPlane`
+    // has no effect if one is rendered.
     let full = with_value(&full, "csi-driver-nfs.externalSnapshotter.enabled", Some(json!(true)));
     let full = with_value(
         &full,
@@ -212,32 +218,29 @@ fn the_table_of_keys_is_the_charts() {
         Some(json!(true)),
     );
     let full = with_value(&full, "csi-driver-s3.controller.affinity", None);
-    let [plainly, fully] = [&plain, &full].map(|values| helm.render(values).unwrap());
+    let [plain_rendered, full_rendered] =
+        [&plain, &full].map(|values| helm.render(values).unwrap());
     let mut wrong = Vec::new();
     for (path, kind) in KEYS {
-        let effect = |values: &Value, before: &Rendered, value: Value| match helm
-            .render(&with_value(values, path, Some(value)))
-        {
-            Ok(rendered) => !diff_rendered(before, &rendered).is_empty(),
-            Err(_) => true,
-        };
         match kind {
             KeyType::Misspelled(_) | KeyType::Ignored(_) => {
                 let meant = match kind {
-                    KeyType::Misspelled(meant) => {
-                        key_type(meant).map(|takes| sample_value(meant, takes)).unwrap_or_default()
-                    }
+                    KeyType::Misspelled(meant) => key_type(meant)
+                        .map(|value_type| sample_value(meant, value_type))
+                        .unwrap_or_default(),
                     _ => Vec::new(),
                 };
                 let value = meant.into_iter().next().unwrap_or_else(|| json!({"probe": "yes"}));
-                if effect(&plain, &plainly, value) {
+                if has_effect(&helm, path, &plain, &plain_rendered, value) {
                     wrong.push(format!("{path} has an effect"));
                 }
             }
             _ => {
                 let samples = sample_value(path, *kind);
                 if !samples.is_empty()
-                    && !samples.into_iter().any(|value| effect(&full, &fully, value))
+                    && !samples
+                        .into_iter()
+                        .any(|value| has_effect(&helm, path, &full, &full_rendered, value))
                 {
                     wrong.push(format!("{path} has no effect"));
                 }

@@ -1,5 +1,5 @@
-//! `generate`, `lint` and `verify` want the same: installs as the chart renders them from values, on
-//! clusters of several sizes.
+//! Checks that `generate`, `lint` and `verify` agree. Builds installations from values as the chart
+//! would, on clusters of several sizes.
 
 use std::fs;
 
@@ -10,13 +10,13 @@ use serde_json::{Value, json};
 
 use super::{lint_findings, run};
 
-/// Sizes of clusters: too few nodes for all, enough, and more than enough.
+/// Node counts: too few for all replicas, enough, and more than enough.
 const CLUSTER_SIZES: [usize; 5] = [1, 2, 3, 5, 23];
 
-/// Labels of pods.
+/// Pod labels.
 type Labels = &'static [(&'static str, &'static str)];
 
-/// A component as the chart renders it: its name, its pods' labels, and its lease.
+/// The components as the chart renders them: id, name, pod labels and lease.
 const COMPONENTS: [(ComponentId, &str, Labels, &str); 6] = [
     (
         ComponentId::Worker,
@@ -64,7 +64,7 @@ fn value_at(values: &Values, path: Option<&str>) -> Value {
     path.and_then(|path| values.get(path)).map_or(Value::Null, |entry| entry.value.to_json())
 }
 
-/// The objects of a cluster of this size with an install by these values.
+/// Builds a cluster of this size, with an installation that uses the values in `text`.
 fn installed_objects(text: &str, nodes: usize) -> Vec<Value> {
     let values = Values::read(vec![SourceFile::from_text("values", text)]).unwrap();
     let node = |index: usize| format!("n{index}");
@@ -99,28 +99,28 @@ fn component_objects(
     labels["app.kubernetes.io/instance"] = json!("gpustack-operator");
     let mut spread = value_at(values, info.spread_key);
     for constraint in spread.as_array_mut().into_iter().flatten() {
-        // The worker's template adds its own.
+        // The worker's template adds its own selector.
         if constraint.get("labelSelector").is_none() {
             constraint["labelSelector"] = json!({"matchLabels": labels});
         }
     }
-    let host = id == ComponentId::NfsController;
-    let elects = match id {
+    let host_network = id == ComponentId::NfsController;
+    let election_flag = match id {
         ComponentId::NfdMaster if wanted > 1 => "-enable-leader-election",
         ComponentId::NfsController | ComponentId::S3Controller => "--leader-election",
         _ => "-v=2",
     };
-    let port = if host { "--http-endpoint=localhost:29652" } else { "-v=2" };
+    let port = if host_network { "--http-endpoint=localhost:29652" } else { "-v=2" };
     let tolerations: Vec<Value> = gpustack_ha::gpustack::values::CONTROL_PLANE_TAINTS
         .map(|key| json!({"key": key, "operator": "Exists", "effect": "NoSchedule"}))
         .to_vec();
     let spec = json!({
-        "hostNetwork": host,
+        "hostNetwork": host_network,
         "topologySpreadConstraints": if spread.is_null() { json!([]) } else { spread },
         "affinity": value_at(values, info.affinity_key),
         "tolerations": tolerations,
         "containers": [
-            {"name": "csi-provisioner", "args": [elects], "readinessProbe": {"httpGet": {"port": 1}}},
+            {"name": "csi-provisioner", "args": [election_flag], "readinessProbe": {"httpGet": {"port": 1}}},
             {"name": "main", "args": [port], "readinessProbe": {"httpGet": {"port": 1}}}],
     });
     let strategy = match info.strategy_key {
@@ -145,7 +145,7 @@ fn component_objects(
                 "labels": labels, "ownerReferences": owner("Deployment", name)},
             "spec": {"replicas": wanted, "selector": {"matchLabels": labels}, "template": template}}),
     ];
-    for index in 0..wanted.min(if host { nodes } else { wanted }) {
+    for index in 0..wanted.min(if host_network { nodes } else { wanted }) {
         let mut spec = spec.clone();
         spec["nodeName"] = json!(format!("n{}", index % nodes));
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "spec": spec,
@@ -171,8 +171,8 @@ fn component_objects(
         ComponentId::S3Controller => format!("{set}-0"),
         _ => format!("{set}-0_1"),
     };
-    let alone = id == ComponentId::NfdMaster && wanted < 2;
-    if !lease.is_empty() && !alone {
+    let skips_election = id == ComponentId::NfdMaster && wanted < 2;
+    if !lease.is_empty() && !skips_election {
         objects.push(json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
             "metadata": {"name": lease, "namespace": "ai"},
             "spec": {"holderIdentity": holder, "leaseDurationSeconds": 15}}));
@@ -180,7 +180,7 @@ fn component_objects(
     objects
 }
 
-/// What `verify` says of an install by these values.
+/// Returns the findings of `verify` for an installation with these values.
 fn run_verify(text: &str, nodes: usize) -> Vec<Value> {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("cluster.json");
@@ -191,14 +191,14 @@ fn run_verify(text: &str, nodes: usize) -> Vec<Value> {
     document["findings"].as_array().unwrap().clone()
 }
 
-/// The findings above `info`.
+/// Returns the code and object name of each finding above `info`.
 fn findings_above_info(findings: &[Value]) -> Vec<String> {
     let worse = findings.iter().filter(|finding| finding["severity"] != "info");
     worse.map(|finding| format!("{} {}", finding["code"], finding["object"]["name"])).collect()
 }
 
 #[test]
-fn what_generate_writes_passes_lint_and_verify() {
+fn generated_values_pass_lint_and_verify() {
     for nodes in CLUSTER_SIZES {
         let output = run(&["values", "generate", "--nodes", &nodes.to_string()]);
         let text = String::from_utf8(output.stdout).unwrap();
@@ -215,17 +215,18 @@ fn what_generate_writes_passes_lint_and_verify() {
     }
 }
 
-/// Following `verify` ends in an install of which it has nothing to say, nor has `lint`; and on the
-/// way no rollout comes to a stand.
+/// Applying the advice of `verify` repeatedly must end in an installation that passes `verify` and
+/// `lint`. No rollout may stall in between.
 #[test]
-fn what_verify_advises_ends_well() {
+fn following_verify_advice_converges() {
     for nodes in CLUSTER_SIZES {
         let mut text = "worker: {replicas: 1}\n".to_owned();
         let mut rounds = 0;
         loop {
             let findings = run_verify(&text, nodes);
-            let stands = ["rollout-stalls", "surge-port-collision", "replicas-not-ready"];
-            let stalls = findings.iter().any(|one| stands.contains(&one["code"].as_str().unwrap()));
+            let stall_codes = ["rollout-stalls", "surge-port-collision", "replicas-not-ready"];
+            let stalls =
+                findings.iter().any(|one| stall_codes.contains(&one["code"].as_str().unwrap()));
             assert!(!stalls, "{nodes} nodes: {findings:#?}\n{text}");
             let open = findings.iter().filter(|finding| finding["severity"] != "info");
             let keys: Vec<&str> =
@@ -246,7 +247,7 @@ fn what_verify_advises_ends_well() {
     }
 }
 
-/// Values with these settings in them, each as `path: value`.
+/// Merges `settings`, each written as `path: value`, into the values in `text`.
 fn with_settings(text: &str, settings: &[&str]) -> String {
     let nested = settings.iter().map(|setting| {
         let (path, value) = setting.split_once(": ").unwrap();
