@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::document::script::Script;
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
@@ -202,7 +203,7 @@ fn workloads_using_accelerators(
         .on_node(node)
         .with_evidence(describe_free_elsewhere(snapshot, node, &row.asks))
         .with_consequence(row.ends.clone())
-        .with_remedy(Remedy::new(remedy).with_command(kubectl.command_line([
+        .with_remedy(Remedy::new(remedy).with_command(kubectl.inspect([
             "get",
             "pods",
             "-n",
@@ -401,7 +402,7 @@ fn check_autoscaler(
         .collect();
     let mut found = Vec::new();
     let mut add =
-        |code, message: String, consequence: &str, text: &str, command: Option<String>| {
+        |code, message: String, consequence: &str, text: &str, command: Option<Script>| {
             let mut item = new_finding(
                 code,
                 Severity::AtRisk,
@@ -421,7 +422,7 @@ fn check_autoscaler(
     let patch = |changes: &[String], more: &[&str]| {
         let changes = format!("[{}]", changes.join(","));
         let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", changes.as_str()];
-        Some(kubectl.command_line(words.iter().chain(more)))
+        Some(kubectl.call(words.iter().chain(more)))
     };
     if let Some(metric) = corrections.unserved_metric {
         add(
@@ -443,7 +444,7 @@ fn check_autoscaler(
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match all.is_empty() {
                 true => {
-                    Some(kubectl.command_line(["get", "hpa", name, "-n", namespace, "-o", "yaml"]))
+                    Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"]))
                 }
                 false => patch(&all, &["--dry-run=client", "-o", "yaml"]),
             },
@@ -472,7 +473,7 @@ fn check_autoscaler(
             ),
             "it does nothing",
             "correct its scaleTargetRef, or delete it:",
-            Some(kubectl.command_line(["delete", "hpa", name, "-n", namespace])),
+            Some(kubectl.call(["delete", "hpa", name, "-n", namespace])),
         );
     }
     if !corrections.replicas.is_empty() {

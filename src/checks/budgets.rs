@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use crate::document::script::Script;
 use crate::catalog::operators;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -38,16 +39,10 @@ pub fn budget_finding(
     new_finding(code, severity, certainty, object, message)
 }
 
-/// Builds the command `kubectl VERB pdb NAME -n NAMESPACE`, followed by `rest`.
-pub fn pdb_command(
-    kubectl: &CommandBuilder,
-    verb: &str,
-    budget: &PodDisruptionBudget,
-    rest: &[&str],
-) -> String {
+/// Builds the command that applies a JSON merge patch to a PDB.
+pub fn patch_pdb_command(kubectl: &CommandBuilder, budget: &PodDisruptionBudget, patch: &str) -> Script {
     let meta = &budget.metadata;
-    let words = [verb, "pdb", &meta.name, "-n", &meta.namespace];
-    kubectl.command_line(words.into_iter().chain(rest.iter().copied()))
+    kubectl.call(["patch", "pdb", &meta.name, "-n", &meta.namespace, "--type=merge", "-p", patch])
 }
 
 /// The severity and certainty of a finding.
@@ -72,7 +67,7 @@ pub fn uncomputable_finding(
         match guard.zip(pod).and_then(|(guard, pod)| guard.remedy_steps(pod).into_iter().next()) {
             Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
             None => Remedy::new(format!("give PDB {name} an integer minAvailable:")).with_command(
-                pdb_command(kubectl, "patch", budget, &["--type=merge", "-p", &patch]),
+                patch_pdb_command(kubectl, budget, &patch),
             ),
         };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
@@ -135,7 +130,7 @@ fn keep_one_budget_remedy(
     };
     Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
         .with_command(
-            kubectl.command_line([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
+            kubectl.call([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
         )
 }
 
@@ -157,6 +152,6 @@ pub fn stale_finding(
             Remedy::new(
                 "check again in a few seconds. If nothing changes, repair kube-controller-manager",
             )
-            .with_command(pdb_command(kubectl, "get", budget, &["-o", "yaml"])),
+            .with_command(kubectl.inspect(["get", "pdb", &budget.metadata.name, "-n", &budget.metadata.namespace, "-o", "yaml"])),
         )
 }

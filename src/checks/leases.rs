@@ -146,7 +146,7 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ))
             .with_remedy(Remedy::new("read the logs of its pods:"));
             let reference = key.kubectl_ref();
-            item.remedy.command = Some(facts.kubectl.command_line([
+            item.remedy.command = Some(facts.kubectl.inspect([
                 "logs",
                 &reference,
                 "-n",

@@ -20,6 +20,7 @@ pub mod rollout;
 pub mod standing;
 pub mod verify;
 
+use crate::document::script::Script;
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
 
 use crate::document::codes::Code;
@@ -93,12 +94,12 @@ pub fn create_pdb_command(
     namespace: &str,
     name: &str,
     labels: &StringMap,
-) -> Option<String> {
+) -> Option<Script> {
     let pairs: Vec<String> = labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
     let selector = format!("--selector={}", pairs.join(","));
     let words =
         ["create", "poddisruptionbudget", name, "-n", namespace, &selector, "--max-unavailable=1"];
-    (!pairs.is_empty()).then(|| kubectl.command_line(words))
+    (!pairs.is_empty()).then(|| kubectl.call(words))
 }
 
 
@@ -122,7 +123,7 @@ pub fn raise_min_replicas_remedy(
     };
     let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
     Remedy::new(format!("let {name} run {replicas} replicas at least:")).with_command(
-        kubectl.command_line([
+        kubectl.call([
             "patch",
             kind,
             name,

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::document::action::PlanAction;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
@@ -317,7 +318,7 @@ fn incomplete_capture_finding(
         }
         None => capture.to_owned(),
     };
-    item.remedy.command = Some(kubectl.repeat_on_snapshot());
+    item.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_on_snapshot())));
     item
 }
 
@@ -369,7 +370,7 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {
-        item.remedy.command = Some(kubectl.repeat_with_dry_run(&about.name));
+        item.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_with_dry_run(&about.name))));
         return item;
     }
     item.remedy.command = entry.missing_right.as_ref().map(|right| {
@@ -383,12 +384,12 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
             Some(namespace) => words.extend(["-n".to_owned(), namespace.clone()]),
             None => words.push("-A".to_owned()),
         }
-        kubectl.command_line(words)
+        kubectl.inspect(words)
     });
     if let Some((namespace, name)) = &gap.pod {
         item.remedy.text = format!("check again when pod {name} is scheduled or deleted");
         item.remedy.command =
-            Some(kubectl.command_line(["get", "pod", name, "-n", namespace, "-o", "wide"]));
+            Some(kubectl.inspect(["get", "pod", name, "-n", namespace, "-o", "wide"]));
     }
     item
 }

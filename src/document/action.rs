@@ -15,7 +15,9 @@ use crate::text::escape;
 /// Timeout of every wait, so that a pasted block ends even if a pod never becomes Ready.
 const WAIT_TIMEOUT: &str = "--timeout=10m";
 
-/// One step of a plan.
+const READ_ONLY_VERBS: [&str; 3] = ["get", "describe", "logs"];
+
+/// One step of a plan, or of a finding's remedy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlanAction {
     Cordon(Vec<String>),
@@ -64,9 +66,13 @@ pub enum PlanAction {
     },
     /// A drain that comes before the plan's own, or a dry run of it, as a command line.
     Drain(String),
+    /// The arguments of a kubectl command that only shows objects.
+    Inspect(Vec<String>),
+    /// The arguments of any other kubectl command.
+    Kubectl(Vec<String>),
     /// A command from the catalog of operators. The first word is the program.
     Run(Vec<String>),
-    /// The command line of a finding's remedy.
+    /// A command line that is not a single call of one program, such as a pipeline.
     Shell(String),
     /// A step that has no command. It is printed as a shell comment.
     Manual(String),
@@ -126,8 +132,36 @@ fn named_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
 }
 
 impl PlanAction {
+    /// Like [`Self::argv`], but only for the actions that `drain` may run without a person.
+    pub fn unattended_argv(&self) -> Option<Vec<String>> {
+        self.argv().filter(|_| !matches!(self, Self::Inspect(_) | Self::Kubectl(_) | Self::Run(_)))
+    }
+
+    /// Returns whether the action only shows objects.
+    pub fn is_read_only(&self) -> bool {
+        match self {
+            Self::Inspect(_) => true,
+            Self::Run(words) => words.get(1).is_some_and(|verb| READ_ONLY_VERBS.contains(&&**verb)),
+            _ => false,
+        }
+    }
+
+    /// Adds the objects of `other` if it is the same command otherwise. Returns whether it was.
+    pub fn absorb(&mut self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Uncordon(nodes), Self::Uncordon(more)) => nodes.extend_from_slice(more),
+            (Self::Scale { targets, replicas }, Self::Scale { targets: more, replicas: count })
+                if replicas == count && targets.namespace == more.namespace =>
+            {
+                targets.references.extend_from_slice(&more.references);
+            }
+            _ => return false,
+        }
+        true
+    }
+
     /// Returns kubectl's arguments without the connection flags, or `None` if the action is not a
-    /// single call of kubectl that `drain` may run.
+    /// single call of kubectl.
     pub fn argv(&self) -> Option<Vec<String>> {
         Some(match self {
             Self::Cordon(nodes) => [&["cordon".to_owned()], nodes.as_slice()].concat(),
@@ -179,7 +213,9 @@ impl PlanAction {
             Self::Wait { targets, condition: WaitCondition::RolledOut } => {
                 targets.argv(&["rollout", "status"], &[WAIT_TIMEOUT])
             }
-            Self::Drain(_) | Self::Run(_) | Self::Shell(_) | Self::Manual(_) => return None,
+            Self::Inspect(args) | Self::Kubectl(args) => args.clone(),
+            Self::Run(words) => words.strip_prefix(&["kubectl".to_owned()])?.to_vec(),
+            Self::Drain(_) | Self::Shell(_) | Self::Manual(_) => return None,
         })
     }
 

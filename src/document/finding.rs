@@ -6,7 +6,7 @@ use crate::document::codes::Code;
 use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
-use crate::text::split_arguments;
+use crate::document::script::Script;
 
 /// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
@@ -129,7 +129,12 @@ pub struct Remedy {
     /// What to do, in words.
     pub text: String,
     /// A command to paste, which reaches the same cluster.
-    pub command: Option<String>,
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
+    pub command: Option<Script>,
+    /// The command that reverts `command` after the maintenance; absent if the change may stay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
+    pub undo: Option<Script>,
     /// The chart's values key with its value, such as `kueue.controllerManager.replicas: 3`.
     pub values_key: Option<String>,
     /// When to apply the remedy.
@@ -158,7 +163,7 @@ impl Remedy {
     }
 
     /// Sets the command that applies the remedy, if there is one.
-    pub fn with_command(self, command: impl Into<Option<String>>) -> Self {
+    pub fn with_command(self, command: impl Into<Option<Script>>) -> Self {
         Self { command: command.into(), ..self }
     }
 
@@ -179,15 +184,18 @@ impl Remedy {
 
     /// Returns whether the command only shows objects, and so is not the fix.
     pub fn is_read_only(&self) -> bool {
-        let words = self.command.as_deref().map(split_arguments).unwrap_or_default();
-        words.iter().any(|word| ["get", "describe", "logs", "can-i"].contains(word))
-            && !words.contains(&">")
+        self.command.as_ref().is_some_and(Script::is_read_only)
+    }
+
+    /// Returns the command, unless it only shows objects.
+    pub fn fix_command(&self) -> Option<&Script> {
+        self.command.as_ref().filter(|command| !command.is_read_only())
     }
 
     /// Returns the remedy as a sentence to print above its command.
     pub fn instruction(&self) -> String {
         let below =
-            if self.command.is_some() && !self.is_read_only() { " (command below)" } else { "" };
+            if self.fix_command().is_some() { " (command below)" } else { "" };
         format!("{}{below}.", self.standalone_text())
     }
 

@@ -1,7 +1,7 @@
 //! Builds command lines that the user can paste and that target the same cluster as this run.
 
 use crate::text::shell::shell_quote;
-use crate::text::split_arguments;
+
 
 /// The connection flags and the command of the current run, used to build suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,25 +78,3 @@ impl CommandBuilder {
     }
 }
 
-/// Merges `scale` commands that differ only in the workload. Other commands are kept as they are.
-pub fn merge_scale_commands<'a>(commands: impl Iterator<Item = &'a str>) -> Vec<String> {
-    let mut groups: Vec<(Vec<&str>, usize, Vec<&str>)> = Vec::new();
-    for command in commands {
-        let mut words = split_arguments(command);
-        let place = words.iter().position(|word| *word == "scale").map(|place| place + 1);
-        let Some(place) = place.filter(|place| *place < words.len()) else {
-            groups.push((words, 0, Vec::new()));
-            continue;
-        };
-        let resource = words.remove(place);
-        match groups.iter_mut().find(|(known, at, _)| *known == words && *at == place) {
-            Some((_, _, resources)) => resources.push(resource),
-            None => groups.push((words, place, vec![resource])),
-        }
-    }
-    let line = |(mut words, place, resources): (Vec<&str>, usize, Vec<&str>)| {
-        words.splice(place..place, resources);
-        words.join(" ")
-    };
-    groups.into_iter().map(line).collect()
-}

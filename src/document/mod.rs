@@ -35,6 +35,7 @@ pub mod placement;
 pub mod plan;
 pub mod preflight;
 pub mod rollout;
+pub mod script;
 pub mod seconds;
 pub mod stuck;
 pub mod values_lint;

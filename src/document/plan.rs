@@ -70,10 +70,7 @@ pub fn describe_steps(way: &Plan) -> String {
 pub fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
     Plan {
         drain_with_pauses: doc.drain_with_pauses.clone(),
-        after: PlanCommand::from_actions(
-            &CommandBuilder::default(),
-            doc.uncordon.clone().map(PlanAction::Shell),
-        ),
+        after: Vec::from_iter(doc.uncordon.clone()),
         ..Plan::unchanged(
             doc.drain_command.clone(),
             doc.drain.outcome,

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use serde::Serialize;
 
+use crate::document::action::PlanCommand;
 use crate::cluster::objects::Pod;
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
@@ -480,7 +481,7 @@ pub struct DrainPreflight {
     pub drain_with_pauses: Option<String>,
     /// Command that uncordons the nodes; `None` if the drain command uncordons each in turn.
     #[serde(skip)]
-    pub uncordon: Option<String>,
+    pub uncordon: Option<PlanCommand>,
     /// Command that undoes only the cordons that this drain adds.
     #[serde(skip)]
     pub undo_cordons: Option<String>,

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
+use crate::document::script::Script;
 use crate::checks::object_ref;
 use crate::checks::results::build_header;
 use crate::cluster::objects::{Lease, Pod};
@@ -554,26 +555,29 @@ fn node_baselines(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
         .collect()
 }
 
-/// Drops suggested commands that name a pod replaced in an earlier step, because the replacement's
-/// real name is not known yet.
+/// Removes the commands that name a simulated replacement, because the real one gets another name.
 fn drop_commands_for_moved_pods(document: &mut DrainPreflight, now: &Snapshot) {
     for finding in &mut document.findings {
-        let (namespace, remedy) = (&finding.object.namespace, &mut finding.remedy);
-        let Some(command) = &remedy.command else { continue };
-        // Few commands name a replacement, so avoid scanning the namespace for the others.
-        if !command.contains(successor::REPLACEMENT_SUFFIX) {
-            continue;
-        }
-        let pods = match namespace {
-            Some(namespace) => now.pods.loaded_in_namespace(namespace),
-            None => now.pods.loaded(),
-        };
-        let mut moved = pods.iter().filter(|pod| successor::replaced_pod_name(pod).is_some());
-        if moved.any(|pod| command.contains(&pod.metadata.name)) {
+        let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
+        let actions = remedy.command.iter().flat_map(Script::actions);
+        let mut arguments = actions.filter_map(|action| action.argv()).flatten();
+        if arguments.any(|argument| is_replacement(now, namespace, &argument)) {
             remedy.command = None;
             remedy.text = remedy.standalone_text().to_owned();
         }
     }
+}
+
+/// Returns whether a command's argument, `NAME` or `pod/NAME`, is a pod that the simulation made.
+fn is_replacement(snapshot: &Snapshot, namespace: Option<&str>, argument: &str) -> bool {
+    let name = argument.strip_prefix("pod/").unwrap_or(argument);
+    let pod = match namespace {
+        Some(namespace) => snapshot.pods.find(namespace, name),
+        // Few arguments have the suffix, so the others need no scan of all pods.
+        None if !name.contains(successor::REPLACEMENT_SUFFIX) => None,
+        None => snapshot.pods.loaded().iter().find(|pod| pod.metadata.name == name),
+    };
+    pod.and_then(successor::replaced_pod_name).is_some()
 }
 
 fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
+use crate::document::script::Script;
 use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::failure::current;
 use crate::checks::results::{ViewOptions as Asked, build_header, sort_findings};
@@ -188,8 +189,7 @@ pub fn delete_awaited_plan(
                 .into_iter()
                 .chain(
                     awaited()
-                        .filter_map(|it| it.remedy.command.clone())
-                        .map(action::PlanAction::Shell),
+                        .flat_map(|it| &it.remedy.command).flat_map(Script::actions).cloned(),
                 ),
         ),
         ..Plan::unchanged(drain.drain_command.clone(), outcome, certainty, evicted.verdict)
@@ -264,7 +264,7 @@ fn forgotten_node_finding(node: &Node, hold: &NodeHold, asked: &Asked) -> Findin
     .with_consequence("no pod is scheduled there")
     .with_remedy(
         Remedy::new("if the work on it is over, uncordon it:")
-            .with_command(asked.kubectl.command_line(["uncordon", name])),
+            .with_command(asked.kubectl.uncordon([name])),
     )
 }
 

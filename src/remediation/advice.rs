@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::document::script::Script;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Remedy};
@@ -36,8 +37,9 @@ pub fn verify_remedies(
     let change = |remedy: &Remedy| {
         remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
-    let after = |cluster: &Snapshot, commands: &[String]| {
-        let changed = what_if::apply_commands(cluster.clone(), commands, 0).ok()?;
+    let after = |cluster: &Snapshot, scripts: &[Script]| {
+let commands = scripts.iter().flat_map(Script::commands);
+let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
         // Not every report has a finding for an unschedulable replica, so count Pending pods too.
         if count_pending(&changed) > count_pending(cluster) {
             return None;
@@ -53,7 +55,7 @@ pub fn verify_remedies(
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
     let open = findings.iter().filter(|finding| finding.affects_verdict());
     let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, finding_key(finding))));
-    let (advised, changeable): (Vec<String>, FindingKeys) =
+    let (advised, changeable): (Vec<Script>, FindingKeys) =
         fixes.take(MAX_SIMULATED_PODS / pods.max(1) + 1).unzip();
     // Usually one simulation of all commands shows that they work. Each command still costs a pass
     // over the pods, so this also has to fit the budget.

@@ -224,17 +224,14 @@ fn unchanged_plan(
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.timing == RemedyTiming::After) {
-        let action = match &remedy.command {
-            Some(line) => PlanAction::Shell(line.clone()),
-            None => PlanAction::Manual(remedy.standalone_text().to_owned()),
-        };
-        let command = PlanCommand::new(&request.kubectl, action);
-        let line = command.to_string();
-        let uncordons = |node: &String| line == request.kubectl.command_line(["uncordon", node]);
-        if after.iter().all(|known| known.to_string() != line)
-            && !request.nodes.iter().any(uncordons)
-        {
-            after.push(command);
+        let manual = || request.kubectl.script(PlanAction::Manual(remedy.standalone_text().to_owned()));
+        for command in remedy.command.clone().unwrap_or_else(manual).commands() {
+            // The plan already uncordons all drained nodes.
+            let uncordons = matches!(&command.action,
+                PlanAction::Uncordon(nodes) if nodes.iter().all(|node| request.nodes.contains(node)));
+            if !uncordons && !after.contains(command) {
+                after.push(command.clone());
+            }
         }
     }
     Some(Plan {
@@ -348,8 +345,14 @@ pub fn attach_to_drain_plan(
     }
 }
 
-fn suggested_commands(document: &DrainPreflight) -> impl Iterator<Item = &String> {
-    document.findings.iter().filter_map(|finding| finding.remedy.command.as_ref())
+/// Returns the command with which a finding advises deleting a drained node whose machine is lost.
+fn advised_node_deletion(document: &DrainPreflight, nodes: &[String]) -> Option<String> {
+    let scripts = document.findings.iter().flat_map(|finding| &finding.remedy.command);
+    let commands = scripts.flat_map(|script| script.commands());
+    nodes.iter().find_map(|node| {
+        let deletion = PlanAction::DeleteNodes(vec![node.clone()]);
+        commands.clone().find(|command| command.action == deletion).map(PlanCommand::to_string)
+    })
 }
 
 fn build_plan(
@@ -403,10 +406,7 @@ fn build_plan(
         is_split_drain: judged.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
         remaining_findings: Finding::verdict_keys(&document.findings),
-        delete_node: nodes.iter().find_map(|node| {
-            let deletes = kubectl.command_line(["delete", "node", node]);
-            suggested_commands(document).any(|command| *command == deletes).then_some(deletes)
-        }),
+        delete_node: advised_node_deletion(document, nodes),
         before: PlanCommand::from_actions(kubectl, actions.before),
         after: PlanCommand::from_actions(kubectl, actions.after),
         restarted: changes

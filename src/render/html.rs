@@ -3,6 +3,7 @@
 
 use std::io::{self, Write};
 
+use super::page::UNDO_LABEL;
 use crate::document::finding::{RemedyTiming, Severity};
 use crate::document::phrasing::pluralize;
 use crate::render::markup::{Markup, css_class};
@@ -249,7 +250,10 @@ impl HtmlWriter<'_> {
             let key = self.escape(key);
             writeln!(self.out, "<p>Set <code>{key}</code> in your Helm values{now}</p>")?;
         }
-        self.write_commands(item.remedy.command.iter().chain(&item.commands))
+        self.write_commands(item.command_lines().iter())?;
+        let Some(undo) = &item.remedy.undo else { return Ok(()) };
+        writeln!(self.out, "<p>{UNDO_LABEL}:</p>")?;
+        self.write_commands([undo.to_string()].iter())
     }
 
     /// Writes a table. In a narrow window, the stylesheet shows each row as a block of labelled

@@ -1,5 +1,6 @@
 //! Groups the findings about workloads that lose pods into one entry per cause.
 
+use crate::document::script::Script;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -16,10 +17,10 @@ pub const GROUPED_CODES: [Code; 3] =
 pub fn group_advice(doc: &DrainPreflight, finding: &Finding) -> &'static str {
     let mut group = doc.findings.iter().filter(|other| in_same_group(doc, finding, other));
     match recovers(doc, finding) {
-        true if group.clone().all(|finding| finding.remedy.command.is_some()) => {
+        true if group.clone().all(|finding| finding.remedy.fix_command().is_some()) => {
             "run a second replica of each on another node"
         }
-        true if group.all(|finding| finding.remedy.command.is_none()) => {
+        true if group.all(|finding| finding.remedy.fix_command().is_none()) => {
             "drain when the outage is acceptable"
         }
         true => "run a second replica on another node of those that can have one",
@@ -92,9 +93,7 @@ fn group_item(doc: &DrainPreflight, group: &[&Finding]) -> FindingItem {
     );
     if first.code == Code::SingleReplica {
         item.why = "the drain evicts their only Ready pods.".to_owned();
-        item.commands = kubectl::merge_scale_commands(
-            group.iter().filter_map(|finding| finding.remedy.command.as_deref()),
-        );
+        item.commands = Script::merge(group.iter().filter_map(|finding| finding.remedy.fix_command())).iter().map(Script::to_string).collect();
         item.remedy.text = group_advice(doc, first).to_owned();
     } else {
         let fit = if group.iter().all(|finding| finding.certainty == Certainty::Certain) {

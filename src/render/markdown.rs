@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::page::UNDO_LABEL;
 use crate::render::page::{self, Block, FindingItem, Headline, Page, Prose};
 use crate::render::pictures::grid::{Grid, TextGrid};
 use crate::render::spans::{TextSpan, split_spans};
@@ -143,7 +144,11 @@ impl MarkdownWriter {
             let now = if remedy.command.is_some() { ", or right now:" } else { "" };
             blocks.push(format!("Set {} in your Helm values{now}", code_span(key, self.ascii)));
         }
-        blocks.extend(fenced_block(remedy.command.iter().chain(&item.commands), self.ascii));
+        blocks.extend(fenced_block(item.command_lines().iter(), self.ascii));
+        if let Some(undo) = &remedy.undo {
+            blocks.push(format!("{UNDO_LABEL}:"));
+            blocks.extend(fenced_block([undo.to_string()].iter(), self.ascii));
+        }
         if !item.why.is_empty() {
             blocks.push(self.format_labelled("Why", &item.why));
         }

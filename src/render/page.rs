@@ -55,6 +55,9 @@ pub trait Report: Serialize {
     }
 }
 
+/// Label of the command that reverts a fix.
+pub const UNDO_LABEL: &str = "Afterwards";
+
 /// A command's human-readable output, before layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
@@ -209,6 +212,12 @@ impl FindingItem {
         }
     }
 
+    /// Returns the lines of all commands of the fix.
+    pub fn command_lines(&self) -> Vec<String> {
+        let own = self.remedy.command.iter().map(|script| script.to_string());
+        own.chain(self.commands.iter().cloned()).collect()
+    }
+
     /// Returns whether the item has nothing to show but its title.
     pub fn is_brief(&self) -> bool {
         let shown_text = [&self.message, &self.why, &self.remedy.text];
@@ -327,11 +336,12 @@ impl Page {
         }
         let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
         let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
-        let command = remedy.command.clone().map(|command| Block::Command { label, command });
+        let command = remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
+        let undo = remedy.undo.as_ref().map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
         let values =
             remedy.values_key.as_ref().map(|key| format!("{set} {key} in your Helm values."));
         let blocks =
-            Vec::from_iter(command.into_iter().chain(values.map(|text| Prose::text(text).into())));
+            Vec::from_iter(command.into_iter().chain(undo).chain(values.map(|text| Prose::text(text).into())));
         if !blocks.is_empty() {
             self.sections.insert(1, Section { heading: "", blocks });
         }

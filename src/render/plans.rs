@@ -33,7 +33,7 @@ pub fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
         remedy.timing == RemedyTiming::After
-            && (remedy.command.is_none() || remedy.command != doc.uncordon)
+            && remedy.command.as_ref().is_none_or(|script| script.commands() != doc.uncordon.as_slice())
     });
     let last = match later {
         Some(later) if plan.is_unchanged_drain => {
@@ -244,7 +244,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     // function body on their own.
     let changes = plan.after.iter().filter(|it| !plan.before.is_empty() && !it.is_manual());
     let changes =
-        changes.map(PlanCommand::to_string).filter(|line| Some(line) != doc.uncordon.as_ref());
+        changes.filter(|command| Some(*command) != doc.uncordon.as_ref()).map(PlanCommand::to_string);
     let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");

@@ -1,5 +1,6 @@
 //! Renders the result of `stuck`.
 
+use crate::document::script::Script;
 use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -298,14 +299,12 @@ fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
         blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.standalone_text())).into());
-        blocks.push(command_block(line));
+        blocks.push(command_block(line.to_string()));
     }
-    if let [first, rest @ ..] = forgotten.as_slice()
-        && let Some(line) = &first.remedy.command
-    {
-        let names = rest.iter().map(|finding| format!(" {}", shell_quote(&finding.object.name)));
+    if !forgotten.is_empty() {
         blocks.push(Prose::text("If the work is over:").into());
-        blocks.push(command_block(format!("{line}{}", names.collect::<String>())));
+        let uncordons = Script::merge(forgotten.iter().flat_map(|finding| &finding.remedy.command));
+        blocks.extend(uncordons.iter().map(|script| command_block(script.to_string())));
     }
     blocks
 }

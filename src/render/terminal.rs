@@ -264,9 +264,13 @@ impl TerminalWriter<'_> {
             self.write_wrapped(&label, None, &format!("set {key} in your Helm values{now}"))?;
             label.clone_from(&indent);
         }
-        for command in remedy.command.iter().chain(&item.commands) {
-            self.write_command(&label, command)?;
+        for command in item.command_lines() {
+            self.write_command(&label, &command)?;
             label.clone_from(&indent);
+        }
+        if let Some(undo) = &remedy.undo {
+            self.write_wrapped(&indent, None, "afterwards:")?;
+            self.write_command(&indent, undo)?;
         }
         Ok(())
     }

@@ -54,7 +54,7 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         Some(
             item.with_remedy(
                 Remedy::new(text.to_owned())
-                    .with_command(context.kubectl.command_line(words.chain(["-n", namespace]))),
+                    .with_command(context.kubectl.call(words.chain(["-n", namespace]))),
             ),
         )
     });

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::json;
 use super::{CheckContext, DrainCheck, gitops_reminder, operators};
 use crate::catalog::operators as operators_of;
-use crate::checks::budgets::{self, budget_finding, format_threshold, pdb_command};
+use crate::checks::budgets::{self, budget_finding, format_threshold, patch_pdb_command};
 use crate::checks::{grade_by_frequency, join_names, saturating_i64};
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::document::codes::Code;
@@ -285,22 +286,15 @@ fn relax_budget_remedy(
         1 => "one disruption".to_owned(),
         _ => format!("{count} disruptions"),
     };
-    Remedy::new(format!(
-        "let PDB {} allow {disruptions} during the drain, and restore it \
+    let patch = |patch: &str| patch_pdb_command(context.kubectl, budget, patch);
+    let saved = json!({"spec": {"minAvailable": budget.spec.min_available, "maxUnavailable": budget.spec.max_unavailable}});
+    let remedy = Remedy::new(format!( "let PDB {} allow {disruptions} during the drain, and restore it \
             afterwards{}:",
         meta.name,
         gitops_reminder(operators_of::budget_reverted_by(budget))
     ))
-    .with_command(pdb_command(
-        context.kubectl,
-        "patch",
-        budget,
-        &[
-            "--type=merge",
-            "-p",
-            &format!(r#"{{"spec":{{"minAvailable":{keep},"maxUnavailable":null}}}}"#),
-        ],
-    ))
+    .with_command(patch(&format!(r#"{{"spec":{{"minAvailable":{keep},"maxUnavailable":null}}}}"#)));
+    Remedy { undo: Some(patch(&saved.to_string())), ..remedy }
 }
 
 /// Chooses the remedy for a blocking PDB. `never` means that the PDB allows no eviction even when
@@ -368,7 +362,7 @@ fn blocking_budget_remedy(
         _ if never => relax_budget_remedy(context, index, end, refused),
         _ if cordoned.is_some() => {
             Remedy::new("uncordon the other node first, and wait until the Pending pods are Ready")
-                .with_command(cordoned.map(|node| context.kubectl.command_line(["uncordon", node])))
+                .with_command(cordoned.map(|node| context.kubectl.uncordon([node])))
         }
         _ if one_at_a_time => context.one_by_one_remedy(),
         // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
@@ -377,7 +371,7 @@ fn blocking_budget_remedy(
             relax_budget_remedy(context, index, end, refused)
         }
         _ => fix_unready_pods_remedy(entry, workload).with_command(
-            context.kubectl.command_line(["get", "pods", "-n", namespace, "-o", "wide"]),
+            context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"]),
         ),
     }
 }

@@ -1,5 +1,6 @@
 //! The causes of a workload's loss of pods, with one function per finding code.
 
+use crate::document::script::Script;
 use crate::catalog::operators::owning_resource_of;
 use crate::checks::join_names;
 use crate::cluster::kinds::Kind;
@@ -93,8 +94,8 @@ fn replacement_crashes(trace: &Trace<'_>, replacement: &SimulatedPod, by_obstacl
 }
 
 /// Builds the command that lists the pods in the workload's namespace.
-fn get_pods_command(context: &CheckContext<'_>, key: &WorkloadKey) -> String {
-    context.kubectl.command_line(["get", "pods", "-n", &key.namespace, "-o", "wide"])
+fn get_pods_command(context: &CheckContext<'_>, key: &WorkloadKey) -> Script {
+    context.kubectl.inspect(["get", "pods", "-n", &key.namespace, "-o", "wide"])
 }
 
 const REMOVE_NODE_NAME_ADVICE: &str = "remove spec.nodeName from its template";
@@ -171,9 +172,9 @@ fn scheduling_gate_issue(
             Some(gate) => Remedy::new(format!(
                 "find out which controller removes gate {gate}, and whether it runs"
             ))
-            .with_command(context.kubectl.command_line(["get", "deployments", "-A"])),
+            .with_command(context.kubectl.inspect(["get", "deployments", "-A"])),
             None => Remedy::no_fix("see whether its ClusterQueue has free quota:").with_command(
-                context.kubectl.command_line(["describe", "clusterqueues.kueue.x-k8s.io"]),
+                context.kubectl.inspect(["describe", "clusterqueues.kueue.x-k8s.io"]),
             ),
         },
     }
@@ -330,7 +331,7 @@ fn untried_template_issue(
         remedy: Remedy::new(
             "check that the new template works, or undo the rollout, before you drain:",
         )
-        .with_command(context.kubectl.command_line([
+        .with_command(context.kubectl.inspect([
             "rollout",
             "history",
             &format!("statefulset/{}", key.name),

@@ -53,6 +53,7 @@ pub mod workloads;
 
 use std::time::Duration;
 
+use crate::document::action::PlanAction;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
@@ -147,7 +148,7 @@ impl CheckContext<'_> {
 
     /// Advises repairing the existing fault that keeps replacements from becoming Ready.
     fn repair_remedy(&self, why: &NeverReady) -> Remedy {
-        Remedy::repair(format!("repair {}", why.broken)).with_command(self.kubectl.command_line([
+        Remedy::repair(format!("repair {}", why.broken)).with_command(self.kubectl.inspect([
             "get",
             "pods",
             "-n",
@@ -160,7 +161,7 @@ impl CheckContext<'_> {
     /// Returns the remedy for a node whose kubelet is unresponsive.
     fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
         Remedy::new("restart its kubelet. If the machine is lost, delete the node instead:")
-            .with_command(self.kubectl.command_line(["delete", "node", node]))
+            .with_command(self.kubectl.script(PlanAction::DeleteNodes(vec![node.to_owned()])))
     }
 
     /// Returns the remedy for problems that only arise from draining several nodes at once.
@@ -170,7 +171,7 @@ impl CheckContext<'_> {
             "drain one node at a time, {first} first, and uncordon it before the next. To \
                 check that plan, add --one-by-one"
         ))
-        .with_command(self.kubectl.command_line([
+        .with_command(self.kubectl.call([
             "drain",
             first,
             "--ignore-daemonsets",

@@ -223,7 +223,7 @@ pub fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
         "put {node} into maintenance mode in GPUStack, then drain all but its \
             models{lost}:"
     ))
-    .with_command(context.kubectl.command_line(words))
+    .with_command(context.kubectl.call(words))
 }
 
 /// Returns whether this is one of the controller-less pods that GPUStack creates.

@@ -1,5 +1,6 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
+use crate::document::script::Script;
 use crate::kubernetes::workloads::find_autoscaler;
 use super::{CheckContext, gitops_reminder, is_scalable, operators, replacements};
 use crate::catalog::operators::{override_field_manager, replicas_reverted_by};
@@ -146,11 +147,11 @@ fn restart_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
         },
         PlanAction::Wait { targets: key.into(), condition: WaitCondition::RolledOut },
     ];
-    let lines = actions.map(|action| PlanCommand::new(context.kubectl, action).to_string());
+    let script = actions.into_iter().map(|action| context.kubectl.script(action)).reduce(Script::then);
     let remedy = Remedy::new(format!("restart {} on another node:", key.name));
     Remedy {
         extra_pod: Some(ExtraPod::Restart(key.clone())),
-        ..remedy.with_command(lines.join(" && "))
+        ..remedy.with_command(script)
     }
 }
 
@@ -185,13 +186,13 @@ fn scale_remedy(
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
     let text = format!("{text}{}", gitops_reminder(replicas_reverted_by(snapshot, key)));
     let scale =
-        PlanCommand::new(context.kubectl, PlanAction::Scale { targets: key.into(), replicas });
+        context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
     let remedy = match replacements::full_quota(context, key) {
         Some((name, raise)) => {
             Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
-                .with_command(format!("{raise} && {scale}"))
+                .with_command(raise.then(scale))
         }
-        None => Remedy::new(format!("{text}:")).with_command(scale.to_string()),
+        None => Remedy::new(format!("{text}:")).with_command(scale),
     };
     Remedy {
         extra_pod: Some(ExtraPod::Scale(key.clone(), replicas)),

@@ -150,7 +150,7 @@ fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
         })
         .with_remedy(
             Remedy::new("if its maintenance is over, uncordon it")
-                .with_command(context.kubectl.command_line(["uncordon", name])),
+                .with_command(context.kubectl.uncordon([name])),
         );
         found.push(item);
     }

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::document::action::PlanAction;
 use crate::catalog::operators::{self, OperatorInfo, RemedyStep};
 use crate::checks::budgets::{budget_finding, format_threshold};
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
@@ -25,7 +26,7 @@ pub(super) const CHECKS: &[DrainCheck] =
 
 /// Converts an operator's step into a remedy.
 pub fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
-    let command = kubectl.program_line(&step.command);
+    let command = (!step.command.is_empty()).then(|| kubectl.script(PlanAction::Run(step.command)));
     Remedy::new(step.text + if command.is_some() { ":" } else { "" }).with_command(command)
 }
 
@@ -177,7 +178,7 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
         );
         item.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
-        item.remedy.command = Some(context.drain_command());
+        item.remedy.command = Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
     }
     Some(item)
 }

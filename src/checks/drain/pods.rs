@@ -1,5 +1,6 @@
 //! Checks on individual pods: those that nothing recreates, or that are slow to stop.
 
+use crate::document::script::Script;
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
@@ -34,9 +35,9 @@ pub(super) fn get_pod_command(
     context: &CheckContext<'_>,
     candidate: &Candidate<'_>,
     output: &str,
-) -> String {
+) -> Script {
     let meta = &candidate.pod.metadata;
-    context.kubectl.command_line(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
+    context.kubectl.inspect(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
 }
 
 /// Reports `unmanaged-pod` and `orphaned-pod` for pods that no controller recreates.

@@ -90,7 +90,7 @@ pub(super) fn preemption_issue(
         Preempted::Candidate(index) => {
             let node = trace.model.node_of(&trace.model.candidates[index]);
             let selector = format!("spec.nodeName={node}");
-            Some(context.kubectl.command_line([
+            Some(context.kubectl.inspect([
                 "get",
                 "pods",
                 "-A",

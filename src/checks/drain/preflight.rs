@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::checks::results::{GapGroup, build_header, not_assessed_findings, sort_findings};
 use crate::checks::{acceptance, control_plane, object_ref};
 use crate::cluster::snapshot::Snapshot;
@@ -70,10 +71,10 @@ impl DrainRequest {
         self.nodes.iter().cloned().partition(cordoned)
     }
 
-    /// Builds the uncordon command, or returns `None` if `nodes` is empty.
-    pub(super) fn uncordon_command(&self, nodes: &[String]) -> Option<String> {
-        let words = std::iter::once("uncordon").chain(nodes.iter().map(String::as_str));
-        (!nodes.is_empty()).then(|| self.kubectl.command_line(words))
+    /// Returns the command that uncordons `nodes`, or `None` if there are none.
+    pub(super) fn uncordon_command(&self, nodes: &[String]) -> Option<PlanCommand> {
+        let action = PlanAction::Uncordon(nodes.to_vec());
+        (!nodes.is_empty()).then(|| PlanCommand::new(&self.kubectl, action))
     }
 }
 

@@ -115,7 +115,7 @@ fn quorum_remedy(
         // If the replacement is missing too, the finding that explains why has the better fix.
         let remedy =
             if after < entry.ready_before { Remedy::no_fix(text) } else { Remedy::repair(text) };
-        return remedy.with_command(kubectl.command_line([
+        return remedy.with_command(kubectl.inspect([
             "get",
             "pods",
             "-n",

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::document::script::Script;
 use crate::checks::join_names;
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
@@ -270,7 +271,7 @@ pub(super) fn not_created_issue(
                 "get all pods of {} Ready before you drain, then check again",
                 entry.key.name
             ))
-            .with_command(context.kubectl.command_line([
+            .with_command(context.kubectl.inspect([
                 "get",
                 "pods",
                 "-n",
@@ -280,7 +281,7 @@ pub(super) fn not_created_issue(
             ])),
             (None, None) => {
                 Remedy::repair(format!("repair what rejects new pods of {}", entry.key.name))
-                    .with_command(context.kubectl.command_line([
+                    .with_command(context.kubectl.inspect([
                         "get",
                         "events",
                         "-n",
@@ -310,12 +311,12 @@ fn undo_rollout_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy 
     let pods = ordered.into_iter().flat_map(|set| unready_updated_pods(context, set));
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
     let set = format!("statefulset/{}", key.name);
-    let mut command = context.kubectl.command_line(["rollout", "undo", &set, "-n", &key.namespace]);
+    let mut command = context.kubectl.call(["rollout", "undo", &set, "-n", &key.namespace]);
     let mut text = format!("undo the rollout of {}", key.name);
     if !pods.is_empty() {
         let words = ["delete", "pod"].into_iter().chain(pods.iter().copied());
-        let delete = context.kubectl.command_line(words.chain(["-n", &key.namespace]));
-        command = format!("{command} && {delete}");
+        let delete = context.kubectl.call(words.chain(["-n", &key.namespace]));
+        command = command.then(delete);
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
     Remedy::new(format!("{text}. Then check again:")).with_command(command)
@@ -339,7 +340,7 @@ fn raise_quota_command(
     context: &CheckContext<'_>,
     state: &RunState<'_>,
     controller: ControllerId,
-) -> Option<(String, String)> {
+) -> Option<(String, Script)> {
     let model = &context.trace.model;
     let mut quotas = model.quotas.iter();
     quotas.find_map(|rationed| {
@@ -352,7 +353,7 @@ fn raise_quota_command(
         let bounds: Vec<String> =
             bounds.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
         let name = rationed.quota.name();
-        let command = context.kubectl.command_line([
+        let command = context.kubectl.call([
             "patch",
             "resourcequota",
             name,
@@ -371,7 +372,7 @@ fn raise_quota_command(
 pub(super) fn full_quota(
     context: &CheckContext<'_>,
     key: &WorkloadKey,
-) -> Option<(String, String)> {
+) -> Option<(String, Script)> {
     let model = &context.trace.model;
     if model.quotas.is_empty() {
         return None;
@@ -532,9 +533,9 @@ pub(super) fn pending_issue(
         } else if !uncordon && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key)
         } else if uncordon {
-            let words = std::iter::once("uncordon").chain(context.drained_nodes());
+            
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
-                .with_command(context.kubectl.command_line(words))
+                .with_command(context.kubectl.uncordon(context.drained_nodes()))
                 .after_drain()
                 .with_alternative((!flush).then_some(another_node))
         } else {

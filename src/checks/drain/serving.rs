@@ -286,7 +286,7 @@ fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId) -> Remedy
             "get a pod behind Service {} Ready on another node, then check again",
             service_name(context, backend)
         ))
-        .with_command(context.kubectl.command_line([
+        .with_command(context.kubectl.inspect([
             "get",
             "endpointslices",
             "-n",
@@ -531,7 +531,7 @@ fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding> {
             context.drained_by.name()
         ))
         .with_remedy(Remedy::new("read the policy:").with_command(
-            context.kubectl.command_line(["get", "validatingadmissionpolicies", "-o", "yaml"]),
+            context.kubectl.inspect(["get", "validatingadmissionpolicies", "-o", "yaml"]),
         ));
         found.push(item);
     }

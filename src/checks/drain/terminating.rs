@@ -125,7 +125,7 @@ fn explain_blocker(
             (
                 Code::FinalizerHoldsPod,
                 "Kueue has to remove its finalizer, and has no Ready pod".to_owned(),
-                Remedy::repair("repair Kueue").with_command(context.kubectl.command_line([
+                Remedy::repair("repair Kueue").with_command(context.kubectl.inspect([
                     "get",
                     "pods",
                     "-A",

@@ -61,7 +61,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
             None => format!("get a pod behind Service {namespace}/{name} Ready"),
         };
         let pods = (!namespace.is_empty())
-            .then(|| context.kubectl.command_line(["get", "pods", "-n", namespace, "-o", "wide"]));
+            .then(|| context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"]));
         Some(Remedy::repair(repair).with_command(pods))
     }
 
@@ -78,7 +78,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let configured = self.hooks.first().map(|hook| &hook.configured);
         let edit = configured.map(|configured| {
             let name = &configured.configuration.metadata.name;
-            context.kubectl.command_line([
+            context.kubectl.call([
                 "edit",
                 &configured.configuration_kind().to_lowercase(),
                 name,

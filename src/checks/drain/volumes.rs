@@ -76,7 +76,7 @@ pub fn volume_remedy(context: &CheckContext<'_>, entry: &Workload<'_>, uncordon:
         )
         .with_alternative("move its volume, or add a node that can use it".to_owned())
         .with_command(
-            context.kubectl.command_line(["uncordon".to_owned()].into_iter().chain(nodes)),
+            context.kubectl.uncordon(nodes),
         )
         .after_drain();
     }
@@ -88,7 +88,7 @@ pub fn volume_remedy(context: &CheckContext<'_>, entry: &Workload<'_>, uncordon:
         ));
     }
     Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
-        .with_command(context.kubectl.command_line([
+        .with_command(context.kubectl.inspect([
             "describe",
             "persistentvolumeclaims",
             "-n",
@@ -204,7 +204,7 @@ fn detach_finding(
         ))
         .with_remedy(
             Remedy::new("wait until it is Ready before you drain the next node")
-                .with_command(context.kubectl.command_line(["get", "volumeattachments"])),
+                .with_command(context.kubectl.inspect(["get", "volumeattachments"])),
         ),
     )
 }
@@ -266,7 +266,7 @@ fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
                     "drain if all nodes share that directory. Otherwise move the data to a \
                         network volume first",
                 )
-                .with_command(context.kubectl.command_line([
+                .with_command(context.kubectl.inspect([
                     "get",
                     "persistentvolume",
                     &volume.metadata.name,

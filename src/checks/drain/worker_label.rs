@@ -81,7 +81,7 @@ pub(super) fn explain_worker_anti_affinity(
     ))
     .with_command(free.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
-        context.kubectl.command_line([
+        context.kubectl.call([
             "patch",
             kind,
             name,

@@ -102,9 +102,9 @@ fn extra_replica_remedy(
         serving::identify_component(snapshot, key).and_then(ServingComponent::replicas_key);
     let text = format!("run {replicas} replicas of {}{}:", row.name, gitops_reminder(context, key));
     let scale =
-        PlanCommand::new(context.kubectl, PlanAction::Scale { targets: key.into(), replicas });
+        context.kubectl.script( PlanAction::Scale { targets: key.into(), replicas });
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
-    Some(Remedy::new(text).with_command(scale.to_string()).with_values_key(values_key))
+    Some(Remedy::new(text).with_command(scale).with_values_key(values_key))
 }
 
 fn gitops_reminder(context: &FailureContext<'_>, key: &WorkloadKey) -> String {

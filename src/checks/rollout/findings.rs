@@ -1,6 +1,7 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread`, and the outages that it shares with drains.
 
+use crate::document::script::Script;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::action::PlanCommand;
@@ -202,7 +203,7 @@ impl Assessment<'_> {
         });
         let command = PlanCommand::new(&self.options.request.kubectl, action.clone());
         Remedy::new(format!("{change}, also in its manifest. Then it finishes, and {cost}:"))
-            .with_command(command.to_string())
+            .with_command(Script::from(command))
             .with_values_key(values_key)
     }
 
@@ -269,7 +270,7 @@ impl Assessment<'_> {
             true => {
                 let action = Patch::SpreadByRevision.action(&rollout.workload);
                 Remedy::new("add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:")
-                    .with_command(PlanCommand::new(&self.options.request.kubectl, action).to_string())
+                    .with_command(self.options.request.kubectl.script(action))
                     .with_values_key(self.component(&key).and_then(|(home, id)| values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))))
             }
             false => Remedy::new(

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use crate::catalog::operators::{identify_manager, identify_operator};
-use crate::checks::budgets::{self, format_threshold, pdb_command};
+use crate::checks::budgets::{self, format_threshold, patch_pdb_command};
 use crate::checks::drain::operators;
 use crate::checks::{create_pdb_command, join_names, raise_min_replicas_remedy, saturating_i64};
 use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
@@ -324,7 +324,7 @@ pub fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .with_consequence("the pods that it was written for are not protected")
         .with_remedy(new_remedy(
             "give it the labels of the pods that it should protect, or delete it",
-            Some(facts.kubectl.command_line([
+            Some(facts.kubectl.inspect([
                 "get",
                 "pods",
                 "-n",
@@ -370,7 +370,7 @@ pub fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding>
             )
             .with_remedy(new_remedy(
                 "write one PDB for each workload, with the labels of its selector",
-                Some(facts.kubectl.command_line([
+                Some(facts.kubectl.inspect([
                     "get",
                     "poddisruptionbudget",
                     &meta.name,
@@ -462,7 +462,7 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
         });
         return new_remedy(
             format!("run {replicas} replicas of {}:", key.name),
-            Some(facts.kubectl.command_line([
+            Some(facts.kubectl.call([
                 "scale",
                 &key.kubectl_ref(),
                 "-n",
@@ -492,12 +492,9 @@ fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) ->
             r#"{"spec":{"minAvailable":null,"maxUnavailable":1}}"#.to_owned(),
         )
     };
-    new_remedy(text, Some(patch_command(facts, review, &patch)), None)
+    new_remedy(text, Some(patch_pdb_command(facts.kubectl, review.budget, &patch)), None)
 }
 
-fn patch_command(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>, patch: &str) -> String {
-    pdb_command(facts.kubectl, "patch", review.budget, &["--type=merge", "-p", patch])
-}
 
 /// Reports PDBs whose status the disruption controller cannot compute.
 pub fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {

@@ -100,7 +100,7 @@ fn lease_finding(
 fn view_logs_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Remedy {
     let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
     let logs = ["logs", &reference, "-n", namespace, "--all-containers", "--tail=50"];
-    new_remedy("read the logs of its replicas:", Some(facts.kubectl.command_line(logs)), None)
+    new_remedy("read the logs of its replicas:", Some(facts.kubectl.inspect(logs)), None)
 }
 
 /// Reports elections that have no Lease although a replica is Ready.
@@ -221,7 +221,7 @@ pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         ))
         .with_remedy(new_remedy(
             "wait until another replica takes over",
-            Some(facts.kubectl.command_line([
+            Some(facts.kubectl.inspect([
                 "get",
                 "lease",
                 &election.rule.lease,

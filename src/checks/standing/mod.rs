@@ -15,6 +15,7 @@ pub mod serving;
 pub mod spread;
 pub mod taints;
 
+use crate::document::script::Script;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 
@@ -116,9 +117,9 @@ fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -
 }
 
 /// Builds the `kubectl scale` command for the workload.
-fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replicas: u32) -> String {
+fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replicas: u32) -> Script {
     let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
-    facts.kubectl.command_line([
+    facts.kubectl.call([
         "scale",
         &reference,
         "-n",
@@ -130,7 +131,7 @@ fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replica
 /// Builds a remedy with an optional command and an optional Helm values key.
 fn new_remedy(
     text: impl Into<String>,
-    command: Option<String>,
+    command: Option<Script>,
     values_key: Option<String>,
 ) -> Remedy {
     Remedy::new(text).with_command(command).with_values_key(values_key)

@@ -87,7 +87,7 @@ pub(super) fn uncordon_remedy(
     })?;
     let name = &node.metadata.name;
     let text = format!("uncordon {name} once its maintenance is over:");
-    Some(new_remedy(text, Some(facts.kubectl.command_line(["uncordon", name])), None))
+    Some(new_remedy(text, Some(facts.kubectl.uncordon([name])), None))
 }
 
 /// Suggests a fix for the unready replica that is in the worst state.
@@ -103,7 +103,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
     let Some(((state, _), pod)) = worst else {
         return new_remedy(
             "fix what keeps it from creating pods",
-            Some(facts.kubectl.command_line([
+            Some(facts.kubectl.inspect([
                 "describe",
                 &workload.kubectl_ref(),
                 "-n",
@@ -113,12 +113,12 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
         );
     };
     let name = pod.metadata.name.as_str();
-    let describe = || Some(facts.kubectl.command_line(["describe", "pod", name, "-n", namespace]));
+    let describe = || Some(facts.kubectl.inspect(["describe", "pod", name, "-n", namespace]));
     if state == ReplicaState::CrashLoops && facts.conflicting_host_port(pod).is_some() {
         let key = workload.values_key(facts, values::spread_advice);
         return new_remedy(
             "keep its replicas on different nodes, and delete the one that cannot start:",
-            Some(facts.kubectl.command_line(["delete", "pod", name, "-n", namespace])),
+            Some(facts.kubectl.call(["delete", "pod", name, "-n", namespace])),
             key,
         );
     }
@@ -129,7 +129,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
         }
         (ReplicaState::CrashLoops, _) => new_remedy(
             "fix what makes its pod crash",
-            Some(facts.kubectl.command_line([
+            Some(facts.kubectl.inspect([
                 "logs",
                 name,
                 "-n",

@@ -222,7 +222,7 @@ fn own_port_conflict(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Finding {
     let message =
         format!("an update of {name} stalls: the old pod has the host port, so the new one {fate}");
     let action = Patch::StopFirst(1).action(&rollout::Workload::DaemonSet(set.clone()));
-    let command = PlanCommand::new(facts.kubectl, action).to_string();
+    let command = facts.kubectl.script(action);
     let object = object_ref("DaemonSet", namespace, name);
     new_finding(Code::SurgePortCollision, Severity::AtRisk, Certainty::Certain, object, message)
         .with_evidence(
@@ -259,7 +259,7 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
         }
         _ => "let the rollout stop an old pod before it starts a new one, or add a node:",
     };
-    Remedy::new(text).with_command(PlanCommand::new(facts.kubectl, fix.action.clone()).to_string())
+    Remedy::new(text).with_command(facts.kubectl.script(fix.action.clone()))
 }
 
 /// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old
@@ -283,7 +283,7 @@ pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 let action = Patch::StopFirst(1).action(&next.rollout.workload);
                 stall_finding(Code::RolloutStalls, key, next, &stall).with_fact(why).with_remedy(
                     Remedy::new("add a node, or let the rollout stop an old pod before it starts a new one:")
-                        .with_command(PlanCommand::new(facts.kubectl, action).to_string()),
+                        .with_command(facts.kubectl.script(action)),
                 )
             }
         };
@@ -324,7 +324,7 @@ pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         )
         .with_remedy(new_remedy(
             "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
-            Some(PlanCommand::new(facts.kubectl, action).to_string()),
+            Some(facts.kubectl.script(action)),
             workload.values_key(facts, |home, id, _| {
                 values::spread_constraints(
                     home,

@@ -63,7 +63,7 @@ pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             if workload.desired.is_some_and(|wanted| wanted > 1) {
                 item.remedy = new_remedy(
                     "get its other replicas Ready:",
-                    Some(facts.kubectl.command_line([
+                    Some(facts.kubectl.inspect([
                         "describe",
                         &workload.kubectl_ref(),
                         "-n",

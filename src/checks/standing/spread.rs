@@ -102,8 +102,8 @@ pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
 /// Appends the pod deletion to an uncordon, because an uncordon alone moves no running pod.
 fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
-    let both = uncordon.command.as_ref().zip(moved.command.as_ref());
-    let command = both.map(|(uncordon, delete)| format!("{uncordon} && {delete}"));
+    let both = uncordon.command.clone().zip(moved.command.clone());
+    let command = both.map(|(uncordon, delete)| uncordon.then(delete));
     new_remedy(format!("{}, then delete one:", uncordon.standalone_text()), command, None)
 }
 
@@ -152,7 +152,7 @@ fn delete_one_pod_remedy(
     new_remedy(
         "delete one, so that its replacement is scheduled on another node:",
         chosen.map(|pod| {
-            facts.kubectl.command_line([
+            facts.kubectl.call([
                 "delete",
                 "pod",
                 &pod.metadata.name,
@@ -181,7 +181,7 @@ fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> 
     let words = ["patch", &reference, "-n", namespace, "--type=merge", "-p", &patch];
     Some(new_remedy(
         "spread them over the nodes, which replaces all its pods:",
-        Some(facts.kubectl.command_line(words)),
+        Some(facts.kubectl.call(words)),
         None,
     ))
 }
@@ -357,7 +357,7 @@ pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         } else {
             new_remedy(
                 "give the constraint the selector of its own pods:",
-                Some(facts.kubectl.command_line([
+                Some(facts.kubectl.call([
                     "edit",
                     &workload.kubectl_ref(),
                     "-n",

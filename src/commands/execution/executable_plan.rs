@@ -51,7 +51,7 @@ impl ExecutablePlan {
         let finishes =
             plan.outcome == DrainOutcome::Finishes && plan.certainty == Certainty::Certain;
         // Manual steps, a second drain and other programs need a person.
-        let needs_manual_step = plan.before.iter().any(|command| command.action.argv().is_none());
+        let needs_manual_step = plan.before.iter().any(|command| command.action.unattended_argv().is_none());
         // Pods left in Terminating would need manual cleanup.
         let leaves_terminating_pods =
             drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;
@@ -78,7 +78,7 @@ impl ExecutablePlan {
     pub fn preparation_commands(&self) -> impl Iterator<Item = String> {
         self.before
             .iter()
-            .filter_map(PlanAction::argv)
+            .filter_map(PlanAction::unattended_argv)
             .map(|words| self.drain.kubectl.command_line(words))
     }
 
@@ -90,7 +90,7 @@ impl ExecutablePlan {
             PlanAction::Uncordon(nodes) => *nodes != self.drain.nodes,
             _ => true,
         });
-        needed.filter_map(PlanAction::argv).collect()
+        needed.filter_map(PlanAction::unattended_argv).collect()
     }
 
     /// Runs the preparatory commands in order, registering the undo commands before each.
@@ -110,9 +110,9 @@ impl ExecutablePlan {
             undo.insert(0, uncordon);
         }
         for action in &self.before {
-            let Some(argv) = action.argv() else { continue };
+            let Some(argv) = action.unattended_argv() else { continue };
             // A rollout is undone only while it is being waited for.
-            let cleanup = action.on_failure().and_then(|cleanup| cleanup.argv());
+            let cleanup = action.on_failure().and_then(|cleanup| cleanup.unattended_argv());
             guard.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
             log_progress(&self.drain.kubectl.command_line(&argv));
             guard.run(&argv).await.map_err(|failure| failure.message)?;

@@ -68,7 +68,7 @@ impl ExcludedNode<'_> {
             .with_remedy(
                 Remedy::new("if the node may be drained, remove the mark and check again:")
                     .with_command(
-                        asked.request.kubectl.command_line([verb, "node", self.name, &removal]),
+                        asked.request.kubectl.call([verb, "node", self.name, &removal]),
                     ),
             )
     }

@@ -197,12 +197,12 @@ impl CandidatePlan {
             way.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
         append_missing(&mut self.costs, quorums.collect());
         let before = append_missing(&mut self.before, way.before);
-        let before = Vec::from_iter(before.iter().map(PlanCommand::to_string));
+        
         // Undo the changes in reverse order.
         let mut after = way.after;
         append_missing(&mut after, std::mem::take(&mut self.after));
         self.after = after;
-        self.cluster = what_if::apply_commands(self.cluster.clone(), &before, 0)
+        self.cluster = what_if::apply_actions(self.cluster.clone(), &before, 0)
             .map_err(|why| vec![why.into()])?;
         Ok(())
     }

@@ -9,6 +9,7 @@
 //! A snapshot holds only the fields that affect a drain, so all stages work on those fields.
 
 
+mod actions;
 mod input;
 mod kubectl;
 mod manifest;
@@ -17,12 +18,13 @@ mod staging;
 mod validation;
 
 
-pub use kubectl::{command_edits, is_simulatable_change};
+pub use actions::{apply_actions, is_simulatable_change};
 
 use crate::simulation::apply::apply;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 
 use input::ManifestCache;
+use kubectl::KubectlCommand;
 use manifest::{Manifests, OmittedFields, SkippedObjects};
 
 /// What kubectl would take from the user's shell: the default namespace and the input files.
@@ -61,7 +63,7 @@ impl Invocation {
             } else {
                 for line in kubectl::split_commands(given) {
                     snapshot =
-                        self.run_command(snapshot, &line, seed, &mut skipped).map_err(|why| {
+                        KubectlCommand::from_line(&line).and_then(|it| self.run_command(snapshot, it, seed, &mut skipped)).map_err(|why| {
                             format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
                         })?;
                 }
@@ -106,11 +108,10 @@ impl Invocation {
     fn run_command(
         &self,
         snapshot: Snapshot,
-        line: &str,
-        seed: usize,
+        command: KubectlCommand, seed: usize,
         skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
-        match kubectl::evaluate(&snapshot, line, self)? {
+        match kubectl::evaluate(&snapshot, command, self)? {
             kubectl::Effect::Edits(edits) => apply(snapshot, edits, seed),
             kubectl::Effect::Apply(manifests) => {
                 apply_manifests(snapshot, &manifests, seed, skipped)
@@ -119,17 +120,6 @@ impl Invocation {
     }
 }
 
-/// Returns the cluster after commands that this program printed. See [`Invocation::apply`].
-///
-/// # Errors
-/// Fails if a command would be rejected, or cannot be simulated.
-pub fn apply_commands(
-    snapshot: Snapshot,
-    commands: &[String],
-    seed: usize,
-) -> Result<Snapshot, String> {
-    Invocation::default().apply(snapshot, commands, seed)
-}
 
 /// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
 /// alternate between the two possible outcomes (see [`OmittedFields`]).

@@ -11,7 +11,7 @@ use crate::simulation::rollout::{Rollout, Workload};
 
 use crate::simulation::apply::{self, rollout};
 use crate::simulation::apply::edit::ObjectEdit;
-use super::kubectl::{self, Effect};
+use super::kubectl::{self, Effect, KubectlCommand};
 use super::manifest::{self, Manifests, OmittedFields, SkippedObjects};
 use super::{Invocation, input, validation};
 
@@ -32,7 +32,7 @@ impl Invocation {
             }
             for line in kubectl::split_commands(given) {
                 let staged =
-                    kubectl::parse(&staging.snapshot, &line, self).and_then(|it| match it {
+                    KubectlCommand::from_line(&line).and_then(|command| kubectl::effect(&staging.snapshot, command, self)).and_then(|it| match it {
                         Effect::Edits(edits) => staging.store(edits),
                         Effect::Apply(manifests) => staging.apply(&manifests),
                     });

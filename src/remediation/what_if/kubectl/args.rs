@@ -11,22 +11,27 @@ const SUPPORTED_VERBS: &str = "scale, cordon, uncordon, delete, patch, label, an
 
 #[derive(Parser)]
 #[command(name = "kubectl", disable_help_flag = true, disable_help_subcommand = true)]
-pub(super) struct KubectlCommand {
+pub(in crate::remediation::what_if) struct KubectlCommand {
     #[command(flatten)]
     pub connection: ConnectionFlags,
     #[arg(long, global = true)]
     field_manager: Option<String>,
     #[command(subcommand)]
-    pub verb: Verb,
+    pub(super) verb: Verb,
 }
 
 impl KubectlCommand {
-    pub(super) fn from_line(line: &str) -> Result<Self, String> {
+    pub(in crate::remediation::what_if) fn from_line(line: &str) -> Result<Self, String> {
         let words = shlex::split(line).ok_or("a quote is not closed")?;
         if words.first().is_none_or(|word| word != "kubectl") {
             return Err("it is neither a file nor a kubectl command".to_owned());
         }
-        Self::try_parse_from(words).map_err(|error| {
+        Self::from_args(words.into_iter().skip(1))
+    }
+
+    /// Parses the arguments that follow `kubectl`.
+    pub(in crate::remediation::what_if) fn from_args(args: impl IntoIterator<Item = String>) -> Result<Self, String> {
+        Self::try_parse_from(std::iter::once("kubectl".to_owned()).chain(args)).map_err(|error| {
             let text = error.to_string();
             let lines = text.lines().take_while(|line| !line.starts_with("Usage")).map(str::trim);
             let message = Vec::from_iter(lines.filter(|line| !line.is_empty())).join(" ");

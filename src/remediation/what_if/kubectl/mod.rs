@@ -19,10 +19,12 @@ use super::manifest::{Manifests, OmittedFields};
 use super::{Invocation, patch, validation};
 
 use args::{
-    CreateBudgetArgs, CreateCommand, DeleteArgs, FileArgs, KubectlCommand, ObjectArgs,
+    CreateBudgetArgs, CreateCommand, DeleteArgs, FileArgs, ObjectArgs,
     RolloutCommand, Verb,
 };
 use targets::TargetResolver;
+
+pub(super) use args::KubectlCommand;
 
 const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
@@ -75,31 +77,13 @@ pub(super) fn redacted(line: &str) -> String {
     }
 }
 
-/// Returns whether a command changes the cluster in a way that can be simulated. An uncordon does
-/// not count, because it follows every maintenance anyway.
-pub fn is_simulatable_change(snapshot: &Snapshot, line: &str) -> bool {
-    !line.contains(" uncordon ")
-        && command_edits(snapshot, line).is_ok_and(|edits| !edits.is_empty())
-}
 
-/// Returns the edits of a command that this program printed.
-///
-/// # Errors
-/// Fails if the command would be rejected, or cannot be simulated.
-pub fn command_edits(snapshot: &Snapshot, line: &str) -> Result<Vec<ObjectEdit>, String> {
-    match evaluate(snapshot, line, &Invocation::default())? {
-        Effect::Edits(edits) => Ok(edits),
-        Effect::Apply(manifests) => manifests.to_edits(snapshot, OmittedFields::Kept),
-    }
-}
 
-/// Parses and validates a command.
+/// Returns the effect of a command, if the API server accepts it.
 pub(super) fn evaluate(
-    snapshot: &Snapshot,
-    line: &str,
-    invocation: &Invocation,
+    snapshot: &Snapshot, command: KubectlCommand, invocation: &Invocation,
 ) -> Result<Effect, String> {
-    match parse(snapshot, line, invocation)? {
+    match effect(snapshot, command, invocation)? {
         Effect::Edits(edits) => {
             let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
             admitted.collect::<Result<_, _>>().map(Effect::Edits)
@@ -118,13 +102,11 @@ pub(super) fn named(
     TargetResolver { snapshot, namespace }.edit_each(&objects, None, |_, _| Ok(()))
 }
 
-/// Parses a command, without the API server's validation.
-pub(super) fn parse(
-    snapshot: &Snapshot,
-    line: &str,
-    invocation: &Invocation,
+/// Returns the effect of a command, without the API server's validation.
+pub(super) fn effect(
+    snapshot: &Snapshot, command: KubectlCommand, invocation: &Invocation,
 ) -> Result<Effect, String> {
-    let command = KubectlCommand::from_line(line)?;
+    
     let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
     let targets = TargetResolver { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
     let read = |files: &FileArgs| read_manifests(files, flag, invocation);

@@ -1,0 +1,144 @@
+//! The commands of a finding's remedy.
+
+use std::fmt;
+use std::ops::Deref;
+
+use serde::{Serialize, Serializer};
+
+use super::action::{PlanAction, PlanCommand};
+use super::kubectl::CommandBuilder;
+
+/// Commands that run in order and stop at the first failure.
+///
+/// It dereferences to its shell line, which is also its serialized form. That line is for output
+/// only: code that inspects or simulates a script uses [`Script::actions`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Script {
+    commands: Vec<PlanCommand>,
+    line: String,
+}
+
+impl Script {
+    fn from_commands(commands: Vec<PlanCommand>) -> Self {
+        let line = Vec::from_iter(commands.iter().map(PlanCommand::to_string)).join(" && ");
+        Self { commands, line }
+    }
+
+    pub fn commands(&self) -> &[PlanCommand] {
+        &self.commands
+    }
+
+    pub fn actions(&self) -> impl Iterator<Item = &PlanAction> {
+        self.commands.iter().map(|command| &command.action)
+    }
+
+    /// Appends the commands of another script.
+    pub fn then(self, next: Self) -> Self {
+        Self::from_commands([self.commands, next.commands].concat())
+    }
+
+    /// Returns whether the script only shows objects.
+    pub fn is_read_only(&self) -> bool {
+        self.actions().all(PlanAction::is_read_only)
+    }
+
+    /// Merges the scripts that consist of the same command for different objects.
+    pub fn merge<'a>(scripts: impl IntoIterator<Item = &'a Self>) -> Vec<Self> {
+        let mut merged: Vec<Vec<PlanCommand>> = Vec::new();
+        for script in scripts {
+            let mut known = merged.iter_mut();
+            let is_absorbed = known.any(|known| match (known.as_mut_slice(), script.commands()) {
+                ([known], [new]) => known.action.absorb(&new.action),
+                _ => false,
+            });
+            if !is_absorbed {
+                merged.push(script.commands.clone());
+            }
+        }
+        merged.into_iter().map(Self::from_commands).collect()
+    }
+}
+
+impl CommandBuilder {
+    /// Returns a script of one action on this cluster.
+    pub fn script(&self, action: PlanAction) -> Script {
+        PlanCommand::new(self, action).into()
+    }
+
+    /// Returns a call of kubectl that only shows objects.
+    pub fn inspect(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
+        self.script(PlanAction::Inspect(owned(args)))
+    }
+
+    /// Returns a call of kubectl that has no [`PlanAction`] of its own.
+    pub fn call(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
+        self.script(PlanAction::Kubectl(owned(args)))
+    }
+
+    pub fn uncordon(&self, nodes: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
+        self.script(PlanAction::Uncordon(owned(nodes)))
+    }
+}
+
+fn owned(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+    words.into_iter().map(|word| word.as_ref().to_owned()).collect()
+}
+
+impl From<PlanCommand> for Script {
+    fn from(command: PlanCommand) -> Self {
+        Self::from_commands(vec![command])
+    }
+}
+
+impl Deref for Script {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        &self.line
+    }
+}
+
+impl fmt::Display for Script {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.line)
+    }
+}
+
+impl Serialize for Script {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.line)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::action::WorkloadTargets;
+
+    fn scale(name: &str, replicas: i64) -> Script {
+        let references = vec![format!("deployment/{name}")];
+        let targets = WorkloadTargets { namespace: "app".to_owned(), references };
+        CommandBuilder::default().script(PlanAction::Scale { targets, replicas })
+    }
+
+    #[test]
+    fn merges_only_commands_that_differ_in_their_object() {
+        let chained = scale("d", 2).then(CommandBuilder::default().uncordon(["n1"]));
+        let merged = Script::merge(&[scale("a", 2), scale("b", 3), scale("c", 2), chained]);
+        assert_eq!(
+            Vec::from_iter(merged.iter().map(Script::to_string)),
+            [
+                "kubectl scale deployment/a deployment/c -n app --replicas=2",
+                "kubectl scale deployment/b -n app --replicas=3",
+                "kubectl scale deployment/d -n app --replicas=2 && kubectl uncordon n1",
+            ]
+        );
+    }
+
+    #[test]
+    fn an_object_named_like_a_verb_does_not_make_a_command_read_only() {
+        let kubectl = CommandBuilder::default();
+        assert!(!kubectl.call(["delete", "pod", "web", "-n", "logs"]).is_read_only());
+        assert!(kubectl.inspect(["get", "pods"]).is_read_only());
+    }
+}
