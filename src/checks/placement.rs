@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::{DaemonSet, Node, Pod};
-use crate::cluster::snapshot::Snapshot;
+use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::document::gap::Gap;
 use crate::document::placement::{
     ComponentPlacement, DaemonSetCount, ElectionState, Leadership, LossOfNode, LossOfZone,
@@ -102,7 +102,8 @@ fn component_placement<'a>(
             .into_iter()
             .map(|(node, there)| LossOfNode {
                 node: node.to_owned(),
-                left: saturating_i64(ready - there),
+left: saturating_i64(ready - there),
+outage: None,
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     pod.node() == Some(node)
                 }),
@@ -285,6 +286,12 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
                 .map_or_else(|| Gap::undecided(&what, why), |missing| Gap::unread(&what, &missing));
             gaps.insert(gap.decisive());
         }
+    }
+    if facts.whole_cluster {
+        let limits = [snapshot.quotas.all().err(), snapshot.claims.all().err(), snapshot.volumes.all().err()];
+        // Files rarely have these kinds. A role that lacks them is something that the user can fix.
+        let forbidden = limits.iter().flatten().filter(|it| it.reason == NotReadReason::Forbidden);
+        gaps.extend(forbidden.map(|it| Gap::unread("whether quotas and volumes let rollouts finish", it)));
     }
     let ours = |namespace: &str| {
         facts.workloads.iter().any(|workload| workload.key.namespace == namespace)

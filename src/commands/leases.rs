@@ -35,6 +35,7 @@ impl LeasesArgs {
             cluster: &[Kind::Node, Kind::Namespace],
             namespaced: &[Kind::Pod, Kind::ReplicaSet, Kind::Lease],
             ports: false,
+            failures: false,
             all_namespaces: self.all,
             include_control_plane: false,
         }

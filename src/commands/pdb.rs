@@ -50,6 +50,7 @@ impl PdbArgs {
                 Kind::HorizontalPodAutoscaler,
             ],
             ports: false,
+            failures: false,
             all_namespaces: !self.needs_install(),
             include_control_plane: false,
         }

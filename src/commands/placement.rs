@@ -2,6 +2,7 @@
 
 use clap::Args;
 
+use crate::checks::failure::outlook;
 use crate::checks::placement;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
@@ -53,6 +54,7 @@ impl PlacementArgs {
                 Kind::Service,
             ],
             ports: true,
+            failures: true,
             all_namespaces: self.all,
             include_control_plane: false,
         }
@@ -99,7 +101,8 @@ impl ReadOnlyCommand for PlacementArgs {
             installations.single(),
             |changed, install| placement::assess(changed, install, request).findings,
         );
-        let verdict = document.verdict;
+        outlook::add_outlooks(&mut document.rows.components, snapshot, installations.single(), request);
+let verdict = document.verdict;
         Ok((document, verdict))
     }
 }

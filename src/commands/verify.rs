@@ -61,6 +61,7 @@ impl VerifyArgs {
                 Kind::Service,
             ],
             ports: true,
+            failures: true,
             all_namespaces: false,
             include_control_plane: true,
         }
@@ -118,7 +119,7 @@ impl ReadOnlyCommand for VerifyArgs {
             &mut document.findings,
             snapshot,
             installations.single(),
-            |changed, install| verify::assess(changed, install, request).findings,
+            |changed, install| verify::findings(changed, install, request),
         );
         let verdict = document.verdict;
         Ok((document, verdict))

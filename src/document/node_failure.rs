@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};
 use crate::document::harm::{Harm, HarmClass};
@@ -138,7 +139,8 @@ impl RecoveryCause {
 pub struct WorkloadRecovery {
     /// Kind of the workload. `Pod` for a pod without a controller, and `Model` for a model that
     /// GPUStack runs without one.
-    pub kind: String,
+    #[cfg_attr(test, schemars(with = "String"))]
+pub kind: WorkloadKind,
     /// Namespace of the workload.
     pub namespace: String,
     /// Name of the workload.

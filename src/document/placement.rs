@@ -2,6 +2,9 @@
 
 use serde::Serialize;
 
+use crate::document::finding::Certainty;
+use crate::document::node_failure::{Recovery, RecoveryCause};
+use crate::document::seconds::DurationRange;
 use crate::document::view::View;
 
 /// The result of `placement`.
@@ -60,6 +63,13 @@ pub struct ComponentPlacement {
     pub loss_of_node: Vec<LossOfNode>,
     /// The effect of losing each zone that runs a replica.
     pub loss_of_zone: Vec<LossOfZone>,
+}
+
+impl ComponentPlacement {
+    /// Returns the loss of the node that runs all Ready replicas, if there is such a node.
+    pub fn fatal_loss(&self) -> Option<&LossOfNode> {
+        self.loss_of_node.iter().find(|loss| self.ready > 0 && loss.left == 0)
+    }
 }
 
 /// The state of a leader election.
@@ -172,6 +182,49 @@ pub struct LossOfNode {
     /// API server extensions that would be unavailable, as `webhook/NAME`, `apiservice/NAME` or
     /// `conversion/NAME`.
     pub unserved: Vec<String>,
+    /// How the outage ends, as `node-failure` predicts it. Absent if a Ready replica is left, or if
+    /// this failure was not simulated.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outage: Option<OutageOutlook>,
+}
+
+/// The outage of a workload after the failure of its node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct OutageOutlook {
+    /// How the workload gets a Ready pod again, in the worst case.
+    pub ends: Recovery,
+    /// Whether the kind of recovery is certain.
+    pub certainty: Certainty,
+    /// Seconds from the failure until a pod is Ready; absent unless the outage ends by itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub downtime_seconds: Option<DurationRange>,
+    /// The factor that determines the recovery.
+    pub cause: RecoveryCause,
+}
+
+impl OutageOutlook {
+    /// Returns whether the workload may stay down.
+    pub fn lasts(&self) -> bool {
+        self.ends != Recovery::Automatic
+    }
+
+    /// Returns the words that follow "down", such as "for about 6 min".
+    pub fn describe(&self) -> String {
+        let until = match (self.downtime_seconds, self.ends) {
+            (Some(seconds), _) => return format!("for {}", seconds.format_long()),
+            _ if self.cause == RecoveryCause::Operator => return "for an unknown time".to_owned(),
+            (None, Recovery::Automatic) => "until it is replaced",
+            (None, Recovery::Manual) => "until you act",
+            _ if self.cause.is_permanent() => "permanently",
+            (None, Recovery::NodeReturns) => "until the node returns",
+        };
+        match self.certainty {
+            Certainty::Certain => until.to_owned(),
+            Certainty::Possible => format!("{until}, at worst"),
+        }
+    }
 }
 
 /// The effect of losing a zone on a workload.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use serde::Serialize;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanCommand;
 use crate::cluster::objects::Pod;
 use crate::cluster::shared::Shared;
@@ -163,7 +164,8 @@ pub struct ReplacementInfo {
 #[serde(rename_all = "camelCase")]
 pub struct OwnerInfo {
     /// Kind of the controller; `Node` for a static pod.
-    pub kind: String,
+    #[cfg_attr(test, schemars(with = "String"))]
+    pub kind: WorkloadKind,
     /// Name of the controller.
     pub name: String,
 }
@@ -353,7 +355,8 @@ pub struct OutageImpact {
 #[serde(rename_all = "camelCase")]
 pub struct WorkloadLoss {
     /// Kind of the workload.
-    pub kind: String,
+    #[cfg_attr(test, schemars(with = "String"))]
+    pub kind: WorkloadKind,
     /// Namespace of the workload.
     pub namespace: String,
     /// Name of the workload.

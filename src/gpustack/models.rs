@@ -5,6 +5,7 @@
 //! recreates it on the same node with the same name, bypassing the scheduler
 //! (`gpustack/worker/serve_manager.py`).
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -73,7 +74,7 @@ pub fn is_worker(pod: &Pod) -> bool {
         labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
             || labels.contains_key("gpustack.io/runtime")
             || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
-    looks_like_worker && pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+    looks_like_worker && pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
 }
 
 /// Returns the running GPUStack worker on a node, if any.

@@ -1,6 +1,7 @@
 //! GPUStack's server, gateway, gateway controller and plugin server. These are deployed by
 //! GPUStack's own chart (`charts/gpustack-chart` in gpustack/gpustack), not by the operator's.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Meta, Pod, PodTemplate};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -59,14 +60,14 @@ impl ServingComponent {
 /// Returns the GPUStack service that a workload runs, if any.
 pub fn identify_component(snapshot: &Snapshot, key: &WorkloadKey) -> Option<ServingComponent> {
     let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
-    match key.kind.as_str() {
-        "StatefulSet" => {
+    match key.kind {
+        WorkloadKind::StatefulSet => {
             let set = snapshot.stateful_sets.find(namespace, name)?;
             let template = &set.spec.template;
             is_server(&set.metadata, template)
                 .then(|| ServingComponent::Server { routes: server_routes_requests(template) })
         }
-        "Deployment" => {
+        WorkloadKind::Deployment => {
             let deployment = snapshot.deployments.find(namespace, name)?;
             if is_plugin_server(&deployment.metadata, &deployment.spec.template) {
                 return Some(ServingComponent::PluginServer);

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, OwnerReference, PodDisruptionBudget};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
@@ -143,8 +144,8 @@ fn controller_scale(
     let scale_of = |kind: &str, replicas: Option<i64>| {
         ScaleLookup::Found(format!("{kind}/{}", owner.name), replicas.unwrap_or(1))
     };
-    match (owner.group(), owner.kind.as_str()) {
-        ("apps" | "extensions", "ReplicaSet") => {
+    match (owner.group(), &owner.kind) {
+        ("apps" | "extensions", WorkloadKind::ReplicaSet) => {
             let Some(set) = snapshot
                 .replica_sets
                 .get(namespace, &owner.name)?
@@ -152,7 +153,7 @@ fn controller_scale(
             else {
                 return Ok(gone());
             };
-            match set.metadata.controller().filter(|parent| parent.kind == "Deployment") {
+            match set.metadata.controller().filter(|parent| parent.kind == WorkloadKind::Deployment) {
                 None => Ok(scale_of("ReplicaSet", set.spec.replicas)),
                 Some(parent) => Ok(snapshot.deployments.get(namespace, &parent.name)?.map_or_else(
                     gone,
@@ -165,7 +166,7 @@ fn controller_scale(
                 )),
             }
         }
-        ("", "ReplicationController") => {
+        ("", WorkloadKind::ReplicationController) => {
             let controller = snapshot
                 .replication_controllers
                 .get(namespace, &owner.name)?
@@ -174,7 +175,7 @@ fn controller_scale(
                 scale_of("ReplicationController", controller.spec.replicas)
             }))
         }
-        ("apps", "StatefulSet") => {
+        ("apps", WorkloadKind::StatefulSet) => {
             let controller = snapshot
                 .stateful_sets
                 .get(namespace, &owner.name)?
@@ -182,7 +183,7 @@ fn controller_scale(
             Ok(controller
                 .map_or_else(gone, |controller| scale_of("StatefulSet", controller.spec.replicas)))
         }
-        ("batch", "Job") | ("apps", "DaemonSet") => {
+        ("batch", WorkloadKind::Job) | ("apps", WorkloadKind::DaemonSet) => {
             Ok(ScaleLookup::None(format!("{} {} has no scale subresource", owner.kind, owner.name)))
         }
         (group, kind) => {
@@ -299,7 +300,7 @@ mod tests {
         ));
         let owner = OwnerReference {
             api_version: "apps/v1".to_owned(),
-            kind: "ReplicaSet".to_owned(),
+            kind: WorkloadKind::ReplicaSet,
             name: "web-1".to_owned(),
             uid: owner_uid.to_owned(),
             controller: true,

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{LabelSelector, Node, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::selectors;
@@ -179,7 +180,7 @@ pub fn filter_pod(
     }
     let controller = pod.metadata.controller();
     if let Some(owner) = controller
-        && owner.kind == "DaemonSet"
+        && owner.kind == WorkloadKind::DaemonSet
         && owner.api_version == "apps/v1"
         && !pod.is_finished()
     {

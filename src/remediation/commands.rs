@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::checks::drain::preflight::DrainRequest;
@@ -148,7 +149,7 @@ impl ActionBuilder<'_> {
             down.filter_map(|row| Some(row.service.as_ref()?.split_once('/')?.0)).collect();
         let losses = self.evaluation.document.losses.iter();
         let gone = losses.filter(|loss| {
-            loss.kind == "Deployment"
+            loss.kind == WorkloadKind::Deployment
                 && loss.is_down()
                 && loss.after_uncordon.most > 0
                 && namespaces.contains(loss.namespace.as_str())

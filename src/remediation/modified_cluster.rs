@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
@@ -101,7 +102,7 @@ fn suspended_pods(snapshot: &Snapshot, (namespace, name): &NamespacedName) -> Re
     admission::check_update(snapshot, ("batch", "jobs"), &job.metadata)?;
     let running = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| {
         let owner = pod.metadata.controller();
-        !pod.is_finished() && owner.is_some_and(|owner| owner.kind == "Job" && owner.name == *name)
+        !pod.is_finished() && owner.is_some_and(|owner| owner.kind == WorkloadKind::Job && owner.name == *name)
     });
     running.map(|pod| admission::check_termination(snapshot, pod).map(|()| pod.clone())).collect()
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::drain::preflight::DrainRequest;
 use crate::cluster::snapshot::Snapshot;
@@ -217,8 +218,8 @@ fn pod_problem(row: &EvictionRow, snapshot: &Snapshot, request: &DrainRequest) -
 fn blocks_replacement_name(row: &EvictionRow, snapshot: &Snapshot, loss: &WorkloadLoss) -> bool {
     let pod = snapshot.pods.find(&row.namespace, row.original_name());
     let workload = pod.and_then(|pod| workloads::workload_key(snapshot, pod));
-    loss.kind != "Deployment"
-        && loss.kind != "ReplicaSet"
+    loss.kind != WorkloadKind::Deployment
+        && loss.kind != WorkloadKind::ReplicaSet
         && workload.is_some_and(|workload| loss.matches_workload(&workload))
 }
 

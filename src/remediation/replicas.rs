@@ -1,6 +1,7 @@
 //! Decides whether a plan may scale a workload up, and through which object.
 
 
+use crate::cluster::objects::WorkloadKind;
 use crate::simulation::apply::{admission, pods, quotas};
 use crate::catalog::operators;
 use crate::kubernetes::workloads::find_autoscaler;
@@ -36,7 +37,7 @@ pub fn added_pods(baseline: &Baseline<'_>, key: &WorkloadKey, more: i64) -> Resu
     if sets.next().is_some() {
         return Err("its rollout has not finished, so another replica may get either template".into());
     }
-    if key.kind == "Deployment" && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none() {
+    if key.kind == WorkloadKind::Deployment && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none() {
         return Err("its ReplicaSet was not read".to_owned());
     }
     let model = baseline.pod(set.pods.iter().find(|pod| pod.ready).unwrap_or(&set.pods[0]).index);
@@ -84,9 +85,9 @@ pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<()
     let stateful_set = snapshot
         .stateful_sets
         .find(&key.namespace, &key.name)
-        .filter(|_| key.kind == "StatefulSet");
+        .filter(|_| key.kind == WorkloadKind::StatefulSet);
     let deployment = snapshot.deployments.find(&key.namespace, &key.name);
-    let deployment = deployment.filter(|_| key.kind == "Deployment").map(|it| &it.metadata);
+    let deployment = deployment.filter(|_| key.kind == WorkloadKind::Deployment).map(|it| &it.metadata);
     let Some(meta) = deployment.or(stateful_set.map(|it| &it.metadata)) else { return Ok(()) };
     if let Some(resource) = operators::owning_resource_of(snapshot, meta) {
         return Err(format!("{resource} sets its replicas"));
@@ -106,7 +107,7 @@ pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<()
 /// Fails if the workload's owner would revert the replica count and cannot be scaled in its place.
 pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
     let set =
-        snapshot.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
+        snapshot.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::ReplicaSet);
     let Some(owner) = set.and_then(|set| set.metadata.controller()) else { return Ok(key.clone()) };
     let above = WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
     let sets = snapshot.replica_sets.loaded_in_namespace(&key.namespace).iter();

@@ -5,6 +5,7 @@ use std::slice;
 
 use serde_json::{Value, json};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Deployment, Toleration};
 use crate::cluster::snapshot::Snapshot;
@@ -95,5 +96,5 @@ pub fn cluster_after_rollout(
 
 fn find_deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
     let found = snapshot.deployments.find(&workload.namespace, &workload.name);
-    found.filter(|_| workload.kind == "Deployment")
+    found.filter(|_| workload.kind == WorkloadKind::Deployment)
 }

@@ -1,5 +1,6 @@
 //! Groups the findings about workloads that lose pods into one entry per cause.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::script::Script;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
@@ -184,7 +185,7 @@ pub fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<String> 
     let names = Vec::from_iter(all.iter().map(|loss| loss.title()));
     let names = abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES);
     let recreated =
-        |loss: &&WorkloadLoss| matches!(&*loss.kind, "Deployment" | "StatefulSet" | "ReplicaSet");
+        |loss: &&WorkloadLoss| matches!(loss.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::ReplicaSet);
     if worst.code == Code::SingleReplica && !recovers(doc, worst) && !all.iter().all(recreated) {
         return Some(format!("{names} lose their only pods, which may not be recreated."));
     }

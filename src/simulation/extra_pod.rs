@@ -4,6 +4,7 @@
 //! it: a second pod of something that must run alone can corrupt data or send everything twice.
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
 use crate::catalog::{operators, singletons};
 use crate::cluster::kinds::Kind;
@@ -89,12 +90,12 @@ pub fn can_add_pod(
     let replicas = desired_replicas(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
     let template = pod_template(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
     let (namespace, name) = (&key.namespace, &key.name);
-    let set = snapshot.stateful_sets.find(namespace, name).filter(|_| key.kind == "StatefulSet");
+    let set = snapshot.stateful_sets.find(namespace, name).filter(|_| key.kind == WorkloadKind::StatefulSet);
     if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
         return Err(ExtraPodBlocker::ClaimPerReplica);
     }
     let deployment =
-        snapshot.deployments.find(namespace, name).filter(|_| key.kind == "Deployment");
+        snapshot.deployments.find(namespace, name).filter(|_| key.kind == WorkloadKind::Deployment);
     // GPUStack's components keep their state in the API server. Their volumes are caches and
     // sockets.
     if deployment.and_then(ComponentId::from_deployment).is_none() {

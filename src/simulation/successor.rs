@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use typed_arena::Arena;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
@@ -163,7 +164,7 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
                 pod.metadata.namespace = old.metadata.namespace.clone();
                 // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
                 let named_again =
-                    old.metadata.controller().is_some_and(|owner| owner.kind == "StatefulSet");
+                    old.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
                 if named_again {
                     pod.metadata.name = old.metadata.name.clone();
                 } else {

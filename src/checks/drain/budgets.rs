@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::json;
+use crate::cluster::objects::WorkloadKind;
 use super::{CheckContext, DrainCheck, gitops_reminder, operators};
 use crate::catalog::operators as operators_of;
 use crate::checks::budgets::{self, budget_finding, format_threshold, patch_pdb_command};
@@ -56,7 +57,7 @@ fn best_case_status(context: &CheckContext<'_>, index: BudgetId) -> Option<Budge
 /// replace a pod only once it is gone.
 fn may_be_healthy(pod: &Pod) -> bool {
     replica_set::is_active(pod)
-        || pod.metadata.controller().is_some_and(|owner| owner.kind != "ReplicaSet")
+        || pod.metadata.controller().is_some_and(|owner| owner.kind != WorkloadKind::ReplicaSet)
 }
 
 /// Reports PDBs that keep rejecting an eviction.
@@ -381,7 +382,7 @@ fn blocking_budget_remedy(
 /// An extra replica cannot substitute for a StatefulSet's pod, so that repair takes precedence over
 /// other fixes.
 fn fix_unready_pods_remedy(budget: &Budget<'_>, workload: Option<&Workload<'_>>) -> Remedy {
-    if workload.is_none_or(|workload| workload.key.kind != "StatefulSet") {
+    if workload.is_none_or(|workload| workload.key.kind != WorkloadKind::StatefulSet) {
         return Remedy::new("get the other pods of this PDB Ready, then check again");
     }
     Remedy::repair(format!("get {} Ready", join_names(&unready_pod_names(budget))))

@@ -1,5 +1,6 @@
 //! The causes of a workload's loss of pods, with one function per finding code.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::script::Script;
 use crate::catalog::operators::owning_resource_of;
 use crate::checks::join_names;
@@ -388,7 +389,7 @@ fn tolerations_values_key(context: &CheckContext<'_>, entry: &Workload<'_>) -> O
 fn narrow_tolerations_remedy(context: &CheckContext<'_>, entry: &Workload<'_>) -> String {
     let (snapshot, key) = (context.snapshot, &entry.key);
     let deployment =
-        snapshot.deployments.find(&key.namespace, &key.name).filter(|_| key.kind == "Deployment");
+        snapshot.deployments.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::Deployment);
     let owner = deployment.and_then(|it| owning_resource_of(snapshot, &it.metadata));
     let place = owner.map(|owner| format!(", in {owner}")).unwrap_or_default();
     format!("limit its tolerations to the taints that it needs{place}")

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::{Lease, Pod};
 use crate::document::codes::Code;
@@ -159,7 +160,7 @@ fn election_parameters(context: &CheckContext<'_>, lease: &Lease) -> ElectionPar
     match known {
         Some((election, deployment)) => ElectionParameters {
             component: Some(WorkloadKey {
-                kind: "Deployment".to_owned(),
+                kind: WorkloadKind::Deployment,
                 namespace: deployment.metadata.namespace.to_string(),
                 name: deployment.metadata.name.clone(),
             }),

@@ -53,6 +53,7 @@ pub mod workloads;
 
 use std::time::Duration;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::action::PlanAction;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::drained_by::DrainedBy;
@@ -198,10 +199,7 @@ fn is_terminating_or_gone(end: &RunState<'_>, candidate: CandidateId) -> bool {
 
 /// Returns whether `kubectl scale` supports the workload's kind.
 fn is_scalable(key: &WorkloadKey) -> bool {
-    matches!(
-        key.kind.as_str(),
-        "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController"
-    )
+    matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController)
 }
 
 /// Returns the sentence to append to advice that a GitOps controller would revert.

@@ -1,5 +1,6 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::script::Script;
 use crate::kubernetes::workloads::find_autoscaler;
 use super::{CheckContext, gitops_reminder, is_scalable, operators, replacements};
@@ -63,7 +64,7 @@ pub(super) fn add_budget_remedy(
         .snapshot
         .deployments
         .find(&key.namespace, &key.name)
-        .filter(|_| key.kind == "Deployment");
+        .filter(|_| key.kind == WorkloadKind::Deployment);
     let labels = &deployment?.spec.selector.match_labels;
     let command = create_pdb_command(context.kubectl, &key.namespace, &key.name, labels)?;
     Some(

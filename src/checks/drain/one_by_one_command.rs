@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::saturating_i64;
 use crate::cluster::objects::{Deployment, Pod};
@@ -134,7 +135,7 @@ fn is_model_pod(row: &EvictionRow, snapshot: &Snapshot) -> bool {
 fn same_name_pod_ref(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
     let name = row.original_name();
     let pod = snapshot.pods.find(&row.namespace, name)?;
-    let of_set = row.owner.as_ref().is_some_and(|owner| owner.kind == "StatefulSet");
+    let of_set = row.owner.as_ref().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
     let recreation = operators::identify_operator(snapshot, pod).map(|info| info.recreation());
     let returns = matches!(
         recreation,
@@ -147,8 +148,8 @@ fn same_name_pod_ref(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
 /// Returns the pod's workload if `kubectl rollout status` can wait for it.
 fn rollout_target(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey> {
     let owner = row.owner.as_ref()?;
-    let (kind, name) = match owner.kind.as_str() {
-        "ReplicaSet" => {
+    let (kind, name) = match owner.kind {
+        WorkloadKind::ReplicaSet => {
             let deployment = match snapshot.replica_sets.find(&row.namespace, &owner.name) {
                 Some(controller) => controller.metadata.controller()?.name.clone(),
                 None => {
@@ -160,7 +161,7 @@ fn rollout_target(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey>
             };
             ("Deployment", deployment)
         }
-        "StatefulSet" => {
+        WorkloadKind::StatefulSet => {
             let set = snapshot.stateful_sets.find(&row.namespace, &owner.name);
             let waits = set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
             waits.then(|| ("StatefulSet", owner.name.clone()))?
@@ -286,7 +287,7 @@ mod tests {
         let loss = |name: &str, ready| WorkloadLoss {
             role: None,
             quorum_loss: None,
-            kind: "StatefulSet".to_owned(),
+            kind: WorkloadKind::StatefulSet,
             namespace: "app".to_owned(),
             name: name.to_owned(),
             before: 2,

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::object_ref;
 use crate::cluster::objects::Pod;
@@ -94,7 +95,7 @@ pub(super) fn estimate_downtime(
     let detaches = evicted_pods(context, workload).any(|pod| has_attached_volume(context, pod));
     // A ReplicaSet replaces a pod as soon as it is terminating, but that pod still holds its volume
     // and counts against quotas.
-    let overlaps = matches!(loss.kind.as_str(), "Deployment" | "ReplicaSet")
+    let overlaps = matches!(loss.kind, WorkloadKind::Deployment | WorkloadKind::ReplicaSet)
         && !detaches
         && context.snapshot.quotas.loaded_in_namespace(&loss.namespace).is_empty();
     let own = evicted_pods(context, workload).filter(|_| !overlaps);
@@ -199,7 +200,7 @@ fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
 
 /// Returns whether a short outage is all that happens to the workload.
 fn is_tolerable(loss: &WorkloadLoss, limit: Option<Duration>) -> bool {
-    let may_have_a_quorum = loss.kind == "StatefulSet" && loss.desired >= 3;
+    let may_have_a_quorum = loss.kind == WorkloadKind::StatefulSet && loss.desired >= 3;
     loss.downtime_seconds.is_some_and(|seconds| seconds.is_within(limit))
         && loss.after.least >= loss.before.min(2)
         && !may_have_a_quorum

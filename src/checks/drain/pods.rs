@@ -1,5 +1,6 @@
 //! Checks on individual pods: those that nothing recreates, or that are slow to stop.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::script::Script;
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
@@ -92,7 +93,7 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
             format!("pod {name} is deleted permanently: it has no controller"),
             "no owner reference is a controller".to_owned(),
         ),
-        Owner::Gone(owner) if owner.kind == "DaemonSet" => (
+        Owner::Gone(owner) if owner.kind == WorkloadKind::DaemonSet => (
             Code::OrphanedDaemonSetPod,
             format!("pod {name} is deleted permanently: its DaemonSet no longer exists"),
             format!("DaemonSet {} does not exist", owner.name),

@@ -1,5 +1,6 @@
 //! Counts the pods that a workload has left after the drain, and phrases the count for messages.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::saturating_i64;
 use crate::document::preflight::CountRange;
 use crate::simulation::ids::WorkloadId;
@@ -65,7 +66,7 @@ fn describe_pods_left(
     let CountRange { least, most } = ready_after_drain(trace, index);
     let certain = outcomes == Frequency::Always && least == most;
     let word = |is: &'static str, may: &'static str| if certain { is } else { may };
-    if entry.key.kind == "Job" || least >= entry.ready_before {
+    if entry.key.kind == WorkloadKind::Job || least >= entry.ready_before {
         return None;
     }
     let before = entry.ready_before;
@@ -121,7 +122,7 @@ pub(super) fn describe_loss(
 ) -> String {
     match describe_pods_left(trace, index, entry, outcomes) {
         Some(short) => format!("{short}. Its replacement {replacement}"),
-        None if entry.key.kind == "Job" => {
+        None if entry.key.kind == WorkloadKind::Job => {
             format!("Job {} stops. Its replacement {replacement}", entry.key.name)
         }
         None => format!("the replacement of {} {replacement}", entry.key.name),

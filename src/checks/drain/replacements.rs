@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::script::Script;
 use crate::checks::join_names;
 use crate::cluster::objects::{Pod, StatefulSet};
@@ -495,7 +496,7 @@ pub(super) fn pending_issue(
         }
         UncordonRecovery::All => until_back,
         UncordonRecovery::Partly
-            if entry.key.kind != "Job"
+            if entry.key.kind != WorkloadKind::Job
                 && remaining::ready_after_drain(trace, index).least < after =>
         {
             format!("{until_back}, and {after} after that")

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -295,7 +296,7 @@ fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
         }
         let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
         // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
-        let severity = if key.kind == "StatefulSet" { Severity::AtRisk } else { Severity::Info };
+        let severity = if key.kind == WorkloadKind::StatefulSet { Severity::AtRisk } else { Severity::Info };
         let item = new_finding(
             Code::LocalData,
             severity,

@@ -4,6 +4,7 @@
 //! namespaces (`templates/worker-daemonset.yaml` in GPUStack's chart). Many applications use that
 //! label, and the scheduler also enforces the rule against incoming pods.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, StringMap};
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Remedy;
@@ -68,7 +69,7 @@ pub(super) fn explain_worker_anti_affinity(
     ));
     let deployment = context.snapshot.deployments.find(&entry.key.namespace, name);
     let free = deployment.is_some_and(|deployment| {
-        entry.key.kind == "Deployment"
+        entry.key.kind == WorkloadKind::Deployment
             && !deployment.spec.selector.match_labels.contains_key(COMPONENT_LABEL)
     });
     let change = format!(

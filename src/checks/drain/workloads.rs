@@ -5,6 +5,7 @@
 //! Only a workload's first finding carries the severity of the loss. The others keep their own
 //! severity, which is often informational.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -85,7 +86,7 @@ fn loss_interrupts_service(context: &CheckContext<'_>, entry: &Workload<'_>) -> 
     component.is_none_or(|id| id.info().loss == LossImpact::ApiRequests)
         && entry.fully_read
         && entry.desired != Some(0)
-        && entry.key.kind != "Job"
+        && entry.key.kind != WorkloadKind::Job
 }
 
 /// Returns whether, in every final state, a workload that had at least `least` Ready pods is left

@@ -22,7 +22,7 @@ pub(super) fn remedies(
     key: &WorkloadKey,
     row: &WorkloadRecovery,
 ) -> (Remedy, Vec<Remedy>) {
-    let in_words = Remedy::new(describe_fix(row));
+    let in_words = Remedy::new(describe_fix(context, row));
     let command = match row.cause {
         // The rollout that a patch of the constraint starts may end with the replicas on one node.
         Cause::Spread => None,
@@ -35,7 +35,7 @@ pub(super) fn remedies(
     }
 }
 
-fn describe_fix(row: &WorkloadRecovery) -> String {
+fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> String {
     let name = &row.name;
     match row.cause {
         _ if row.kind == MODEL_KIND => {
@@ -74,7 +74,7 @@ fn describe_fix(row: &WorkloadRecovery) -> String {
         Cause::NotRecreated => format!("run {name} under a controller, such as a Deployment"),
         Cause::Operator => format!("check how the operator of {name} handles a failed node"),
         Cause::DaemonSet => format!("run {name} on more nodes"),
-        Cause::ControlPlane => "run three control-plane nodes that do not fail together".to_owned(),
+        Cause::ControlPlane => super::control_plane::redundancy_advice(context).to_owned(),
     }
 }
 

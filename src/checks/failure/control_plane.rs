@@ -1,13 +1,14 @@
 //! Reports what a node failure does to etcd, the API servers and the API's address.
 
+use crate::document::kubectl::CommandBuilder;
 use crate::checks::{control_plane, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
-use crate::kubernetes::control_plane::Datastore;
+use crate::kubernetes::control_plane::{ControlPlane, Datastore};
 
 use super::FailureContext;
 
@@ -29,11 +30,37 @@ pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
     let Ok(plane) = context.model.baseline.control_plane.as_ref() else { return Vec::new() };
     let reboot =
         control_plane::evaluate_reboot(context.snapshot, Ok(plane), context.nodes, context.kubectl);
-    reboot.findings.into_iter().map(reword_for_failure).collect()
+    let advice = redundancy_advice(context);
+    reboot.findings.into_iter().map(|finding| reword_for_failure(finding, advice)).collect()
 }
 
-fn reword_for_failure(mut item: Finding) -> Finding {
-    const GROW_ADVICE: &str = "run three control-plane nodes that do not fail together";
+/// Returns a node whose failure leaves no API server, or costs etcd its quorum.
+pub fn fatal_node(snapshot: &Snapshot) -> Option<&str> {
+    let plane = ControlPlane::find(snapshot).ok()?;
+    let servers = plane.servers.iter().filter_map(|server| server.node);
+    let mut nodes = servers.chain(plane.voters.iter().map(|voter| voter.node));
+    let fatal = nodes.find(|node| {
+        let name = std::slice::from_ref(&node.metadata.name);
+        let kubectl = CommandBuilder::default();
+        control_plane::evaluate_reboot(snapshot, Ok(&plane), name, &kubectl).verdict == Verdict::Unsafe
+    });
+    fatal.map(|node| node.metadata.name.as_str())
+}
+
+/// Returns the advice for a control plane that does not survive the failure.
+pub(super) fn redundancy_advice(context: &FailureContext<'_>) -> &'static str {
+    match context.model.baseline.control_plane.as_ref() {
+        Ok(plane) if plane.healthy_voters() < plane.voters.len() => {
+            "bring the etcd members that are down back first"
+        }
+        Ok(plane) if plane.voters.len().max(plane.servers.len()) >= 3 => {
+            "place the control-plane nodes so that a majority of them cannot fail together"
+        }
+        _ => "run three control-plane nodes that do not fail together",
+    }
+}
+
+fn reword_for_failure(mut item: Finding, advice: &str) -> Finding {
     let node = &item.object.name;
     if item.severity == Severity::Unsafe {
         item.harm.class = HarmClass::NeedsAction;
@@ -41,11 +68,11 @@ fn reword_for_failure(mut item: Finding) -> Finding {
     match item.code {
         Code::LastControlPlaneNode => {
             item.message = "no API server is left".to_owned();
-            item.remedy = Remedy::new(GROW_ADVICE);
+            item.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumLost => {
             item.consequence = "running pods continue, but no lost pod is replaced".to_owned();
-            item.remedy = Remedy::new(GROW_ADVICE);
+            item.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumAtEdge => {
             item.consequence = "one more failed member stops the API".to_owned();

@@ -4,13 +4,14 @@
 //! `unreplaced` does both for pods that no controller replaces elsewhere. `severity` turns these
 //! rows into findings, with the remedies from `advice`. `services` and `control_plane` report what
 //! depends on the lost pods, and `emergency` lists the steps to take when the failure happens.
-//! `current` is about nodes that have failed already.
+//! `current` is about nodes that have failed already, and `outlook` serves `placement` and `verify`.
 
 mod advice;
 mod causes;
 pub mod control_plane;
 pub mod current;
 mod emergency;
+pub mod outlook;
 mod services;
 mod severity;
 mod unreplaced;

@@ -1,6 +1,7 @@
 //! Grades each workload's loss in a node failure: `failure-stays-down`, `failure-outage`,
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::drain::quorum;
 use crate::checks::{new_finding, object_ref};
 use crate::document::codes::Code;
@@ -28,9 +29,9 @@ pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Ve
     let mut findings: Vec<Finding> = Vec::new();
     for row in rows.iter().filter(|row| row.recovery.lowest < row.recovery.before) {
         let recovery = &row.recovery;
-        let grade = match recovery.kind.as_str() {
+        let grade = match recovery.kind {
             _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
-            "Job" => Some(grade_job(recovery)),
+            WorkloadKind::Job => Some(grade_job(recovery)),
             BARE_POD_KIND => Some(grade_bare_pod(recovery)),
             _ if recovery.stays_down() => Some(grade_lasting(context, row, one_stays_down)),
             _ if recovery.goes_down() => Some(grade_outage(context, row)),
@@ -52,7 +53,7 @@ fn is_user_visible_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> bo
 
 /// Returns what the loss of a GPUStack component means. Any other workload is assumed to serve.
 fn component_loss(context: &FailureContext<'_>, row: &WorkloadRecovery) -> LossImpact {
-    let install = context.install.filter(|_| row.kind == "Deployment");
+    let install = context.install.filter(|_| row.kind == WorkloadKind::Deployment);
     let component = install.and_then(|install| install.component_of(&row.namespace, &row.name));
     component.map_or(LossImpact::ApiRequests, |id| id.info().loss)
 }

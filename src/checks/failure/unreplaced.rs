@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
 use crate::document::finding::Certainty;
@@ -28,7 +29,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
             continue;
         }
         match (pod.metadata.controller(), models::parse_model_pod(pod)) {
-            (Some(owner), _) if owner.kind == "DaemonSet" && owner.group() == "apps" => {
+            (Some(owner), _) if owner.kind == WorkloadKind::DaemonSet && owner.group() == "apps" => {
                 *daemon_sets.entry(workload_key(&owner.kind, pod, &owner.name)).or_default() +=
                     i64::from(pod.is_ready());
             }

@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
@@ -285,7 +286,7 @@ impl Assessment<'_> {
 
     fn add_rejected(&mut self, key: &WorkloadKey, why: &str) {
         self.findings.push(findings::rejected(key, why));
-        if !matches!(key.kind.as_str(), "Deployment" | "StatefulSet" | "DaemonSet") {
+        if !matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet) {
             return;
         }
         let nodes = self.ready_before(key);

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{identify_manager, identify_operator};
 use crate::checks::budgets::{self, format_threshold, patch_pdb_command};
 use crate::checks::drain::operators;
@@ -261,7 +262,7 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let guarded = |workload: &&WorkloadFacts<'_>| {
         workload.desired.is_some_and(|replicas| replicas > 1)
             && workload.id != Some(ComponentId::NfdGc)
-            && matches!(workload.key.kind.as_str(), "Deployment" | "StatefulSet")
+            && matches!(workload.key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
     };
     let alone = facts
         .workloads
@@ -477,7 +478,7 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
 
 /// Suggests patching the PDB so that it allows one eviction without adding replicas.
 fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> Remedy {
-    let has_scale = |key: &WorkloadKey| key.kind != "Job" && key.kind != "DaemonSet";
+    let has_scale = |key: &WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
     let bare = !review.covered.iter().any(|guarded| guarded.key.as_ref().is_some_and(has_scale));
     let (text, patch) = if bare {
         // A percentage or `maxUnavailable` needs an owner with a scale subresource.

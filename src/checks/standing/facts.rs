@@ -5,6 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::CommandBuilder;
@@ -448,7 +449,7 @@ fn other_workloads<'a>(
     };
     for set in snapshot.stateful_sets.loaded() {
         let key = WorkloadKey {
-            kind: "StatefulSet".to_owned(),
+            kind: WorkloadKind::StatefulSet,
             namespace: set.metadata.namespace.to_string(),
             name: set.metadata.name.clone(),
         };

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::rollout::crowding;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
 use crate::checks::{new_finding, object_ref, saturating_i64};
@@ -111,7 +112,7 @@ fn predict_one(
 pub fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
     let Some(wanted) = workload.desired else { return false };
     let Some(deployment) = workload.deployment else {
-        return workload.key.kind == "StatefulSet" && wanted == 1;
+        return workload.key.kind == WorkloadKind::StatefulSet && wanted == 1;
     };
     deployment.spec.strategy.kind == "Recreate"
         || surge::fenceposts(deployment).is_some_and(|(_, unavailable)| unavailable >= wanted)

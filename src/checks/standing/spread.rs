@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::{join_names, saturating_i64};
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
@@ -40,7 +41,7 @@ fn pods_by_node<'a>(workload: &WorkloadFacts<'a>) -> BTreeMap<&'a str, Vec<&'a P
 /// different role, such as a leader and its workers.
 fn are_interchangeable(workload: &WorkloadFacts<'_>) -> bool {
     workload.template.is_some()
-        || matches!(workload.key.kind.as_str(), "ReplicaSet" | "ReplicationController")
+        || matches!(workload.key.kind, WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController)
 }
 
 /// Reports replicas that share a node when they could be spread more widely.

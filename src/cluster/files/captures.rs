@@ -17,6 +17,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::{Condition, Meta, Node, Pod};
@@ -122,7 +123,7 @@ fn lacks_pods(objects: &Listings) -> bool {
                 _ => &owner.name,
             };
             owned.insert((&pod.metadata.namespace, &owner.kind, name));
-            daemons.extend(pod.node().filter(|_| &*owner.kind == "DaemonSet"));
+            daemons.extend(pod.node().filter(|_| owner.kind == WorkloadKind::DaemonSet));
         }
     }
     let lacks = |meta: &Meta, kind, ready| {

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use super::captures::has_kubelets;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
@@ -41,7 +42,7 @@ pub(super) fn has_owner_outside_namespaces(
 /// because most ReplicaSets belong to one.
 fn has_owner_of_kind(meta: &Meta, kind: Kind) -> bool {
     meta.owner_references.iter().any(|owner| {
-        owner.kind == kind.info().kind || kind == Kind::Deployment && owner.kind == "ReplicaSet"
+        owner.kind == kind.info().kind || kind == Kind::Deployment && owner.kind == WorkloadKind::ReplicaSet
     })
 }
 

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde::de::{IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
 
 use super::StringMap;
@@ -148,8 +149,8 @@ pub struct OwnerReference {
     #[serde(deserialize_with = "deserialize_api_version", skip_serializing_if = "is_zero")]
     pub api_version: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
-    pub kind: String,
-    /// Name of the owner, in the namespace of the owned object or cluster-scoped.
+    pub kind: WorkloadKind,
+/// Name of the owner, in the namespace of the owned object or cluster-scoped.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub name: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]

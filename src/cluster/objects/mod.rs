@@ -26,6 +26,7 @@ mod start_times;
 mod storage;
 mod template_digest;
 mod volumes;
+mod workload_kind;
 mod workloads;
 
 use compact_str::CompactString;
@@ -52,6 +53,7 @@ pub use start_times::*;
 pub use storage::*;
 pub use template_digest::{DigestedTemplate, TemplateDigest};
 pub use volumes::*;
+pub use workload_kind::WorkloadKind;
 pub use workloads::*;
 
 pooled!(

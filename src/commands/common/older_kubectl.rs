@@ -4,6 +4,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::text::escape;
 
@@ -18,7 +19,7 @@ pub fn warn_about_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool
     let mut others = pods.filter(|pod| {
         let owner = pod.metadata.controller();
         owner.is_some_and(|owner| {
-            owner.kind == "DaemonSet" && !owner.api_version.starts_with("apps/")
+            owner.kind == WorkloadKind::DaemonSet && !owner.api_version.starts_with("apps/")
         })
     });
     let Some(pod) = others.next().filter(|_| !force) else { return };

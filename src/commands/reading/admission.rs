@@ -8,6 +8,7 @@ use std::time::Instant;
 use futures::StreamExt;
 use serde_json::{Value, json};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::dry_run_results::{CreationResult, DryRunResults, SkippedDryRun};
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
@@ -180,10 +181,10 @@ async fn creation_requests<'a>(
 }
 
 fn controller_kind(owner: &OwnerReference) -> Kind {
-    match owner.kind.as_str() {
-        "ReplicaSet" => Kind::ReplicaSet,
-        "StatefulSet" => Kind::StatefulSet,
-        "Job" => Kind::Job,
+    match owner.kind {
+        WorkloadKind::ReplicaSet => Kind::ReplicaSet,
+        WorkloadKind::StatefulSet => Kind::StatefulSet,
+        WorkloadKind::Job => Kind::Job,
         _ => Kind::ReplicationController,
     }
 }
@@ -206,7 +207,7 @@ fn replacement_manifest(set: &Value, owner: &OwnerReference, pod: &str) -> Value
         }],
     });
     let mut spec = template["spec"].clone();
-    if owner.kind == "StatefulSet" {
+    if owner.kind == WorkloadKind::StatefulSet {
         metadata["generateName"] = json!(format!("{pod}-"));
         metadata["labels"]["statefulset.kubernetes.io/pod-name"] = json!(pod);
         if let Some(ordinal) = stateful_set::ordinal(pod) {

@@ -24,15 +24,18 @@ pub fn permissions() -> Permissions {
     }
 }
 
+/// Returns all kinds but the rare ones, which are listed only if the cluster shows signs of them.
+pub fn common_kinds() -> impl Iterator<Item = Kind> {
+    let rare = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
+    Kind::ALL.iter().copied().filter(move |kind| !rare.contains(kind))
+}
+
 /// Lists every kind cluster-wide, falling back to the relevant namespaces where that is forbidden.
 ///
 /// # Errors
 /// Fails if the connection fails.
 pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-    // These kinds are rare, so they are listed only if the cluster shows signs of having them.
-    let rare = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
-    let common = Kind::ALL.iter().filter(|kind| !rare.contains(kind));
-    let all: Vec<_> = common.map(|kind| (*kind, Scope::Cluster)).collect();
+    let all: Vec<_> = common_kinds().map(|kind| (kind, Scope::Cluster)).collect();
     let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
     let forbidden: Vec<Kind> = Kind::ALL
         .iter()

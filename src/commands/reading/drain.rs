@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
@@ -211,7 +212,7 @@ async fn read_namespaced(
     } else {
         let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
         let daemons = pods
-            .filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet"));
+            .filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet));
         let daemons = daemons.map(|pod| pod.metadata.namespace.to_string()).collect();
         read_lists(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
         namespaces_of_removed_pods(snapshot, nodes, flags)

@@ -3,6 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::checks::failure::outlook;
+use crate::cluster::live::ApiReader;
+use crate::commands::reading::all_kinds;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
@@ -30,7 +33,9 @@ pub struct ReadSpec {
     pub namespaced: &'static [Kind],
     /// Whether to read other pods that may hold a host port that a component needs.
     pub ports: bool,
-    /// Whether to read all namespaces (`-A`).
+    /// Whether the command simulates node failures, which needs nearly every kind.
+pub failures: bool,
+/// Whether to read all namespaces (`-A`).
     pub all_namespaces: bool,
     /// Whether to also read the cluster's control plane.
     pub include_control_plane: bool,
@@ -41,6 +46,11 @@ impl ReadSpec {
     fn all_workload_kinds(&self) -> impl Iterator<Item = Kind> {
         let limits = ROLLOUT_LIMITS.into_iter().filter(|_| self.ports);
         self.namespaced.iter().copied().chain(limits)
+    }
+
+    /// Returns the kinds that the simulation of a node failure needs.
+    fn failure_kinds(&self) -> impl Iterator<Item = Kind> {
+        all_kinds::common_kinds().filter(|_| self.failures)
     }
 
     /// Returns the RBAC permissions needed to read these objects.
@@ -59,6 +69,7 @@ impl ReadSpec {
                         .into_iter()
                         .flatten(),
                 )
+                .chain(self.failure_kinds())
                 .collect(),
             cluster_wide: if self.ports { &[Kind::Pod] } else { &[] },
             secrets: false,
@@ -110,6 +121,7 @@ pub async fn read(
     {
         let all: Vec<_> = spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
+read_for_failures(&reader, &mut snapshot, spec).await?;
         print_request_stats(&reader);
         return Ok(snapshot);
     }
@@ -137,8 +149,20 @@ pub async fn read(
         let kinds = port_conflict_lists(&snapshot, &namespaces);
         reader.read(&kinds, &mut snapshot).await?;
     }
+    read_for_failures(&reader, &mut snapshot, spec).await?;
     print_request_stats(&reader);
     Ok(snapshot)
+}
+
+/// Reads the rest of a cluster that is small enough for the simulation of node failures. The answer
+/// only lacks recovery times if some of it is forbidden.
+async fn read_for_failures(reader: &ApiReader, snapshot: &mut Snapshot, spec: &ReadSpec) -> Result<(), Failure> {
+    if !outlook::is_simulated(snapshot) {
+        return Ok(());
+    }
+    let missing = spec.failure_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
+    let lists = Vec::from_iter(missing.map(|kind| (kind, Scope::Cluster)));
+    Ok(reader.read(&lists, snapshot).await?)
 }
 
 /// Returns the pod lists needed to detect host port conflicts: all pods if a rollout may surge onto

@@ -9,6 +9,7 @@ pub mod replica_set;
 mod spec;
 pub mod stateful_set;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::listing::Object;
 use crate::cluster::objects::{
     DaemonSet, Deployment, Job, OwnerReference, Pod, PodTemplate, ReplicaSet, StatefulSet,
@@ -29,7 +30,7 @@ pub enum Owner<'a> {
     ReplicaSet {
         set: &'a ReplicaSet,
         /// `ReplicaSet` or `ReplicationController`.
-        kind: &'static str,
+kind: &'static str,
         /// The Deployment that owns the set.
         deployment: Option<&'a Deployment>,
     },
@@ -59,7 +60,7 @@ pub enum ReplacementTiming {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WorkloadKey {
     /// Kind, such as `Deployment`.
-    pub kind: String,
+    pub kind: WorkloadKind,
     pub namespace: String,
     pub name: String,
 }
@@ -72,7 +73,7 @@ impl WorkloadKey {
     /// Returns the key of a Deployment.
     pub fn from_deployment(deployment: &Deployment) -> Self {
         Self {
-            kind: "Deployment".to_owned(),
+            kind: WorkloadKind::Deployment,
             namespace: deployment.metadata.namespace.to_string(),
             name: deployment.metadata.name.clone(),
         }
@@ -99,10 +100,10 @@ pub fn same_template(one: &Pod, other: &Pod) -> bool {
 /// Returns whether a reference names one of the controllers that [`resolve_owner`] resolves.
 pub fn is_built_in(owner: &OwnerReference) -> bool {
     matches!(
-        (owner.group(), owner.kind.as_str()),
-        ("apps", "ReplicaSet" | "StatefulSet" | "DaemonSet")
-            | ("batch", "Job")
-            | ("", "ReplicationController")
+        (owner.group(), &owner.kind),
+        ("apps", WorkloadKind::ReplicaSet | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet)
+            | ("batch", WorkloadKind::Job)
+            | ("", WorkloadKind::ReplicationController)
     )
 }
 
@@ -112,8 +113,8 @@ pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
         return Owner::Bare;
     };
     let namespace = pod.metadata.namespace.as_str();
-    match (reference.group(), reference.kind.as_str()) {
-        ("apps", "ReplicaSet") => owner_from_lookup(
+    match (reference.group(), &reference.kind) {
+        ("apps", WorkloadKind::ReplicaSet) => owner_from_lookup(
             snapshot.replica_sets.get(namespace, &reference.name),
             reference,
             |set| Owner::ReplicaSet {
@@ -122,20 +123,20 @@ pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
                 deployment: replica_set::parent_deployment(snapshot, set),
             },
         ),
-        ("", "ReplicationController") => owner_from_lookup(
+        ("", WorkloadKind::ReplicationController) => owner_from_lookup(
             snapshot.replication_controllers.get(namespace, &reference.name),
             reference,
             |set| Owner::ReplicaSet { set, kind: "ReplicationController", deployment: None },
         ),
-        ("apps", "StatefulSet") => owner_from_lookup(
+        ("apps", WorkloadKind::StatefulSet) => owner_from_lookup(
             snapshot.stateful_sets.get(namespace, &reference.name),
             reference,
             Owner::StatefulSet,
         ),
-        ("batch", "Job") => {
+        ("batch", WorkloadKind::Job) => {
             owner_from_lookup(snapshot.jobs.get(namespace, &reference.name), reference, Owner::Job)
         }
-        ("apps", "DaemonSet") => owner_from_lookup(
+        ("apps", WorkloadKind::DaemonSet) => owner_from_lookup(
             snapshot.daemon_sets.get(namespace, &reference.name),
             reference,
             Owner::DaemonSet,
@@ -150,7 +151,7 @@ pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     let namespace = pod.metadata.namespace.as_str();
     let owner = resolve_owner(snapshot, pod);
     let inferred_deployment = match &owner {
-        Owner::Unknown(reference, _) if reference.kind == "ReplicaSet" => {
+        Owner::Unknown(reference, _) if reference.kind == WorkloadKind::ReplicaSet => {
             snapshot.deployments.loaded_in_namespace(namespace).iter().find(|deployment| {
                 let rest = reference.name.strip_prefix(deployment.metadata.name.as_str());
                 rest.is_some_and(|rest| rest.starts_with('-'))

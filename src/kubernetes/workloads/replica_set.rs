@@ -6,6 +6,7 @@
 //! strategy, including `Recreate`, only affects rollouts. A pod lost at any other time is replaced
 //! by its ReplicaSet.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod, ReplicaSet};
 use crate::cluster::snapshot::Snapshot;
 
@@ -24,6 +25,6 @@ pub fn parent_deployment<'a>(snapshot: &'a Snapshot, set: &ReplicaSet) -> Option
     let parent = set
         .metadata
         .controller()
-        .filter(|parent| parent.kind == "Deployment" && parent.group() == "apps")?;
+        .filter(|parent| parent.kind == WorkloadKind::Deployment && parent.group() == "apps")?;
     snapshot.deployments.find(&set.metadata.namespace, &parent.name)
 }

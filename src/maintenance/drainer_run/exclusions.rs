@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers::{Drainer, Exclusion};
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::{new_finding, object_ref};
@@ -103,7 +104,7 @@ fn is_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
 /// Returns whether the pod serves only its own node, so that stopping with it is no outage.
 fn belongs_to_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.is_mirror()
-        || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+        || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
         || operators::identify_operator(snapshot, pod).is_some_and(|info| {
             matches!(info.recreation(), Recreation::SameNode | Recreation::AfterUncordon)
         })

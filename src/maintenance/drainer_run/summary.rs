@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers::{
     self, Drainer, DrainerSetting, NewNodeTiming, OldNodeFate, PdbPrecondition, PodSelection,
 };
@@ -312,7 +313,7 @@ fn evicted_daemon_sets(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Strin
     let owners = pods
         .filter(|pod| !drain::tolerates_karpenter_taint(pod))
         .filter_map(|pod| pod.metadata.controller());
-    let sets = owners.filter(|owner| owner.kind == "DaemonSet").map(|owner| owner.name.clone());
+    let sets = owners.filter(|owner| owner.kind == WorkloadKind::DaemonSet).map(|owner| owner.name.clone());
     sets.collect::<BTreeSet<_>>().into_iter().collect()
 }
 

@@ -19,6 +19,7 @@ use std::rc::Rc;
 
 use typed_arena::Arena;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::drain::one_by_one;
 use crate::checks::drain::preflight::{self, DrainRequest, EvaluationOptions};
@@ -289,7 +290,7 @@ impl<'a> Search<'a> {
                 self.restart_change(workload).into_iter().chain(scale).collect()
             }
             Problem::NotRemoved { namespace, workload: Some(workload), .. }
-                if workload.kind == "Job" =>
+                if workload.kind == WorkloadKind::Job =>
             {
                 vec![Change::Suspend((namespace.clone(), workload.name.clone()))]
             }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::rollout::Change;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Assumption, Snapshot};
@@ -102,7 +103,7 @@ impl<'a> Staging<'a> {
             // A Deployment scales its old ReplicaSet first, even if its template changes, too
             // (`pkg/controller/deployment/deployment_controller.go`, syncDeployment).
             let is_new = previous.is_none() && Workload::find(&self.snapshot, &key).is_some();
-            let scales = !is_new && (update.is_none() || key.kind == "Deployment");
+            let scales = !is_new && (update.is_none() || key.kind == WorkloadKind::Deployment);
             let scaled = apply::prepare(self.original, &mut self.snapshot, &key, scales);
             let Some(workload) = Workload::find(&self.snapshot, &key) else { continue };
             match (previous, update) {

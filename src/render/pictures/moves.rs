@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::phrasing::{self, pluralize};
 use crate::document::preflight::{
@@ -205,7 +206,7 @@ fn group_by_workload(doc: &DrainPreflight, rows: &[&EvictionRow]) -> Vec<LaneWor
 fn workload_name(row: &EvictionRow) -> &str {
     let Some(owner) = &row.owner else { return &row.pod };
     match owner.name.rsplit_once('-') {
-        Some((parent, hash)) if owner.kind == "ReplicaSet" && is_template_hash(hash) => parent,
+        Some((parent, hash)) if owner.kind == WorkloadKind::ReplicaSet && is_template_hash(hash) => parent,
         _ => &owner.name,
     }
 }
@@ -219,7 +220,7 @@ fn is_template_hash(text: &str) -> bool {
 fn owns(loss: &WorkloadLoss, row: &EvictionRow) -> bool {
     let (kind, name) = row.owner.as_ref().map_or(("Pod", &row.pod), |it| (&it.kind, &it.name));
     let parent = name.rsplit_once('-').map(|(parent, _)| parent);
-    let through_replica_set = kind == "ReplicaSet" && loss.kind != "StatefulSet";
+    let through_replica_set = kind == "ReplicaSet" && loss.kind != WorkloadKind::StatefulSet;
     loss.namespace == row.namespace
         && (loss.kind == kind && loss.name == *name
             || through_replica_set && parent == Some(loss.name.as_str()))

@@ -1,6 +1,7 @@
 //! The DaemonSet controller (`pkg/controller/daemon/daemon_controller.go`). Its pods never move,
 //! but they take room and host ports that evicted pods may need.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
@@ -76,7 +77,7 @@ pub(super) fn reconcile_changed_nodes(old: &Snapshot, new: &mut Snapshot) -> Res
 
 fn daemon_set_key(set: &DaemonSet) -> WorkloadKey {
     WorkloadKey {
-        kind: "DaemonSet".to_owned(),
+        kind: WorkloadKind::DaemonSet,
         namespace: set.metadata.namespace.to_string(),
         name: set.metadata.name.clone(),
     }

@@ -25,6 +25,7 @@ pub mod scheduler;
 
 use std::collections::BTreeSet;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
@@ -114,8 +115,8 @@ pub fn prepare(
 }
 
 fn scale(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey, seed: usize) -> Result<(), String> {
-    match key.kind.as_str() {
-        "DaemonSet" => daemon_sets::reconcile(old, new, key),
+    match key.kind {
+        WorkloadKind::DaemonSet => daemon_sets::reconcile(old, new, key),
         _ => pods::scale(old, new, key, seed),
     }
 }
@@ -193,7 +194,7 @@ fn within_autoscaler_bounds(snapshot: &Snapshot, key: &WorkloadKey, replicas: i6
 
 /// Fails if another controller would revert the new number of replicas, or if it is too large.
 fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Result<(), String> {
-    let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == "ReplicaSet");
+    let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::ReplicaSet);
     if let Some(owner) = set.and_then(|set| set.metadata.controller()) {
         let (kind, name) = (&owner.kind, &owner.name);
         return Err(format!("{kind} {name} writes its ReplicaSets back: change that"));
@@ -217,7 +218,7 @@ fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Resu
 
 /// Returns how many pods a workload's controller runs, or 0 if the workload does not exist.
 fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
-    match snapshot.jobs.find(&key.namespace, &key.name).filter(|_| key.kind == "Job") {
+    match snapshot.jobs.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::Job) {
         Some(job) if job.spec.suspend => 0,
         Some(job) => job::desired_pods(job).unwrap_or(1),
         None => workloads::desired_replicas(snapshot, key).unwrap_or(0),

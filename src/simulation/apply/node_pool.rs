@@ -3,6 +3,7 @@
 
 
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 
@@ -55,7 +56,7 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         snapshot.objects.csi_nodes.upsert_all(vec![drivers]);
     }
     let everywhere = |pod: &&Pod| {
-        pod.is_mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == "DaemonSet")
+        pod.is_mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
     };
     let pods: Vec<Pod> = snapshot
         .pods

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::listing::Listing;
 
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
@@ -31,7 +32,7 @@ pub(super) fn scale(
         }
         return Ok(());
     };
-    if key.kind == "Deployment" && controller_names(&before).len() > 1 {
+    if key.kind == WorkloadKind::Deployment && controller_names(&before).len() > 1 {
         return replace_during_rollout(old, new, key, &before, &current);
     }
     let wanted = usize::try_from(desired_replicas(new, key)).unwrap_or(0);
@@ -118,21 +119,21 @@ pub fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>) {
 pub fn set_replicas(snapshot: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
     let (namespace, name) = (&key.namespace, &key.name);
     let objects = &mut snapshot.objects;
-    match key.kind.as_str() {
-        "Deployment" => {
+    match key.kind {
+        WorkloadKind::Deployment => {
             if let Some(mut deployment) = objects.deployments.find(namespace, name).cloned() {
                 deployment.spec.replicas = Some(replicas);
                 objects.deployments.upsert(deployment);
             }
         }
-        "StatefulSet" => {
+        WorkloadKind::StatefulSet => {
             if let Some(mut set) = objects.stateful_sets.find(namespace, name).cloned() {
                 set.spec.replicas = Some(replicas);
                 objects.stateful_sets.upsert(set);
             }
         }
-        "ReplicaSet" => set_size(&mut objects.replica_sets, key, replicas),
-        "ReplicationController" => set_size(&mut objects.replication_controllers, key, replicas),
+        WorkloadKind::ReplicaSet => set_size(&mut objects.replica_sets, key, replicas),
+        WorkloadKind::ReplicationController => set_size(&mut objects.replication_controllers, key, replicas),
         _ => {}
     }
 }
@@ -154,7 +155,7 @@ fn create(snapshot: &mut Snapshot, key: &WorkloadKey, model: &Pod, count: usize)
 /// name another pod still holds.
 pub fn new_pods(snapshot: &Snapshot, key: &WorkloadKey, model: &Pod, count: usize) -> Vec<Pod> {
     let set = snapshot.stateful_sets.find(&key.namespace, &key.name);
-    let set = set.filter(|_| key.kind == "StatefulSet");
+    let set = set.filter(|_| key.kind == WorkloadKind::StatefulSet);
     let owner = model.metadata.controller().map_or(&key.name, |owner| &owner.name);
     let end = set.map_or(i64::MAX, stateful_set::desired_replicas);
     let names = (0..end).map(|number| match set {
@@ -253,7 +254,7 @@ fn first_pod(snapshot: &mut Snapshot, key: &WorkloadKey, template: PodTemplate) 
 /// Returns the ReplicaSet for a Deployment's current template, with a new template hash.
 pub(super) fn next_replica_set(snapshot: &Snapshot, key: &WorkloadKey) -> Option<ReplicaSet> {
     let deployment = snapshot.deployments.find(&key.namespace, &key.name);
-    let deployment = deployment.filter(|_| key.kind == "Deployment")?;
+    let deployment = deployment.filter(|_| key.kind == WorkloadKind::Deployment)?;
     let hash = next_template_hash(snapshot, key);
     let mut set = ReplicaSet::default();
     set.spec.template = deployment.spec.template.clone();
@@ -289,7 +290,7 @@ pub fn resize_replica_sets(snapshot: &mut Snapshot, keys: &[WorkloadKey]) {
 fn replica_set_sizes<'a>(snapshot: &'a Snapshot, namespace: &str) -> BTreeMap<&'a str, i64> {
     let mut sizes = BTreeMap::new();
     for pod in snapshot.pods.loaded_in_namespace(namespace).filter(|pod| replica_set::is_active(pod)) {
-        if let Some(owner) = pod.metadata.controller().filter(|it| it.kind == "ReplicaSet") {
+        if let Some(owner) = pod.metadata.controller().filter(|it| it.kind == WorkloadKind::ReplicaSet) {
             *sizes.entry(owner.name.as_str()).or_default() += 1;
         }
     }

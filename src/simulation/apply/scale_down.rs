@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
@@ -21,7 +22,7 @@ pub(super) fn pods_to_delete(
     seed: usize,
 ) -> Vec<Pod> {
     let set = snapshot.stateful_sets.find(&key.namespace, &key.name);
-    if let Some(set) = set.filter(|_| key.kind == "StatefulSet") {
+    if let Some(set) = set.filter(|_| key.kind == WorkloadKind::StatefulSet) {
         let unwanted = pods.iter().filter(|pod| !stateful_set::wants_pod(set, &pod.metadata.name));
         return unwanted.cloned().collect();
     }

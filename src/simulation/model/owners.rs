@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{Deployment, Pod, PodSpec, StringMap};
@@ -150,7 +151,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         let made = before.workload_pods(key);
         let mut pods = made.iter().flat_map(|made| &made.pods);
         let differs = pods.any(|it| roles::pod_role(before.pod(it.index)) != Some(role));
-        (differs || key.kind == "Deployment").then_some(role)
+        (differs || key.kind == WorkloadKind::Deployment).then_some(role)
     }
 
     /// Returns whether a pod of the workload's owner has the workload's role.
@@ -278,7 +279,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             // Without the Deployment, neither the other pods of a rollout nor the GPUStack
             // component can be identified.
             Owner::ReplicaSet { set, deployment: None, .. } => {
-                let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
+                let parent = set.metadata.controller().filter(|parent| parent.kind == WorkloadKind::Deployment);
                 match parent.map(|parent| {
                     self.scope.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
                 }) {

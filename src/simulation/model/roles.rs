@@ -4,6 +4,7 @@
 //! different roles, such as the prefill and decode pods of a model, and each role is simulated as a
 //! workload of its own.
 
+use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
@@ -26,7 +27,7 @@ pub(super) fn pod_role(pod: &Pod) -> Option<&str> {
     let owner = pod.metadata.controller().filter(|owner| !workloads::is_built_in(owner))?;
     let label = ROLE_LABELS.iter().find_map(|label| pod.metadata.labels.get_str(label));
     // A pod that a Deployment owns directly is never a replica of those of its ReplicaSets.
-    let container = pod.spec.containers.first().filter(|_| owner.kind == "Deployment");
+    let container = pod.spec.containers.first().filter(|_| owner.kind == WorkloadKind::Deployment);
     label.filter(|role| !role.is_empty()).or(container.map(|container| container.name.as_str()))
 }
 

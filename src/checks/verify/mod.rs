@@ -1,12 +1,17 @@
 //! The `verify` command: lists all standing checks, and reports whether the install survives the
 //! loss of any one node. Without an install, it applies the generic checks to every workload.
 
-use std::collections::BTreeSet;
+mod survival;
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::checks::failure::outlook;
+use crate::document::budgets::BudgetsStatus;
+use crate::document::leases::LeasesStatus;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::{Finding, ObjectRef, Verdict};
 use crate::document::header::Header;
 use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
 use crate::document::placement::{ComponentPlacement, PlacementStatus};
@@ -80,49 +85,73 @@ const AUTOSCALER_CHECK: (&str, &[Code]) = (
     &[Code::HpaMetricUnsupported, Code::HpaVersionRemoved, Code::HpaTargetMissing, Code::HpaMinOne],
 );
 
-/// Checks the install, or every workload if there is none.
-pub fn assess(
-    snapshot: &Snapshot,
-    install: Option<&Install<'_>>,
-    request: &ViewOptions,
-) -> Verification {
-    // A standalone worker that is used by a server elsewhere has no components to check.
-    let request = &ViewOptions { whole_cluster: install.is_none(), ..request.clone() };
-    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
-    let where_they_are = placement::assess(snapshot, install, request);
-    let budgets = pdb::assess(snapshot, install, request);
-    let leaders = leases::assess_with_other_checks(snapshot, install, request);
-    let of_cluster = cluster_findings(&facts, request);
-    let mut findings: Vec<Finding> = Vec::new();
-    let raised = [&where_they_are.findings, &budgets.findings, &leaders.findings, &of_cluster];
-    for finding in raised.into_iter().flatten() {
-        if !findings
-            .iter()
-            .any(|known| known.code == finding.code && known.object == finding.object)
-        {
-            findings.push(finding.clone());
-        }
+/// The results of the commands that `verify` combines.
+struct Views {
+    placement: PlacementStatus,
+    budgets: BudgetsStatus,
+    leases: LeasesStatus,
+    /// The findings of all three and of the cluster-wide checks, without duplicates.
+    findings: Vec<Finding>,
+}
+
+impl Views {
+    fn assess(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Self {
+        let (snapshot, install) = (facts.snapshot, facts.install);
+        let placement = placement::assess(snapshot, install, request);
+        let budgets = pdb::assess(snapshot, install, request);
+        let leases = leases::assess_with_other_checks(snapshot, install, request);
+        let of_cluster = cluster_findings(facts, request);
+        let all = [&placement.findings, &budgets.findings, &leases.findings, &of_cluster];
+        let mut seen = BTreeSet::new();
+        let distinct = all.into_iter().flatten().filter(|it| seen.insert((it.code, &it.object)));
+        let mut findings = Vec::from_iter(distinct.cloned());
+        sort_findings(&mut findings);
+        Self { placement, budgets, leases, findings }
     }
-    sort_findings(&mut findings);
-    let gaps = [&where_they_are.not_assessed, &budgets.not_assessed, &leaders.not_assessed];
+}
+
+fn scoped_request(install: Option<&Install<'_>>, request: &ViewOptions) -> ViewOptions {
+    // A standalone worker that is used by a server elsewhere has no components to check.
+    ViewOptions { whole_cluster: install.is_none(), ..request.clone() }
+}
+
+/// Returns only the findings of [`assess`].
+pub fn findings(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &ViewOptions) -> Vec<Finding> {
+    let request = &scoped_request(install, request);
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
+    Views::assess(&facts, request).findings
+}
+
+/// Checks the install, or every workload if there is none.
+pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &ViewOptions) -> Verification {
+    let request = &scoped_request(install, request);
+    let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
+    let Views { mut placement, budgets, leases, findings } = Views::assess(&facts, request);
+    outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
+    let gaps = [&placement.not_assessed, &budgets.not_assessed, &leases.not_assessed];
     let not_assessed: BTreeSet<_> = gaps.into_iter().flatten().cloned().collect();
     let known = !not_assessed.iter().any(|gap| gap.affects_verdict);
     let workloads = facts.workloads.iter().filter(|workload| workload.desired != Some(0));
-    let checks = workloads.flat_map(|workload| {
-        CHECKS.iter().filter_map(|(what, codes)| {
-            evaluate_check(&facts, workload, what, codes, &findings, known)
-        })
-    });
-    let mut checks: Vec<VerifyCheck> = checks.collect();
+    let mut by_object: BTreeMap<&ObjectRef, Vec<usize>> = BTreeMap::new();
+    for (index, finding) in findings.iter().enumerate() {
+        by_object.entry(&finding.object).or_default().push(index);
+    }
+    let mut checks = Vec::new();
+    for workload in workloads {
+        let objects = related_objects(&facts, workload);
+        let indexes = BTreeSet::from_iter(objects.iter().filter_map(|it| by_object.get(it)).flatten());
+        let related = Vec::from_iter(indexes.into_iter().map(|index| &findings[*index]));
+        checks.extend(CHECKS.iter().filter_map(|(what, codes)| evaluate_check(&facts, workload, what, codes, &related, known)));
+    }
     if request.whole_cluster {
         checks = condense_checks(checks);
     }
     checks.extend(cluster_checks(snapshot, &findings));
     let (survives_any_node, survives) = match request.whole_cluster {
-        true => (None, summarize_node_failures(&where_they_are, known)),
-        false => survives_node_loss(&facts, &where_they_are, known),
+        true => (None, survival::summarize_workloads(&placement, known)),
+        false => survival::summarize_install(&facts, &placement, known),
     };
-    let parts = [&where_they_are.header, &budgets.header, &leaders.header];
+    let parts = [&placement.header, &budgets.header, &leases.header];
     let open =
         ConditionalResult::combine(parts.into_iter().filter_map(|header| header.provided.as_ref()));
     let provided = open.and_then(|open| ConditionalResult::new(open.what, &findings));
@@ -132,7 +161,7 @@ pub fn assess(
         survives_any_node,
         survives,
         checks,
-        components: where_they_are.components.clone(),
+        components: placement.components.clone(),
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
@@ -255,43 +284,6 @@ fn condense_checks(checks: Vec<VerifyCheck>) -> Vec<VerifyCheck> {
     short
 }
 
-/// Summarizes which workloads fail with a single node, when the whole cluster is checked.
-fn summarize_node_failures(placement: &PlacementStatus, known: bool) -> String {
-    if !known {
-        return "Cannot tell which workloads fail with a node".to_owned();
-    }
-    let none = placement.components.iter().filter(|component| component.ready == 0).count();
-    if placement.components.is_empty() {
-        return "No Deployment or StatefulSet was found".to_owned();
-    }
-    if none == placement.components.len() {
-        return "No workload has a Ready replica".to_owned();
-    }
-    let ends =
-        |component: &&ComponentPlacement| component.loss_of_node.iter().any(|loss| loss.left == 0);
-    let alone: Vec<&ComponentPlacement> = placement.components.iter().filter(ends).collect();
-    let names: Vec<String> = alone
-        .iter()
-        .map(|component| format!("{}/{}", component.namespace, component.name))
-        .collect();
-    let all = pluralize(placement.components.len(), "workload");
-    let single = alone.iter().all(|component| component.desired == Some(1));
-    match alone.len() {
-        0 if none > 0 => {
-            "Each workload with a Ready replica keeps one when any one node fails".to_owned()
-        }
-        0 => "Every workload keeps a Ready replica when any one node fails".to_owned(),
-        1 if single => format!("{} has only one replica", names[0]),
-        1 => format!("{} fails with one node: all its Ready replicas run there", names[0]),
-        some if single => format!("{some} of {all} have only one replica: {}", join_names(&names)),
-        some => {
-            format!(
-                "{some} of {all} have all their Ready replicas on one node: {}",
-                join_names(&names)
-            )
-        }
-    }
-}
 
 /// Evaluates one check for a workload. Returns `None` if the check does not apply.
 fn evaluate_check(
@@ -299,9 +291,7 @@ fn evaluate_check(
     workload: &WorkloadFacts<'_>,
     what: &'static str,
     codes: &[Code],
-    findings: &[Finding],
-    known: bool,
-) -> Option<VerifyCheck> {
+    findings: &[&Finding], known: bool) -> Option<VerifyCheck> {
     let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
         // A single replica has no standby to take over, and needs no PDB.
@@ -322,7 +312,7 @@ fn evaluate_check(
         Code::ReplicasShareNode => several,
         _ => true,
     };
-    let against = findings.iter().filter(|finding| concerns_workload(facts, workload, finding));
+    
     let component = match facts.whole_cluster {
         true => format!("{}/{}", workload.key.namespace, workload.key.name),
         false => workload.key.name.clone(),
@@ -342,7 +332,7 @@ fn evaluate_check(
         true => Ok(passing_evidence(facts, workload, codes[0])),
         false => Err("not all of it was read".to_owned()),
     };
-    let check = applies.then(|| check_row(component, (what, codes), shown, against));
+    let check = applies.then(|| check_row(component, (what, codes), shown, findings.iter().copied()));
     check.filter(|check| !check.passed() || !is_waived(facts, workload, codes[0]))
 }
 
@@ -358,31 +348,17 @@ fn is_waived(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code)
     }
 }
 
-/// Returns whether a finding is about the workload or one of its PDBs, Leases or Services.
-fn concerns_workload(
-    facts: &ClusterFacts<'_>,
-    workload: &WorkloadFacts<'_>,
-    finding: &Finding,
-) -> bool {
-    let object = &finding.object;
-    let here = object.namespace.as_deref() == Some(workload.key.namespace.as_str());
-    match object.kind.as_str() {
-        "PodDisruptionBudget" => {
-            here && facts
-                .budgets()
-                .protecting(workload)
-                .any(|review| review.budget.metadata.name == object.name)
-        }
-        "Lease" => workload.elections.iter().any(|election| {
-            election.rule.lease == object.name
-                && Some(election.rule.namespace.as_str()) == object.namespace.as_deref()
-        }),
-        "Service" => workload.extensions.iter().any(|called| {
-            let (namespace, name) = facts.extensions[*called].0.service;
-            object.namespace.as_deref() == Some(namespace) && object.name == name
-        }),
-        _ => here && object.kind == workload.key.kind && object.name == workload.key.name,
-    }
+/// Returns the workload, and its PDBs, Leases and Services.
+fn related_objects(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Vec<ObjectRef> {
+    let key = &workload.key;
+    let budgets = facts.budgets().protecting(workload).map(|review| &review.budget.metadata.name);
+    let leases = workload.elections.iter().map(|election| &election.rule);
+    let services = workload.extensions.iter().map(|called| facts.extensions[*called].0.service);
+    std::iter::once(object_ref(&key.kind, &key.namespace, &key.name))
+        .chain(budgets.map(|name| object_ref("PodDisruptionBudget", &key.namespace, name)))
+        .chain(leases.map(|rule| object_ref("Lease", &rule.namespace, &rule.lease)))
+        .chain(services.map(|(namespace, name)| object_ref("Service", namespace, name)))
+        .collect()
 }
 
 /// Describes the evidence that a check passes.
@@ -420,62 +396,3 @@ fn passing_evidence(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code
     }
 }
 
-/// Returns whether the install survives the loss of any one node, with a summary sentence. It does
-/// if every component, including those that the API server calls, keeps a Ready replica.
-fn survives_node_loss(
-    facts: &ClusterFacts<'_>,
-    placement: &PlacementStatus,
-    known: bool,
-) -> (Option<bool>, String) {
-    if !known {
-        return (
-            None,
-            "Cannot tell whether this installation survives the loss of a node".to_owned(),
-        );
-    }
-    let mut lost: Vec<(String, String)> = Vec::new();
-    // NFD's garbage collector has one replica by design, and nothing waits for it.
-    let waited_for = |name: &str| {
-        !facts
-            .workloads
-            .iter()
-            .any(|workload| workload.key.name == name && workload.id == Some(ComponentId::NfdGc))
-    };
-    let (up, down): (Vec<_>, Vec<_>) = placement
-        .components
-        .iter()
-        .filter(|component| waited_for(&component.name))
-        .partition(|component| component.ready > 0);
-    for component in up {
-        for loss in &component.loss_of_node {
-            if loss.left == 0 {
-                lost.push((loss.node.clone(), component.name.clone()));
-            }
-        }
-    }
-    match lost.first() {
-        None if !down.is_empty() => {
-            let names: Vec<String> = down.iter().map(|component| component.name.clone()).collect();
-            (
-                Some(false),
-                format!(
-                    "This installation is down in part: no pod of {} is Ready",
-                    join_names(&names)
-                ),
-            )
-        }
-        None => (Some(true), "This installation survives the loss of any one node".to_owned()),
-        Some((node, _)) => {
-            let components: Vec<String> =
-                lost.iter().filter(|(at, _)| at == node).map(|(_, name)| name.clone()).collect();
-            (
-                Some(false),
-                format!(
-                    "This installation does not survive the loss of {node}. All Ready replicas \
-                        of {} run there",
-                    abbreviated_sentence_list(&components, 2)
-                ),
-            )
-        }
-    }
-}
