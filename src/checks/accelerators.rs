@@ -4,7 +4,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::script::Script;
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
@@ -20,6 +19,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, ReplacementOutcome};
+use crate::document::script::Script;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
 use crate::kubernetes::drain::DrainFlags;
@@ -136,7 +136,7 @@ fn workloads_using_accelerators(
         let (namespace, name) = pod.key();
         let key = workloads::workload_key(snapshot, pod);
         let (kind, owner) =
-            key.map_or_else(|| ("Pod".to_owned(), name.to_owned()), |key| (key.kind, key.name));
+            key.map_or_else(|| ("Pod".to_owned(), name.to_owned()), |key| (key.kind.to_string(), key.name));
         let fate = fates.iter().find(|row| row.pod == name && row.namespace == namespace);
         let room = match fate.map(|row| row.replacement.outcome) {
             _ if models::parse_model_pod(pod).is_some() => {
@@ -443,9 +443,7 @@ fn check_autoscaler(
             "the next kubectl apply or helm upgrade with its manifest fails",
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match all.is_empty() {
-                true => {
-                    Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"]))
-                }
+                true => Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
                 false => patch(&all, &["--dry-run=client", "-o", "yaml"]),
             },
         );

@@ -73,7 +73,7 @@ fn belongings(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef
     let (own, others): (Vec<&Pod>, Vec<&Pod>) =
         snapshot.pods.loaded_in_namespace(namespace).partition(|pod| {
             workloads::workload_key(snapshot, pod)
-                .is_some_and(|key| key.kind == kind && key.name == workload.name)
+                .is_some_and(|key| key.kind.as_str() == kind && key.name == workload.name)
         });
     let only_own =
         |selects: &dyn Fn(&&Pod) -> bool| own.iter().any(selects) && !others.iter().any(selects);

@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::document::script::Script;
 use crate::catalog::operators;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
@@ -12,6 +11,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize};
+use crate::document::script::Script;
 use crate::kubernetes::eviction;
 use crate::kubernetes::pdb_analysis::{self, PdbAnalysis};
 
@@ -40,7 +40,11 @@ pub fn budget_finding(
 }
 
 /// Builds the command that applies a JSON merge patch to a PDB.
-pub fn patch_pdb_command(kubectl: &CommandBuilder, budget: &PodDisruptionBudget, patch: &str) -> Script {
+pub fn patch_pdb_command(
+    kubectl: &CommandBuilder,
+    budget: &PodDisruptionBudget,
+    patch: &str,
+) -> Script {
     let meta = &budget.metadata;
     kubectl.call(["patch", "pdb", &meta.name, "-n", &meta.namespace, "--type=merge", "-p", patch])
 }
@@ -66,9 +70,8 @@ pub fn uncomputable_finding(
     let remedy =
         match guard.zip(pod).and_then(|(guard, pod)| guard.remedy_steps(pod).into_iter().next()) {
             Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
-            None => Remedy::new(format!("give PDB {name} an integer minAvailable:")).with_command(
-                patch_pdb_command(kubectl, budget, &patch),
-            ),
+            None => Remedy::new(format!("give PDB {name} an integer minAvailable:"))
+                .with_command(patch_pdb_command(kubectl, budget, &patch)),
         };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
         .with_evidence(vec![format_threshold(budget), why.to_owned()])
@@ -129,9 +132,7 @@ fn keep_one_budget_remedy(
         pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
     };
     Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
-        .with_command(
-            kubectl.call([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
-        )
+        .with_command(kubectl.call([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()))
 }
 
 /// Builds a `pdb-stale` finding.
@@ -152,6 +153,14 @@ pub fn stale_finding(
             Remedy::new(
                 "check again in a few seconds. If nothing changes, repair kube-controller-manager",
             )
-            .with_command(kubectl.inspect(["get", "pdb", &budget.metadata.name, "-n", &budget.metadata.namespace, "-o", "yaml"])),
+            .with_command(kubectl.inspect([
+                "get",
+                "pdb",
+                &budget.metadata.name,
+                "-n",
+                &budget.metadata.namespace,
+                "-o",
+                "yaml",
+            ])),
         )
 }

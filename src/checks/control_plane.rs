@@ -4,9 +4,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::action::PlanAction;
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{NotRead, Snapshot};
+use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::control_plane::{
     ControlPlaneMembers, ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo,
@@ -245,7 +245,9 @@ fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
             "join control-plane nodes until there are three, as two are worse than one. Print \
                 the join command on a control-plane node:",
         )
-        .with_command(CommandBuilder::default().script(PlanAction::Shell(PRINT_JOIN_COMMAND.to_owned()))),
+        .with_command(
+            CommandBuilder::default().script(PlanAction::Shell(PRINT_JOIN_COMMAND.to_owned())),
+        ),
         None => Remedy::new(
             "add control-plane nodes until etcd has three members. Two are worse than one",
         ),

@@ -20,8 +20,8 @@ pub mod rollout;
 pub mod standing;
 pub mod verify;
 
-use crate::document::script::Script;
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
+use crate::document::script::Script;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
@@ -102,7 +102,6 @@ pub fn create_pdb_command(
     (!pairs.is_empty()).then(|| kubectl.call(words))
 }
 
-
 /// Suggests raising the autoscaler's minimum to `replicas`.
 pub fn raise_min_replicas_remedy(
     kubectl: &CommandBuilder,
@@ -114,7 +113,7 @@ pub fn raise_min_replicas_remedy(
     // `controllers/keda/hpa.go`, updateHPAIfNeeded).
     let (kind, name, [min, max]) = match meta.controller() {
         None => ("hpa", &meta.name, ["minReplicas", "maxReplicas"]),
-        Some(owner) if owner.kind == "ScaledObject" => {
+        Some(owner) if owner.kind.as_str() == "ScaledObject" => {
             ("scaledobject", &owner.name, ["minReplicaCount", "maxReplicaCount"])
         }
         Some(OwnerReference { kind, name, .. }) => {
@@ -123,16 +122,7 @@ pub fn raise_min_replicas_remedy(
     };
     let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
     Remedy::new(format!("let {name} run {replicas} replicas at least:")).with_command(
-        kubectl.call([
-            "patch",
-            kind,
-            name,
-            "-n",
-            &meta.namespace,
-            "--type=merge",
-            "-p",
-            &change,
-        ]),
+        kubectl.call(["patch", kind, name, "-n", &meta.namespace, "--type=merge", "-p", &change]),
     )
 }
 

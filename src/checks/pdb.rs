@@ -80,7 +80,7 @@ pub fn assess(
             .iter()
             .map(|workload| ComponentBudgets {
                 name: workload.key.name.clone(),
-                kind: workload.key.kind.clone(),
+                kind: workload.key.kind.to_string(),
                 namespace: workload.key.namespace.clone(),
                 replicas: workload.desired,
                 budgets: budgets

@@ -87,7 +87,7 @@ fn component_placement<'a>(
     let in_zones = count_ready_by(facts, workload, &zone_of);
     ComponentPlacement {
         name: workload.key.name.clone(),
-        kind: workload.key.kind.clone(),
+        kind: workload.key.kind.to_string(),
         namespace: workload.key.namespace.clone(),
         desired: workload.desired,
         ready: saturating_i64(ready),
@@ -102,8 +102,8 @@ fn component_placement<'a>(
             .into_iter()
             .map(|(node, there)| LossOfNode {
                 node: node.to_owned(),
-left: saturating_i64(ready - there),
-outage: None,
+                left: saturating_i64(ready - there),
+                outage: None,
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     pod.node() == Some(node)
                 }),
@@ -288,10 +288,16 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
         }
     }
     if facts.whole_cluster {
-        let limits = [snapshot.quotas.all().err(), snapshot.claims.all().err(), snapshot.volumes.all().err()];
+        let limits = [
+            snapshot.quotas.all().err(),
+            snapshot.claims.all().err(),
+            snapshot.volumes.all().err(),
+        ];
         // Files rarely have these kinds. A role that lacks them is something that the user can fix.
         let forbidden = limits.iter().flatten().filter(|it| it.reason == NotReadReason::Forbidden);
-        gaps.extend(forbidden.map(|it| Gap::unread("whether quotas and volumes let rollouts finish", it)));
+        gaps.extend(
+            forbidden.map(|it| Gap::unread("whether quotas and volumes let rollouts finish", it)),
+        );
     }
     let ours = |namespace: &str| {
         facts.workloads.iter().any(|workload| workload.key.namespace == namespace)

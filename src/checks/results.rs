@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::action::PlanAction;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
 use crate::document::accepted::AcceptRule;
+use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{
@@ -370,7 +370,8 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {
-        item.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_with_dry_run(&about.name))));
+        item.remedy.command =
+            Some(kubectl.script(PlanAction::Shell(kubectl.repeat_with_dry_run(&about.name))));
         return item;
     }
     item.remedy.command = entry.missing_right.as_ref().map(|right| {

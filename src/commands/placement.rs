@@ -101,8 +101,13 @@ impl ReadOnlyCommand for PlacementArgs {
             installations.single(),
             |changed, install| placement::assess(changed, install, request).findings,
         );
-        outlook::add_outlooks(&mut document.rows.components, snapshot, installations.single(), request);
-let verdict = document.verdict;
+        outlook::add_outlooks(
+            &mut document.rows.components,
+            snapshot,
+            installations.single(),
+            request,
+        );
+        let verdict = document.verdict;
         Ok((document, verdict))
     }
 }

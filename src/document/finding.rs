@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::document::codes::Code;
 use crate::document::harm::{Harm, HarmClass};
+use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::text::excerpt::Excerpt;
-use crate::document::script::Script;
 
 /// The severity of a finding, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
@@ -194,8 +194,7 @@ impl Remedy {
 
     /// Returns the remedy as a sentence to print above its command.
     pub fn instruction(&self) -> String {
-        let below =
-            if self.fix_command().is_some() { " (command below)" } else { "" };
+        let below = if self.fix_command().is_some() { " (command below)" } else { "" };
         format!("{}{below}.", self.standalone_text())
     }
 

@@ -2,7 +2,6 @@
 
 use crate::text::shell::shell_quote;
 
-
 /// The connection flags and the command of the current run, used to build suggested commands.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommandBuilder {
@@ -77,4 +76,3 @@ impl CommandBuilder {
         Some(words.chain(self.flags.iter().cloned()).collect::<Vec<_>>().join(" "))
     }
 }
-

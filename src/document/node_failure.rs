@@ -140,7 +140,7 @@ pub struct WorkloadRecovery {
     /// Kind of the workload. `Pod` for a pod without a controller, and `Model` for a model that
     /// GPUStack runs without one.
     #[cfg_attr(test, schemars(with = "String"))]
-pub kind: WorkloadKind,
+    pub kind: WorkloadKind,
     /// Namespace of the workload.
     pub namespace: String,
     /// Name of the workload.

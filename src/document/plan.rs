@@ -3,11 +3,10 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::document::action::{PlanAction, PlanCommand};
+use crate::document::action::{PlanCommand};
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
-use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::preflight::DrainPreflight;

@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 
 use serde::Serialize;
 
-use crate::cluster::objects::WorkloadKind;
-use crate::document::action::PlanCommand;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanCommand;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
@@ -487,7 +487,7 @@ pub struct DrainPreflight {
     pub uncordon: Option<PlanCommand>,
     /// Command that undoes only the cordons that this drain adds.
     #[serde(skip)]
-    pub undo_cordons: Option<String>,
+    pub undo_cordons: Option<PlanCommand>,
     /// The drained nodes that are already cordoned.
     #[serde(skip)]
     pub cordoned: Vec<String>,

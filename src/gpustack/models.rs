@@ -74,7 +74,8 @@ pub fn is_worker(pod: &Pod) -> bool {
         labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
             || labels.contains_key("gpustack.io/runtime")
             || pod.spec.containers.iter().any(|container| container.name == "gpustack-worker");
-    looks_like_worker && pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
+    looks_like_worker
+        && pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
 }
 
 /// Returns the running GPUStack worker on a node, if any.

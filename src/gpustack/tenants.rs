@@ -56,7 +56,7 @@ impl TenantOwner {
         let all =
             [Self::Instance, Self::ModelDeployment, Self::ModelPrefetch, Self::KvCacheBackend];
         all.into_iter().find(|candidate| {
-            owner.group() == "worker.gpustack.ai" && candidate.kind() == owner.kind
+            owner.group() == "worker.gpustack.ai" && candidate.kind() == owner.kind.as_str()
         })
     }
 }
@@ -353,7 +353,7 @@ mod tests {
 
         let mut router = pod(&owned("router", "ModelDeployment", "", ""));
         router.metadata.owner_references[0].api_version = "apps/v1".to_owned();
-        router.metadata.owner_references[0].kind = "ReplicaSet".to_owned();
+        router.metadata.owner_references[0].kind = "ReplicaSet".into();
         assert_eq!(classify_tenant(&router), None);
         let mut foreign = pod(&owned("dev", "Instance", "", ""));
         foreign.metadata.owner_references[0].api_version = "example.org/v1".to_owned();

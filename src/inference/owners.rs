@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{
     DaemonSet, DaemonSetSpec, DaemonSetStatus, Deployment, DeploymentSpec, IntOrPercent, Job,
     JobSpec, LabelSelector, Meta, ObjectMeta, OwnerReference, Pod, PodTemplate, ReplicaSet,
@@ -155,7 +155,9 @@ fn infer_deployments<'a>(
 ) -> Vec<Deployment> {
     let mut sets_by_deployment: BTreeMap<(String, String), Vec<&ReplicaSet>> = BTreeMap::new();
     for set in sets.filter(|set| set.spec.replicas.unwrap_or(1) > 0) {
-        if let Some(owner) = set.metadata.controller().filter(|owner| owner.kind == WorkloadKind::Deployment) {
+        if let Some(owner) =
+            set.metadata.controller().filter(|owner| owner.kind == WorkloadKind::Deployment)
+        {
             let key = (set.metadata.namespace.to_string(), owner.name.clone());
             sets_by_deployment.entry(key).or_default().push(set);
         }
@@ -240,13 +242,14 @@ fn infer_argo_rollout(pod: &Pod, set: &str) -> Option<OwnerReference> {
 
 fn controller_reference(api_version: &str, kind: &str, name: &str) -> OwnerReference {
     let [api_version, kind, name] = [api_version, kind, name].map(str::to_owned);
-    OwnerReference { api_version, kind, name, uid: String::new(), controller: true }
+    OwnerReference { api_version, kind: kind.into(), name, uid: String::new(), controller: true }
 }
 
 /// Returns the name of the Deployment that owns a pod's ReplicaSet. If none was read, derives it
 /// from the ReplicaSet's name.
 fn deployment_name(snapshot: &Snapshot, pod: &Pod, set: &str) -> Option<String> {
-    let key = workloads::workload_key(snapshot, pod).filter(|key| key.kind == WorkloadKind::Deployment);
+    let key =
+        workloads::workload_key(snapshot, pod).filter(|key| key.kind == WorkloadKind::Deployment);
     if let Some(key) = key {
         return Some(key.name);
     }

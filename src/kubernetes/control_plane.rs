@@ -6,6 +6,7 @@
 
 use std::net::IpAddr;
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, EtcdMember, Meta, Node, Pod};
 use crate::cluster::pods::PodRange;
 use crate::cluster::snapshot::{NotRead, Snapshot, SnapshotSource};
@@ -177,7 +178,7 @@ fn is_component(pod: &Pod, component: &str) -> bool {
 
 fn is_static(meta: &Meta) -> bool {
     meta.annotations.contains_key(MIRROR_ANNOTATION)
-        || meta.controller().is_some_and(|owner| owner.kind == "Node")
+        || meta.controller().is_some_and(|owner| owner.kind == WorkloadKind::Node)
 }
 
 /// Finds the API servers from the endpoints of the `kubernetes` Service, in which each server

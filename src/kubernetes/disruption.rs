@@ -153,7 +153,8 @@ fn controller_scale(
             else {
                 return Ok(gone());
             };
-            match set.metadata.controller().filter(|parent| parent.kind == WorkloadKind::Deployment) {
+            match set.metadata.controller().filter(|parent| parent.kind == WorkloadKind::Deployment)
+            {
                 None => Ok(scale_of("ReplicaSet", set.spec.replicas)),
                 Some(parent) => Ok(snapshot.deployments.get(namespace, &parent.name)?.map_or_else(
                     gone,
@@ -192,7 +193,7 @@ fn controller_scale(
             let has_scale = definitions
                 .iter()
                 .filter(|definition| {
-                    definition.spec.group == group && definition.spec.names.kind == kind
+                    definition.spec.group == group && definition.spec.names.kind == *kind
                 })
                 .flat_map(|definition| &definition.spec.versions)
                 .any(|candidate| {
@@ -350,7 +351,7 @@ mod tests {
         ));
         let owner = OwnerReference {
             api_version: "example.com/v1".to_owned(),
-            kind: "Rollout".to_owned(),
+            kind: "Rollout".into(),
             name: "web".to_owned(),
             controller: true,
             ..OwnerReference::default()

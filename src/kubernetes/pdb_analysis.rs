@@ -275,7 +275,7 @@ impl<'a> SelectableIndex<'a> {
         let templates = self.templates_by_label.matching(selector);
         for template in templates.into_iter().map(|position| &self.templates[position]) {
             let key = WorkloadKey {
-                kind: template.kind.to_owned(),
+                kind: template.kind.into(),
                 namespace: self.namespace.to_owned(),
                 name: template.name.to_owned(),
             };

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
-use crate::document::script::Script;
+use crate::cluster::objects::WorkloadKind;
 use crate::checks::object_ref;
 use crate::checks::results::build_header;
 use crate::cluster::objects::{Lease, Pod};
@@ -31,6 +31,7 @@ use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, WorkloadLoss};
+use crate::document::script::Script;
 use crate::gpustack::install::{self, Installations};
 use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::leases::{self, HolderFormat};
@@ -489,7 +490,7 @@ fn lease_holders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
 /// Returns whether the pod could hold the Lease. Excludes static pods, which a drain never moves.
 fn may_hold_lease(lease: &Lease, pod: &Pod) -> bool {
     pod.metadata.namespace == lease.metadata.namespace
-        && pod.metadata.controller().is_some_and(|owner| owner.kind != "Node")
+        && pod.metadata.controller().is_some_and(|owner| owner.kind != WorkloadKind::Node)
 }
 
 /// The leader's node, and the nodes of all Ready candidates, including the leader itself.
@@ -560,8 +561,8 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, now: &Snapshot) {
     for finding in &mut document.findings {
         let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
         let actions = remedy.command.iter().flat_map(Script::actions);
-        let mut arguments = actions.filter_map(|action| action.argv()).flatten();
-        if arguments.any(|argument| is_replacement(now, namespace, &argument)) {
+        let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
+        if arguments.iter().any(|argument| is_replacement(now, namespace, argument)) {
             remedy.command = None;
             remedy.text = remedy.standalone_text().to_owned();
         }

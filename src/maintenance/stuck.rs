@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::document::script::Script;
 use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::failure::current;
 use crate::checks::results::{ViewOptions as Asked, build_header, sort_findings};
@@ -24,6 +23,7 @@ use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction, WorkloadLoss};
+use crate::document::script::Script;
 use crate::document::stuck::{
     DrainerTimeout, FailedNode, HeldNode, HeldState, RemainingPod, StuckNodes,
 };
@@ -188,8 +188,7 @@ pub fn delete_awaited_plan(
                 .then(|| action::PlanAction::Cordon(drain.nodes.clone()))
                 .into_iter()
                 .chain(
-                    awaited()
-                        .flat_map(|it| &it.remedy.command).flat_map(Script::actions).cloned(),
+                    awaited().flat_map(|it| &it.remedy.command).flat_map(Script::actions).cloned(),
                 ),
         ),
         ..Plan::unchanged(drain.drain_command.clone(), outcome, certainty, evicted.verdict)

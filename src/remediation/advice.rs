@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::script::Script;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Remedy};
+use crate::document::script::Script;
 use crate::gpustack::install::{self, Install, Installations};
 
 use super::what_if;
@@ -38,8 +38,8 @@ pub fn verify_remedies(
         remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
     let after = |cluster: &Snapshot, scripts: &[Script]| {
-let commands = scripts.iter().flat_map(Script::commands);
-let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
+        let commands = scripts.iter().flat_map(Script::commands);
+        let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
         // Not every report has a finding for an unschedulable replica, so count Pending pods too.
         if count_pending(&changed) > count_pending(cluster) {
             return None;

@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
-use crate::cluster::objects::WorkloadKind;
-use crate::kubernetes::workloads;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{HorizontalPodAutoscaler, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{ActionObject, PlanAction, WaitCondition, WorkloadTargets};
 use crate::document::preflight::{OutageEnd, ServedKind};
 use crate::kubernetes::eviction;
+use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::baseline::Baseline;
 
 use super::change::{Change, NamespacedName};
@@ -208,7 +208,8 @@ impl ActionBuilder<'_> {
 
         // `kubectl scale` returns before the new pods are Ready.
         let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
-        let ready = ready.filter(|(key, _)| workloads::desired_replicas(self.snapshot, key).is_some());
+        let ready =
+            ready.filter(|(key, _)| workloads::desired_replicas(self.snapshot, key).is_some());
         actions.before.extend(group_by_namespace(ready).into_iter().map(|(targets, ready)| {
             PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
         }));

@@ -1,14 +1,13 @@
 //! Suggests the Helm values that make a plan's temporary changes permanent.
 
-use crate::kubernetes::workloads;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::install::Installations;
 use crate::gpustack::values;
+use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::extra_pod::{ExtraPodEvidence, ExtraPodMethod, can_add_pod};
 
 use super::change::Change;
-use super::replicas;
 
 /// The annotation in which Helm records the release name.
 const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";

@@ -14,7 +14,6 @@
 //! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
 //!   findings recommend.
 
-
 pub mod advice;
 mod change;
 mod commands;
@@ -36,9 +35,7 @@ pub mod what_if;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use typed_arena::Arena;
 
-use crate::kubernetes::workloads;
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::dry_run_results::DryRunResults;
 use crate::cluster::snapshot::Snapshot;
@@ -54,8 +51,8 @@ use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install::Installations;
+use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::baseline::Baseline;
 
 use change::Change;
 use problem::Problems;
@@ -63,7 +60,6 @@ use search::{Evaluation, Goal, Search};
 
 /// Number of seeds with which a plan is simulated. Each seed may place new pods on other nodes.
 const VERIFICATION_SEEDS: usize = 4;
-
 
 /// Returns what a drain takes down, and for how long.
 pub fn drain_downtime(
@@ -224,7 +220,8 @@ fn unchanged_plan(
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.timing == RemedyTiming::After) {
-        let manual = || request.kubectl.script(PlanAction::Manual(remedy.standalone_text().to_owned()));
+        let manual =
+            || request.kubectl.script(PlanAction::Manual(remedy.standalone_text().to_owned()));
         for command in remedy.command.clone().unwrap_or_else(manual).commands() {
             // The plan already uncordons all drained nodes.
             let uncordons = matches!(&command.action,

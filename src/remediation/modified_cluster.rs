@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
@@ -84,10 +84,14 @@ impl ClusterBuilder<'_> {
         let (mut pods, mut rejected) = (PodChanges::default(), RejectedChanges::new());
         for change in changes {
             let result = match change {
-                Change::Scale(workload, more) => replicas::added_pods(&self.baseline, workload, *more)
-                    .map(|added| pods.added.extend(added.into_iter().map(|pod| (change, pod)))),
+                Change::Scale(workload, more) => {
+                    replicas::added_pods(&self.baseline, workload, *more)
+                        .map(|added| pods.added.extend(added.into_iter().map(|pod| (change, pod))))
+                }
                 Change::Restart(workload) => restart::check(&self.baseline, workload, cordoned),
-                Change::Suspend(job) => suspended_pods(self.base, job).map(|it| pods.deleted.extend(it)),
+                Change::Suspend(job) => {
+                    suspended_pods(self.base, job).map(|it| pods.deleted.extend(it))
+                }
                 _ => Ok(()),
             };
             rejected.extend(result.err().map(|why| (change.clone(), why)));
@@ -97,12 +101,16 @@ impl ClusterBuilder<'_> {
 }
 
 /// Returns the pods that the suspension of a Job deletes.
-fn suspended_pods(snapshot: &Snapshot, (namespace, name): &NamespacedName) -> Result<Vec<Pod>, String> {
+fn suspended_pods(
+    snapshot: &Snapshot,
+    (namespace, name): &NamespacedName,
+) -> Result<Vec<Pod>, String> {
     let Some(job) = snapshot.jobs.find(namespace, name) else { return Ok(Vec::new()) };
     admission::check_update(snapshot, ("batch", "jobs"), &job.metadata)?;
     let running = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| {
         let owner = pod.metadata.controller();
-        !pod.is_finished() && owner.is_some_and(|owner| owner.kind == WorkloadKind::Job && owner.name == *name)
+        !pod.is_finished()
+            && owner.is_some_and(|owner| owner.kind == WorkloadKind::Job && owner.name == *name)
     });
     running.map(|pod| admission::check_termination(snapshot, pod).map(|()| pod.clone())).collect()
 }
@@ -118,7 +126,8 @@ fn apply_preparation(
         Change::Uncordon(node) => {
             nodes::set_cordoned(&mut snapshot, std::slice::from_ref(node), false);
             // Pods that were already Pending take the freed capacity first.
-            let scheduled = scheduler::schedule_pending(Baseline::new(arena.alloc(snapshot)), arena, seed);
+            let scheduled =
+                scheduler::schedule_pending(Baseline::new(arena.alloc(snapshot)), arena, seed);
             return Ok(scheduled.baseline.snapshot().clone());
         }
         Change::DropCordonToleration(workload) => {
@@ -170,7 +179,8 @@ fn replace_pods(
 /// the highest priority, because the other half may fit.
 fn reject_preempting_changes(added: &[(&Change, Pod)]) -> RejectedChanges {
     let highest = added.iter().map(|(_, pod)| pod.spec.priority).max().flatten();
-    let suspects = Vec::from_iter(added.iter().rev().filter(|(_, pod)| pod.spec.priority == highest));
+    let suspects =
+        Vec::from_iter(added.iter().rev().filter(|(_, pod)| pod.spec.priority == highest));
     let suspects = &suspects[..suspects.len().div_ceil(2)];
     suspects.iter().map(|(change, _)| (Change::clone(change), PREEMPTS.to_owned())).collect()
 }
@@ -196,14 +206,19 @@ fn restart_workloads(
     Err(rejected.collect())
 }
 
-fn why_restart_fails(baseline: &Baseline<'_>, failed: &FailedRollout, cordoned: &[String]) -> String {
+fn why_restart_fails(
+    baseline: &Baseline<'_>,
+    failed: &FailedRollout,
+    cordoned: &[String],
+) -> String {
     if matches!(failed.cause, FailureCause::Preempts) {
         return PREEMPTS.to_owned();
     }
     let sets = baseline.workload_pods(&failed.workload);
     let mut pods = sets.iter().flat_map(|set| &set.pods).map(|member| baseline.pod(member.index));
     // Without a stuck pod, the API server has rejected it, or the outcome is unknown.
-    pods.find_map(|pod| why_not_ready(baseline, pod, cordoned)).unwrap_or_else(|| failed.to_string())
+    pods.find_map(|pod| why_not_ready(baseline, pod, cordoned))
+        .unwrap_or_else(|| failed.to_string())
 }
 
 /// Returns the nodes that are cordoned together, or none if they are drained one at a time.

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::drain::preflight::DrainRequest;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::downtime::{Downtime, OutageKind, OutageLength};
@@ -160,14 +160,14 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
     {
         let ObjectRef { kind, namespace, name } = finding.object.clone();
         let namespace = namespace.unwrap_or_default();
-        problems.list.push(Problem::Quorum(WorkloadKey { kind, namespace, name }));
+        problems.list.push(Problem::Quorum(WorkloadKey { kind: kind.into(), namespace, name }));
     }
     problems.downtime.extend(document.preempted.iter().cloned());
     let deployments = returning_workloads(document).filter(|object| object.kind == "Deployment");
     for ObjectRef { kind, namespace, name } in deployments.cloned() {
         problems.returning.push(name.clone());
         let namespace = namespace.unwrap_or_default();
-        problems.list.push(Problem::ReturnsToNode(WorkloadKey { kind, namespace, name }));
+        problems.list.push(Problem::ReturnsToNode(WorkloadKey { kind: kind.into(), namespace, name }));
     }
     problems.downtime.extend(
         document.unserved.iter().filter_map(|row| endpoint_downtime(row, request.drained_by)),

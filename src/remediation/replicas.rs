@@ -1,27 +1,28 @@
 //! Decides whether a plan may scale a workload up, and through which object.
 
-
-use crate::cluster::objects::WorkloadKind;
-use crate::simulation::apply::{admission, pods, quotas};
 use crate::catalog::operators;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::dry_run_results::CreationResult;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{OPENSHIFT_RELEASE_ANNOTATION, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::pod_admission::last_attempt;
+use crate::kubernetes::workloads::find_autoscaler;
+use crate::simulation::apply::{admission, pods, quotas};
 
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
 use crate::simulation::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
-
-
 
 /// Checks that a workload may get `more` replicas, and returns its new pods, which have no node yet.
 ///
 /// # Errors
 /// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
 /// take effect.
-pub fn added_pods(baseline: &Baseline<'_>, key: &WorkloadKey, more: i64) -> Result<Vec<Pod>, String> {
+pub fn added_pods(
+    baseline: &Baseline<'_>,
+    key: &WorkloadKey,
+    more: i64,
+) -> Result<Vec<Pod>, String> {
     let snapshot = baseline.snapshot();
     check_spec_not_owned(snapshot, key)?;
     scale_target(snapshot, key)?;
@@ -35,9 +36,13 @@ pub fn added_pods(baseline: &Baseline<'_>, key: &WorkloadKey, more: i64) -> Resu
     // The Deployment controller would scale both ReplicaSets proportionally
     // (`pkg/controller/deployment/sync.go`, scale).
     if sets.next().is_some() {
-        return Err("its rollout has not finished, so another replica may get either template".into());
+        return Err(
+            "its rollout has not finished, so another replica may get either template".into()
+        );
     }
-    if key.kind == WorkloadKind::Deployment && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none() {
+    if key.kind == WorkloadKind::Deployment
+        && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none()
+    {
         return Err("its ReplicaSet was not read".to_owned());
     }
     let model = baseline.pod(set.pods.iter().find(|pod| pod.ready).unwrap_or(&set.pods[0]).index);
@@ -51,9 +56,15 @@ pub fn added_pods(baseline: &Baseline<'_>, key: &WorkloadKey, more: i64) -> Resu
 /// # Errors
 /// Names what rejects the pods, or binds them to the same node.
 pub fn check_pods_admitted(
-    before: &Baseline<'_>, key: &WorkloadKey, model: &Pod, count: usize) -> Result<(), String> {
-let snapshot = before.snapshot();
-if workloads::pod_template(snapshot, key).is_some_and(|template| template.spec.node_name.is_some()) {
+    before: &Baseline<'_>,
+    key: &WorkloadKey,
+    model: &Pod,
+    count: usize,
+) -> Result<(), String> {
+    let snapshot = before.snapshot();
+    if workloads::pod_template(snapshot, key)
+        .is_some_and(|template| template.spec.node_name.is_some())
+    {
         return Err("its template names its node, so another one would run there, too".to_owned());
     }
     let owner = workloads::resolve_owner(snapshot, model);
@@ -87,7 +98,8 @@ pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<()
         .find(&key.namespace, &key.name)
         .filter(|_| key.kind == WorkloadKind::StatefulSet);
     let deployment = snapshot.deployments.find(&key.namespace, &key.name);
-    let deployment = deployment.filter(|_| key.kind == WorkloadKind::Deployment).map(|it| &it.metadata);
+    let deployment =
+        deployment.filter(|_| key.kind == WorkloadKind::Deployment).map(|it| &it.metadata);
     let Some(meta) = deployment.or(stateful_set.map(|it| &it.metadata)) else { return Ok(()) };
     if let Some(resource) = operators::owning_resource_of(snapshot, meta) {
         return Err(format!("{resource} sets its replicas"));
@@ -106,8 +118,10 @@ pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<()
 /// # Errors
 /// Fails if the workload's owner would revert the replica count and cannot be scaled in its place.
 pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
-    let set =
-        snapshot.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::ReplicaSet);
+    let set = snapshot
+        .replica_sets
+        .find(&key.namespace, &key.name)
+        .filter(|_| key.kind == WorkloadKind::ReplicaSet);
     let Some(owner) = set.and_then(|set| set.metadata.controller()) else { return Ok(key.clone()) };
     let above = WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
     let sets = snapshot.replica_sets.loaded_in_namespace(&key.namespace).iter();
@@ -120,6 +134,3 @@ pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKe
         .then_some(above)
         .ok_or_else(|| format!("{} {} sets its replicas", owner.kind, owner.name))
 }
-
-
-

@@ -5,8 +5,8 @@
 //! (`pkg/controller/deployment/rolling.go`). The replica count does not change, so autoscalers have
 //! nothing to revert.
 
-use crate::kubernetes::workloads;
 use crate::catalog::operators;
+use crate::kubernetes::workloads;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, WaitCondition, WorkloadTargets};
@@ -30,7 +30,7 @@ pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
 pub fn check(before: &Baseline<'_>, key: &WorkloadKey, cordoned: &[String]) -> Result<(), String> {
-let snapshot = before.snapshot();
+    let snapshot = before.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
     let sets = before.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
@@ -53,7 +53,6 @@ let snapshot = before.snapshot();
     }
     admission::check_deletion(snapshot, old)
 }
-
 
 /// Returns the restart and its wait for each group of Deployments that one command can address.
 pub fn restart_actions<'k>(

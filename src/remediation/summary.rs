@@ -1,15 +1,14 @@
 //! Summarizes a plan's steps, and the workloads that it leaves with fewer replicas.
 
-use crate::kubernetes::workloads;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::ObjectRef;
 use crate::document::phrasing::{self, pluralize};
 use crate::document::plan::FewerReplicas;
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::kubernetes::workloads;
 
 use super::change::Change;
 use super::problem::returning_workloads;
-use super::replicas;
 
 /// Returns a short description of each step in execution order, ending with the drain.
 pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {

@@ -5,8 +5,8 @@ use std::slice;
 
 use serde_json::{Value, json};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::CORDON_TAINT;

@@ -182,15 +182,15 @@ fn why_blocked(node: &BlockedNode, all: &[BlockedNode]) -> String {
 
 /// Returns the remedy commands for blocked nodes that have no remediation plan.
 fn fix_blocks(nodes: &[BlockedNode]) -> Vec<Block> {
-    let mut commands: BTreeMap<&String, Vec<String>> = BTreeMap::new();
+    let mut commands: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for node in nodes {
         if let Some(command) = &node.remedy.command {
-            commands.entry(command).or_default().push(node.node.clone());
+            commands.entry(command.to_string()).or_default().push(node.node.clone());
         }
     }
     let mut blocks = Vec::from_iter(commands.into_iter().map(|(command, nodes)| Block::Command {
         label: format!("For {}", abbreviated_list(&nodes, MAX_LISTED_NAMES)),
-        command: command.clone(),
+        command,
     }));
     if !blocks.is_empty() && nodes.iter().any(|node| !node.ways.is_empty()) {
         let more = "That may not be enough. `drain-preflight NODE` looks for all commands, and those that undo them.";

@@ -44,13 +44,13 @@ fn write_annotation(item: &FindingItem, out: &mut dyn Write) -> io::Result<()> {
         Some(_) => item.sentence.clone(),
         None => format!("{}: {}", item.subject, item.sentence),
     };
-    let lines = [
-        Some(&message),
+    let command = remedy.command.as_deref().map(str::to_owned);
+let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
+let lines = [ Some(&message),
         Some(&item.why),
         Some(&remedy.text),
         setting.as_ref(),
-        remedy.command.as_ref(),
-    ];
+        command.as_ref(), undo.as_ref()];
     let lines: Vec<String> = lines
         .into_iter()
         .flatten()

@@ -1,13 +1,12 @@
 //! Groups the findings about workloads that lose pods into one entry per cause.
 
 use crate::cluster::objects::WorkloadKind;
-use crate::document::script::Script;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::kubectl;
 use crate::document::phrasing::{self, abbreviated_sentence_list, pluralize};
 use crate::document::preflight::{CountRange, DrainPreflight, WorkloadLoss};
+use crate::document::script::Script;
 use crate::render::page::FindingItem;
 
 /// Codes whose findings are grouped.
@@ -94,7 +93,11 @@ fn group_item(doc: &DrainPreflight, group: &[&Finding]) -> FindingItem {
     );
     if first.code == Code::SingleReplica {
         item.why = "the drain evicts their only Ready pods.".to_owned();
-        item.commands = Script::merge(group.iter().filter_map(|finding| finding.remedy.fix_command())).iter().map(Script::to_string).collect();
+        item.commands =
+            Script::merge(group.iter().filter_map(|finding| finding.remedy.fix_command()))
+                .iter()
+                .map(Script::to_string)
+                .collect();
         item.remedy.text = group_advice(doc, first).to_owned();
     } else {
         let fit = if group.iter().all(|finding| finding.certainty == Certainty::Certain) {
@@ -184,8 +187,12 @@ pub fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<String> 
     let all = headline_workloads(doc, worst);
     let names = Vec::from_iter(all.iter().map(|loss| loss.title()));
     let names = abbreviated_sentence_list(&names, phrasing::MAX_LISTED_NAMES);
-    let recreated =
-        |loss: &&WorkloadLoss| matches!(loss.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::ReplicaSet);
+    let recreated = |loss: &&WorkloadLoss| {
+        matches!(
+            loss.kind,
+            WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::ReplicaSet
+        )
+    };
     if worst.code == Code::SingleReplica && !recovers(doc, worst) && !all.iter().all(recreated) {
         return Some(format!("{names} lose their only pods, which may not be recreated."));
     }

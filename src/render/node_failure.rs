@@ -252,7 +252,7 @@ fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
             Prose::text(format!("{}{helm}:", phrasing::capitalize(remedy.standalone_text())))
                 .into(),
         );
-        blocks.push(plans::command_block(*command));
+        blocks.push(plans::command_block(command.to_string()));
     }
     if remedies.len() > MAX_COMMANDS {
         let more = remedies.len() - MAX_COMMANDS;

@@ -336,12 +336,17 @@ impl Page {
         }
         let label = if remedy.is_read_only() { "Details" } else { "" }.to_owned();
         let set = if remedy.command.is_some() { "To make it permanent, set" } else { "Set" };
-        let command = remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
-        let undo = remedy.undo.as_ref().map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
+        let command =
+            remedy.command.as_ref().map(|it| Block::Command { label, command: it.to_string() });
+        let undo = remedy
+            .undo
+            .as_ref()
+            .map(|it| Block::Command { label: UNDO_LABEL.to_owned(), command: it.to_string() });
         let values =
             remedy.values_key.as_ref().map(|key| format!("{set} {key} in your Helm values."));
-        let blocks =
-            Vec::from_iter(command.into_iter().chain(undo).chain(values.map(|text| Prose::text(text).into())));
+        let blocks = Vec::from_iter(
+            command.into_iter().chain(undo).chain(values.map(|text| Prose::text(text).into())),
+        );
         if !blocks.is_empty() {
             self.sections.insert(1, Section { heading: "", blocks });
         }

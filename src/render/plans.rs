@@ -33,7 +33,10 @@ pub fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     // Skip the uncordon, which is already among the plan's commands.
     let later = remedies.find(|remedy| {
         remedy.timing == RemedyTiming::After
-            && remedy.command.as_ref().is_none_or(|script| script.commands() != doc.uncordon.as_slice())
+            && remedy
+                .command
+                .as_ref()
+                .is_none_or(|script| script.commands() != doc.uncordon.as_slice())
     });
     let last = match later {
         Some(later) if plan.is_unchanged_drain => {
@@ -243,8 +246,9 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     // Keep cordons that existed before. Skip manual steps, which are comments and cannot form a
     // function body on their own.
     let changes = plan.after.iter().filter(|it| !plan.before.is_empty() && !it.is_manual());
-    let changes =
-        changes.filter(|command| Some(*command) != doc.uncordon.as_ref()).map(PlanCommand::to_string);
+    let changes = changes
+        .filter(|command| Some(*command) != doc.uncordon.as_ref())
+        .map(PlanCommand::to_string);
     let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");

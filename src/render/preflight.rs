@@ -134,7 +134,7 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     page.add_assumptions(&assumed.cloned().collect::<Vec<_>>());
     let shown = match doc.ways.first() {
         Some(plan) => !wide || plan.drain_command == doc.drain_command,
-        None => go_ahead || fix.is_some_and(|fix| fix.command.as_ref() == Some(&doc.drain_command)),
+        None => go_ahead || fix.is_some_and(|fix| fix.command.as_deref() == Some(&doc.drain_command)),
     };
     if !shown {
         let label = "Predicted for".to_owned();

@@ -1,6 +1,5 @@
 //! Renders the result of `stuck`.
 
-use crate::document::script::Script;
 use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -9,6 +8,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, format_duration, pluralize, with_period,
 };
+use crate::document::script::Script;
 use crate::document::stuck::{DrainerTimeout, FailedNode, HeldNode, HeldState, StuckNodes};
 use crate::render::accepted::accepted_reminder;
 use crate::render::node_failure::emergency_blocks;
@@ -17,7 +17,6 @@ use crate::render::plans::{self, command_block};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
-use crate::text::shell::shell_quote;
 
 impl DrainerTimeout {
     /// Describes what the drainer does at its timeout and when, as a note in the table.

@@ -4,10 +4,10 @@
 //! it: a second pod of something that must run alone can corrupt data or send everything twice.
 //! So advice adds a pod only if the workload's own spec, or the catalog, gives evidence.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::data_directories::{EmptyDirSummary, summarize_empty_dirs};
 use crate::catalog::{operators, singletons};
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, OPENSHIFT_RELEASE_ANNOTATION, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::components::ComponentId;
@@ -90,7 +90,10 @@ pub fn can_add_pod(
     let replicas = desired_replicas(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
     let template = pod_template(snapshot, key).ok_or(ExtraPodBlocker::NotScalable)?;
     let (namespace, name) = (&key.namespace, &key.name);
-    let set = snapshot.stateful_sets.find(namespace, name).filter(|_| key.kind == WorkloadKind::StatefulSet);
+    let set = snapshot
+        .stateful_sets
+        .find(namespace, name)
+        .filter(|_| key.kind == WorkloadKind::StatefulSet);
     if set.is_some_and(|set| !set.spec.volume_claim_templates.is_empty()) {
         return Err(ExtraPodBlocker::ClaimPerReplica);
     }
@@ -207,5 +210,3 @@ fn scales_as_installed(snapshot: &Snapshot, key: &WorkloadKey, deployment: &Depl
             .is_some(),
     }
 }
-
-

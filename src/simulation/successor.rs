@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use typed_arena::Arena;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::ids::{NodeId, PodId};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
@@ -163,8 +163,10 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
                 pod.status = PodStatus::for_replacement(old);
                 pod.metadata.namespace = old.metadata.namespace.clone();
                 // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
-                let named_again =
-                    old.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
+                let named_again = old
+                    .metadata
+                    .controller()
+                    .is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
                 if named_again {
                     pod.metadata.name = old.metadata.name.clone();
                 } else {

@@ -50,12 +50,15 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
                 codes.push(finding["code"].clone());
             }
             if finding["severity"] != "info" {
-let counts = finding["accepted"] != true;
+                let counts = finding["accepted"] != true;
                 // The document does not show the order by harm, so any of the most severe findings
                 // may be the worst. `clusters/durations.yaml` checks that order.
-                if counts && worst.is_none_or(|worst| {
-                    worst["severity"] == finding["severity"] && row["worst"] == finding["message"]
-                }) {
+                if counts
+                    && worst.is_none_or(|worst| {
+                        worst["severity"] == finding["severity"]
+                            && row["worst"] == finding["message"]
+                    })
+                {
                     worst = Some(finding);
                 }
                 let mut finding = finding.clone();

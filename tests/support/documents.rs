@@ -224,11 +224,8 @@ pub fn hanging_drain() -> DrainPreflight {
             .into(),
         remedy: Remedy {
             text: "run 3 replicas of Kueue:".into(),
-            command: Some(
-                "kubectl --context prod scale deployment/kueue-controller-manager -n \
-                gpustack-system --replicas=3"
-                    .into(),
-            ),
+            command: Some(shell("kubectl --context prod scale deployment/kueue-controller-manager -n \
+                gpustack-system --replicas=3")),
             values_key: Some("kueue.controllerManager.replicas: 3".into()),
             ..Remedy::default()
         },
@@ -376,11 +373,8 @@ pub fn unknown_drain() -> DrainPreflight {
         consequence: "A budget there may hold back llm-0 for ever".into(),
         remedy: Remedy {
             text: "ask for permission to list budgets, or have somebody who has it run this".into(),
-            command: Some(
-                "kubectl --context prod auth can-i list poddisruptionbudgets.policy -n \
-                team-a"
-                    .into(),
-            ),
+            command: Some(shell("kubectl --context prod auth can-i list poddisruptionbudgets.policy -n \
+                team-a")),
             values_key: None,
             ..Remedy::default()
         },
@@ -519,7 +513,7 @@ pub fn hostile_drain() -> DrainPreflight {
         consequence: evil.into(),
         remedy: Remedy {
             text: evil.into(),
-            command: Some(format!("kubectl get '{evil}'")),
+            command: Some(shell(&format!("kubectl get '{evil}'"))),
             values_key: Some(evil.into()),
             ..Remedy::default()
         },

@@ -56,7 +56,7 @@ pub struct CustomResource {
 impl CustomResource {
     /// Returns whether the owner reference points to this kind.
     pub fn matches_owner(&self, owner: &OwnerReference) -> bool {
-        owner.kind == self.kind && owner.group() == self.group
+        owner.kind.as_str() == self.kind && owner.group() == self.group
     }
 }
 
@@ -236,7 +236,7 @@ impl PodClass {
         let direct_owner_matches = match self.direct_owner {
             DirectOwner::Resource => owner_chain.first().is_some_and(resource),
             DirectOwner::BuiltIn(kinds) => owner_chain.first().is_some_and(|owner| {
-                kinds.iter().any(|(group, kind)| owner.kind == *kind && owner.group() == *group)
+                kinds.iter().any(|(group, kind)| owner.kind.as_str() == *kind && owner.group() == *group)
             }),
             DirectOwner::Nobody => owner_chain.is_empty(),
         };

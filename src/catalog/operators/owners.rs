@@ -1,7 +1,7 @@
 //! Walks an object's owner chain (`k8s.io/apimachinery/pkg/apis/meta/v1/controller_ref.go`).
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::listing::Object;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Meta, OwnerReference};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads;
@@ -40,20 +40,28 @@ fn find_owner<'a>(
 /// Looks up a workload or pod in the snapshot by group, kind and name.
 pub(super) fn find_by_name<'a>(
     snapshot: &'a Snapshot,
-    kind: (&str, &str),
+    (group, kind): (&str, &str),
     namespace: &str,
     name: &str,
 ) -> Option<&'a Meta> {
-    match kind {
-        ("apps", WorkloadKind::ReplicaSet) => snapshot.replica_sets.find(namespace, name).map(Object::meta),
-        ("apps", WorkloadKind::Deployment) => snapshot.deployments.find(namespace, name).map(Object::meta),
-        ("apps", WorkloadKind::StatefulSet) => snapshot.stateful_sets.find(namespace, name).map(Object::meta),
-        ("apps", WorkloadKind::DaemonSet) => snapshot.daemon_sets.find(namespace, name).map(Object::meta),
+    match (group, WorkloadKind::from(kind)) {
+        ("apps", WorkloadKind::ReplicaSet) => {
+            snapshot.replica_sets.find(namespace, name).map(Object::meta)
+        }
+        ("apps", WorkloadKind::Deployment) => {
+            snapshot.deployments.find(namespace, name).map(Object::meta)
+        }
+        ("apps", WorkloadKind::StatefulSet) => {
+            snapshot.stateful_sets.find(namespace, name).map(Object::meta)
+        }
+        ("apps", WorkloadKind::DaemonSet) => {
+            snapshot.daemon_sets.find(namespace, name).map(Object::meta)
+        }
         ("", WorkloadKind::ReplicationController) => {
             snapshot.replication_controllers.find(namespace, name).map(Object::meta)
         }
         ("batch", WorkloadKind::Job) => snapshot.jobs.find(namespace, name).map(Object::meta),
-        ("", "Pod") => snapshot.pods.find(namespace, name).map(Object::meta),
+        ("", WorkloadKind::Pod) => snapshot.pods.find(namespace, name).map(Object::meta),
         _ => None,
     }
 }
@@ -66,7 +74,7 @@ pub fn is_custom_resource(owner: &OwnerReference) -> bool {
 /// Returns whether the owner is a built-in controller that replaces lost pods, or the node of a
 /// static pod.
 pub fn replaces_lost_pods(owner: &OwnerReference) -> bool {
-    workloads::is_built_in(owner) || (owner.group(), &owner.kind) == ("", "Node")
+    workloads::is_built_in(owner) || (owner.group(), &owner.kind) == ("", &WorkloadKind::Node)
 }
 
 #[cfg(test)]

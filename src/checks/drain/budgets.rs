@@ -3,12 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::json;
-use crate::cluster::objects::WorkloadKind;
 use super::{CheckContext, DrainCheck, gitops_reminder, operators};
 use crate::catalog::operators as operators_of;
 use crate::checks::budgets::{self, budget_finding, format_threshold, patch_pdb_command};
 use crate::checks::{grade_by_frequency, join_names, saturating_i64};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Pod};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -21,6 +20,7 @@ use crate::simulation::ids::{BudgetId, CandidateId};
 use crate::simulation::model::{Budget, Workload};
 use crate::simulation::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
 use crate::simulation::trace::{FinalState, Trace};
+use serde_json::json;
 
 pub(super) const CHECKS: &[DrainCheck] = &[
     check_blocking_budgets,
@@ -289,7 +289,8 @@ fn relax_budget_remedy(
     };
     let patch = |patch: &str| patch_pdb_command(context.kubectl, budget, patch);
     let saved = json!({"spec": {"minAvailable": budget.spec.min_available, "maxUnavailable": budget.spec.max_unavailable}});
-    let remedy = Remedy::new(format!( "let PDB {} allow {disruptions} during the drain, and restore it \
+    let remedy = Remedy::new(format!(
+        "let PDB {} allow {disruptions} during the drain, and restore it \
             afterwards{}:",
         meta.name,
         gitops_reminder(operators_of::budget_reverted_by(budget))
@@ -371,9 +372,8 @@ fn blocking_budget_remedy(
         _ if entry.others.iter().all(|pod| pod.healthy) => {
             relax_budget_remedy(context, index, end, refused)
         }
-        _ => fix_unready_pods_remedy(entry, workload).with_command(
-            context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"]),
-        ),
+        _ => fix_unready_pods_remedy(entry, workload)
+            .with_command(context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"])),
     }
 }
 

@@ -1,12 +1,12 @@
 //! The causes of a workload's loss of pods, with one function per finding code.
 
-use crate::cluster::objects::WorkloadKind;
-use crate::document::script::Script;
 use crate::catalog::operators::owning_resource_of;
 use crate::checks::join_names;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::{Controller, Workload};
@@ -388,8 +388,10 @@ fn tolerations_values_key(context: &CheckContext<'_>, entry: &Workload<'_>) -> O
 /// Advises narrower tolerations, in the custom resource if one owns the Deployment.
 fn narrow_tolerations_remedy(context: &CheckContext<'_>, entry: &Workload<'_>) -> String {
     let (snapshot, key) = (context.snapshot, &entry.key);
-    let deployment =
-        snapshot.deployments.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::Deployment);
+    let deployment = snapshot
+        .deployments
+        .find(&key.namespace, &key.name)
+        .filter(|_| key.kind == WorkloadKind::Deployment);
     let owner = deployment.and_then(|it| owning_resource_of(snapshot, &it.metadata));
     let place = owner.map(|owner| format!(", in {owner}")).unwrap_or_default();
     format!("limit its tolerations to the taints that it needs{place}")

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::{new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Lease, Pod};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -208,14 +208,7 @@ fn check_leader_moves(context: &CheckContext<'_>) -> Vec<Finding> {
             .with_evidence(vec![format!("{} holds the lease, on {node}", row.holder)])
             .with_consequence("the controllers pause until then. Webhooks and APIs keep working")
             .with_remedy(Remedy::no_fix("nothing. To watch it:").with_command(
-                context.kubectl.inspect([
-                    "get",
-                    "lease",
-                    &row.lease,
-                    "-n",
-                    &row.namespace,
-                    "-w",
-                ]),
+                context.kubectl.inspect(["get", "lease", &row.lease, "-n", &row.namespace, "-w"]),
             ))
         })
         .collect()

@@ -54,8 +54,8 @@ pub mod workloads;
 use std::time::Duration;
 
 use crate::cluster::objects::WorkloadKind;
-use crate::document::action::PlanAction;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::action::PlanAction;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::kubectl::CommandBuilder;
@@ -199,7 +199,13 @@ fn is_terminating_or_gone(end: &RunState<'_>, candidate: CandidateId) -> bool {
 
 /// Returns whether `kubectl scale` supports the workload's kind.
 fn is_scalable(key: &WorkloadKey) -> bool {
-    matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController)
+    matches!(
+        key.kind,
+        WorkloadKind::Deployment
+            | WorkloadKind::StatefulSet
+            | WorkloadKind::ReplicaSet
+            | WorkloadKind::ReplicationController
+    )
 }
 
 /// Returns the sentence to append to advice that a GitOps controller would revert.

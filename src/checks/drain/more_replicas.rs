@@ -1,17 +1,17 @@
 //! Remedies that keep a workload available when a drain would evict all of its pods at once.
 
-use crate::cluster::objects::WorkloadKind;
-use crate::document::script::Script;
-use crate::kubernetes::workloads::find_autoscaler;
 use super::{CheckContext, gitops_reminder, is_scalable, operators, replacements};
 use crate::catalog::operators::{override_field_manager, replicas_reverted_by};
-use crate::checks::{create_pdb_command,  raise_min_replicas_remedy};
+use crate::checks::{create_pdb_command, raise_min_replicas_remedy};
 use crate::cluster::objects::OPENSHIFT_RELEASE_ANNOTATION;
-use crate::document::action::{PlanAction, PlanCommand, WaitCondition};
+use crate::cluster::objects::WorkloadKind;
+use crate::document::action::{PlanAction, WaitCondition};
 use crate::document::finding::{ExtraPod, Remedy};
+use crate::document::script::Script;
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 use crate::simulation::model::{Controller, Workload};
 
@@ -148,12 +148,10 @@ fn restart_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy {
         },
         PlanAction::Wait { targets: key.into(), condition: WaitCondition::RolledOut },
     ];
-    let script = actions.into_iter().map(|action| context.kubectl.script(action)).reduce(Script::then);
+    let script =
+        actions.into_iter().map(|action| context.kubectl.script(action)).reduce(Script::then);
     let remedy = Remedy::new(format!("restart {} on another node:", key.name));
-    Remedy {
-        extra_pod: Some(ExtraPod::Restart(key.clone())),
-        ..remedy.with_command(script)
-    }
+    Remedy { extra_pod: Some(ExtraPod::Restart(key.clone())), ..remedy.with_command(script) }
 }
 
 /// Advises scaling to `replicas` through the object that owns the replica count.
@@ -186,8 +184,7 @@ fn scale_remedy(
         serving::identify_component(snapshot, key).and_then(ServingComponent::replicas_key);
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
     let text = format!("{text}{}", gitops_reminder(replicas_reverted_by(snapshot, key)));
-    let scale =
-        context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
+    let scale = context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
     let remedy = match replacements::full_quota(context, key) {
         Some((name, raise)) => {
             Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))

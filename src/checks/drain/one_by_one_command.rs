@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::saturating_i64;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::kubectl::CommandBuilder;
@@ -159,16 +159,16 @@ fn rollout_target(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey>
                     owner.name.strip_suffix(hash.as_str())?.strip_suffix('-')?.to_owned()
                 }
             };
-            ("Deployment", deployment)
+            (WorkloadKind::Deployment, deployment)
         }
         WorkloadKind::StatefulSet => {
             let set = snapshot.stateful_sets.find(&row.namespace, &owner.name);
             let waits = set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
-            waits.then(|| ("StatefulSet", owner.name.clone()))?
+            waits.then(|| (WorkloadKind::StatefulSet, owner.name.clone()))?
         }
         _ => return None,
     };
-    Some(WorkloadKey { kind: kind.to_owned(), namespace: row.namespace.clone(), name })
+    Some(WorkloadKey { kind, namespace: row.namespace.clone(), name })
 }
 
 /// Returns how many replicas are Ready after the uncordon, if some never recover.
@@ -193,7 +193,7 @@ fn partial_ready_target(
         pods.iter().filter(|pod| !pod.is_ready() && !has_ready_sibling(pod, drained, &pods)),
     );
     let ready = saturating_i64(pods.len() - unready.len());
-    if kind == "StatefulSet" {
+    if *kind == WorkloadKind::StatefulSet {
         let desired = stateful_set::desired_replicas(snapshot.stateful_sets.find(namespace, name)?);
         let broken = unready.iter().any(|pod| !pod.is_starting());
         return (broken && ready < desired).then_some(ready);
@@ -227,7 +227,7 @@ mod tests {
     fn row(node: &str, kind: &str, owner: &str, pod: &str) -> EvictionRow {
         let mut row = evicted_row("app", owner, pod, "", &["x"]);
         row.node = node.to_owned();
-        row.owner = Some(OwnerInfo { kind: kind.to_owned(), name: owner.to_owned() });
+        row.owner = Some(OwnerInfo { kind: kind.into(), name: owner.to_owned() });
         row
     }
 

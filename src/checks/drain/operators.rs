@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::action::PlanAction;
 use crate::catalog::operators::{self, OperatorInfo, RemedyStep};
 use crate::checks::budgets::{budget_finding, format_threshold};
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Pod;
+use crate::document::action::PlanAction;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
@@ -178,7 +178,8 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
         );
         item.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
-        item.remedy.command = Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
+        item.remedy.command =
+            Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
     }
     Some(item)
 }

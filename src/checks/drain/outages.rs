@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::object_ref;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::{Harm, HarmClass};

@@ -1,12 +1,12 @@
 //! Checks on individual pods: those that nothing recreates, or that are slow to stop.
 
-use crate::cluster::objects::WorkloadKind;
-use crate::document::script::Script;
 use crate::catalog::operators::{self, OperatorInfo, Recreation};
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
+use crate::document::script::Script;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{FilterResult, KeepReason};
 use crate::kubernetes::workloads::Owner;

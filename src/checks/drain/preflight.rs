@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::document::action::{PlanAction, PlanCommand};
 use crate::checks::results::{GapGroup, build_header, not_assessed_findings, sort_findings};
 use crate::checks::{acceptance, control_plane, object_ref};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::AcceptRule;
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::conditional::ConditionalResult;
 use crate::document::drained_by::DrainedBy;
 use crate::document::finding::{Certainty, Finding, NotAssessed, Verdict};

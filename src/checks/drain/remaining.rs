@@ -1,7 +1,7 @@
 //! Counts the pods that a workload has left after the drain, and phrases the count for messages.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::saturating_i64;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::preflight::CountRange;
 use crate::simulation::ids::WorkloadId;
 use crate::simulation::model::Workload;

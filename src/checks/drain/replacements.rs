@@ -3,14 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
-use crate::document::script::Script;
 use crate::checks::join_names;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Remedy, Severity};
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
+use crate::document::script::Script;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{NodeSet, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
@@ -534,7 +534,6 @@ pub(super) fn pending_issue(
         } else if !uncordon && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key)
         } else if uncordon {
-            
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
                 .with_command(context.kubectl.uncordon(context.drained_nodes()))
                 .after_drain()

@@ -78,11 +78,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let configured = self.hooks.first().map(|hook| &hook.configured);
         let edit = configured.map(|configured| {
             let name = &configured.configuration.metadata.name;
-            context.kubectl.call([
-                "edit",
-                &configured.configuration_kind().to_lowercase(),
-                name,
-            ])
+            context.kubectl.call(["edit", &configured.configuration_kind().to_lowercase(), name])
         });
         Remedy::new(format!(
             "set failurePolicy of webhook {} to Ignore, drain, and set it back:",

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::{join_names, new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -76,9 +76,7 @@ pub fn volume_remedy(context: &CheckContext<'_>, entry: &Workload<'_>, uncordon:
             "uncordon the node as soon as you can, as the pod runs only where its volume is",
         )
         .with_alternative("move its volume, or add a node that can use it".to_owned())
-        .with_command(
-            context.kubectl.uncordon(nodes),
-        )
+        .with_command(context.kubectl.uncordon(nodes))
         .after_drain();
     }
     if let Some((claim, other)) = read_write_once_pod_conflict(context, entry) {
@@ -296,7 +294,8 @@ fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
         }
         let (key, node) = (&model.workloads[workload].key, model.node_of(candidate));
         // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
-        let severity = if key.kind == WorkloadKind::StatefulSet { Severity::AtRisk } else { Severity::Info };
+        let severity =
+            if key.kind == WorkloadKind::StatefulSet { Severity::AtRisk } else { Severity::Info };
         let item = new_finding(
             Code::LocalData,
             severity,

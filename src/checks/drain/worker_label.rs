@@ -82,16 +82,7 @@ pub(super) fn explain_worker_anti_affinity(
     ))
     .with_command(free.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
-        context.kubectl.call([
-            "patch",
-            kind,
-            name,
-            "-n",
-            namespace,
-            "--type=merge",
-            "-p",
-            &change,
-        ])
+        context.kubectl.call(["patch", kind, name, "-n", namespace, "--type=merge", "-p", &change])
     }));
 }
 

@@ -5,8 +5,8 @@
 //! Only a workload's first finding carries the severity of the loss. The others keep their own
 //! severity, which is often informational.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::{grade_by_frequency, new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::preflight::name_with_role;

@@ -1,17 +1,17 @@
 //! Suggests what to change before a failure. The command simulates each suggested command, and
 //! falls back to the words alone if it does not help.
 
-use crate::kubernetes::workloads;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::catalog::operators::replicas_reverted_by;
-use crate::checks::{ raise_min_replicas_remedy};
-use crate::document::action::{PlanAction, PlanCommand};
+use crate::checks::raise_min_replicas_remedy;
+use crate::document::action::{PlanAction, };
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
+use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::extra_pod::{self, ExtraPodMethod, can_add_pod};
+use crate::kubernetes::workloads::find_autoscaler;
+use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
 
 use super::FailureContext;
 use super::unreplaced::MODEL_KIND;
@@ -38,7 +38,7 @@ pub(super) fn remedies(
 fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> String {
     let name = &row.name;
     match row.cause {
-        _ if row.kind == MODEL_KIND => {
+        _ if row.kind.as_str() == MODEL_KIND => {
             format!("in GPUStack, run another replica of {name} on another worker")
         }
         Cause::Toleration if row.before > 1 => {
@@ -101,8 +101,7 @@ fn extra_replica_remedy(
     let part_key =
         serving::identify_component(snapshot, key).and_then(ServingComponent::replicas_key);
     let text = format!("run {replicas} replicas of {}{}:", row.name, gitops_reminder(context, key));
-    let scale =
-        context.kubectl.script( PlanAction::Scale { targets: key.into(), replicas });
+    let scale = context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
     Some(Remedy::new(text).with_command(scale).with_values_key(values_key))
 }

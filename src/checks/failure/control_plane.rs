@@ -1,6 +1,5 @@
 //! Reports what a node failure does to etcd, the API servers and the API's address.
 
-use crate::document::kubectl::CommandBuilder;
 use crate::checks::{control_plane, new_finding, object_ref};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
@@ -8,6 +7,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
+use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::control_plane::{ControlPlane, Datastore};
 
 use super::FailureContext;
@@ -42,7 +42,8 @@ pub fn fatal_node(snapshot: &Snapshot) -> Option<&str> {
     let fatal = nodes.find(|node| {
         let name = std::slice::from_ref(&node.metadata.name);
         let kubectl = CommandBuilder::default();
-        control_plane::evaluate_reboot(snapshot, Ok(&plane), name, &kubectl).verdict == Verdict::Unsafe
+        control_plane::evaluate_reboot(snapshot, Ok(&plane), name, &kubectl).verdict
+            == Verdict::Unsafe
     });
     fatal.map(|node| node.metadata.name.as_str())
 }

@@ -38,7 +38,8 @@ pub fn add_outlooks(
         return;
     }
     let baseline = Baseline::new(snapshot);
-    let request = FailureOptions { options, install, max_downtime: None, effort: Effort::default() };
+    let request =
+        FailureOptions { options, install, max_downtime: None, effort: Effort::default() };
     for node in nodes.into_iter().take(MAX_FAILURES) {
         let failure = super::assess(&baseline, std::slice::from_ref(&node), &request);
         if failure.not_assessed.iter().any(|gap| gap.affects_verdict) {
@@ -46,7 +47,8 @@ pub fn add_outlooks(
         }
         for component in components.iter_mut() {
             let losses = &component.loss_of_node;
-            if let Some(index) = losses.iter().position(|loss| loss.node == node && loss.left == 0) {
+            if let Some(index) = losses.iter().position(|loss| loss.node == node && loss.left == 0)
+            {
                 component.loss_of_node[index].outage = worst_row(&failure, component).map(outlook);
             }
         }
@@ -66,7 +68,10 @@ fn nodes_by_outages(components: &[ComponentPlacement]) -> Vec<String> {
 }
 
 /// Returns the workload's row. A workload with roles has several, of which the worst comes first.
-fn worst_row<'a>(failure: &'a NodeFailure, component: &ComponentPlacement) -> Option<&'a WorkloadRecovery> {
+fn worst_row<'a>(
+    failure: &'a NodeFailure,
+    component: &ComponentPlacement,
+) -> Option<&'a WorkloadRecovery> {
     failure.workloads.iter().find(|row| {
         row.goes_down()
             && row.kind == component.kind

@@ -1,9 +1,9 @@
 //! Grades each workload's loss in a node failure: `failure-stays-down`, `failure-outage`,
 //! `failure-fewer-replicas`, `quorum-lost`, `unmanaged-pod` and `job-interrupted`.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::drain::quorum;
 use crate::checks::{new_finding, object_ref};
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
@@ -32,7 +32,7 @@ pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Ve
         let grade = match recovery.kind {
             _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
             WorkloadKind::Job => Some(grade_job(recovery)),
-            BARE_POD_KIND => Some(grade_bare_pod(recovery)),
+            WorkloadKind::Pod => Some(grade_bare_pod(recovery)),
             _ if recovery.stays_down() => Some(grade_lasting(context, row, one_stays_down)),
             _ if recovery.goes_down() => Some(grade_outage(context, row)),
             _ => grade_fewer_replicas(context, recovery),
@@ -47,7 +47,7 @@ pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Ve
 fn is_user_visible_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     row.recovery.goes_down()
         && !row.may_be_restored
-        && !matches!(row.recovery.kind.as_str(), "Job" | BARE_POD_KIND)
+        && !matches!(row.recovery.kind, WorkloadKind::Job | WorkloadKind::Pod)
         && component_loss(context, &row.recovery) == LossImpact::ApiRequests
 }
 

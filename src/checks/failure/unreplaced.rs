@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::saturating_i64;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::Certainty;
 use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::preflight::CountRange;
@@ -29,7 +29,9 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
             continue;
         }
         match (pod.metadata.controller(), models::parse_model_pod(pod)) {
-            (Some(owner), _) if owner.kind == WorkloadKind::DaemonSet && owner.group() == "apps" => {
+            (Some(owner), _)
+                if owner.kind == WorkloadKind::DaemonSet && owner.group() == "apps" =>
+            {
                 *daemon_sets.entry(workload_key(&owner.kind, pod, &owner.name)).or_default() +=
                     i64::from(pod.is_ready());
             }
@@ -72,7 +74,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
 
 fn workload_key(kind: &str, pod: &Pod, name: &str) -> WorkloadKey {
     let namespace = pod.metadata.namespace.to_string();
-    WorkloadKey { kind: kind.to_owned(), namespace, name: name.to_owned() }
+    WorkloadKey { kind: kind.into(), namespace, name: name.to_owned() }
 }
 
 fn row(

@@ -1,13 +1,13 @@
 //! The findings of `rollout-preflight`: `rollout-stalls`, `rollout-rejected`,
 //! `rollout-breaks-spread`, and the outages that it shares with drains.
 
-use crate::document::script::Script;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::cluster::objects::Webhook;
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::pluralize;
+use crate::document::script::Script;
 use crate::document::seconds::DurationRange;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::is_kueue_or_worker_service;

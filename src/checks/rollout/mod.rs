@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
@@ -145,7 +145,7 @@ impl Assessment<'_> {
                 |meta: &&Meta| !matches!(scope, Scope::Namespace(it) if *it != *meta.namespace);
             keys.extend(self.snapshot.objects.metas(kind).filter(in_scope).map(|meta| {
                 WorkloadKey {
-                    kind: kind.info().kind.to_owned(),
+                    kind: kind.info().kind.into(),
                     namespace: meta.namespace.to_string(),
                     name: meta.name.clone(),
                 }
@@ -207,7 +207,7 @@ impl Assessment<'_> {
             self.gaps.insert(Gap::unread(what, missing).decisive())
         };
         for (kind, coverage) in workload_coverage(self.original, &scope) {
-            if let Some(missing) = coverage.err().filter(|_| kind.info().kind == own_kind) {
+            if let Some(missing) = coverage.err().filter(|_| kind.info().kind == own_kind.as_str()) {
                 add(format!("the update strategy of {name}"), &missing);
             }
         }
@@ -278,7 +278,7 @@ impl Assessment<'_> {
                     .downtime(rollout)
                     .filter(|_| fix.result.goes_down != Frequency::Never),
             }),
-            kind: key.kind,
+            kind: key.kind.to_string(),
             namespace: key.namespace,
             name: key.name,
         }
@@ -286,13 +286,16 @@ impl Assessment<'_> {
 
     fn add_rejected(&mut self, key: &WorkloadKey, why: &str) {
         self.findings.push(findings::rejected(key, why));
-        if !matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet) {
+        if !matches!(
+            key.kind,
+            WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet
+        ) {
             return;
         }
         let nodes = self.ready_before(key);
         let (ready, distinct) = (nodes.len(), BTreeSet::from_iter(&nodes).len());
         self.rows.push(RolloutRow {
-            kind: key.kind.clone(),
+            kind: key.kind.to_string(),
             namespace: key.namespace.clone(),
             name: key.name.clone(),
             strategy: String::new(),

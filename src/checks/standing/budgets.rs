@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators::{identify_manager, identify_operator};
 use crate::checks::budgets::{self, format_threshold, patch_pdb_command};
 use crate::checks::drain::operators;
 use crate::checks::{create_pdb_command, join_names, raise_min_replicas_remedy, saturating_i64};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{IntOrPercent, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::NotRead;
 use crate::document::codes::Code;
@@ -325,13 +325,7 @@ pub fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .with_consequence("the pods that it was written for are not protected")
         .with_remedy(new_remedy(
             "give it the labels of the pods that it should protect, or delete it",
-            Some(facts.kubectl.inspect([
-                "get",
-                "pods",
-                "-n",
-                &meta.namespace,
-                "--show-labels",
-            ])),
+            Some(facts.kubectl.inspect(["get", "pods", "-n", &meta.namespace, "--show-labels"])),
             None,
         ));
         Some(item)
@@ -478,7 +472,8 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
 
 /// Suggests patching the PDB so that it allows one eviction without adding replicas.
 fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> Remedy {
-    let has_scale = |key: &WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
+    let has_scale =
+        |key: &WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
     let bare = !review.covered.iter().any(|guarded| guarded.key.as_ref().is_some_and(has_scale));
     let (text, patch) = if bare {
         // A percentage or `maxUnavailable` needs an owner with a scale subresource.
@@ -495,7 +490,6 @@ fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) ->
     };
     new_remedy(text, Some(patch_pdb_command(facts.kubectl, review.budget, &patch)), None)
 }
-
 
 /// Reports PDBs whose status the disruption controller cannot compute.
 pub fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {

@@ -15,9 +15,9 @@ pub mod serving;
 pub mod spread;
 pub mod taints;
 
-use crate::document::script::Script;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::script::Script;
 
 use self::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_finding, object_ref};
@@ -119,13 +119,7 @@ fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -
 /// Builds the `kubectl scale` command for the workload.
 fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replicas: u32) -> Script {
     let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
-    facts.kubectl.call([
-        "scale",
-        &reference,
-        "-n",
-        namespace,
-        &format!("--replicas={replicas}"),
-    ])
+    facts.kubectl.call(["scale", &reference, "-n", namespace, &format!("--replicas={replicas}")])
 }
 
 /// Builds a remedy with an optional command and an optional Helm values key.

@@ -103,12 +103,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
     let Some(((state, _), pod)) = worst else {
         return new_remedy(
             "fix what keeps it from creating pods",
-            Some(facts.kubectl.inspect([
-                "describe",
-                &workload.kubectl_ref(),
-                "-n",
-                namespace,
-            ])),
+            Some(facts.kubectl.inspect(["describe", &workload.kubectl_ref(), "-n", namespace])),
             None,
         );
     };

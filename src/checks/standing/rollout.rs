@@ -3,12 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::rollout::crowding;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
 use crate::checks::{new_finding, object_ref, saturating_i64};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Pod};
-use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::gpustack::components::{ComponentId, LossImpact};

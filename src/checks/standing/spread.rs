@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::json;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::{join_names, saturating_i64};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, TopologySpreadConstraint};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -41,7 +41,10 @@ fn pods_by_node<'a>(workload: &WorkloadFacts<'a>) -> BTreeMap<&'a str, Vec<&'a P
 /// different role, such as a leader and its workers.
 fn are_interchangeable(workload: &WorkloadFacts<'_>) -> bool {
     workload.template.is_some()
-        || matches!(workload.key.kind, WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController)
+        || matches!(
+            workload.key.kind,
+            WorkloadKind::ReplicaSet | WorkloadKind::ReplicationController
+        )
 }
 
 /// Reports replicas that share a node when they could be spread more widely.
@@ -153,13 +156,7 @@ fn delete_one_pod_remedy(
     new_remedy(
         "delete one, so that its replacement is scheduled on another node:",
         chosen.map(|pod| {
-            facts.kubectl.call([
-                "delete",
-                "pod",
-                &pod.metadata.name,
-                "-n",
-                &workload.key.namespace,
-            ])
+            facts.kubectl.call(["delete", "pod", &pod.metadata.name, "-n", &workload.key.namespace])
         }),
         key,
     )

@@ -6,17 +6,16 @@ mod survival;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::checks::failure::outlook;
-use crate::document::budgets::BudgetsStatus;
-use crate::document::leases::LeasesStatus;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::budgets::BudgetView;
 use crate::document::codes::Code;
 use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, ObjectRef, Verdict};
 use crate::document::header::Header;
-use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
-use crate::document::placement::{ComponentPlacement, PlacementStatus};
+use crate::document::leases::LeaseStatus;
+use crate::document::phrasing::{pluralize};
+use crate::document::placement::{PlacementStatus};
 use crate::document::verify::{Verification, VerifyCheck};
-use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::gpustack::serving;
 use crate::kubernetes::control_plane::ControlPlane;
@@ -88,8 +87,8 @@ const AUTOSCALER_CHECK: (&str, &[Code]) = (
 /// The results of the commands that `verify` combines.
 struct Views {
     placement: PlacementStatus,
-    budgets: BudgetsStatus,
-    leases: LeasesStatus,
+    budgets: BudgetView,
+    leases: LeaseStatus,
     /// The findings of all three and of the cluster-wide checks, without duplicates.
     findings: Vec<Finding>,
 }
@@ -116,14 +115,22 @@ fn scoped_request(install: Option<&Install<'_>>, request: &ViewOptions) -> ViewO
 }
 
 /// Returns only the findings of [`assess`].
-pub fn findings(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &ViewOptions) -> Vec<Finding> {
+pub fn findings(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    request: &ViewOptions,
+) -> Vec<Finding> {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
     Views::assess(&facts, request).findings
 }
 
 /// Checks the install, or every workload if there is none.
-pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &ViewOptions) -> Verification {
+pub fn assess(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+    request: &ViewOptions,
+) -> Verification {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
     let Views { mut placement, budgets, leases, findings } = Views::assess(&facts, request);
@@ -139,9 +146,12 @@ pub fn assess(snapshot: &Snapshot, install: Option<&Install<'_>>, request: &View
     let mut checks = Vec::new();
     for workload in workloads {
         let objects = related_objects(&facts, workload);
-        let indexes = BTreeSet::from_iter(objects.iter().filter_map(|it| by_object.get(it)).flatten());
+        let indexes =
+            BTreeSet::from_iter(objects.iter().filter_map(|it| by_object.get(it)).flatten());
         let related = Vec::from_iter(indexes.into_iter().map(|index| &findings[*index]));
-        checks.extend(CHECKS.iter().filter_map(|(what, codes)| evaluate_check(&facts, workload, what, codes, &related, known)));
+        checks.extend(CHECKS.iter().filter_map(|(what, codes)| {
+            evaluate_check(&facts, workload, what, codes, &related, known)
+        }));
     }
     if request.whole_cluster {
         checks = condense_checks(checks);
@@ -284,14 +294,15 @@ fn condense_checks(checks: Vec<VerifyCheck>) -> Vec<VerifyCheck> {
     short
 }
 
-
 /// Evaluates one check for a workload. Returns `None` if the check does not apply.
 fn evaluate_check(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
     what: &'static str,
     codes: &[Code],
-    findings: &[&Finding], known: bool) -> Option<VerifyCheck> {
+    findings: &[&Finding],
+    known: bool,
+) -> Option<VerifyCheck> {
     let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
         // A single replica has no standby to take over, and needs no PDB.
@@ -312,7 +323,7 @@ fn evaluate_check(
         Code::ReplicasShareNode => several,
         _ => true,
     };
-    
+
     let component = match facts.whole_cluster {
         true => format!("{}/{}", workload.key.namespace, workload.key.name),
         false => workload.key.name.clone(),
@@ -332,7 +343,8 @@ fn evaluate_check(
         true => Ok(passing_evidence(facts, workload, codes[0])),
         false => Err("not all of it was read".to_owned()),
     };
-    let check = applies.then(|| check_row(component, (what, codes), shown, findings.iter().copied()));
+    let check =
+        applies.then(|| check_row(component, (what, codes), shown, findings.iter().copied()));
     check.filter(|check| !check.passed() || !is_waived(facts, workload, codes[0]))
 }
 
@@ -395,4 +407,3 @@ fn passing_evidence(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code
         _ => "no problem found".to_owned(),
     }
 }
-

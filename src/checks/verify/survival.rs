@@ -28,7 +28,7 @@ pub(super) fn summarize_workloads(placement: &PlacementStatus, known: bool) -> S
     let all = pluralize(placement.components.len(), "workload");
     let single = alone.iter().all(|component| component.desired == Some(1));
     let summary = match alone.len() {
-0 if none > 0 => {
+        0 if none > 0 => {
             "Each workload with a Ready replica keeps one when any one node fails".to_owned()
         }
         0 => "Every workload keeps a Ready replica when any one node fails".to_owned(),
@@ -58,11 +58,15 @@ pub(super) fn summarize_install(
     known: bool,
 ) -> (Option<bool>, String) {
     if !known {
-        return (None, "Cannot tell whether this installation survives the loss of a node".to_owned());
+        return (
+            None,
+            "Cannot tell whether this installation survives the loss of a node".to_owned(),
+        );
     }
     // NFD's garbage collector has one replica by design, and nothing waits for it.
     let collector = facts.workloads.iter().find(|it| it.id == Some(ComponentId::NfdGc));
-    let needed = placement.components.iter().filter(|it| collector.is_none_or(|gc| gc.key.name != it.name));
+    let needed =
+        placement.components.iter().filter(|it| collector.is_none_or(|gc| gc.key.name != it.name));
     let losses = Vec::from_iter(needed.clone().filter_map(|it| Some((it, it.fatal_loss()?))));
     let down = Vec::from_iter(needed.filter(|it| it.ready == 0).map(|it| it.name.clone()));
     let problem = if let Some(sentence) = describe_worst_loss(&losses) {

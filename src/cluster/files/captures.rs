@@ -17,9 +17,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, Meta, Node, Pod};
 use crate::cluster::snapshot::NotReadReason;
 

@@ -3,12 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use super::captures::has_kubelets;
 use crate::cluster::input_error::{InputError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::Meta;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Scope;
 
 /// Rejects names that start with `-`. kubectl would parse them as flags in a suggested command.
@@ -42,7 +42,8 @@ pub(super) fn has_owner_outside_namespaces(
 /// because most ReplicaSets belong to one.
 fn has_owner_of_kind(meta: &Meta, kind: Kind) -> bool {
     meta.owner_references.iter().any(|owner| {
-        owner.kind == kind.info().kind || kind == Kind::Deployment && owner.kind == WorkloadKind::ReplicaSet
+        owner.kind.as_str() == kind.info().kind
+            || kind == Kind::Deployment && owner.kind == WorkloadKind::ReplicaSet
     })
 }
 
@@ -63,7 +64,7 @@ pub(super) fn namespaces_lacking_owners(
         .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
     {
         if let Some(owner) =
-            pod.metadata.controller().filter(|owner| owner.kind == kind.info().kind)
+            pod.metadata.controller().filter(|owner| owner.kind.as_str() == kind.info().kind)
             && Kind::from_type_meta(&owner.api_version, &owner.kind) == Some(kind)
         {
             owners.insert((pod.metadata.namespace.as_str(), owner.name.as_str()));

@@ -150,7 +150,7 @@ pub struct OwnerReference {
     pub api_version: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub kind: WorkloadKind,
-/// Name of the owner, in the namespace of the owned object or cluster-scoped.
+    /// Name of the owner, in the namespace of the owned object or cluster-scoped.
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]
     pub name: String,
     #[serde(deserialize_with = "nullable", skip_serializing_if = "is_zero")]

@@ -4,6 +4,7 @@ use compact_str::CompactString;
 use serde::de::{SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
 
 use super::slim::slim;
@@ -122,7 +123,7 @@ impl Pod {
     pub fn is_mirror(&self) -> bool {
         self.metadata.annotations.contains_key("kubernetes.io/config.mirror")
             || match self.metadata.controller() {
-                Some(owner) => owner.kind == "Node",
+                Some(owner) => owner.kind == WorkloadKind::Node,
                 None => self.looks_like_kubeadm_static_pod(),
             }
     }

@@ -19,7 +19,11 @@ pub enum WorkloadKind {
     ReplicaSet,
     ReplicationController,
     Job,
-    /// Any other kind. Create it with `From`, which recognizes the kinds above.
+/// A pod without a controller, which is its own workload.
+Pod,
+/// The owner of a static pod.
+Node,
+/// Any other kind. Create it with `From`, which recognizes the kinds above.
     Other(String),
 }
 
@@ -32,6 +36,8 @@ impl WorkloadKind {
             Self::ReplicaSet => "ReplicaSet",
             Self::ReplicationController => "ReplicationController",
             Self::Job => "Job",
+Self::Pod => "Pod",
+Self::Node => "Node",
             Self::Other(name) => name,
         }
     }
@@ -52,6 +58,8 @@ impl From<&str> for WorkloadKind {
             "ReplicaSet" => Self::ReplicaSet,
             "ReplicationController" => Self::ReplicationController,
             "Job" => Self::Job,
+"Pod" => Self::Pod,
+"Node" => Self::Node,
             _ => Self::Other(name.to_owned()),
         }
     }

@@ -51,7 +51,8 @@ impl ExecutablePlan {
         let finishes =
             plan.outcome == DrainOutcome::Finishes && plan.certainty == Certainty::Certain;
         // Manual steps, a second drain and other programs need a person.
-        let needs_manual_step = plan.before.iter().any(|command| command.action.unattended_argv().is_none());
+        let needs_manual_step =
+            plan.before.iter().any(|command| command.action.unattended_argv().is_none());
         // Pods left in Terminating would need manual cleanup.
         let leaves_terminating_pods =
             drain.flags.skip_wait_for_delete_timeout != request.flags.skip_wait_for_delete_timeout;

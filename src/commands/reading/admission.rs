@@ -8,11 +8,11 @@ use std::time::Instant;
 use futures::StreamExt;
 use serde_json::{Value, json};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::dry_run_results::{CreationResult, DryRunResults, SkippedDryRun};
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::live::dry_run::{DryRun, DryRunOutcome};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{OwnerReference, Pod, PodSpec};
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
@@ -135,11 +135,11 @@ async fn send_dry_runs<'a>(
 
 /// Returns a key shared by pods with identical replacements: the namespace, the controller's kind
 /// and name, and for a StatefulSet the pod's name.
-fn replacement_key(pod: &Pod) -> (String, String, String, String) {
+fn replacement_key(pod: &Pod) -> (String, WorkloadKind, String, String) {
     let owner = pod.metadata.controller();
     let (kind, name) =
         owner.map(|owner| (owner.kind.clone(), owner.name.clone())).unwrap_or_default();
-    let own = if kind == "StatefulSet" { pod.metadata.name.clone() } else { String::new() };
+    let own = if kind == WorkloadKind::StatefulSet { pod.metadata.name.clone() } else { String::new() };
     (pod.metadata.namespace.to_string(), kind, name, own)
 }
 
@@ -239,7 +239,7 @@ mod tests {
     fn owner(kind: &str) -> OwnerReference {
         OwnerReference {
             api_version: "apps/v1".to_owned(),
-            kind: kind.to_owned(),
+            kind: kind.into(),
             name: "db".to_owned(),
             uid: "u".to_owned(),
             ..OwnerReference::default()

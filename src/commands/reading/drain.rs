@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::objects::PodSpec;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
@@ -211,8 +211,9 @@ async fn read_namespaced(
         evicted_namespaces
     } else {
         let pods = nodes.iter().flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten());
-        let daemons = pods
-            .filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet));
+        let daemons = pods.filter(|pod| {
+            pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
+        });
         let daemons = daemons.map(|pod| pod.metadata.namespace.to_string()).collect();
         read_lists(reader, snapshot, &[], &[(&[Kind::DaemonSet], &daemons)]).await?;
         namespaces_of_removed_pods(snapshot, nodes, flags)

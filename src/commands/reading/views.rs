@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use crate::checks::failure::outlook;
-use crate::cluster::live::ApiReader;
-use crate::commands::reading::all_kinds;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
+use crate::commands::reading::all_kinds;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{self, Installations};
 use crate::kubernetes::{host_ports, surge};
@@ -34,8 +34,8 @@ pub struct ReadSpec {
     /// Whether to read other pods that may hold a host port that a component needs.
     pub ports: bool,
     /// Whether the command simulates node failures, which needs nearly every kind.
-pub failures: bool,
-/// Whether to read all namespaces (`-A`).
+    pub failures: bool,
+    /// Whether to read all namespaces (`-A`).
     pub all_namespaces: bool,
     /// Whether to also read the cluster's control plane.
     pub include_control_plane: bool,
@@ -121,7 +121,7 @@ pub async fn read(
     {
         let all: Vec<_> = spec.all_workload_kinds().map(|kind| (kind, Scope::Cluster)).collect();
         reader.read(&all, &mut snapshot).await?;
-read_for_failures(&reader, &mut snapshot, spec).await?;
+        read_for_failures(&reader, &mut snapshot, spec).await?;
         print_request_stats(&reader);
         return Ok(snapshot);
     }
@@ -156,11 +156,16 @@ read_for_failures(&reader, &mut snapshot, spec).await?;
 
 /// Reads the rest of a cluster that is small enough for the simulation of node failures. The answer
 /// only lacks recovery times if some of it is forbidden.
-async fn read_for_failures(reader: &ApiReader, snapshot: &mut Snapshot, spec: &ReadSpec) -> Result<(), Failure> {
+async fn read_for_failures(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    spec: &ReadSpec,
+) -> Result<(), Failure> {
     if !outlook::is_simulated(snapshot) {
         return Ok(());
     }
-    let missing = spec.failure_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
+    let missing =
+        spec.failure_kinds().filter(|kind| !snapshot.objects.covered(*kind, &Scope::Cluster));
     let lists = Vec::from_iter(missing.map(|kind| (kind, Scope::Cluster)));
     Ok(reader.read(&lists, snapshot).await?)
 }

@@ -4,8 +4,8 @@ use std::fmt;
 
 use jiff::Timestamp;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::connect::flags::parse_go_duration;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Node, Pod, Volume};
 use crate::cluster::snapshot::Snapshot;
 
@@ -72,7 +72,8 @@ impl DrainerRule {
     /// Returns why the drainer does not evict the pod, or `None` if kubectl's filters decide.
     pub(super) fn exemption_for(self, snapshot: &Snapshot, pod: &Pod) -> Option<KeepReason> {
         let controller = pod.metadata.controller();
-        let is_daemon_set_pod = controller.is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet);
+        let is_daemon_set_pod =
+            controller.is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet);
         match self {
             Self::Accelerated => (!uses_gpu(pod)).then_some(KeepReason::NotSelected),
             _ if pod.is_finished() || pod.is_mirror() => None,

@@ -9,8 +9,8 @@ pub mod replica_set;
 mod spec;
 pub mod stateful_set;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::listing::Object;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{
     DaemonSet, Deployment, Job, OwnerReference, Pod, PodTemplate, ReplicaSet, StatefulSet,
 };
@@ -30,7 +30,7 @@ pub enum Owner<'a> {
     ReplicaSet {
         set: &'a ReplicaSet,
         /// `ReplicaSet` or `ReplicationController`.
-kind: &'static str,
+        kind: &'static str,
         /// The Deployment that owns the set.
         deployment: Option<&'a Deployment>,
     },
@@ -67,7 +67,7 @@ pub struct WorkloadKey {
 
 impl WorkloadKey {
     pub(crate) fn new(kind: &str, namespace: &str, name: &str) -> Self {
-        Self { kind: kind.to_owned(), namespace: namespace.to_owned(), name: name.to_owned() }
+        Self { kind: kind.into(), namespace: namespace.to_owned(), name: name.to_owned() }
     }
 
     /// Returns the key of a Deployment.
@@ -307,7 +307,7 @@ mod tests {
         for (version, kind, spec) in OWNERS {
             let (snapshot, pod) = (cluster(version, kind, "", spec), pod(version, kind, "u"));
             let owner = resolve_owner(&snapshot, &pod);
-            assert_eq!(owner.workload_key("n").unwrap().kind, kind);
+            assert_eq!(owner.workload_key("n").unwrap().kind.as_str(), kind);
             assert!(owner.template().is_some() && !owner.is_terminating(), "{kind}");
             let wanted = (kind != "DaemonSet").then_some(3);
             assert_eq!(

@@ -1,7 +1,7 @@
 //! Looks up the fields that several kinds of workload have in common.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::PodTemplate;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 
 use super::WorkloadKey;
@@ -25,12 +25,18 @@ pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
 pub fn pod_template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
     let (namespace, name) = (&key.namespace, &key.name);
     match key.kind {
-        WorkloadKind::Deployment => Some(&snapshot.deployments.find(namespace, name)?.spec.template),
-        WorkloadKind::ReplicaSet => Some(&snapshot.replica_sets.find(namespace, name)?.spec.template),
+        WorkloadKind::Deployment => {
+            Some(&snapshot.deployments.find(namespace, name)?.spec.template)
+        }
+        WorkloadKind::ReplicaSet => {
+            Some(&snapshot.replica_sets.find(namespace, name)?.spec.template)
+        }
         WorkloadKind::ReplicationController => {
             Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
         }
-        WorkloadKind::StatefulSet => Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template),
+        WorkloadKind::StatefulSet => {
+            Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template)
+        }
         WorkloadKind::Job => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
         _ => None,
     }

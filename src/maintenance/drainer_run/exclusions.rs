@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers::{Drainer, Exclusion};
 use crate::catalog::operators::{self, Recreation};
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -68,9 +68,7 @@ impl ExcludedNode<'_> {
             .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
             .with_remedy(
                 Remedy::new("if the node may be drained, remove the mark and check again:")
-                    .with_command(
-                        asked.request.kubectl.call([verb, "node", self.name, &removal]),
-                    ),
+                    .with_command(asked.request.kubectl.call([verb, "node", self.name, &removal])),
             )
     }
 }

@@ -10,7 +10,6 @@
 //! the data that goes with a deleted node, `summary` builds the result, and `preparation` searches
 //! for commands that let the run finish.
 
-
 mod exclusions;
 mod kured;
 mod local_claims;
@@ -23,7 +22,6 @@ use std::time::Duration;
 
 use typed_arena::Arena;
 
-use crate::simulation::apply::{self, node_pool, scheduler};
 use crate::catalog::drainers::{
     self, Drainer, NewNodeTiming, OldNodeFate, PodSelection, TimeoutAction,
 };
@@ -39,6 +37,7 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainPreflight, EvictionRow, PodAction};
 use crate::gpustack::install::Installations;
 use crate::remediation;
+use crate::simulation::apply::{self, node_pool, scheduler};
 use crate::simulation::baseline::Baseline;
 
 /// Parameters of the run to simulate.

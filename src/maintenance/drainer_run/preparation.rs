@@ -197,7 +197,7 @@ impl CandidatePlan {
             way.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
         append_missing(&mut self.costs, quorums.collect());
         let before = append_missing(&mut self.before, way.before);
-        
+
         // Undo the changes in reverse order.
         let mut after = way.after;
         append_missing(&mut after, std::mem::take(&mut self.after));

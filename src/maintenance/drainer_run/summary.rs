@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use typed_arena::Arena;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::drainers::{
     self, Drainer, DrainerSetting, NewNodeTiming, OldNodeFate, PdbPrecondition, PodSelection,
 };
@@ -12,6 +11,7 @@ use crate::checks::budgets::format_threshold;
 use crate::checks::drain::sequence::FindingCollector;
 use crate::checks::results::build_header;
 use crate::checks::{new_finding, object_ref, saturating_i64};
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
@@ -22,11 +22,10 @@ use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, NodeResult, PodAction};
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{self, FilterResult, KeepReason, WaitReason};
-use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
-use crate::simulation::apply::{node_pool, scheduler};
 use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
+use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
 use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured};
-use crate::remediation;
+use crate::simulation::apply::{node_pool, scheduler};
 use crate::simulation::baseline::Baseline;
 use crate::simulation::successor::original_name;
 use crate::text::shell::shell_quote;
@@ -96,10 +95,7 @@ pub(super) fn build_document(
         tally.add_unknowns(&turn.document);
     }
     let lost = match drainer.loses_local_data() && refusing.is_empty() {
-        true => local_claims(
-            end.snapshot,
-            &drainer.eligible_nodes(end.snapshot, &request.nodes),
-        ),
+        true => local_claims(end.snapshot, &drainer.eligible_nodes(end.snapshot, &request.nodes)),
         false => BTreeSet::new(),
     };
     findings.extend(lost.iter().map(|claim| lost_data_finding(drainer, claim)));
@@ -313,7 +309,9 @@ fn evicted_daemon_sets(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Strin
     let owners = pods
         .filter(|pod| !drain::tolerates_karpenter_taint(pod))
         .filter_map(|pod| pod.metadata.controller());
-    let sets = owners.filter(|owner| owner.kind == WorkloadKind::DaemonSet).map(|owner| owner.name.clone());
+    let sets = owners
+        .filter(|owner| owner.kind == WorkloadKind::DaemonSet)
+        .map(|owner| owner.name.clone());
     sets.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
@@ -425,7 +423,8 @@ fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String
     let mut best = (pending.len(), 0);
     for number in 1..=MAX_EXTRA_NODES {
         node_pool::add_node_like(&mut more, old, &asked.request.nodes);
-        let rest = scheduler::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena, 0).baseline;
+        let rest = scheduler::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena, 0)
+            .baseline;
         let still = left(rest.snapshot()).len();
         if still < best.0 {
             best = (still, number);

@@ -19,11 +19,11 @@ use std::rc::Rc;
 
 use typed_arena::Arena;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::checks::drain::one_by_one;
 use crate::checks::drain::preflight::{self, DrainRequest, EvaluationOptions};
 use crate::cluster::objects::PodDisruptionBudget;
+use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::preflight::{DrainPreflight, EvictionRow, PodAction};
 use crate::gpustack::install::Installations;
@@ -430,8 +430,12 @@ impl<'a> Search<'a> {
     pub fn is_possible_given_capacity(&self, change: &Change) -> bool {
         let baseline = &self.clusters.baseline;
         match change {
-            Change::Scale(workload, more) => replicas::added_pods(baseline, workload, *more).is_ok(),
-            Change::Restart(workload) => restart::check(baseline, workload, &self.request.nodes).is_ok(),
+            Change::Scale(workload, more) => {
+                replicas::added_pods(baseline, workload, *more).is_ok()
+            }
+            Change::Restart(workload) => {
+                restart::check(baseline, workload, &self.request.nodes).is_ok()
+            }
             _ => false,
         }
     }

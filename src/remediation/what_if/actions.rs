@@ -79,7 +79,10 @@ mod tests {
         vec![
             PlanAction::Cordon(names.clone()),
             PlanAction::Uncordon(names.clone()),
-            PlanAction::Restart { targets: targets.clone(), field_manager: rng.bool().then_some("flux") },
+            PlanAction::Restart {
+                targets: targets.clone(),
+                field_manager: rng.bool().then_some("flux"),
+            },
             PlanAction::UndoRollout(targets.clone()),
             PlanAction::Scale { targets: targets.clone(), replicas: rng.i64(0..100) },
             PlanAction::Patch { object: object.clone(), patch: json!({"spec": random_name(rng)}) },
@@ -88,7 +91,11 @@ mod tests {
             PlanAction::StartDeletion(object.clone()),
             PlanAction::WaitDetached(names.clone()),
             PlanAction::DeleteNodes(names),
-            PlanAction::Annotate { object: object.clone(), key: "a/b", value: rng.bool().then_some("") },
+            PlanAction::Annotate {
+                object: object.clone(),
+                key: "a/b",
+                value: rng.bool().then_some(""),
+            },
             PlanAction::CreateBudget { object: object.clone(), selector: random_name(rng) },
             PlanAction::Delete(object),
             wait(WaitCondition::ReadyReplicas(rng.i64(0..100))),

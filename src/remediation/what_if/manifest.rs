@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::simulation::apply::normalize::normalize_spec;
-use crate::simulation::apply::edit::has_fields_of;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{
     DigestedTemplate, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, SETS_REPLICAS, from_json,
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
+use crate::kubernetes::workloads::find_autoscaler;
+use crate::simulation::apply::edit::has_fields_of;
+use crate::simulation::apply::normalize::normalize_spec;
 
-use crate::simulation::apply::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
 use super::{patch, validation};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, read_template_fields, str_or_empty};
 
 /// API versions that no supported server has.
 const REMOVED_VERSIONS: [&str; 6] = [
@@ -193,8 +193,7 @@ fn merge_with_current(
     patch::merge_manifest(edit.kind, &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     // The autoscaler restores the replicas that the manifest overwrites.
-    if find_autoscaler(snapshot, &edit.workload_key()).is_some()
-        && object["spec"]["replicas"] != 0
+    if find_autoscaler(snapshot, &edit.workload_key()).is_some() && object["spec"]["replicas"] != 0
     {
         json_patch::merge(&mut object, &json!({"spec": {"replicas": replicas}}));
     }
@@ -231,9 +230,8 @@ pub(super) fn has_whole_template(manifest: &ObjectEdit) -> bool {
 
 /// Returns whether the new template lacks a field that the old one has.
 pub(super) fn omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
-    let json = |template: &PodTemplate| {
-        normalize_spec(&from_json(&template.spec).unwrap_or_default())
-    };
+    let json =
+        |template: &PodTemplate| normalize_spec(&from_json(&template.spec).unwrap_or_default());
     !has_fields_of(&json(new), &json(old))
 }
 

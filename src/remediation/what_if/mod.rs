@@ -8,7 +8,6 @@
 //!
 //! A snapshot holds only the fields that affect a drain, so all stages work on those fields.
 
-
 mod actions;
 mod input;
 mod kubectl;
@@ -17,11 +16,10 @@ mod patch;
 mod staging;
 mod validation;
 
-
 pub use actions::{apply_actions, is_simulatable_change};
 
-use crate::simulation::apply::apply;
 use crate::cluster::snapshot::{Assumption, Snapshot};
+use crate::simulation::apply::apply;
 
 use input::ManifestCache;
 use kubectl::KubectlCommand;
@@ -62,8 +60,9 @@ impl Invocation {
                 })?;
             } else {
                 for line in kubectl::split_commands(given) {
-                    snapshot =
-                        KubectlCommand::from_line(&line).and_then(|it| self.run_command(snapshot, it, seed, &mut skipped)).map_err(|why| {
+                    snapshot = KubectlCommand::from_line(&line)
+                        .and_then(|it| self.run_command(snapshot, it, seed, &mut skipped))
+                        .map_err(|why| {
                             format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
                         })?;
                 }
@@ -108,7 +107,8 @@ impl Invocation {
     fn run_command(
         &self,
         snapshot: Snapshot,
-        command: KubectlCommand, seed: usize,
+        command: KubectlCommand,
+        seed: usize,
         skipped: &mut SkippedObjects,
     ) -> Result<Snapshot, String> {
         match kubectl::evaluate(&snapshot, command, self)? {
@@ -119,7 +119,6 @@ impl Invocation {
         }
     }
 }
-
 
 /// Applies manifests. A snapshot does not tell what the previous manifests said, so the seeds
 /// alternate between the two possible outcomes (see [`OmittedFields`]).

@@ -223,4 +223,3 @@ fn in_server_order(merged: Vec<Value>, old: &[Value], patch: &[&Value], key: &st
     ordered.extend(untouched);
     ordered
 }
-

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::rollout::Change;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::rollout::{Rollout, Workload};
 
-use crate::simulation::apply::{self, rollout};
-use crate::simulation::apply::edit::ObjectEdit;
 use super::kubectl::{self, Effect, KubectlCommand};
 use super::manifest::{self, Manifests, OmittedFields, SkippedObjects};
 use super::{Invocation, input, validation};
+use crate::simulation::apply::edit::ObjectEdit;
+use crate::simulation::apply::{self, rollout};
 
 impl Invocation {
     /// Stores all changes as if they were applied at once, and returns the rollouts that follow.
@@ -32,8 +32,9 @@ impl Invocation {
                 continue;
             }
             for line in kubectl::split_commands(given) {
-                let staged =
-                    KubectlCommand::from_line(&line).and_then(|command| kubectl::effect(&staging.snapshot, command, self)).and_then(|it| match it {
+                let staged = KubectlCommand::from_line(&line)
+                    .and_then(|command| kubectl::effect(&staging.snapshot, command, self))
+                    .and_then(|it| match it {
                         Effect::Edits(edits) => staging.store(edits),
                         Effect::Apply(manifests) => staging.apply(&manifests),
                     });

@@ -35,7 +35,7 @@ const CLUSTER: &str = "
 
 fn apply_changes(changes: &[&str]) -> Result<Snapshot, String> {
     let changes: Vec<String> = changes.iter().map(|change| (*change).to_owned()).collect();
-    apply_commands(snapshot(CLUSTER), &changes, 0)
+    Invocation::default().apply(snapshot(CLUSTER), &changes, 0)
 }
 
 /// Returns the Ready pods on each node, and the evictions that the PDB of web allows.
@@ -130,7 +130,7 @@ fn a_scale_down_keeps_the_pod_that_a_replica_set_keeps() {
         cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
         let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
         let names = (0..8).map(|draw| {
-            let after = apply_commands(cluster.clone(), &changes, draw).unwrap();
+            let after = Invocation::default().apply(cluster.clone(), &changes, draw).unwrap();
             after.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
         });
         Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
@@ -308,7 +308,7 @@ fn a_resumed_deployment_rolls_out_its_changed_template() {
 #[test]
 fn a_restart_stalls_without_room_for_the_surge_pod() {
     let restart =
-        |cluster: &str| apply_commands(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
+        |cluster: &str| Invocation::default().apply(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
     let quota = "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
         spec: {hard: {pods: '2'}}, status: {used: {pods: '2'}}}";
     assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeded quota"));
@@ -329,7 +329,7 @@ fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
             {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
             CLUSTER.replace("containers:", volume)
         );
-        apply_commands(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
+        Invocation::default().apply(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
     };
     assert!(restart("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data"));
     assert_eq!(restart("ReadWriteMany"), Ok(()));
@@ -367,7 +367,7 @@ fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
         &CLUSTER.replace("containers:", "tolerations: [{key: a, operator: Exists}], containers:"),
     );
     let outcome = |seed| {
-        let after = apply_commands(cluster.clone(), &changes, seed).unwrap();
+        let after = Invocation::default().apply(cluster.clone(), &changes, seed).unwrap();
         let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
         (spec.tolerations.len(), after.pods.loaded_on_node("n2").count())
     };
@@ -388,7 +388,7 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
         &String::from_iter((0..25).map(|it| deployment(&format!("app{it}"), 1, ""))),
     );
     let path = directory.path().to_str().unwrap();
-    let after = apply_commands(
+    let after = Invocation::default().apply(
         snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")),
         &[path.to_owned()],
         0,

@@ -5,12 +5,11 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 use crate::cluster::kinds::Kind;
-use crate::cluster::objects::{LabelSelector, QuantityText, StringMap, from_json};
+use crate::cluster::objects::{LabelSelector, StringMap, from_json};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::selectors;
+use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 
 use crate::simulation::apply::edit::{ObjectEdit, array_items, str_or_empty};
 
@@ -157,9 +156,6 @@ fn without_field(list: &[Value], field: &str) -> Vec<Value> {
     }
     list
 }
-
-
-
 
 fn validation_errors(kind: Kind, object: &Value) -> Vec<String> {
     let mut problems = Validator::default();

@@ -206,7 +206,11 @@ fn group_by_workload(doc: &DrainPreflight, rows: &[&EvictionRow]) -> Vec<LaneWor
 fn workload_name(row: &EvictionRow) -> &str {
     let Some(owner) = &row.owner else { return &row.pod };
     match owner.name.rsplit_once('-') {
-        Some((parent, hash)) if owner.kind == WorkloadKind::ReplicaSet && is_template_hash(hash) => parent,
+        Some((parent, hash))
+            if owner.kind == WorkloadKind::ReplicaSet && is_template_hash(hash) =>
+        {
+            parent
+        }
         _ => &owner.name,
     }
 }
@@ -222,7 +226,7 @@ fn owns(loss: &WorkloadLoss, row: &EvictionRow) -> bool {
     let parent = name.rsplit_once('-').map(|(parent, _)| parent);
     let through_replica_set = kind == "ReplicaSet" && loss.kind != WorkloadKind::StatefulSet;
     loss.namespace == row.namespace
-        && (loss.kind == kind && loss.name == *name
+        && (loss.kind.as_str() == kind && loss.name == *name
             || through_replica_set && parent == Some(loss.name.as_str()))
 }
 

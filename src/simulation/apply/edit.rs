@@ -7,8 +7,6 @@ use crate::cluster::objects::{Meta, PodTemplate, from_json};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
 
-
-
 /// The new state of an object.
 #[derive(Clone, Debug)]
 pub struct ObjectEdit {
@@ -40,7 +38,7 @@ impl ObjectEdit {
     /// Returns the object's name as a workload.
     pub fn workload_key(&self) -> WorkloadKey {
         WorkloadKey {
-            kind: self.kind.info().kind.to_owned(),
+            kind: self.kind.info().kind.into(),
             namespace: self.namespace.clone(),
             name: self.name.clone(),
         }
@@ -57,8 +55,7 @@ impl ObjectEdit {
     pub fn sets_unread_template_field(&self) -> bool {
         let template = self.object.as_ref().and_then(|object| object.pointer("/spec/template"));
         template.is_some_and(|template| {
-            read_template_fields(template)
-                .is_some_and(|read| !has_fields_of(&read, template))
+            read_template_fields(template).is_some_and(|read| !has_fields_of(&read, template))
         })
     }
 }

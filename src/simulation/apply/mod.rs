@@ -25,11 +25,11 @@ pub mod scheduler;
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::WorkloadKind;
-use crate::kubernetes::workloads::find_autoscaler;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::find_autoscaler;
 use crate::kubernetes::workloads::{self, WorkloadKey, job};
 
 use crate::simulation::rollout::{Rollout, Workload};
@@ -44,11 +44,7 @@ const MAX_REPLICAS: i64 = 2_000;
 ///
 /// # Errors
 /// Fails if the outcome cannot be simulated, for example because a rollout may stall.
-pub fn apply(
-    old: Snapshot,
-    edits: Vec<ObjectEdit>,
-    seed: usize,
-) -> Result<Snapshot, String> {
+pub fn apply(old: Snapshot, edits: Vec<ObjectEdit>, seed: usize) -> Result<Snapshot, String> {
     if edits.is_empty() {
         return Ok(old);
     }
@@ -73,8 +69,6 @@ pub fn apply(
     move_leases(&old, &mut new);
     Ok(new)
 }
-
-
 
 /// Stores edits, and lets all controllers react except those of the affected workloads, which it
 /// returns.
@@ -176,7 +170,7 @@ fn affected_workloads(old: &Snapshot, edits: &[ObjectEdit]) -> BTreeSet<Workload
 fn clamp_replicas(new: &mut Snapshot, edit: &ObjectEdit) -> Option<WorkloadKey> {
     let target = new.autoscalers.find(&edit.namespace, &edit.name)?.spec.scale_target_ref.clone();
     let key =
-        WorkloadKey { kind: target.kind, namespace: edit.namespace.clone(), name: target.name };
+        WorkloadKey { kind: target.kind.into(), namespace: edit.namespace.clone(), name: target.name };
     let replicas = within_autoscaler_bounds(new, &key, workloads::desired_replicas(new, &key)?);
     pods::set_replicas(new, &key, replicas);
     Some(key)
@@ -191,10 +185,12 @@ fn within_autoscaler_bounds(snapshot: &Snapshot, key: &WorkloadKey, replicas: i6
     replicas.clamp(min, scaler.spec.max_replicas.max(min))
 }
 
-
 /// Fails if another controller would revert the new number of replicas, or if it is too large.
 fn check_replicas(old: &Snapshot, new: &mut Snapshot, key: &WorkloadKey) -> Result<(), String> {
-    let set = old.replica_sets.find(&key.namespace, &key.name).filter(|_| key.kind == WorkloadKind::ReplicaSet);
+    let set = old
+        .replica_sets
+        .find(&key.namespace, &key.name)
+        .filter(|_| key.kind == WorkloadKind::ReplicaSet);
     if let Some(owner) = set.and_then(|set| set.metadata.controller()) {
         let (kind, name) = (&owner.kind, &owner.name);
         return Err(format!("{kind} {name} writes its ReplicaSets back: change that"));
@@ -224,7 +220,6 @@ fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> i64 {
         None => workloads::desired_replicas(snapshot, key).unwrap_or(0),
     }
 }
-
 
 /// Hands each lease of a deleted pod to another Ready pod of the same workload.
 fn move_leases(old: &Snapshot, new: &mut Snapshot) {

@@ -1,8 +1,5 @@
 //! Adds and retires nodes to simulate the replacement of a node pool.
 
-
-
-
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -56,7 +53,8 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         snapshot.objects.csi_nodes.upsert_all(vec![drivers]);
     }
     let everywhere = |pod: &&Pod| {
-        pod.is_mirror() || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
+        pod.is_mirror()
+            || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
     };
     let pods: Vec<Pod> = snapshot
         .pods
@@ -97,7 +95,3 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     let leaving = leaving.collect();
     snapshot.objects.nodes.upsert_all(leaving);
 }
-
-
-
-

@@ -66,7 +66,7 @@ pub(super) fn reconcile(old: &Snapshot, new: &mut Snapshot, name: &str) -> Resul
         }
     }
     node.spec.taints = taints.into();
-sync_cordon_taint(&mut node);
+    sync_cordon_taint(&mut node);
     new.objects.nodes.upsert(node);
     Ok(())
 }

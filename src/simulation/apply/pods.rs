@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::slice;
 
-
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::listing::Listing;
+use crate::cluster::objects::WorkloadKind;
 
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
@@ -42,9 +41,7 @@ pub(super) fn scale(
     if missing > 0 {
         let model = match before.first() {
             Some(pod) => pending_copy(new, pod),
-            None => {
-                first_pod(new, key, template)
-            }
+            None => first_pod(new, key, template),
         };
         if wanted > before.len() {
             quotas::check_room(new, key, &model, missing)?;
@@ -133,7 +130,9 @@ pub fn set_replicas(snapshot: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
             }
         }
         WorkloadKind::ReplicaSet => set_size(&mut objects.replica_sets, key, replicas),
-        WorkloadKind::ReplicationController => set_size(&mut objects.replication_controllers, key, replicas),
+        WorkloadKind::ReplicationController => {
+            set_size(&mut objects.replication_controllers, key, replicas)
+        }
         _ => {}
     }
 }
@@ -145,9 +144,13 @@ fn set_size(sets: &mut Listing<ReplicaSet>, key: &WorkloadKey, replicas: i64) {
     }
 }
 
-
 /// Creates up to `count` Pending copies of `model`.
-fn create(snapshot: &mut Snapshot, key: &WorkloadKey, model: &Pod, count: usize) -> Result<(), String> {
+fn create(
+    snapshot: &mut Snapshot,
+    key: &WorkloadKey,
+    model: &Pod,
+    count: usize,
+) -> Result<(), String> {
     add_if_admitted(snapshot, new_pods(snapshot, key, model, count))
 }
 
@@ -177,16 +180,13 @@ pub fn new_pods(snapshot: &Snapshot, key: &WorkloadKey, model: &Pod, count: usiz
 }
 
 /// Adds pods of one template, if admission allows them.
-pub(super) fn add_if_admitted(snapshot: &mut Snapshot,
-    pods: Vec<Pod>,
-) -> Result<(), String> {
+pub(super) fn add_if_admitted(snapshot: &mut Snapshot, pods: Vec<Pod>) -> Result<(), String> {
     if let Some(pod) = pods.first() {
         admission::check_pod_creation(snapshot, pod)?;
     }
     replace(snapshot, &[], pods);
     Ok(())
 }
-
 
 /// Returns a pending pod like an existing one, which shows what webhooks add to the template.
 pub fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
@@ -233,7 +233,7 @@ pub(super) fn owner_reference(kind: &str, name: &str, uid: &str) -> OwnerReferen
     };
     OwnerReference {
         api_version: api_version.to_owned(),
-        kind: kind.to_owned(),
+        kind: kind.into(),
         name: name.to_owned(),
         uid: uid.to_owned(),
         controller: true,
@@ -269,16 +269,20 @@ pub(super) fn next_replica_set(snapshot: &Snapshot, key: &WorkloadKey) -> Option
 
 /// Sets the size of each ReplicaSet of these Deployments to its number of active pods.
 pub fn resize_replica_sets(snapshot: &mut Snapshot, keys: &[WorkloadKey]) {
-    let owners = keys.iter().map(|key| (key.namespace.as_str(), key.kind.as_str(), key.name.as_str()));
+    let owners =
+        keys.iter().map(|key| (key.namespace.as_str(), key.kind.as_str(), key.name.as_str()));
     let owners = BTreeSet::from_iter(owners);
     let mut resized = Vec::new();
     for namespace in BTreeSet::from_iter(keys.iter().map(|key| key.namespace.as_str())) {
         let sizes = replica_set_sizes(snapshot, namespace);
         for set in snapshot.replica_sets.loaded_in_namespace(namespace) {
             let owner = set.metadata.controller();
-            if owner.is_some_and(|it| owners.contains(&(namespace, it.kind.as_str(), it.name.as_str()))) {
+            if owner
+                .is_some_and(|it| owners.contains(&(namespace, it.kind.as_str(), it.name.as_str())))
+            {
                 let mut set = set.clone();
-                set.spec.replicas = Some(sizes.get(set.metadata.name.as_str()).copied().unwrap_or(0));
+                set.spec.replicas =
+                    Some(sizes.get(set.metadata.name.as_str()).copied().unwrap_or(0));
                 resized.push(set);
             }
         }
@@ -289,8 +293,12 @@ pub fn resize_replica_sets(snapshot: &mut Snapshot, keys: &[WorkloadKey]) {
 /// Counts the active pods of each ReplicaSet in a namespace.
 fn replica_set_sizes<'a>(snapshot: &'a Snapshot, namespace: &str) -> BTreeMap<&'a str, i64> {
     let mut sizes = BTreeMap::new();
-    for pod in snapshot.pods.loaded_in_namespace(namespace).filter(|pod| replica_set::is_active(pod)) {
-        if let Some(owner) = pod.metadata.controller().filter(|it| it.kind == WorkloadKind::ReplicaSet) {
+    for pod in
+        snapshot.pods.loaded_in_namespace(namespace).filter(|pod| replica_set::is_active(pod))
+    {
+        if let Some(owner) =
+            pod.metadata.controller().filter(|it| it.kind == WorkloadKind::ReplicaSet)
+        {
             *sizes.entry(owner.name.as_str()).or_default() += 1;
         }
     }

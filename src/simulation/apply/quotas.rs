@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::kubernetes::workloads::WorkloadKey;
 use crate::cluster::objects::{Pod, QuantityText, ResourceQuota};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::quantity::Quantity;
+use crate::kubernetes::workloads::WorkloadKey;
 
 /// Charges the quotas of `new` for the pods that were created or deleted since `old`.
 pub(super) fn update_usage(old: &Snapshot, new: &mut Snapshot) {

@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 use std::{fmt, slice};
 
-use crate::document::gap::Gap;
 use crate::cluster::objects::{Pod, PodTemplate, from_json};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::gap::Gap;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
@@ -37,10 +37,7 @@ pub fn requested(
 }
 
 /// Compares the fields of templates that snapshots hold, as the API server stores them.
-pub fn same_template(
-    one: &PodTemplate,
-    other: &PodTemplate,
-) -> bool {
+pub fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
     one == other || stored(one) == stored(other)
 }
 
@@ -141,5 +138,3 @@ fn failure_cause(result: RunResult, pods: usize) -> Option<FailureCause> {
     let is_harmless = result.outdated == 0 && before <= result.nodes.len() && before < pods;
     result.stall.filter(|_| !is_harmless).map(FailureCause::Stalls)
 }
-
-

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::workloads::{WorkloadKey, stateful_set};
 

@@ -70,7 +70,10 @@ pub fn schedule_replicas<'a>(
 ///
 /// # Errors
 /// Fails if a pod preempts others.
-pub(super) fn schedule_without_preemption(snapshot: &mut Snapshot, seed: usize) -> Result<(), String> {
+pub(super) fn schedule_without_preemption(
+    snapshot: &mut Snapshot,
+    seed: usize,
+) -> Result<(), String> {
     if pending_pods(snapshot).next().is_none() {
         return Ok(());
     }
@@ -119,7 +122,6 @@ fn pick_node(placement: &Placement<'_>, pod: &Pod, seed: usize) -> Option<NodeId
     nodes.iter().nth(seed.checked_rem(nodes.len())?)
 }
 
-
 /// Binds a pod to the given node if it fits there. It starts if the node is Ready.
 pub(super) fn bind_if_it_fits(placement: &Placement<'_>, pod: &mut Pod, node: &str) {
     if let Some(id) = placement.node_id(node)
@@ -167,4 +169,3 @@ fn controller_key(pod: &Pod) -> Option<ControllerKey<'_>> {
     let owner = pod.metadata.controller()?;
     Some((pod.metadata.namespace.as_str(), &owner.kind, &owner.name))
 }
-

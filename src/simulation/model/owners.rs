@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Deployment, Pod, PodSpec, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Scope;
@@ -67,7 +67,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         role: Option<&'a str>,
     ) -> WorkloadId {
         let candidate = &self.scope.candidates[index];
-        let alone = key.kind == BARE_POD_KIND;
+        let alone = key.kind == WorkloadKind::Pod;
         let workload = Workload {
             key,
             role,
@@ -225,12 +225,12 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         match meta.controller() {
             Some(reference) => {
                 let key = candidate.owner.workload_key(&meta.namespace)?;
-                Some((reference.kind.clone(), reference.name.clone(), key))
+                Some((reference.kind.to_string(), reference.name.clone(), key))
             }
             None => models::is_recreated_in_place(self.scope.snapshot, candidate.pod).then(|| {
-                let (kind, name) = (BARE_POD_KIND.to_owned(), meta.name.clone());
+                let (kind, name) = (WorkloadKind::Pod, meta.name.clone());
                 let namespace = meta.namespace.to_string();
-                (kind.clone(), name.clone(), WorkloadKey { kind, namespace, name })
+                (kind.to_string(), name.clone(), WorkloadKey { kind, namespace, name })
             }),
         }
     }
@@ -279,7 +279,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             // Without the Deployment, neither the other pods of a rollout nor the GPUStack
             // component can be identified.
             Owner::ReplicaSet { set, deployment: None, .. } => {
-                let parent = set.metadata.controller().filter(|parent| parent.kind == WorkloadKind::Deployment);
+                let parent = set
+                    .metadata
+                    .controller()
+                    .filter(|parent| parent.kind == WorkloadKind::Deployment);
                 match parent.map(|parent| {
                     self.scope.snapshot.deployments.get(&set.metadata.namespace, &parent.name)
                 }) {
@@ -537,7 +540,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
 
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
-        let several = self.workloads.iter().filter(|workload| workload.key.kind != BARE_POD_KIND);
+        let several = self.workloads.iter().filter(|workload| workload.key.kind != WorkloadKind::Pod);
         let namespaces: BTreeSet<String> =
             several.map(|workload| workload.key.namespace.clone()).collect();
         for namespace in namespaces {
@@ -549,7 +552,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                         .decisive(),
                 );
                 let here = |workload: &&mut Workload<'_>| {
-                    workload.key.namespace == namespace && workload.key.kind != BARE_POD_KIND
+                    workload.key.namespace == namespace && workload.key.kind != WorkloadKind::Pod
                 };
                 for workload in self.workloads.iter_mut().filter(here) {
                     workload.fully_read = false;

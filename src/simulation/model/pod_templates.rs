@@ -114,7 +114,7 @@ impl PodTemplates {
                 _ => {
                     let Some(reference) = pod.metadata.controller() else { continue };
                     let key =
-                        (reference.kind.clone(), namespace.to_owned(), reference.name.clone());
+                        (reference.kind.to_string(), namespace.to_owned(), reference.name.clone());
                     pod_templates.admitted.entry(key).or_insert_with(|| match owner.template() {
                         Some(template) => admitted(&template.spec, shown, origin),
                         // If the owner's template is unknown, use the pod's spec without its node.

@@ -4,9 +4,9 @@
 //! different roles, such as the prefill and decode pods of a model, and each role is simulated as a
 //! workload of its own.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::catalog::operators;
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::gpustack::tenants;
 use crate::kubernetes::workloads;

@@ -83,12 +83,12 @@ impl Workload {
 
     pub fn key(&self) -> WorkloadKey {
         let kind = match self {
-            Self::Deployment(_) => "Deployment",
-            Self::StatefulSet(_) => "StatefulSet",
-            Self::DaemonSet(_) => "DaemonSet",
+            Self::Deployment(_) => WorkloadKind::Deployment,
+            Self::StatefulSet(_) => WorkloadKind::StatefulSet,
+            Self::DaemonSet(_) => WorkloadKind::DaemonSet,
         };
         let Meta { namespace, name, .. } = self.metadata();
-        WorkloadKey { kind: kind.to_owned(), namespace: namespace.to_string(), name: name.clone() }
+        WorkloadKey { kind, namespace: namespace.to_string(), name: name.clone() }
     }
 
     pub fn metadata(&self) -> &Meta {
@@ -316,7 +316,7 @@ fn template_pod(snapshot: &Snapshot, rollout: &Rollout, old: &[&Pod]) -> Pod {
     let mut spec = admitted_spec(snapshot, rollout, evidence);
     match rollout.workload {
         Workload::Deployment(_) => {
-            (owner.kind, owner.name) = ("ReplicaSet".to_owned(), format!("{}-{hash}", key.name));
+            (owner.kind, owner.name) = (WorkloadKind::ReplicaSet, format!("{}-{hash}", key.name));
             labels.insert(TEMPLATE_HASH.into(), hash.into());
         }
         Workload::StatefulSet(_) => _ = labels.insert(REVISION_HASH.into(), hash.into()),

@@ -30,7 +30,9 @@ impl KubectlCommand {
     }
 
     /// Parses the arguments that follow `kubectl`.
-    pub(in crate::remediation::what_if) fn from_args(args: impl IntoIterator<Item = String>) -> Result<Self, String> {
+    pub(in crate::remediation::what_if) fn from_args(
+        args: impl IntoIterator<Item = String>,
+    ) -> Result<Self, String> {
         Self::try_parse_from(std::iter::once("kubectl".to_owned()).chain(args)).map_err(|error| {
             let text = error.to_string();
             let lines = text.lines().take_while(|line| !line.starts_with("Usage")).map(str::trim);

@@ -14,13 +14,12 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::text::split_arguments;
 
-use crate::simulation::apply::edit::{ObjectEdit, array_items, existing_object, was_read};
-use super::manifest::{Manifests, OmittedFields};
+use super::manifest::{Manifests, };
 use super::{Invocation, patch, validation};
+use crate::simulation::apply::edit::{ObjectEdit, array_items, existing_object, was_read};
 
 use args::{
-    CreateBudgetArgs, CreateCommand, DeleteArgs, FileArgs, ObjectArgs,
-    RolloutCommand, Verb,
+    CreateBudgetArgs, CreateCommand, DeleteArgs, FileArgs, ObjectArgs, RolloutCommand, Verb,
 };
 use targets::TargetResolver;
 
@@ -77,11 +76,11 @@ pub(super) fn redacted(line: &str) -> String {
     }
 }
 
-
-
 /// Returns the effect of a command, if the API server accepts it.
 pub(super) fn evaluate(
-    snapshot: &Snapshot, command: KubectlCommand, invocation: &Invocation,
+    snapshot: &Snapshot,
+    command: KubectlCommand,
+    invocation: &Invocation,
 ) -> Result<Effect, String> {
     match effect(snapshot, command, invocation)? {
         Effect::Edits(edits) => {
@@ -104,9 +103,10 @@ pub(super) fn named(
 
 /// Returns the effect of a command, without the API server's validation.
 pub(super) fn effect(
-    snapshot: &Snapshot, command: KubectlCommand, invocation: &Invocation,
+    snapshot: &Snapshot,
+    command: KubectlCommand,
+    invocation: &Invocation,
 ) -> Result<Effect, String> {
-    
     let flag = command.connection.namespace.as_deref().filter(|it| !it.is_empty());
     let targets = TargetResolver { snapshot, namespace: flag.unwrap_or(invocation.namespace()) };
     let read = |files: &FileArgs| read_manifests(files, flag, invocation);
