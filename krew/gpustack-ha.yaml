@@ -6,13 +6,13 @@ metadata:
 spec:
   version: "@VERSION@"
   homepage: https://github.com/gpustack/kubectl-gpustack-ha
-  shortDescription: Predict what kubectl drain will do
+  shortDescription: Predict drains, rollouts and node failures
   description: |
-    Predicts what kubectl drain will do to your cluster before you run it:
-    whether it hangs, which workloads go down and for how long, and what to fix
-    first. It works on any Kubernetes cluster, live or from files, and knows
-    GPUStack's components in detail. Only the commands drain and failover-drill
-    change a cluster, after asking.
+    Predicts what happens if you drain a node, roll out a workload or lose a
+    node: whether it finishes, which workloads go down and for how long, and
+    what to fix first. It works on any Kubernetes cluster, live or from files,
+    and knows GPUStack's components in detail. Only the commands drain and
+    failover-drill change a cluster, after asking.
   caveats: |
     For completion after `kubectl gpustack-ha`, run this once:
       kubectl gpustack-ha completion install

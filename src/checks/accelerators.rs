@@ -135,8 +135,10 @@ fn workloads_using_accelerators(
     for (pod, asks) in users {
         let (namespace, name) = pod.key();
         let key = workloads::workload_key(snapshot, pod);
-        let (kind, owner) =
-            key.map_or_else(|| ("Pod".to_owned(), name.to_owned()), |key| (key.kind.to_string(), key.name));
+        let (kind, owner) = key.map_or_else(
+            || ("Pod".to_owned(), name.to_owned()),
+            |key| (key.kind.to_string(), key.name),
+        );
         let fate = fates.iter().find(|row| row.pod == name && row.namespace == namespace);
         let room = match fate.map(|row| row.replacement.outcome) {
             _ if models::parse_model_pod(pod).is_some() => {

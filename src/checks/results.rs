@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{
     Assumption, NotRead, NotReadReason, Scope, Snapshot, SnapshotSource,
 };
@@ -239,7 +240,7 @@ fn newer_server_assumption(snapshot: &Snapshot) -> Option<Assumption> {
             versions::NEWEST_TESTED_MINOR
         ),
         why: "no newer version was tested".to_owned(),
-        given: false,
+        basis: AssumptionBasis::Unread,
     })
 }
 

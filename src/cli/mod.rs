@@ -45,7 +45,7 @@ pub struct Cli {
 pub enum Command {
     /// A question.
     #[command(flatten)]
-    Question(ReadOnlySubcommand),
+    ReadOnly(ReadOnlySubcommand),
     /// Run kubectl drain after a preflight, and stop it on trouble
     Drain(drain::DrainArgs),
     /// Drain the leader's node, and time the failover
@@ -73,7 +73,7 @@ impl Cli {
         ProgressLine::enable();
         let connection = &self.connection;
         let result = match &self.command {
-            Command::Question(subcommand) => subcommand.run(connection).await,
+            Command::ReadOnly(subcommand) => subcommand.run(connection).await,
             Command::Drain(args) => drain::run(args, connection).await,
             Command::FailoverDrill(args) => failover_drill::run(args, connection).await,
             Command::Values(args) => values::run(args, connection).await,

@@ -46,9 +46,25 @@ pub struct Assumption {
     pub what: String,
     /// The reason for the assumption: the missing data, or the flag that requested it.
     pub why: String,
-    /// Whether the user requested the assumption.
     #[serde(skip)]
-    pub given: bool,
+    pub basis: AssumptionBasis,
+}
+
+impl Assumption {
+    pub fn is_given(&self) -> bool {
+        self.basis == AssumptionBasis::Given
+    }
+}
+
+/// Why an assumption is made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum AssumptionBasis {
+    /// The objects that would tell were not read.
+    Unread,
+    /// No object tells.
+    Unknowable,
+    /// The user asked for it.
+    Given,
 }
 
 /// The objects read from a cluster at one point in time. Dereferences to its [`Listings`].

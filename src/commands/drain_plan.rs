@@ -143,6 +143,7 @@ impl DrainPlanArgs {
         }
         words.extend(self.max_unavailable.map(|count| format!("--max-unavailable={count}")));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
+        words.extend(self.downtime.to_arg());
         words.extend(self.drain.to_args());
         words
     }

@@ -188,6 +188,7 @@ impl DrainPreflightArgs {
         words.extend(self.each.then(|| "--each".to_owned()));
         words.extend(self.one_by_one.then(|| "--one-by-one".to_owned()));
         words.extend(self.by.map(|drainer| format!("--by={}", drainer.name)));
+        words.extend(self.downtime.to_arg());
         words.extend(self.drain.to_args());
         words.extend(self.drain.is_server_dry_run().then(|| "--dry-run=server".to_owned()));
         words

@@ -138,8 +138,7 @@ impl NodeFailureArgs {
         words.extend(nodes.iter().filter(|_| self.names_nodes()).cloned());
         words.extend(self.each.then(|| "--each".to_owned()));
         words.extend(self.each_zone.then(|| "--each-zone".to_owned()));
-        let limit = self.downtime.max_downtime;
-        words.extend(limit.map(|limit| format!("--max-downtime={}s", limit.as_secs())));
+        words.extend(self.downtime.to_arg());
         words
     }
 

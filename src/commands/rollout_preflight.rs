@@ -141,6 +141,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
             .cloned()
             .chain(self.all.then(|| "-A".to_owned()))
             .chain(changes)
+            .chain(self.downtime.to_arg())
             .collect()
     }
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-pub use crate::cluster::snapshot::Assumption;
+pub use crate::cluster::snapshot::{Assumption, AssumptionBasis};
 use crate::document::conditional::ConditionalResult;
 
 /// `apiVersion` of every document.

@@ -3,7 +3,7 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::document::action::{PlanCommand};
+use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};

@@ -374,29 +374,28 @@ pub const NAME_LABEL: &str = "app.kubernetes.io/name";
 /// Label that names the Helm release.
 pub const INSTANCE_LABEL: &str = "app.kubernetes.io/instance";
 
-/// Returns a flag's value from the named container, or from any container if none is named. A flag
-/// without a value yields `true`.
+/// Returns the value of a flag as Go parses it: the last occurrence counts. A flag without `=` takes
+/// the next argument, or is `true` if that is another flag.
 fn flag_value<'a>(
     deployment: &'a Deployment,
     container: Option<&str>,
     flag: &str,
 ) -> Option<&'a str> {
-    let containers = deployment
-        .spec
-        .template
-        .spec
-        .containers
-        .iter()
-        .filter(|candidate| container.is_none_or(|name| candidate.name == name));
-    containers.flat_map(|container| container.command.iter().chain(&container.args)).find_map(
-        |argument| {
-            let rest = argument
-                .strip_prefix("--")
-                .or_else(|| argument.strip_prefix('-'))?
-                .strip_prefix(flag)?;
-            if rest.is_empty() { Some("true") } else { rest.strip_prefix('=') }
-        },
-    )
+    let containers = deployment.spec.template.spec.containers.iter();
+    let mut containers = containers.filter(|it| container.is_none_or(|name| it.name == name));
+    containers.find_map(|container| {
+        let arguments = Vec::from_iter(container.command.iter().chain(&container.args));
+        arguments.iter().enumerate().rev().find_map(|(index, argument)| {
+            let name = argument.strip_prefix("--").or_else(|| argument.strip_prefix('-'))?;
+            match name.strip_prefix(flag)? {
+                "" => {
+                    let next = arguments.get(index + 1).copied().filter(|it| !it.starts_with('-'));
+                    Some(next.map_or("true", String::as_str))
+                }
+                rest => rest.strip_prefix('='),
+            }
+        })
+    })
 }
 
 #[cfg(test)]
@@ -405,6 +404,15 @@ mod tests {
 
     fn deployment(yaml: &str) -> Deployment {
         serde_saphyr::from_str(yaml).unwrap()
+    }
+
+    #[test]
+    fn flags_are_parsed_as_go_parses_them() {
+        let deployment = deployment(
+            "spec: {template: {spec: {containers: [{args: [--a=1, --a=2, --b, x, --c, --d]}]}}}",
+        );
+        let values = ["a", "b", "c", "d", "e"].map(|flag| flag_value(&deployment, None, flag));
+        assert_eq!(values, [Some("2"), Some("x"), Some("true"), Some("true"), None]);
     }
 
     fn component_with_labels(labels: &str) -> Option<ComponentId> {

@@ -15,6 +15,7 @@ mod owners;
 use std::collections::BTreeSet;
 
 use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 use crate::gpustack::extensions;
 
@@ -113,7 +114,7 @@ fn record_assumption(snapshot: &mut Snapshot, kinds: &[Kind], what: &str) {
     snapshot.assumptions.push(Assumption {
         what: what.to_owned(),
         why: format!("not read: {}", names.join(", ")),
-        given: false,
+        basis: AssumptionBasis::Unread,
     });
 }
 

@@ -162,9 +162,9 @@ fn partition_by_pdb_violation<'a>(
                     (empty_selector_matches || non_empty)
                         && selectors::matches(selector, pod.labels)
                 });
-            if selects && !violates && !budget.status.disrupted_pods.contains_key(pod.name) {
+            if selects && !budget.status.disrupted_pods.contains_key(pod.name) {
                 remaining[index] -= 1;
-                violates = remaining[index] < 0;
+                violates |= remaining[index] < 0;
             }
         }
         violates

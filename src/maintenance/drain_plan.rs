@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use typed_arena::Arena;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::checks::object_ref;
 use crate::checks::results::build_header;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Lease, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::accepted_findings;

@@ -35,7 +35,6 @@ pub mod what_if;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-
 use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::dry_run_results::DryRunResults;
 use crate::cluster::snapshot::Snapshot;

@@ -167,7 +167,11 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
     for ObjectRef { kind, namespace, name } in deployments.cloned() {
         problems.returning.push(name.clone());
         let namespace = namespace.unwrap_or_default();
-        problems.list.push(Problem::ReturnsToNode(WorkloadKey { kind: kind.into(), namespace, name }));
+        problems.list.push(Problem::ReturnsToNode(WorkloadKey {
+            kind: kind.into(),
+            namespace,
+            name,
+        }));
     }
     problems.downtime.extend(
         document.unserved.iter().filter_map(|row| endpoint_downtime(row, request.drained_by)),

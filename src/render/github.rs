@@ -45,12 +45,15 @@ fn write_annotation(item: &FindingItem, out: &mut dyn Write) -> io::Result<()> {
         None => format!("{}: {}", item.subject, item.sentence),
     };
     let command = remedy.command.as_deref().map(str::to_owned);
-let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
-let lines = [ Some(&message),
+    let undo = remedy.undo.as_ref().map(|undo| format!("Afterwards: {undo}"));
+    let lines = [
+        Some(&message),
         Some(&item.why),
         Some(&remedy.text),
         setting.as_ref(),
-        command.as_ref(), undo.as_ref()];
+        command.as_ref(),
+        undo.as_ref(),
+    ];
     let lines: Vec<String> = lines
         .into_iter()
         .flatten()

@@ -179,7 +179,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
         };
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
-        let given = doc.header.assumed.iter().any(|assumed| assumed.given);
+        let given = doc.header.assumed.iter().any(|assumed| assumed.is_given());
         let first = match workload_below_quorum(doc) {
             Some(loss) => format!("if {} needs a quorum, repair it first. Otherwise ", loss.name),
             None if given => "make this change. Then ".to_owned(),

@@ -163,7 +163,7 @@ fn name_or_count(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
         [] => None,
         [one] => Some(one.title()),
         several if is_first => Some(pluralize(several.len(), "workload")),
-        several => Some(format!("{} more", several.len())),
+        several => Some(format!("{} more workloads", several.len())),
     }
 }
 

@@ -12,6 +12,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{
     Finding, Location, MissingPermission, NotAssessed, Remedy, Severity, Verdict,
 };
+use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, contains_clause, format_object, sentence_start, with_period,
@@ -389,7 +390,7 @@ impl Page {
     /// a one-line section.
     pub fn add_assumptions(&mut self, assumed: &[Assumption]) {
         let (given, unread): (Vec<&Assumption>, Vec<&Assumption>) =
-            assumed.iter().partition(|assumed| assumed.given);
+            assumed.iter().partition(|assumed| assumed.is_given());
         let given = given.iter().flat_map(|assumed| assumed.what.lines());
         let given = given.map(|line| Prose::labelled("With", line));
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
@@ -404,12 +405,14 @@ impl Page {
                 self.sections.insert(0, Section { heading: "", blocks });
             }
         }
+        let label = if unread.iter().all(|it| it.basis == AssumptionBasis::Unread) {
+            "Not read, so assumed"
+        } else {
+            "Assumed"
+        };
         let what: Vec<&str> = unread.iter().map(|assumed| assumed.what.as_str()).collect();
         if !what.is_empty() {
-            self.add_section(
-                "Assumed",
-                [Prose::labelled("Not read, so assumed", what.join(", and ")).into()],
-            );
+            self.add_section("Assumed", [Prose::labelled(label, what.join(", and ")).into()]);
         }
     }
 }

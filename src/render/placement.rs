@@ -264,7 +264,7 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         let nodes = nodes.join(" or ");
         let services = list_service_kinds(&first.unserved);
         let length = first.outage.map(|it| format!(", {}", it.describe())).unwrap_or_default();
-let mut text = match (first.left, services.is_empty()) {
+        let mut text = match (first.left, services.is_empty()) {
             (0, true) => format!("down if {nodes} fails{length}"),
             (0, false) => format!("down if {nodes} fails, with {services}{length}"),
             (left, _) => format!("{services} down if {nodes} fails, {left} left"),
@@ -273,7 +273,7 @@ let mut text = match (first.left, services.is_empty()) {
             text.push_str(&format!("; another replica cannot start: {why}"));
         }
         let lasts = first.outage.is_some_and(|outage| outage.lasts());
-return (text, Some(if services.is_empty() && !lasts { Tint::Risk } else { Tint::Bad }));
+        return (text, Some(if services.is_empty() && !lasts { Tint::Risk } else { Tint::Bad }));
     }
     let Some(left) = component.loss_of_node.iter().map(|loss| loss.left).min() else {
         return ("not known".to_owned(), Some(Tint::Unknown));

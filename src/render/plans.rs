@@ -234,7 +234,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     let read_at = doc.header.observed_at.as_deref().unwrap_or("an unknown time");
     let down =
         plan.downtime.iter().map(|down| format!("# {}.\n", escape(&down.to_string(), false)));
-    let given = doc.header.assumed.iter().filter(|assumed| assumed.given);
+    let given = doc.header.assumed.iter().filter(|assumed| assumed.is_given());
     let given =
         given.map(|it| format!("# Assumed, and not done here: {}\n", escape(&it.what, false)));
     let down = given.chain(down);
@@ -249,7 +249,7 @@ pub fn script(doc: &DrainPreflight) -> Option<String> {
     let changes = changes
         .filter(|command| Some(*command) != doc.uncordon.as_ref())
         .map(PlanCommand::to_string);
-    let undo = Vec::from_iter(doc.undo_cordons.iter().cloned().chain(changes));
+    let undo = Vec::from_iter(doc.undo_cordons.iter().map(PlanCommand::to_string).chain(changes));
     if !undo.is_empty() {
         text.push_str("# Puts everything back.\nput_back() {\n");
         undo.iter().for_each(|line| {

@@ -130,11 +130,13 @@ fn build_page(doc: &DrainPreflight, detail: DetailLevel) -> Page {
     page.add_not_assessed(&doc.not_assessed);
     // If no pod is evicted, none is created, so assumptions about unread data do not matter.
     let idle = doc.removed_pods().count() == 0 && doc.deciding_finding().is_none();
-    let assumed = doc.header.assumed.iter().filter(|assumed| assumed.given || !idle);
+    let assumed = doc.header.assumed.iter().filter(|assumed| assumed.is_given() || !idle);
     page.add_assumptions(&assumed.cloned().collect::<Vec<_>>());
     let shown = match doc.ways.first() {
         Some(plan) => !wide || plan.drain_command == doc.drain_command,
-        None => go_ahead || fix.is_some_and(|fix| fix.command.as_deref() == Some(&doc.drain_command)),
+        None => {
+            go_ahead || fix.is_some_and(|fix| fix.command.as_deref() == Some(&doc.drain_command))
+        }
     };
     if !shown {
         let label = "Predicted for".to_owned();

@@ -101,9 +101,9 @@ fn describe_template(source: &SourceFile, mark: &str, offset: usize) -> Unrender
         _ if jinja => (
             "a Jinja template",
             format!(
-                "ansible localhost -m template -a 'src={} dest=/tmp/values.yaml' && kubectl \
+                "ansible localhost -m template -a {} && kubectl \
                     gpustack-ha values lint /tmp/values.yaml",
-                source.name
+                shell_quote(&format!("src={file} dest=/tmp/values.yaml"))
             ),
         ),
         _ if text.contains("kind: ApplicationSet") => (

@@ -75,7 +75,7 @@ fn main() {
         (interrupted::INTERRUPTED_ENV_VAR, interrupted::run_trial),
         (connection::CONNECTION_ENV_VAR, connection::run_trial),
         (what_if::CHANGES_ENV_VAR, what_if::run_trial),
-        (rollouts::ROLLOUTS, rollouts::play),
+        (rollouts::ROLLOUTS_ENV_VAR, rollouts::run_trial),
         (dry_runs::DRY_RUNS_ENV_VAR, dry_runs::run_trial),
         (durations::DURATIONS_ENV_VAR, durations::run_trial),
         (in_cluster::IN_CLUSTER_ENV_VAR, in_cluster::run_trial),

@@ -21,7 +21,7 @@ use crate::state::State;
 use crate::{load, settling};
 
 /// The variable that names the state file in the trial's own process.
-pub const ROLLOUTS: &str = "CONTROL_PLANE_ROLLOUTS";
+pub const ROLLOUTS_ENV_VAR: &str = "CONTROL_PLANE_ROLLOUTS";
 
 /// How long nothing may change until a rollout counts as stalled.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -86,7 +86,7 @@ fn run_apart(state: Value, objects: &[Value], manifests: &[Value]) -> Result<(),
     let file = scratch.path().join("rollouts.yaml");
     write_state(&file, state, objects);
     fs::write(file.with_extension("json"), json!(manifests).to_string())?;
-    harness::run_isolated_trial(&[(ROLLOUTS, &file)])
+    harness::run_isolated_trial(&[(ROLLOUTS_ENV_VAR, &file)])
 }
 
 /// A real rollout beside its prediction.
@@ -102,7 +102,7 @@ struct Observed<'a> {
 }
 
 /// Runs the rollouts of a state, and returns the disagreements that fail the trial.
-pub fn play(file: &Path, components: &Path) -> Vec<String> {
+pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     let manifests = fs::read_to_string(file.with_extension("json")).expect("the manifests");
     let manifests: Vec<Value> = serde_json::from_str(&manifests).expect("JSON");
     Harness::run(file, components, |scene| {

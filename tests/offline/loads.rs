@@ -9,7 +9,7 @@ use crate::observed::{Fate, Reality};
 use crate::runner::Input;
 
 /// Returns a problem for each node whose real load is outside of the predicted range.
-pub fn outside_their_range(document: &Value, reality: &Reality, input: &Input) -> Vec<String> {
+pub fn check_predicted_ranges(document: &Value, reality: &Reality, input: &Input) -> Vec<String> {
     let loads = document["nodeLoads"].as_array().expect("a list");
     let Some(after) = input.snapshot(true).and_then(|snapshot| replay(snapshot, reality)) else {
         return Vec::new();

@@ -122,7 +122,7 @@ fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     let mut problems = compare::check_reality(expect, &reality);
     problems.extend(compare::check_expectations(expect, document));
     problems.extend(compare::compare(document, &reality));
-    problems.extend(crate::loads::outside_their_range(document, &reality, &recording.input));
+    problems.extend(crate::loads::check_predicted_ranges(document, &reality, &recording.input));
     if answer.exit != default_exit_code(&expect.verdict) {
         problems.push(format!("exit {} with {}", answer.exit, expect.verdict));
     }

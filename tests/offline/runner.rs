@@ -109,7 +109,7 @@ impl Input {
         };
         let words = std::iter::once("kubectl-gpustack_ha").chain(command_line(arguments, "json"));
         let matches = PARSER.with_borrow_mut(|parser| parser.try_get_matches_from_mut(words))?;
-        let Cli { command: cli::Command::Question(subcommand), connection } =
+        let Cli { command: cli::Command::ReadOnly(subcommand), connection } =
             Cli::from_arg_matches(&matches)?
         else {
             return Err(format!("not a read-only command: {arguments:?}").into());

@@ -3,15 +3,26 @@
 //! Imports start at the crate root, so that both unit tests and integration tests can include this
 //! file.
 
+use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::codes::Code;
 use crate::document::finding::*;
 use crate::document::harm::Harm;
 use crate::document::header::*;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::*;
+use crate::document::script::Script;
 
 fn strings(items: &[&str]) -> Vec<String> {
     items.iter().map(|item| (*item).to_owned()).collect()
+}
+
+fn command(action: PlanAction) -> PlanCommand {
+    PlanCommand::new(&CommandBuilder::default(), action)
+}
+
+fn shell(line: &str) -> Script {
+    command(PlanAction::Shell(line.to_owned())).into()
 }
 
 fn object(kind: &str, namespace: &str, name: &str) -> ObjectRef {
@@ -185,8 +196,8 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             why: String::new(),
         },
         drain_with_pauses: None,
-        undo_cordons: Some("kubectl uncordon cp-1".into()),
-        uncordon: Some("kubectl uncordon cp-1".into()),
+        undo_cordons: Some(command(PlanAction::Uncordon(strings(&["cp-1"])))),
+        uncordon: Some(command(PlanAction::Uncordon(strings(&["cp-1"])))),
         cordoned: Vec::new(),
         drain_command:
             "kubectl --context prod drain cp-1 --ignore-daemonsets --delete-emptydir-data".into(),
@@ -224,8 +235,10 @@ pub fn hanging_drain() -> DrainPreflight {
             .into(),
         remedy: Remedy {
             text: "run 3 replicas of Kueue:".into(),
-            command: Some(shell("kubectl --context prod scale deployment/kueue-controller-manager -n \
-                gpustack-system --replicas=3")),
+            command: Some(shell(
+                "kubectl --context prod scale deployment/kueue-controller-manager -n \
+                gpustack-system --replicas=3",
+            )),
             values_key: Some("kueue.controllerManager.replicas: 3".into()),
             ..Remedy::default()
         },
@@ -373,8 +386,10 @@ pub fn unknown_drain() -> DrainPreflight {
         consequence: "A budget there may hold back llm-0 for ever".into(),
         remedy: Remedy {
             text: "ask for permission to list budgets, or have somebody who has it run this".into(),
-            command: Some(shell("kubectl --context prod auth can-i list poddisruptionbudgets.policy -n \
-                team-a")),
+            command: Some(shell(
+                "kubectl --context prod auth can-i list poddisruptionbudgets.policy -n \
+                team-a",
+            )),
             values_key: None,
             ..Remedy::default()
         },

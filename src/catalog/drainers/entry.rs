@@ -1,6 +1,7 @@
 //! The types that describe a drainer in the catalog.
 
 use crate::cluster::snapshot::Assumption;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::document::codes::Code;
 use crate::document::drained_by::{DrainedBy, NodeFate};
 use crate::document::finding::{Finding, Remedy};
@@ -243,7 +244,7 @@ impl Drainer {
         (!assumptions.is_empty()).then(|| Assumption {
             what: format!("{}: {}", self.title, assumptions.join("; ")),
             why: "its settings were not read, or its behavior is not documented".to_owned(),
-            given: false,
+            basis: AssumptionBasis::Unknowable,
         })
     }
 

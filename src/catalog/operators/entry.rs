@@ -236,7 +236,9 @@ impl PodClass {
         let direct_owner_matches = match self.direct_owner {
             DirectOwner::Resource => owner_chain.first().is_some_and(resource),
             DirectOwner::BuiltIn(kinds) => owner_chain.first().is_some_and(|owner| {
-                kinds.iter().any(|(group, kind)| owner.kind.as_str() == *kind && owner.group() == *group)
+                kinds
+                    .iter()
+                    .any(|(group, kind)| owner.kind.as_str() == *kind && owner.group() == *group)
             }),
             DirectOwner::Nobody => owner_chain.is_empty(),
         };

@@ -3,7 +3,7 @@
 
 use crate::catalog::operators::replicas_reverted_by;
 use crate::checks::raise_min_replicas_remedy;
-use crate::document::action::{PlanAction, };
+use crate::document::action::PlanAction;
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::gpustack::serving::{self, ServingComponent};

@@ -12,7 +12,6 @@ use crate::gpustack::components::LossImpact;
 use crate::gpustack::serving;
 use crate::kubernetes::endpoints::PodRoute;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::model::BARE_POD_KIND;
 
 use super::workloads::RecoveryRow;
 use super::{FailureContext, advice};

@@ -11,7 +11,6 @@ use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
-use crate::simulation::model::BARE_POD_KIND;
 
 use super::FailureContext;
 use super::workloads::RecoveryRow;
@@ -43,7 +42,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
             }
             (None, None) => {
                 let (key, before) = (
-                    workload_key(BARE_POD_KIND, pod, &pod.metadata.name),
+                    workload_key(&WorkloadKind::Pod, pod, &pod.metadata.name),
                     i64::from(pod.is_ready()),
                 );
                 rows.push(row(context, key, [before, 0], RecoveryCause::NotRecreated));

@@ -17,6 +17,7 @@ use std::time::Duration;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Meta;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 use crate::document::action::PlanCommand;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Verdict};
@@ -207,7 +208,8 @@ impl Assessment<'_> {
             self.gaps.insert(Gap::unread(what, missing).decisive())
         };
         for (kind, coverage) in workload_coverage(self.original, &scope) {
-            if let Some(missing) = coverage.err().filter(|_| kind.info().kind == own_kind.as_str()) {
+            if let Some(missing) = coverage.err().filter(|_| kind.info().kind == own_kind.as_str())
+            {
                 add(format!("the update strategy of {name}"), &missing);
             }
         }
@@ -342,7 +344,7 @@ impl Assessment<'_> {
         header.assumed.extend((!self.rows.is_empty()).then(|| Assumption {
             what: "the new pods start and become Ready".to_owned(),
             why: "a manifest does not tell whether its image exists and works".to_owned(),
-            given: false,
+            basis: AssumptionBasis::Unknowable,
         }));
         let verdict = Verdict::from_findings(&findings);
         RolloutPreflight { header, verdict, rollouts: self.rows, unchanged, findings, not_assessed }

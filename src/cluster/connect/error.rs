@@ -343,14 +343,10 @@ pub(crate) fn sanitize(text: &str) -> String {
     }
 }
 
-/// Removes the user name and password from a URL.
+/// Removes the user and password from a URL, which may lack its scheme.
 pub(super) fn without_password(url: &str) -> String {
-    match url.split_once("://") {
-        Some((scheme, rest)) => {
-            let authority = rest.find(['/', '?']).unwrap_or(rest.len());
-            let host = rest[..authority].rfind('@').map_or(0, |index| index + 1);
-            format!("{scheme}://{}", &rest[host..])
-        }
-        None => url.to_owned(),
-    }
+    let (scheme, rest) = url.split_at(url.find("://").map_or(0, |index| index + "://".len()));
+    let authority = rest.find(['/', '?']).unwrap_or(rest.len());
+    let host = rest[..authority].rfind('@').map_or(0, |index| index + 1);
+    format!("{scheme}{}", &rest[host..])
 }

@@ -152,9 +152,10 @@ impl ConnectionFlags {
         for extra in &self.as_user_extra {
             push_flag(&mut words, "--as-user-extra", extra);
         }
+        let server = self.server.as_deref().map(super::error::without_password);
         let other_flags = [
             ("--as-uid", &self.as_uid),
-            ("--server", &self.server),
+            ("--server", &server),
             ("--username", &self.username),
             ("--certificate-authority", &self.certificate_authority),
             ("--client-certificate", &self.client_certificate),

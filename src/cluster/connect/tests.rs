@@ -486,6 +486,9 @@ fn proxy_variables_follow_go_rules() {
 fn passwords_and_control_characters_are_not_shown() {
     assert_eq!(without_password("https://u:p@h:1/x@y"), "https://h:1/x@y");
     assert_eq!(without_password("https://h/x"), "https://h/x");
+    assert_eq!(without_password("u:p@h:3128"), "h:3128");
+    let with_password = ConnectionFlags { server: some("https://u:secret@h"), ..flags() };
+    assert!(!with_password.to_shell_args().concat().contains("secret"));
     assert_eq!(sanitize("a\n\x1b[31m  b"), "a [31m b");
     assert_eq!(sanitize(&"ä".repeat(1000)).chars().count(), MAX_SHOWN_CHARS + 1);
 }

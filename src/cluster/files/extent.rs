@@ -6,6 +6,7 @@ use super::captures::{self, CaptureExtent, CaptureLayout};
 use super::omissions::{Omission, OmissionEffect};
 use super::{GET_ALL_KINDS, contradictions};
 use crate::cluster::kinds::Kind;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, NotRead, NotReadReason, Scope, Snapshot};
 
 /// Kinds that make the API server call other services.
@@ -158,7 +159,7 @@ impl CoverageEvidence {
                 _ => return None,
             }
         };
-        Some(Assumption { what, why: why.to_owned(), given: false })
+        Some(Assumption { what, why: why.to_owned(), basis: AssumptionBasis::Unread })
     }
 
     /// Describes the omissions that affect some kind.

@@ -47,6 +47,7 @@ use super::input_error::{InputError, sanitize};
 use super::kinds::Kind;
 use super::position::Position;
 use super::snapshot::{Assumption, Snapshot, SnapshotSource};
+use crate::cluster::snapshot::AssumptionBasis;
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
 const LOGS_START: &str = "==== START logs for container ";
@@ -171,7 +172,7 @@ fn read_with_limits(
         snapshot.assumptions.push(Assumption {
             what: "the pods are Ready".to_owned(),
             why: "the files leave out their status".to_owned(),
-            given: false,
+            basis: AssumptionBasis::Unread,
         });
     }
     let placeholder_nodes = match evidence.present_kinds.contains(&Kind::Node) || saved.is_some() {

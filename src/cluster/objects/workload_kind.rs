@@ -19,11 +19,11 @@ pub enum WorkloadKind {
     ReplicaSet,
     ReplicationController,
     Job,
-/// A pod without a controller, which is its own workload.
-Pod,
-/// The owner of a static pod.
-Node,
-/// Any other kind. Create it with `From`, which recognizes the kinds above.
+    /// A pod without a controller, which is its own workload.
+    Pod,
+    /// The owner of a static pod.
+    Node,
+    /// Any other kind. Create it with `From`, which recognizes the kinds above.
     Other(String),
 }
 
@@ -36,8 +36,8 @@ impl WorkloadKind {
             Self::ReplicaSet => "ReplicaSet",
             Self::ReplicationController => "ReplicationController",
             Self::Job => "Job",
-Self::Pod => "Pod",
-Self::Node => "Node",
+            Self::Pod => "Pod",
+            Self::Node => "Node",
             Self::Other(name) => name,
         }
     }
@@ -58,8 +58,8 @@ impl From<&str> for WorkloadKind {
             "ReplicaSet" => Self::ReplicaSet,
             "ReplicationController" => Self::ReplicationController,
             "Job" => Self::Job,
-"Pod" => Self::Pod,
-"Node" => Self::Node,
+            "Pod" => Self::Pod,
+            "Node" => Self::Node,
             _ => Self::Other(name.to_owned()),
         }
     }

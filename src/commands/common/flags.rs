@@ -157,6 +157,13 @@ pub struct DowntimeFlags {
     pub max_downtime: Option<Duration>,
 }
 
+impl DowntimeFlags {
+    /// Returns the argument that repeats this flag.
+    pub fn to_arg(self) -> Option<String> {
+        self.max_downtime.map(|limit| format!("--max-downtime={}s", limit.as_secs()))
+    }
+}
+
 /// What a daily check needs.
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Every day")]

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::cluster::connect::Environment;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
@@ -62,7 +63,7 @@ pub(super) fn evaluate_with_changes<D>(
         other.assumptions.push(Assumption {
             what,
             why: "follows from --with".to_owned(),
-            given: true,
+            basis: AssumptionBasis::Given,
         });
         let result = evaluate(&other)?;
         if result.1 != Verdict::Safe {

@@ -139,7 +139,8 @@ fn replacement_key(pod: &Pod) -> (String, WorkloadKind, String, String) {
     let owner = pod.metadata.controller();
     let (kind, name) =
         owner.map(|owner| (owner.kind.clone(), owner.name.clone())).unwrap_or_default();
-    let own = if kind == WorkloadKind::StatefulSet { pod.metadata.name.clone() } else { String::new() };
+    let own =
+        if kind == WorkloadKind::StatefulSet { pod.metadata.name.clone() } else { String::new() };
     (pod.metadata.namespace.to_string(), kind, name, own)
 }
 
@@ -149,7 +150,7 @@ async fn creation_requests<'a>(
     reader: &ApiReader,
     snapshot: &Snapshot,
     removed: &[&'a Pod],
-) -> (Vec<(&'a Pod, DryRun)>, BTreeMap<(String, String, String, String), Vec<&'a Pod>>) {
+) -> (Vec<(&'a Pod, DryRun)>, BTreeMap<(String, WorkloadKind, String, String), Vec<&'a Pod>>) {
     let mut pods_by_replacement: BTreeMap<_, Vec<&'a Pod>> = BTreeMap::new();
     for pod in removed {
         let is_predictable = match workloads::resolve_owner(snapshot, pod) {

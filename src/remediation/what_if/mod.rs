@@ -18,6 +18,7 @@ mod validation;
 
 pub use actions::{apply_actions, is_simulatable_change};
 
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::simulation::apply::apply;
 
@@ -69,8 +70,11 @@ impl Invocation {
             }
             let notes = [(input::display_name(given).to_owned(), "given by --with")].into_iter();
             let notes = notes.chain(skipped.summary().map(|what| (what, "follows from --with")));
-            let notes =
-                notes.map(|(what, why)| Assumption { what, why: why.to_owned(), given: true });
+            let notes = notes.map(|(what, why)| Assumption {
+                what,
+                why: why.to_owned(),
+                basis: AssumptionBasis::Given,
+            });
             snapshot.assumptions.extend(notes);
         }
         Ok(snapshot)

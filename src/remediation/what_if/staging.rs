@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::checks::rollout::Change;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
+use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::kubernetes::workloads::WorkloadKey;
@@ -166,7 +167,7 @@ impl<'a> Staging<'a> {
         notes
             .into_iter()
             .flatten()
-            .map(|(what, why)| Assumption { what, why, given: false })
+            .map(|(what, why)| Assumption { what, why, basis: AssumptionBasis::Unknowable })
             .collect()
     }
 }

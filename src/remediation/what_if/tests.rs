@@ -307,8 +307,9 @@ fn a_resumed_deployment_rolls_out_its_changed_template() {
 
 #[test]
 fn a_restart_stalls_without_room_for_the_surge_pod() {
-    let restart =
-        |cluster: &str| Invocation::default().apply(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop);
+    let restart = |cluster: &str| {
+        Invocation::default().apply(snapshot(cluster), &[RESTART.to_owned()], 0).map(drop)
+    };
     let quota = "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, \
         spec: {hard: {pods: '2'}}, status: {used: {pods: '2'}}}";
     assert!(restart(&format!("{CLUSTER}{quota}")).unwrap_err().contains("exceeded quota"));
@@ -329,7 +330,9 @@ fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
             {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
             CLUSTER.replace("containers:", volume)
         );
-        Invocation::default().apply(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0).map(drop)
+        Invocation::default()
+            .apply(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0)
+            .map(drop)
     };
     assert!(restart("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data"));
     assert_eq!(restart("ReadWriteMany"), Ok(()));
@@ -388,12 +391,9 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
         &String::from_iter((0..25).map(|it| deployment(&format!("app{it}"), 1, ""))),
     );
     let path = directory.path().to_str().unwrap();
-    let after = Invocation::default().apply(
-        snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")),
-        &[path.to_owned()],
-        0,
-    )
-    .unwrap();
+    let after = Invocation::default()
+        .apply(snapshot(&CLUSTER.replace("pods: '9'", "pods: '99'")), &[path.to_owned()], 0)
+        .unwrap();
     assert_eq!(after.pods.loaded().filter(|pod| pod.is_ready()).count(), 27);
     assert_eq!(after.pods.loaded().len(), 27);
     assert_eq!(

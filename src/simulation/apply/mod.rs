@@ -169,8 +169,11 @@ fn affected_workloads(old: &Snapshot, edits: &[ObjectEdit]) -> BTreeSet<Workload
 /// Moves the replicas of an edited autoscaler's target into its bounds, and returns the target.
 fn clamp_replicas(new: &mut Snapshot, edit: &ObjectEdit) -> Option<WorkloadKey> {
     let target = new.autoscalers.find(&edit.namespace, &edit.name)?.spec.scale_target_ref.clone();
-    let key =
-        WorkloadKey { kind: target.kind.into(), namespace: edit.namespace.clone(), name: target.name };
+    let key = WorkloadKey {
+        kind: target.kind.into(),
+        namespace: edit.namespace.clone(),
+        name: target.name,
+    };
     let replicas = within_autoscaler_bounds(new, &key, workloads::desired_replicas(new, &key)?);
     pods::set_replicas(new, &key, replicas);
     Some(key)

@@ -26,7 +26,7 @@ pub(super) use budgets::to_budget_pod;
 pub use candidates::{Candidate, DrainScope};
 pub use deletion_blockers::DeletionBlocker;
 pub use failure::FailureModel;
-pub use owners::BARE_POD_KIND;
+
 pub use pod_templates::{Effort, PodTemplates, next_spec};
 
 use std::collections::BTreeSet;

@@ -28,9 +28,6 @@ use super::{
     PodGroup, StartRequests, Workload, roles, saturating_i64,
 };
 
-/// The workload kind of a GPUStack model pod, which has no controller and is its own workload.
-pub const BARE_POD_KIND: &str = "Pod";
-
 /// The model pass that collects the controllers and workloads of the candidates.
 pub(super) struct OwnerPass<'p, 'a> {
     scope: &'p DrainScope<'a>,
@@ -540,7 +537,8 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
 
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
-        let several = self.workloads.iter().filter(|workload| workload.key.kind != WorkloadKind::Pod);
+        let several =
+            self.workloads.iter().filter(|workload| workload.key.kind != WorkloadKind::Pod);
         let namespaces: BTreeSet<String> =
             several.map(|workload| workload.key.namespace.clone()).collect();
         for namespace in namespaces {

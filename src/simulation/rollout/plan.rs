@@ -1,6 +1,7 @@
 //! The input of a simulation: a workload, its strategy, and the pods that it is going to create.
 
 use crate::cluster::ids::NodeId;
+use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{
     DaemonSet, Deployment, DeploymentStrategy, Meta, OwnerReference, Pod, PodSpec, PodStatus,
     PodTemplate, StatefulSet,

@@ -344,6 +344,11 @@ impl<'a> Run<'_, 'a, '_> {
             }
         }
         if unknown {
+            // A decision names only its first cause, so list whatever else is missing, too.
+            if let Err(missing) = state.placement.check_nodes_read() {
+                let gap = Gap::unread(format!("where the replacement of {key} fits"), &missing);
+                self.sampler.gaps.borrow_mut().insert(gap.with_class(GapClass::Nodes));
+            }
             for missing in scheduling::unread_storage_lists(&state.placement, incoming) {
                 let gap = Gap::unread(format!("where the volumes of {key} can be used"), &missing)
                     .with_class(GapClass::Nodes);

@@ -14,7 +14,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::selectors;
 use crate::text::split_arguments;
 
-use super::manifest::{Manifests, };
+use super::manifest::Manifests;
 use super::{Invocation, patch, validation};
 use crate::simulation::apply::edit::{ObjectEdit, array_items, existing_object, was_read};
 
