@@ -12,7 +12,7 @@ run:
 cases:
   no new pod starts while a Secret of its template is missing:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready]}
-  one that crashes tells nothing of the next:
+  a crash-looping pod does not imply that a replacement crashes:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replica-never-ready]}
   an Evicted pod never counts as healthy for its PDB:
     {ask: [n2], verdict: unsafe, outcome: hangs, exit: 1, document: {/drain/why: PDB api (minAvailable 1) never allows an eviction}}

@@ -19,7 +19,7 @@ cases:
     {ask: [n2], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   a pod that selects an architecture moves to a node of that architecture:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
-  a replica that is Ready there shows that the image has something for it:
+  a Ready replica on another architecture shows that the image supports it:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
 ---
 apiVersion: v1

@@ -6,7 +6,7 @@ run:
       containers: [{name: main, resources: {requests: {cpu: "1"}}}]
       tolerations: [{key: score, operator: Gt, value: "3", effect: NoSchedule}]
 cases:
-  two things that are not known can be worse when they turn out differently than when both are good or both bad:
+  the verdict is unknown if only a mixed outcome of two unknowns is harmful:
     {ask: [n1], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [Ring ring, deployment/app/web]}
 ---
 # Whether the taint is tolerated depends on the server's version.

@@ -2,7 +2,7 @@ nodes: [n1, n2]
 run:
   app/web: {on: [n1]}
 cases:
-  a budget of all replicas can never allow anything:
+  a PDB that requires all replicas never allows an eviction:
     {ask: [pdb, -A], verdict: unsafe, exit: 0, findings: [pdb-never-allows: unsafe], document: {/budgets/0/canEverAllow: false}}
   an accepted hang leaves the drain of the next node unknown:
     {ask: [n1, n2, "--accept=pdb-blocks-drain,single-replica"], verdict: unknown, outcome: hangs, exit: 3, notAssessed: [what draining n2 does]}

@@ -2,7 +2,7 @@ nodes: [n1, n2]
 run:
   app/web: {on: [n1, n2], unready: true}
 cases:
-  a budget that is used up now can allow one again:
+  an exhausted PDB can allow an eviction later:
     {ask: [pdb, -A], verdict: safe, exit: 0, absent: [pdb-never-allows], document: {/budgets/0/canEverAllow: true, /budgets/0/allowedNow: 0}}
 ---
 apiVersion: policy/v1

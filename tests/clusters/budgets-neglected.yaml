@@ -4,7 +4,7 @@ run:
   app/tool: {on: [n1, n1]}
   app/web: {on: [n2, n2, n3]}
 cases:
-  a budget whose pods are mostly under another one too keeps its old numbers, and refuses by them for ever:
+  a PDB that mostly overlaps another keeps its stale status and blocks the drain:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: unsafe]}
   the drain fails immediately for a pod with two PDBs:
     {ask: [n3], verdict: unsafe, outcome: fails, exit: 1, findings: [pdb-overlap: unsafe]}

@@ -2,7 +2,7 @@ nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  a status behind its spec is judged by the pods, and is a risk:
+  a PDB with a stale status is evaluated from its pods and reported as at-risk:
     {reports: ["https://github.com/kubernetes/kubernetes/issues/35324"], ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-stale: at-risk], absent: [pdb-blocks-drain]}
   an accepted finding does not count for the verdict:
     {ask: [n1, --accept, pdb-stale], verdict: safe, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk], document: {/findings/0/accepted: true}}
@@ -12,7 +12,7 @@ cases:
     {ask: [n1, --accept, pdb-stale=app/web], verdict: safe, outcome: finishes, exit: 0}
   an at-risk verdict passes --fail-on unsafe:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: finishes, exit: 0, findings: [pdb-stale: at-risk]}
-  plain deletes do not wait for a status, and one pod is what the budget allows:
+  "--disable-eviction ignores a stale status, and one deletion is within the PDB":
     {ask: [n1, --disable-eviction], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-stale, eviction-bypasses-budget]}
   two deletions with --disable-eviction exceed the PDB:
     {ask: [n1, n2, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget: at-risk]}

@@ -7,7 +7,7 @@ run:
   app/web: {on: [dead, n4, n5]}
   app/held: {on: [dead, n5], labels: {cluster.x-k8s.io/drain: wait-completed}, each: [{metadata: {finalizers: [example.com/nobody]}}]}
 cases:
-  it waits for a pod that is to complete:
+  Cluster API waits for a pod labeled wait-completed:
     {ask: [n1, --by, cluster-api], verdict: unsafe, outcome: hangs, exit: 1, findings: [pod-awaited: unsafe], document: {/steps/0/evictions: 0}}
   Cluster API also accepts the label value WaitCompleted:
     {ask: [n2, --by, cluster-api], verdict: unsafe, outcome: hangs, exit: 1, findings: [pod-awaited: unsafe]}
@@ -19,7 +19,7 @@ cases:
     document: {/findings/0/message: "report-1-1 is deleted after 10 min, before it has finished"}
   a skipped pod ends with the machine despite its PDB:
     {ask: [n3, --by, cluster-api], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [pdb-blocks-drain]}
-  it does not wait for the pods of an unreachable node:
+  Cluster API does not wait for the pods of an unreachable node:
     {ask: [dead, --by, cluster-api], verdict: safe, outcome: finishes, exit: 0, absent: [node-not-responding, pod-awaited]}
   Karpenter does not wait for the pods of an unreachable node:
     {ask: [dead, --by, karpenter], verdict: safe, outcome: finishes, exit: 0, absent: [node-not-responding]}

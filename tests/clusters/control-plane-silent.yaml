@@ -7,7 +7,7 @@ cases:
     {ask: [control-plane], verdict: at-risk, exit: 0, findings: [etcd-quorum-at-edge: at-risk], document: {/store/up: 2}}
   the reboot of a healthy member is unsafe:
     {ask: [cp-1], verdict: safe, outcome: finishes, exit: 0, document: {/reboot/verdict: unsafe}}
-  the reboot of the silent one takes nothing:
+  the reboot of the unreachable member is safe:
     {ask: [control-plane, cp-2], verdict: at-risk, exit: 0, document: {/reboot/verdict: safe}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: cp-1, labels: {kubernetes.io/hostname: cp-1, node-role.kubernetes.io/control-plane: ""}, annotations: {}}, status: {addresses: [{type: InternalIP, address: 10.0.0.1}], allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

@@ -20,7 +20,7 @@ cases:
   a missing RuntimeClass prevents the replacement:
     {ask: [runtime], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: 'pod rejected: RuntimeClass "gone" not found'}}
-  "a namespace that is being deleted":
+  a terminating namespace prevents the replacement:
     {ask: [ending], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: unable to create new content in namespace ending because it is being terminated}}
   a quota that the old pod fills admits its replacement:
@@ -35,7 +35,7 @@ cases:
   a LimitRange rejects a template that violates it:
     {ask: [ratio], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-not-created],
      document: {/ways: [], /evictions/0/replacement/reasons/0/reason: "cpu max limit to request ratio per Container is 2, but provided ratio is 4.000000"}}
-  "all that it names is there":
+  the replacement is created if all referenced objects exist:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-not-created]}
   unread ServiceAccounts are stated as an assumption:
     {ask: [told], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], without: [ServiceAccount], assumed: [serviceaccounts]}

@@ -1,7 +1,7 @@
 nodes: [n1, n2, n3]
 namespaces: [free, bound, behind]
 cases:
-  nothing hangs on a pod that only its own controller knows:
+  the unknown replacement of a custom resource's pod is no gap if nothing depends on it:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, absent: [not-assessed], document: {/evictions/0/replacement/outcome: unknown}}
   the headline says that a drain that waits for an operator may hang:
     ask: [n1, n2]
@@ -11,7 +11,7 @@ cases:
     document: {/headline/text: "Draining n1 and n2 may hang: an eviction waits until an operator allows it."}
   an operator may unblock an exhausted PDB over its pods:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/drain/certainty: possible}}
-  so does a webhook that only it serves:
+  the verdict is unknown if only a custom resource's pod serves a webhook:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [Ring hook]}
 ---
 apiVersion: v1

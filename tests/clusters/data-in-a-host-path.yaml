@@ -3,13 +3,13 @@ nodes: [n1, n2, n3, n4, n5]
 run:
   app/cache: {on: [n5, n4], spec: {volumes: [{name: cache, hostPath: {path: /data/cache}}]}}
 cases:
-  the data stays behind:
+  the hostPath data of a StatefulSet stays on the drained node:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [local-data: at-risk]}
   hostPath data is lost if the node is replaced:
     {ask: [n1, --by, eks], verdict: at-risk, outcome: finishes, exit: 1, findings: [local-data: at-risk]}
   the hostPath data of a Deployment is only an info:
     {ask: [n5], verdict: safe, outcome: finishes, exit: 0, findings: [local-data: info]}
-  files of the system and sockets are no data:
+  system files and sockets do not count as data:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [local-data]}
 ---
 apiVersion: apps/v1

@@ -4,9 +4,9 @@ run:
   app/pinned: {on: [n1], spec: {resourceClaims: [{name: gpu, resourceClaimName: pinned}]}}
   app/shared: {on: [n2], spec: {resourceClaims: [{name: gpu, resourceClaimName: shared}]}}
 cases:
-  devices that only the drained node reaches:
+  the replacement is Pending if only the drained node can access its devices:
     {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
-  devices that another node reaches too:
+  the replacement moves to another node that can access its devices:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, absent: [replacement-pending, not-assessed], document: {/evictions/0/replacement/nodes: [n3]}}
 ---
 apiVersion: resource.k8s.io/v1

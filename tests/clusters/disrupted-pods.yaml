@@ -2,7 +2,7 @@ nodes: [n1, n2, n3, n4]
 run:
   app/web: {on: [n1, n2, n3]}
 cases:
-  a pod that is about to be deleted is not healthy, until two minutes have passed without its end:
+  a pod in disruptedPods counts as unhealthy for up to two minutes:
     {ask: [n1], verdict: at-risk, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
   "--disable-eviction bypasses a PDB that a disrupted pod has exhausted":
     {ask: [n1, --disable-eviction], verdict: at-risk, outcome: finishes, exit: 1, findings: [eviction-bypasses-budget]}

@@ -16,7 +16,7 @@ cases:
       /findings/0/evidence/0: "n3: CSI driver disk.example.com is not registered there"
   the replacement is at risk if only some nodes have its CSI driver:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}
-  a driver that was not registered where the pod runs needs no registration:
+  a CSI driver that is not registered on the pod's current node is not required elsewhere:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   an inline CSI volume also needs its driver:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}

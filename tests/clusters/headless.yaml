@@ -5,7 +5,7 @@ run:
   app/web: {on: [n3]}
   far/db: {on: [n3]}
 cases:
-  a headless Service of drained pods may be what refuses their replacements:
+  the verdict is unknown for a webhook behind a headless Service:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [guard is headless]}
   the verdict is unknown for a webhook behind an ExternalName Service:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [outside is an ExternalName]}

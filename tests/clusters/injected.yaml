@@ -5,7 +5,7 @@ run:
   mesh/big: {on: [n2], spec: {containers: [{name: main, resources: {requests: {cpu: "9"}}}]}}
   team/web: {on: [n3], pod: {spec: {nodeSelector: {kubernetes.io/hostname: n3}}}}
 cases:
-  a sidecar, for which there is room only once:
+  an injected sidecar leaves capacity for only one replacement:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk],
      document: {/evictions/1/replacement/reasons/0/reason: Insufficient cpu}}
   the namespace's node selector keeps the replacement Pending:

@@ -13,7 +13,7 @@ run:
   odd/worker: {on: [n1, n2], labels: *worker}
 eachFlags: [--release, gpustack-operator, -n, old]
 cases:
-  a lock that is no lease:
+  leases reports an election that uses Endpoints:
     reports: ["https://github.com/operator-framework/operator-sdk/issues/784", "https://github.com/operator-framework/operator-sdk/issues/1643"]
     ask: [leases, -n, old]
     verdict: at-risk

@@ -25,16 +25,16 @@ cases:
     outcome: finishes
     exit: 1
     findings: [replacement-pending: unsafe]
-  an image that is never pulled may be on the drained node alone:
+  an image that is never pulled may exist only on the drained node:
     ask: [n2]
     verdict: at-risk
     outcome: finishes
     exit: 1
     findings: [replacement-not-running: at-risk]
     document: {/findings/0/certainty: possible}
-  one that is never pulled is where other replicas run:
+  an image that is never pulled exists on the nodes of other replicas:
     {ask: [n5], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running, replacement-pending]}
-  a pod that is made smaller in place keeps its room until that is done:
+  a pod that is resized down in place keeps its allocation until the resize completes:
     {ask: [n3], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
 ---
 apiVersion: v1

@@ -11,9 +11,9 @@ cases:
     {ask: [n1], without: [PersistentVolumeClaim], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [deployment/claim/db, persistentvolumeclaims], }
   the verdict is unknown for a pod with a ResourceClaimTemplate:
     {ask: [n2], verdict: unknown, outcome: finishes, exit: 3, notAssessed: [deployment/device/llm, gpu]}
-  what another scheduler does:
+  the verdict is unknown for a pod of another scheduler:
     {ask: [n3], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/other/web, volcano], document: {/after/pending: [deployment/other/web]}}
-  when a group of pods is placed:
+  the verdict is unknown for a pod in a scheduling group:
     {ask: [n4], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/group/web, its group of pods]}
   the verdict is unknown if only the pod, not its template, has a scheduling group:
     {ask: [n5], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [deployment/group/made, its group of pods]}

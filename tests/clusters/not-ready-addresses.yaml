@@ -2,7 +2,7 @@ nodes: [n1, n2]
 run:
   app/hook: {on: [n1, n2], unready: true}
 cases:
-  pods that are published though not Ready answer, on the other node too:
+  unready pods serve a webhook whose Service has publishNotReadyAddresses:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [webhook-unserved]}
 ---
 apiVersion: v1

@@ -10,7 +10,7 @@ run:
   several/web: {on: [n4, n4, n2, n2], spec: {tolerations: *silent}}
   ordinary/web: {on: [n5, n5, n2, n2]}
 cases:
-  the only node left does not answer:
+  the only node left is unreachable:
     ask: [n1]
     verdict: at-risk
     outcome: finishes
@@ -27,7 +27,7 @@ cases:
     exit: 1
     findings: [replacement-not-running: at-risk]
     document: {/findings/0/certainty: possible}
-  a pod that does not tolerate it is not put there:
+  a pod without the toleration is not scheduled on an unreachable node:
     {ask: [n5], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
 ---
 apiVersion: v1

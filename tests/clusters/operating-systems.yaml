@@ -24,7 +24,7 @@ cases:
     exit: 1
     findings: [replacement-not-running: at-risk]
     document: {/findings/0/certainty: possible, /findings/0/evidence/0: "w1: its image runs on linux now, and may not support another operating system"}
-  one that selects its nodes by their system finds another of these:
+  a pod that selects an OS moves to a node with that OS:
     {ask: [l4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   not every node supports supplementalGroupsPolicy Strict:
     ask: [l5]

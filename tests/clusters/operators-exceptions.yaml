@@ -13,7 +13,7 @@ cases:
     {ask: [broker], verdict: at-risk, outcome: fails, exit: 1, findings: [webhook-blocks-eviction: at-risk]}
   Longhorn recreates a share manager on another node:
     {ask: [share], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/evictions/0/replacement/outcome: lands}}
-  a hot-plugged disk goes before its machine has moved:
+  a hot-plugged disk's pod is evicted before its VM has migrated:
     ask: [disk]
     reports: ["https://github.com/kubevirt/kubevirt/issues/13523"]
     verdict: at-risk
@@ -23,7 +23,7 @@ cases:
     document: {/findings/0/remedy/command: "kubectl drain disk --ignore-daemonsets --delete-emptydir-data '--pod-selector=kubevirt.io!=hotplug-disk'"}
   evicting a Ray head interrupts its jobs, although its workers stay:
     {ask: [head], verdict: at-risk, outcome: finishes, exit: 1, findings: [job-interrupted: at-risk], document: {/drain/certainty: certain}}
-  the assistant of a pipeline is not scaled:
+  Tekton's affinity assistant is not scaled:
     ask: [tasks]
     reports: ["https://github.com/tektoncd/pipeline/issues/6586"]
     verdict: at-risk
@@ -31,7 +31,7 @@ cases:
     exit: 1
     findings: [single-replica: at-risk]
     document: {/findings/0/remedy/command: null}
-  a driver's mount pod needs --force, and no controller:
+  a CSI driver's mount pod needs --force, and the driver recreates it:
     ask: [bucket]
     reports: ["https://github.com/awslabs/mountpoint-s3-csi-driver/issues/607"]
     verdict: unsafe

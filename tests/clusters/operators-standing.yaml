@@ -4,7 +4,7 @@ namespaces: [db]
 run:
   app/leader: {on: [n1, n2]}
 cases:
-  a budget over the one pod that leads never allows one, however many replicas there are:
+  a PDB that selects only the leader never allows an eviction, with any number of replicas:
     reports: ["https://github.com/zalando/postgres-operator/issues/611"]
     ask: [pdb, -A]
     verdict: unsafe

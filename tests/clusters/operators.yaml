@@ -20,7 +20,7 @@ cases:
     {ask: [owned], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/findings/0/remedy/text: drain when a short outage is acceptable}}
   an unknown operator may relax its PDB:
     {ask: [strange], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible, /findings/0/remedy/command: kubectl edit ring.example.com/ring -n strange}}
-  an only instance has nobody to switch over to, and its budget is written back:
+  a single CloudNativePG instance cannot switch over, so the fix scales the Cluster:
     ask: [single]
     reports: ["https://github.com/tuist/once/pull/221"]
     verdict: unsafe
@@ -28,7 +28,7 @@ cases:
     exit: 1
     findings: [pdb-blocks-drain: unsafe]
     document: {/drain/certainty: certain, /findings/0/remedy/command: kubectl scale clusters.postgresql.cnpg.io/orders -n single --replicas=2}
-  a primary among others is switched over:
+  CloudNativePG switches over a primary that has a replica:
     ask: [primary]
     reports: ["https://github.com/cloudnative-pg/cloudnative-pg/issues/10103"]
     verdict: at-risk
@@ -36,7 +36,7 @@ cases:
     exit: 1
     findings: [pdb-blocks-drain: at-risk]
     document: {/drain/certainty: possible}
-  a broker's eviction is refused for good, and the next drain succeeds:
+  Strimzi rejects a broker's eviction, and the next drain succeeds:
     ask: [broker]
     reports: ["https://github.com/kubereboot/kured/issues/1269"]
     verdict: at-risk
@@ -50,7 +50,7 @@ cases:
     {ask: [group], verdict: at-risk, outcome: finishes, exit: 1, document: {/findings/0/remedy/command: kubectl scale leaderworkerset/chat -n serving --replicas=2}}
   a Vault server restarts sealed, so the next node has to wait:
     {ask: [vault], verdict: at-risk, outcome: finishes, exit: 1, document: {/after/nextNodeMayFollow: false}}
-  a pod of a virtual cluster may come back:
+  a pod of a virtual cluster may be recreated:
     ask: [inside, --force]
     reports: ["https://github.com/loft-sh/vcluster/issues/273"]
     verdict: at-risk
@@ -59,7 +59,7 @@ cases:
     document: {/evictions/0/replacement/outcome: unknown}
   a Jenkins build pod is not recreated:
     {ask: [build, --force], verdict: at-risk, outcome: finishes, exit: 1, findings: [unmanaged-pod: at-risk], document: {/evictions/0/replacement/outcome: none, /findings/0/remedy/command: kubectl cordon build}}
-  a volume whose attacher does not run stays where it is:
+  a volume stays attached if its attacher is not running:
     ask: [disk]
     reports: ["https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/315"]
     verdict: unsafe

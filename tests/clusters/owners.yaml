@@ -3,9 +3,9 @@ nodes: [scaled, ending, ordinal, pinned, failing, ignoring, giving, sparing, com
 namespaces: [app]
 run: {}
 cases:
-  "a ReplicaSet with enough others makes none":
+  a ReplicaSet with enough other pods creates no replacement:
     {ask: [scaled], verdict: safe, outcome: finishes, exit: 0, absent: [orphaned-pod], document: {/evictions/0/replacement/outcome: none}}
-  "a ReplicaSet that is being deleted makes none":
+  a ReplicaSet that is being deleted creates no replacement:
     {ask: [ending], verdict: at-risk, outcome: finishes, exit: 1, findings: [orphaned-pod], document: {/evictions/0/replacement/outcome: none}}
   a StatefulSet does not recreate an ordinal beyond its replicas:
     {ask: [ordinal], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: none}}

@@ -4,7 +4,7 @@ run:
   app/web: {on: [n1, n2, n3]}
   app/idle: {on: []}
 cases:
-  budgets that hold:
+  healthy PDBs cause no findings:
     reports: ["https://github.com/HolmesGPT/holmesgpt/pull/2361"]
     ask: [pdb, -A, --fail-on, at-risk]
     verdict: safe

@@ -10,7 +10,7 @@ run:
   shared/one: {on: [n1]}
   shared/two: {on: [n2]}
 cases:
-  every budget of the cluster, with what it can ever allow:
+  pdb -A lists every PDB and whether it can ever allow an eviction:
     reports: ["https://github.com/kubernetes/kubernetes/issues/35324"]
     ask: [pdb, -A]
     verdict: unsafe

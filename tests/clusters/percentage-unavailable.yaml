@@ -2,7 +2,7 @@ nodes: [n1, n2, n3, n4]
 run:
   app/web: {on: [n1, n2, n3]}
 cases:
-  a tenth of three that may be missing is one, as it is rounded up:
+  maxUnavailable 10% of three replicas rounds up to one:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain]}
   without Deployments, the replica count is inferred from the pods:
     {ask: [n1], without: [Deployment], verdict: safe, outcome: finishes, exit: 0, assumed: [deployments]}

@@ -3,7 +3,7 @@ run:
   up/web: {on: [n1, n2, n3]}
   down/web: {on: [n2, n3, n4]}
 cases:
-  half of three that must stay are two:
+  minAvailable 50% of three replicas rounds up to two:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain]}
   minAvailable 90% of three replicas rounds up to three:
     {ask: [n4], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: unsafe]}

@@ -85,7 +85,7 @@ run:
 
 eachFlags: [--release, gpustack-operator, -n, crowded]
 cases:
-  an install without a fault:
+  a healthy installation has no findings:
     ask: [placement, -n, well, --fail-on, at-risk]
     verdict: safe
     exit: 0
@@ -109,7 +109,7 @@ cases:
       /nodes/1/cordoned: false
       /nodes/1/components: [kueue-controller-manager, node-feature-discovery-master, worker]
       /daemonSets: [{name: csi-nfs-node, namespace: well, desired: 3, ready: 2}]
-  single replicas:
+  single replicas are at-risk:
     ask: [placement, -n, single]
     verdict: at-risk
     exit: 0
@@ -166,7 +166,7 @@ cases:
       /components/0/replicas/2/node: null
       /components/0/replicas/2/reason: "0/3 nodes are available: 3 Insufficient cpu."
       /components/0/replicas/3/state: terminating
-  a port that is taken:
+  a replica crash-loops if its host port is taken:
     ask: [placement, -n, ports]
     verdict: at-risk
     exit: 0
@@ -174,7 +174,7 @@ cases:
     document:
       /components/1/replicas/1/state: crash-loops
       /components/1/replicas/1/reason: port 29652 is taken by csi-nfs-controller-1-0
-  a rollout that makes room first:
+  a rollout without surge has no port collision:
     ask: [placement, -n, room]
     verdict: at-risk
     exit: 0

@@ -5,10 +5,10 @@ run:
   meets/web: {on: [n2]}
   open/agent: {on: [n3], spec: {hostNetwork: true}}
 cases:
-  what does not meet it may not come back:
+  the verdict is unknown for a pod that violates the level:
     {ask: [n1], verdict: unknown, outcome: finishes, exit: 3, findings: [not-assessed], notAssessed: [Pod Security admits new pods of namespace raised],
      document: {/findings/0/remedy/command: kubectl gpustack-ha drain-preflight n1 --ignore-daemonsets --delete-emptydir-data --dry-run=server}}
-  what meets it comes back:
+  a pod that meets the level is replaced:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}
   a pod in a privileged namespace is replaced:
     {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [not-assessed]}

@@ -2,9 +2,9 @@ nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  whether an unserved webhook with conditions refuses the evictions is not known:
+  the verdict is unknown if an unavailable eviction webhook has matchConditions:
     {ask: [n1], verdict: unknown, outcome: unknown, exit: 3, findings: [not-assessed], notAssessed: [picky.example.com]}
-  nobody needs to know where nothing is evicted:
+  matchConditions do not matter if nothing is evicted:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [not-assessed]}
 ---
 apiVersion: admissionregistration.k8s.io/v1

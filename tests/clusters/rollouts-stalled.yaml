@@ -13,7 +13,7 @@ run:
     on: [n1]
     spec: {containers: [{name: main, resources: {requests: {cpu: 9}}}], nodeSelector: {kubernetes.io/hostname: n1}}
 cases:
-  no node for a new pod beside the old ones:
+  a rollout stalls if its surge pod fits on no node:
     reports: ["https://github.com/pytorch/ci-infra/pull/984"]
     ask: [placement, -A]
     verdict: at-risk

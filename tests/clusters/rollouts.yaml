@@ -26,7 +26,7 @@ cases:
       /findings/0/certainty: certain
       /findings/0/object/name: csi-nfs-controller
       /findings/0/remedy/valuesKey: "csi-driver-nfs.controller.strategyType: Recreate"
-  nodes for every replica and no more:
+  with one node per replica, a host port collides but maxUnavailable 1 avoids a stall:
     ask: [placement, -A]
     verdict: at-risk
     exit: 0

@@ -19,7 +19,7 @@ cases:
     document:
       /findings/0/certainty: possible
       /findings/0/evidence/0: "n3: it tolerates the taint maintenance:NoExecute for 60 s, and is then deleted"
-  a taint that is tolerated for good:
+  a replacement that tolerates the taint indefinitely keeps running:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-running]}
   the replacement is at risk if one of several nodes has a briefly tolerated taint:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-not-running: at-risk]}

@@ -9,9 +9,9 @@ run:
   two/there: {on: [two-large], spec: {containers: [{name: main, resources: {requests: {cpu: "5"}}}]}}
   two/also: {on: [two-small], spec: {containers: [{name: main, resources: {requests: {cpu: "6"}}}]}}
 cases:
-  a small pod goes where more is free, and leaves the only place of a large one:
+  a small pod goes to the emptier node, and leaves the only node that fits a large pod:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], absent: [replacement-pending]}
-  where that place is the emptier one, it may take it:
+  a small pod may take the only node that fits a large pod if that node is emptier:
     {ask: [n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [replacement-pending: at-risk]}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: one-small, labels: {hall: one}}, status: {allocatable: {cpu: "8", memory: 64Gi, pods: "110"}, conditions: [{type: Ready, status: "True"}]}}

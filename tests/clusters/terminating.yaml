@@ -4,7 +4,7 @@ run:
   app/ending: {on: [n2, n4], spec: {volumes: [{name: scratch, emptyDir: {}}]}, pod: {metadata: {deletionTimestamp: "2026-01-01T00:00:00Z"}}}
   app/ended: {on: [n3, n4]}
 cases:
-  who removes a finalizer that we do not know may do so, or not:
+  an unknown finalizer may hang the drain:
     {ask: [n1], verdict: at-risk, outcome: hangs, exit: 1, findings: [finalizer-holds-pod: at-risk], document: {/drain/certainty: possible}}
   a possible hang is still reported as possible without PDBs:
     ask: [n1]
@@ -16,7 +16,7 @@ cases:
       /headline/text: "Draining n1 may hang, provided that no PDB protects held. Even then, pod app/held-1-0 may stay Terminating. It is unknown which controller removes the finalizer example.com/backup."
   a possible hang passes --fail-on unsafe:
     {ask: [n1, --fail-on, unsafe], verdict: at-risk, outcome: hangs, exit: 0, findings: [finalizer-holds-pod: at-risk]}
-  a pod that was Terminating before may never end:
+  a pod that is already Terminating may hang the drain:
     {ask: [n2], verdict: at-risk, outcome: hangs, exit: 1, findings: [stuck-terminating: at-risk]}
   without a capture time, it is unknown how long a pod has been Terminating:
     {ask: [n2, --skip-wait-for-delete-timeout=60, --delete-emptydir-data=false], verdict: unknown, outcome: unknown, exit: 3, notAssessed: [how long pod ending-1-0 has been Terminating]}

@@ -5,7 +5,7 @@ run:
     spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}
   app/plain: {on: [n2, n2]}
 cases:
-  two pods that share a disk cannot leave one by one:
+  two pods that share a ReadWriteOnce volume cannot be evicted one at a time:
     ask: [n1]
     verdict: unsafe
     outcome: hangs

@@ -2,13 +2,13 @@ nodes: [n1, n2]
 run:
   app/hook: {on: [n1]}
 cases:
-  one served by an address has no endpoint that a drain takes, one that nobody can serve is as before:
+  draining a node without webhook backends affects no webhook:
     ask: [n2]
     verdict: safe
     outcome: finishes
     exit: 0
     absent: [webhook-unserved, webhook-deadlock, not-assessed]
-  endpoints that somebody wrote go with the pod that they name:
+  a manually managed endpoint is lost with the pod that it references:
     ask: [n1]
     verdict: unsafe
     outcome: finishes
