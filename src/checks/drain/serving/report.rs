@@ -1,0 +1,148 @@
+//! The severity, wording, evidence and remedy that the findings about backend outages share.
+
+use crate::checks::drain::{CheckContext, is_scalable, more_replicas};
+use crate::checks::grade_by_frequency;
+use crate::document::drained_by::NODE_PLACEHOLDER;
+use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::preflight::OutageEnd;
+use crate::gpustack::install::is_kueue_or_worker_service;
+use crate::simulation::ids::BackendId;
+use crate::simulation::trace::Frequency;
+
+use super::outage::BackendOutage;
+
+/// Grades an outage. `briefly` marks a backend for which even a short outage is unsafe.
+pub(super) fn outage_severity(loss: &BackendOutage, briefly: bool) -> (Severity, Certainty) {
+    let certainty = loss.any_downtime.certainty().unwrap_or(Certainty::Possible);
+    if loss.until == OutageEnd::Already {
+        return (Severity::Info, Certainty::Certain);
+    }
+    if briefly {
+        return grade_by_frequency(loss.any_downtime, Severity::Unsafe, Severity::AtRisk)
+            .unwrap_or((Severity::Info, certainty));
+    }
+    match (loss.unrecovered, loss.any_downtime) {
+        (Frequency::Always, _) => (Severity::Unsafe, Certainty::Certain),
+        (Frequency::Sometimes, _) => (Severity::AtRisk, Certainty::Possible),
+        (Frequency::Never, Frequency::Always) => (Severity::AtRisk, Certainty::Certain),
+        _ => (Severity::Info, Certainty::Possible),
+    }
+}
+
+pub(super) fn describe_outage_period(context: &CheckContext<'_>, loss: &BackendOutage) -> String {
+    match loss.until {
+        OutageEnd::Already => "before the drain either".to_owned(),
+        OutageEnd::ReplacementReady => "until a replacement is Ready".to_owned(),
+        OutageEnd::Uncordon => context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER),
+        // Whether a terminating backend still admits its replacement is a race.
+        OutageEnd::Never
+            if loss.any_downtime == Frequency::Always && !loss.same_end_in_all_runs =>
+        {
+            "until a replacement is Ready, or at worst until you fix it".to_owned()
+        }
+        OutageEnd::Never => "until you fix it".to_owned(),
+    }
+}
+
+pub(super) fn outage_verb(loss: &BackendOutage, several: bool) -> &'static str {
+    match (loss.any_downtime, several) {
+        _ if loss.until == OutageEnd::Already => "had",
+        (Frequency::Always, false) => "has",
+        (Frequency::Always, true) => "have",
+        _ => "may have",
+    }
+}
+
+pub(super) fn service_name(context: &CheckContext<'_>, backend: BackendId) -> String {
+    let entry = &context.trace.model.backends[backend];
+    if entry.namespace.is_empty() {
+        return entry.name.clone();
+    }
+    format!("{}/{}", entry.namespace, entry.name)
+}
+
+/// Returns whether the Service belongs to the installation's Kueue or worker.
+pub(super) fn is_gpustack_service(context: &CheckContext<'_>, backend: BackendId) -> bool {
+    let entry = &context.trace.model.backends[backend];
+    context.install.is_some_and(|install| {
+        is_kueue_or_worker_service(context.snapshot, install, &entry.namespace, &entry.name)
+    })
+}
+
+pub(super) fn describe_endpoints(context: &CheckContext<'_>, backend: BackendId) -> Vec<String> {
+    let trace = context.trace;
+    let entry = &trace.model.backends[backend];
+    let mut evidence: Vec<String> = entry
+        .candidates
+        .iter()
+        .map(|candidate| {
+            let candidate = &trace.model.candidates[*candidate];
+            format!(
+                "endpoint {} on {}, {}",
+                candidate.pod.metadata.name,
+                trace.model.node_of(candidate),
+                if candidate.is_victim { "where it may be preempted" } else { "which is drained" }
+            )
+        })
+        .collect();
+    evidence.extend(entry.others.iter().map(|node| {
+        if node.is_empty() {
+            "another endpoint".to_owned()
+        } else {
+            format!("another endpoint on {node}")
+        }
+    }));
+    if let Some(why) = &entry.broken {
+        evidence.push(why.clone());
+    }
+    if evidence.is_empty() {
+        evidence.push("no ready endpoint".to_owned());
+    }
+    evidence
+}
+
+/// Advises how to give the backend an endpoint on another node.
+pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId) -> Remedy {
+    let trace = context.trace;
+    let entry = &trace.model.backends[backend];
+    if entry.namespace.is_empty() {
+        return Remedy::new(format!(
+            "have the API server call the webhook through a Service instead of {}",
+            entry.name
+        ));
+    }
+    let workload = entry
+        .candidates
+        .iter()
+        .find_map(|candidate| trace.model.candidates[*candidate].workload)
+        .map(|index| &trace.model.workloads[index])
+        .filter(|workload| is_scalable(&workload.key));
+    let Some(workload) = workload else {
+        return Remedy::new(format!(
+            "get a pod behind Service {} Ready on another node, then check again",
+            service_name(context, backend)
+        ))
+        .with_command(context.kubectl.inspect([
+            "get",
+            "endpointslices",
+            "-n",
+            &entry.namespace,
+            "-l",
+            &format!("kubernetes.io/service-name={}", entry.name),
+        ]));
+    };
+    let replicas = (workload.desired.unwrap_or(1) + 1).max(2);
+    let text = format!("run a replica of {} on another node before the drain", workload.key.name);
+    more_replicas::extra_pod_remedy(context, &workload.key, replicas, &text)
+        .with_alternative(format!("get a replica of {} Ready on another node", workload.key.name))
+}
+
+/// Returns the node of the first endpoint that may be removed.
+pub(super) fn first_removed_endpoint_node(
+    context: &CheckContext<'_>,
+    backend: BackendId,
+) -> Option<String> {
+    let model = &context.trace.model;
+    let first = model.backends[backend].candidates.first()?;
+    Some(model.node_of(&model.candidates[*first]).to_owned())
+}

@@ -1,0 +1,158 @@
+//! Reports `webhook-unserved` and `webhook-deadlock` for admission webhooks that lose their
+//! endpoints.
+
+use std::collections::BTreeMap;
+
+use crate::checks::drain::{CheckContext, missed_mutations};
+use crate::checks::{describe_first_request, grade_by_frequency, new_finding, object_ref};
+use crate::cluster::objects::Webhook;
+use crate::document::codes::Code;
+use crate::document::finding::{Certainty, Finding, Severity};
+use crate::document::phrasing::sentence_start;
+use crate::document::preflight::OutageEnd;
+use crate::gpustack::install::is_worker_configuration;
+use crate::kubernetes::admission;
+use crate::simulation::ids::{BackendId, WebhookId};
+use crate::simulation::trace::Frequency;
+
+use super::outage::{BackendOutage, backend_outage, is_deadlocked};
+use super::report::{
+    add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
+    is_gpustack_service, outage_severity, outage_verb, service_name,
+};
+
+/// Reports admission webhooks that lose their endpoints.
+pub(super) fn check_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    for (backend, hooks) in webhooks_by_backend(context) {
+        if let Some(loss) = backend_outage(context.trace, backend) {
+            found.extend(webhook_outage_findings(context, backend, &hooks, &loss));
+        }
+    }
+    found
+}
+
+/// Groups the webhooks by backend.
+fn webhooks_by_backend(context: &CheckContext<'_>) -> BTreeMap<BackendId, Vec<WebhookId>> {
+    let mut groups: BTreeMap<BackendId, Vec<WebhookId>> = BTreeMap::new();
+    for (index, hook) in context.trace.model.webhooks.with_ids() {
+        if let Some(backend) = hook.backend {
+            groups.entry(backend).or_default().push(index);
+        }
+    }
+    groups
+}
+
+/// Builds the finding for the webhooks of one unavailable backend, plus a deadlock finding if they
+/// reject that backend's replacement.
+fn webhook_outage_findings(
+    context: &CheckContext<'_>,
+    backend: BackendId,
+    hooks: &[WebhookId],
+    loss: &BackendOutage,
+) -> Vec<Finding> {
+    let trace = context.trace;
+    let webhook = |hook: &WebhookId| trace.model.webhooks[*hook].configured.webhook;
+    let (closed, open): (Vec<WebhookId>, Vec<WebhookId>) =
+        hooks.iter().partition(|hook| admission::fails_closed(webhook(hook)));
+    let without = missed_mutations::describe_missed_mutation(context, backend, &open);
+    let own = match closed.is_empty() {
+        false => outage_severity(loss, is_short_outage_unsafe(context, backend, hooks, &closed)),
+        true => (Severity::Info, outage_severity(loss, false).1),
+    };
+    // The change that pods miss is only the main news if rejected requests are no worse.
+    let without = without.filter(|_| own.0 == Severity::Info);
+    let (severity, certainty) =
+        if without.is_some() { (Severity::AtRisk, Certainty::Possible) } else { own };
+    let consequence = match (closed.is_empty(), without) {
+        (_, Some(without)) => without,
+        (false, _) => {
+            let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
+            let affected = admission::affected_requests(context.snapshot, &called);
+            format!(
+                "while it is down, the API server rejects requests to {}",
+                describe_first_request(&affected)
+            )
+        }
+        (true, None) => "failurePolicy is Ignore: requests wait for the timeout, then skip this \
+            webhook"
+            .to_owned(),
+    };
+    let name = |hook: &WebhookId| {
+        trace.model.webhooks[*hook].configured.configuration.metadata.name.clone()
+    };
+    let mut configurations: Vec<String> = hooks.iter().map(name).collect();
+    configurations.dedup();
+    let webhooks = format!(
+        "{} {} no ready endpoint",
+        match configurations.as_slice() {
+            [one] => format!("webhook {one}"),
+            _ => format!("the webhooks of {}", trace.model.backends[backend].name),
+        },
+        outage_verb(loss, configurations.len() > 1),
+    );
+    let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
+    let no_new_pods = admission::pod_creation_outage_scope(context.snapshot, &called)
+        .filter(|_| loss.until != OutageEnd::Already);
+    let rejects = match loss.any_downtime {
+        Frequency::Always => "the API server rejects",
+        _ => "the API server may reject",
+    };
+    let (first, entry) = (&trace.model.webhooks[hooks[0]], &trace.model.backends[backend]);
+    let mut item = new_finding(
+        Code::WebhookUnserved,
+        severity,
+        certainty,
+        match first.url {
+            Some(_) => object_ref(first.configured.configuration_kind(), "", &configurations[0]),
+            None => object_ref("Service", &entry.namespace, &entry.name),
+        },
+        match no_new_pods {
+            Some(place) => {
+                format!(
+                    "{rejects} new pods{place} {}. {} until then",
+                    describe_outage_period(context, loss),
+                    sentence_start(&webhooks)
+                )
+            }
+            None => format!("{webhooks} {}", describe_outage_period(context, loss)),
+        },
+    )
+    .with_evidence(describe_endpoints(context, backend))
+    .with_consequence(consequence)
+    .with_remedy(add_endpoint_remedy(context, backend));
+    item.node = first_removed_endpoint_node(context, backend);
+    let refusing = trace.frequency(|end| is_deadlocked(trace, end, backend));
+    let deadlock = grade_by_frequency(refusing, severity, severity.min(Severity::AtRisk));
+    let deadlock = deadlock.map(|(severity, certainty)| Finding {
+        severity,
+        certainty,
+        code: Code::WebhookDeadlock,
+        message: format!(
+            "the webhook of {} rejects its own replacement, so it stays down",
+            service_name(context, backend)
+        ),
+        ..item.clone()
+    });
+    deadlock.into_iter().chain([item]).collect()
+}
+
+/// Returns whether even a short outage is unsafe. That applies to GPUStack's webhooks, and to those
+/// that every pod in some namespace must pass.
+fn is_short_outage_unsafe(
+    context: &CheckContext<'_>,
+    backend: BackendId,
+    hooks: &[WebhookId],
+    closed: &[WebhookId],
+) -> bool {
+    let all = &context.trace.model.webhooks;
+    let name = |hook: &WebhookId| &all[*hook].configured.configuration.metadata.name;
+    let is_worker =
+        |hook: &WebhookId| all[*hook].url.is_some() && is_worker_configuration(name(hook));
+    let covers_pods = |hook: &WebhookId| {
+        admission::blocks_all_pods(context.snapshot, all[*hook].configured.webhook)
+    };
+    is_gpustack_service(context, backend)
+        || hooks.iter().any(is_worker)
+        || closed.iter().any(covers_pods)
+}
