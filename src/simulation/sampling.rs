@@ -280,18 +280,15 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if self.model.effort.quick {
             return self
                 .exhaustive_runs(PlacementStrategy::Scored(0), MAX_QUICK_RUNS)
-                .unwrap_or_else(|| {
-                    let drawn = |play| {
-                        self.run_once(
-                            PlacementStrategy::Scored(0),
-                            &mut Chooser::random(run_seed(play)),
-                        )
-                    };
-                    (0..MAX_QUICK_RUNS).map(drawn).collect()
-                });
+                .unwrap_or_else(|| (0..MAX_QUICK_RUNS).map(|run| self.quick_run(run)).collect());
         }
         self.exhaustive_runs(PlacementStrategy::Scored(0), MAX_EXHAUSTIVE_RUNS)
             .unwrap_or_else(|| self.random_runs())
+    }
+
+    /// Simulates one run of a quick simulation. `run` selects the random seed.
+    fn quick_run(&self, run: usize) -> RunState<'a> {
+        self.run_once(PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(run)))
     }
 
     /// Runs every path through the tree of choices. Returns `None` if there are more than `most`.

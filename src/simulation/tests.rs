@@ -20,6 +20,7 @@ use super::pending::pending_rivals;
 use super::state::{
     PodFate, ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
 };
+use super::trace::{FinalState, Trace};
 
 const NODE: &str = "{apiVersion: v1, kind: Node, metadata: {name: n1}, status: {conditions: \
     [{type: Ready, status: 'True'}], allocatable: {pods: 9}}}";
@@ -144,35 +145,39 @@ fn terminating_kueue_may_still_remove_its_finalizer() {
     });
 }
 
+fn single_cpu_node(name: &str) -> String {
+    format!(
+        "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{conditions: \
+            [{{type: Ready, status: 'True'}}], allocatable: {{pods: 9, cpu: 1}}}}}}"
+    )
+}
+
+fn containers_requesting(cpu: &str) -> String {
+    format!("containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]")
+}
+
+fn pod_on_n2(namespace: &str, priority: i64, cpu: &str) -> String {
+    format!(
+        "{{apiVersion: v1, kind: Pod, metadata: {{name: other, namespace: {namespace}}}, \
+            spec: {{nodeName: n2, priority: {priority}, {}}}, status: {{phase: Running}}}}",
+        containers_requesting(cpu)
+    )
+}
+
 #[test]
 fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
-    let node = |name: &str| {
-        format!(
-            "{{apiVersion: v1, kind: Node, metadata: {{name: {name}}}, status: {{conditions: \
-                [{{type: Ready, status: 'True'}}], allocatable: {{pods: 9, cpu: 1}}}}}}"
-        )
-    };
-    let asks =
-        |cpu: &str| format!("containers: [{{name: c, resources: {{requests: {{cpu: {cpu}}}}}}}]");
     let controller = format!(
         "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: web, namespace: app}}, spec: \
             {{replicas: 1, template: {{spec: {{priorityClassName: high, {}}}}}}}}}",
-        asks("900m")
+        containers_requesting("900m")
     );
-    let other = |namespace: &str, priority: i64, cpu: &str| {
-        format!(
-            "{{apiVersion: v1, kind: Pod, metadata: {{name: other, namespace: {namespace}}}, \
-                spec: {{nodeName: n2, priority: {priority}, {}}}, status: {{phase: Running}}}}",
-            asks(cpu)
-        )
-    };
     for (lesser, equal, unread) in [("500m", "500m", 0), ("500m", "50m", 1)] {
-        let others = [other("low", 0, lesser), other("same", 10, equal)].join("\n---\n");
+        let others = [pod_on_n2("low", 0, lesser), pod_on_n2("same", 10, equal)].join("\n---\n");
         let mut read = snapshot_without(
             &[Kind::PodDisruptionBudget],
             &[
-                &node("n1"),
-                &node("n2"),
+                &single_cpu_node("n1"),
+                &single_cpu_node("n2"),
                 PRIORITY_CLASS,
                 &controller,
                 &pod("web-1", "n1", ""),
@@ -254,6 +259,23 @@ fn pod_fate_reports_its_removal_round() {
     );
 }
 
+/// Sets the only replacement, and returns what the PDB of `evicted` allows before and after that
+/// pod starts terminating.
+fn allowed_around_eviction<'a>(
+    model: &Model<'a>,
+    state: &mut RunState<'a>,
+    evicted: CandidateId,
+    replacement: Option<SimulatedPod>,
+) -> (i64, i64) {
+    let budget = model.candidates[evicted].budgets[0];
+    state.replacements = replacement.into_iter().collect();
+    state.recompute_budgets(model);
+    let before = state.allowances[budget].allowed;
+    state.fates[evicted] = PodFate::Terminating(1);
+    state.recompute_budgets(model);
+    (before, state.allowances[budget].allowed)
+}
+
 #[test]
 fn unread_pdb_may_allow_one_disruption_per_workload() {
     let elsewhere = ready_pod("away-1", "n1", "")
@@ -295,18 +317,9 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
             model.budgets.iter().map(|budget| budget.candidates.clone()).collect();
         assert_eq!(budgets.len(), 2);
         assert!(budgets.contains(&vec![first, second]) && budgets.contains(&vec![other]));
-        let own = model.candidates[first].budgets[0];
         let controller = model.candidates[first].controller.expect("its set");
         let mut state = RunState::new(model, true, TerminationGrace::No);
-        let mut allowed = |replacement: Option<SimulatedPod>| {
-            state.replacements = replacement.into_iter().collect();
-            state.recompute_budgets(model);
-            let before = state.allowances[own].allowed;
-            state.fates[first] = PodFate::Terminating(1);
-            state.recompute_budgets(model);
-            (before, state.allowances[own].allowed)
-        };
-        assert_eq!(allowed(None), (1, 0));
+        assert_eq!(allowed_around_eviction(model, &mut state, first, None), (1, 0));
         let mut pending = running_replacement(controller, Some(first), 1);
         pending.progress = ReplacementStage::Pending;
         for (replacement, now) in [
@@ -322,9 +335,27 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
                 0,
             ),
         ] {
-            assert_eq!(allowed(Some(replacement.clone())).1, now, "{replacement:?}");
+            let (_, allowed) =
+                allowed_around_eviction(model, &mut state, first, Some(replacement.clone()));
+            assert_eq!(allowed, now, "{replacement:?}");
         }
     });
+}
+
+/// Returns what the first PDB allows if only `gone` are deleted, and `replacement` is the only one.
+fn allowed_without<'a>(
+    model: &Model<'a>,
+    state: &mut RunState<'a>,
+    gone: &[CandidateId],
+    replacement: Option<SimulatedPod>,
+) -> i64 {
+    state.fates.fill(PodFate::InPlace);
+    for index in gone {
+        state.fates[*index] = PodFate::Gone(1);
+    }
+    state.replacements = replacement.into_iter().collect();
+    state.recompute_budgets(model);
+    state.allowances[0.into()].allowed
 }
 
 #[test]
@@ -359,26 +390,46 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
             assert!(model.budgets[0.into()].missing_for_status.is_some());
             let controller = model.candidates[first].controller.expect("its set");
             let mut state = RunState::new(model, true, TerminationGrace::No);
-            let mut allowed = |gone: &[CandidateId], replacement: Option<SimulatedPod>| {
-                state.fates.fill(PodFate::InPlace);
-                for index in gone {
-                    state.fates[*index] = PodFate::Gone(1);
-                }
-                state.replacements = replacement.into_iter().collect();
-                state.recompute_budgets(model);
-                state.allowances[0.into()].allowed
-            };
-            assert_eq!(allowed(&[], None), 2);
-            assert_eq!(allowed(&[first], None), 1);
-            assert_eq!(allowed(&[first, second], None), 0);
+            assert_eq!(allowed_without(model, &mut state, &[], None), 2);
+            assert_eq!(allowed_without(model, &mut state, &[first], None), 1);
+            assert_eq!(allowed_without(model, &mut state, &[first, second], None), 0);
             assert_eq!(
-                allowed(&[first], Some(running_replacement(controller, Some(first), 1))),
+                allowed_without(
+                    model,
+                    &mut state,
+                    &[first],
+                    Some(running_replacement(controller, Some(first), 1))
+                ),
                 1 + back
             );
-            assert_eq!(allowed(&[], Some(running_replacement(controller, Some(first), 1))), 2);
-            assert_eq!(allowed(&[first], Some(running_replacement(controller, None, 1))), 1);
+            assert_eq!(
+                allowed_without(
+                    model,
+                    &mut state,
+                    &[],
+                    Some(running_replacement(controller, Some(first), 1))
+                ),
+                2
+            );
+            assert_eq!(
+                allowed_without(
+                    model,
+                    &mut state,
+                    &[first],
+                    Some(running_replacement(controller, None, 1))
+                ),
+                1
+            );
             let foreign = model.candidates[other].controller.expect("its set");
-            assert_eq!(allowed(&[first], Some(running_replacement(foreign, Some(other), 1))), 1);
+            assert_eq!(
+                allowed_without(
+                    model,
+                    &mut state,
+                    &[first],
+                    Some(running_replacement(foreign, Some(other), 1))
+                ),
+                1
+            );
         });
     }
 }
@@ -461,6 +512,20 @@ fn pdb_is_overfull_above_two_thousand_disrupted_pods() {
     }
 }
 
+/// Returns whether a candidate with this fate is stuck, and whether it timed out, if the drain of
+/// its node ends with `outcome`.
+fn stuck_or_timed_out(
+    trace: &Trace<'_>,
+    outcome: Option<DrainOutcome>,
+    fate: PodFate,
+    candidate: CandidateId,
+) -> (bool, bool) {
+    let mut end = RunState::clone(&trace.final_states[0]);
+    end.node_outcomes = outcome.into_iter().collect();
+    end.fates[candidate] = fate;
+    (trace.is_stuck(&end, candidate), trace.timed_out(&end, candidate))
+}
+
 #[test]
 fn distinguishes_stuck_pods_from_timed_out_pods() {
     let mirror = ready_pod("mirror", "n1", ", annotations: {kubernetes.io/config.mirror: x}");
@@ -480,39 +545,46 @@ fn distinguishes_stuck_pods_from_timed_out_pods() {
         );
         let index = |name: &str| candidate_named(&trace.model, name);
         let (web, mirror) = (index("web-1"), index("mirror"));
-        let left = |outcome: Option<DrainOutcome>, fate: PodFate, candidate: CandidateId| {
-            let mut end = RunState::clone(&trace.final_states[0]);
-            end.node_outcomes = outcome.into_iter().collect();
-            end.fates[candidate] = fate;
-            (trace.is_stuck(&end, candidate), trace.timed_out(&end, candidate))
-        };
         let (hangs, fails, finishes) =
             (Some(DrainOutcome::Hangs), Some(DrainOutcome::Fails), Some(DrainOutcome::Finishes));
-        assert_eq!(left(hangs, PodFate::InPlace, web), (true, false));
-        assert_eq!(left(hangs, PodFate::Terminating(1), web), (true, false));
-        assert_eq!(left(hangs, PodFate::Gone(1), web), (false, false));
-        assert_eq!(left(hangs, PodFate::InPlace, mirror), (false, false));
-        assert_eq!(left(finishes, PodFate::InPlace, web), (false, false));
-        assert_eq!(left(finishes, PodFate::Terminating(1), web), (skip > 0, false));
-        assert_eq!(left(finishes, PodFate::Terminating(1), mirror), (false, false));
-        assert_eq!(left(fails, PodFate::InPlace, web), (false, timeout.is_some()));
-        assert_eq!(left(fails, PodFate::Terminating(1), web), (skip > 0, false));
-        assert_eq!(left(fails, PodFate::InPlace, mirror), (false, false));
-        assert_eq!(left(None, PodFate::Terminating(1), web), (false, false));
+        assert_eq!(stuck_or_timed_out(&trace, hangs, PodFate::InPlace, web), (true, false));
+        assert_eq!(stuck_or_timed_out(&trace, hangs, PodFate::Terminating(1), web), (true, false));
+        assert_eq!(stuck_or_timed_out(&trace, hangs, PodFate::Gone(1), web), (false, false));
+        assert_eq!(stuck_or_timed_out(&trace, hangs, PodFate::InPlace, mirror), (false, false));
+        assert_eq!(stuck_or_timed_out(&trace, finishes, PodFate::InPlace, web), (false, false));
+        assert_eq!(
+            stuck_or_timed_out(&trace, finishes, PodFate::Terminating(1), web),
+            (skip > 0, false)
+        );
+        assert_eq!(
+            stuck_or_timed_out(&trace, finishes, PodFate::Terminating(1), mirror),
+            (false, false)
+        );
+        assert_eq!(
+            stuck_or_timed_out(&trace, fails, PodFate::InPlace, web),
+            (false, timeout.is_some())
+        );
+        assert_eq!(
+            stuck_or_timed_out(&trace, fails, PodFate::Terminating(1), web),
+            (skip > 0, false)
+        );
+        assert_eq!(stuck_or_timed_out(&trace, fails, PodFate::InPlace, mirror), (false, false));
+        assert_eq!(stuck_or_timed_out(&trace, None, PodFate::Terminating(1), web), (false, false));
     }
+}
+
+fn high_priority_replica_set(cpu: usize) -> String {
+    REPLICA_SET.replace(
+        "template: {}",
+        &format!(
+            "template: {{spec: {{priorityClassName: high, containers: [{{name: c, \
+            resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}"
+        ),
+    )
 }
 
 #[test]
 fn preemption_victims_are_collected_up_to_the_limit() {
-    let controller = |cpu: usize| {
-        REPLICA_SET.replace(
-            "template: {}",
-            &format!(
-                "template: {{spec: {{priorityClassName: high, containers: [{{name: c, \
-                resources: {{requests: {{cpu: {cpu}}}}}}}]}}}}"
-            ),
-        )
-    };
     let named = |read: &Snapshot| {
         super::trace::possible_victims(read, &["n1".to_owned()], &DrainFlags::default())
     };
@@ -521,7 +593,7 @@ fn preemption_victims_are_collected_up_to_the_limit() {
             PRIORITY_CLASS.to_owned(),
             node("n1", 99),
             node("n2", pods),
-            controller(pods),
+            high_priority_replica_set(pods),
             ready_pod("web-1", "n1", ""),
         ];
         objects.extend((0..pods).map(|index| bare_pod(&format!("low-{index}"), "n2", 0, "1")));
@@ -547,7 +619,7 @@ fn preemption_victims_are_collected_up_to_the_limit() {
         PRIORITY_CLASS.to_owned(),
         node("n1", 9),
         node("n2", 1),
-        controller(1),
+        high_priority_replica_set(1),
         ready_pod("web-1", "n1", ""),
         bare_pod("same", "n2", 10, "1"),
     ];
@@ -592,6 +664,10 @@ fn a_default_class_that_may_not_be_read_could_let_a_replacement_preempt() {
     }
 }
 
+fn has_ready_replacement<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> bool {
+    end.replacements.iter().any(|replacement| trace.is_ready_elsewhere(end, replacement))
+}
+
 #[test]
 fn preemption_is_tried_on_sixty_four_nodes() {
     let controller = REPLICA_SET.replace(
@@ -628,12 +704,10 @@ fn preemption_is_tried_on_sixty_four_nodes() {
             let why = "on many nodes pods of a lower priority may have to give way to it";
             assert_eq!(trace.gaps.iter().any(|gap| gap.why == why), !tried, "{many}");
             if !tried {
-                let placed = |end: &super::trace::FinalState<'_>| {
-                    end.replacements
-                        .iter()
-                        .any(|replacement| trace.is_ready_elsewhere(end, replacement))
-                };
-                assert_eq!(trace.final_states.iter().all(placed), lands);
+                assert_eq!(
+                    trace.final_states.iter().all(|end| has_ready_replacement(&trace, end)),
+                    lands
+                );
             }
         }
     }
@@ -663,20 +737,22 @@ fn replica_set_on_n1(
     objects
 }
 
+fn spread_constraint(key: &str, when: &str) -> String {
+    format!(
+        "{{maxSkew: 1, topologyKey: {key}, whenUnsatisfiable: {when}, labelSelector: \
+            {{matchLabels: {{app: web}}}}}}"
+    )
+}
+
 #[test]
 fn order_independent_drain_needs_one_run() {
-    let spread = |key: &str, when: &str| {
-        format!(
-            "{{maxSkew: 1, topologyKey: {key}, whenUnsatisfiable: {when}, labelSelector: \
-                {{matchLabels: {{app: web}}}}}}"
-        )
-    };
-    let hard = format!("topologySpreadConstraints: [{}]", spread("zone", "DoNotSchedule"));
+    let hard =
+        format!("topologySpreadConstraints: [{}]", spread_constraint("zone", "DoNotSchedule"));
     let soft = format!(
         "topologySpreadConstraints: [{}, {}, {}]",
-        spread("zone", "DoNotSchedule"),
-        spread("rack", "ScheduleAnyway"),
-        spread("hall", "ScheduleAnyway")
+        spread_constraint("zone", "DoNotSchedule"),
+        spread_constraint("rack", "ScheduleAnyway"),
+        spread_constraint("hall", "ScheduleAnyway")
     );
     let apart = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: \
         [{topologyKey: zone, labelSelector: {matchLabels: {app: web}}}]}}";

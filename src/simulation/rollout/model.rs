@@ -447,22 +447,24 @@ impl<'a> Model<'a> {
     /// Without constraints between pods, a pod can fill only the node that it is bound to. So it is
     /// enough that more nodes fit than there are pods to place.
     pub fn is_roomy(&self) -> bool {
-        let placement = &self.simulator.placement;
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
-        let has_room = |pod: &PodModel<'_>| {
-            let Some(prepared) = &pod.prepared else { return false };
-            let fits = scheduling::feasible_nodes(placement, prepared)
-                .get(&Decision::Fits)
-                .map(|it| it.len());
-            pod.disks.is_empty() && pod.quotas.is_empty() && fits.is_some_and(|it| it >= unplaced)
-        };
         self.rollouts.iter().all(|rollout| {
             rollout.ports.is_empty()
                 && rollout.obstacles.is_empty()
                 && !scheduling::depends_on_other_pods(&rollout.plan.template.spec)
                 && rollout.webhooks.iter().all(|it| self.is_unaffected(it.backend))
-                && self.pods[rollout.new.clone()].iter().all(has_room)
+                && self.pods[rollout.new.clone()].iter().all(|pod| self.has_room(pod, unplaced))
         })
+    }
+
+    /// Returns whether a pod fits on at least `unplaced` nodes, and has no single-node volume or
+    /// quota that could hold it back.
+    fn has_room(&self, pod: &PodModel<'a>, unplaced: usize) -> bool {
+        let Some(prepared) = &pod.prepared else { return false };
+        let fits = scheduling::feasible_nodes(&self.simulator.placement, prepared)
+            .get(&Decision::Fits)
+            .map(|it| it.len());
+        pod.disks.is_empty() && pod.quotas.is_empty() && fits.is_some_and(|it| it >= unplaced)
     }
 
     fn is_unaffected(&self, backend: usize) -> bool {
