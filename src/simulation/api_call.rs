@@ -53,20 +53,20 @@ impl<'a> RunState<'a> {
         self.admits_where(model, call, |_| false)
     }
 
-    /// Like [`Self::admits`], but treats the webhooks selected by `answers` as available even if
-    /// their last backend is terminating.
+    /// Like [`Self::admits`], but treats the webhooks selected by `is_available` as available even
+    /// if their last backend is terminating.
     pub(super) fn admits_where(
         &self,
         model: &Model<'a>,
         call: &ApiCall,
-        answers: impl Fn(WebhookId) -> bool,
+        is_available: impl Fn(WebhookId) -> bool,
     ) -> bool {
         let class = call.gap.as_ref().and_then(|gap| gap.class);
         call.rejection.is_none()
             && !class.is_some_and(|class| model.assumptions.is_worst(class))
             && !call.webhooks.iter().any(|(hook, certain)| {
                 (*certain || model.assumptions.is_worst(GapClass::Webhooks))
-                    && !answers(*hook)
+                    && !is_available(*hook)
                     && self.is_webhook_down(model, *hook)
             })
     }

@@ -20,22 +20,26 @@ pub struct Assumptions {
 impl Assumptions {
     /// Returns every combination of assumptions for `classes`, from all-best to all-worst.
     pub fn combinations(classes: &BTreeSet<GapClass>) -> Vec<Self> {
-        let mut ways = vec![Self::default()];
+        let mut combinations = vec![Self::default()];
         for class in classes {
             let mut more = Vec::new();
             if *class == GapClass::Budgets {
-                more.extend(ways.iter().map(|way| Self { one_at_a_time: true, ..way.clone() }));
+                more.extend(
+                    combinations
+                        .iter()
+                        .map(|assumptions| Self { one_at_a_time: true, ..assumptions.clone() }),
+                );
             }
-            more.extend(ways.iter().map(|way| way.with_worst(*class)));
-            ways.extend(more);
+            more.extend(combinations.iter().map(|assumptions| assumptions.with_worst(*class)));
+            combinations.extend(more);
         }
-        ways
+        combinations
     }
 
     fn with_worst(&self, class: GapClass) -> Self {
-        let mut way = self.clone();
-        way.worst.insert(class);
-        way
+        let mut assumptions = self.clone();
+        assumptions.worst.insert(class);
+        assumptions
     }
 
     /// Returns whether the worst case is assumed for `class`: nodes reject pods that might not fit,
@@ -57,14 +61,14 @@ mod tests {
 
     #[test]
     fn lists_every_combination_from_best_to_worst() {
-        let ways = Assumptions::combinations(&BTreeSet::from([
+        let combinations = Assumptions::combinations(&BTreeSet::from([
             GapClass::Budgets,
             GapClass::Nodes,
             GapClass::Webhooks,
         ]));
-        assert_eq!(ways.len(), 12);
-        assert_eq!(ways[0], Assumptions::default());
-        let last = &ways[11];
+        assert_eq!(combinations.len(), 12);
+        assert_eq!(combinations[0], Assumptions::default());
+        let last = &combinations[11];
         assert!(
             last.is_worst(GapClass::Budgets)
                 && last.is_worst(GapClass::Nodes)
@@ -72,8 +76,15 @@ mod tests {
                 && !last.one_at_a_time()
         );
         assert!(!last.is_worst(GapClass::Replacements));
-        assert!(ways.iter().enumerate().all(|(index, way)| !ways[..index].contains(way)));
-        assert!(ways.iter().any(|way| way.one_at_a_time() && way.is_worst(GapClass::Nodes)));
+        assert!(
+            combinations
+                .iter()
+                .enumerate()
+                .all(|(index, assumptions)| !combinations[..index].contains(assumptions))
+        );
+        assert!(combinations.iter().any(
+            |assumptions| assumptions.one_at_a_time() && assumptions.is_worst(GapClass::Nodes)
+        ));
         assert_eq!(Assumptions::combinations(&BTreeSet::new()), [Assumptions::default()]);
     }
 }

@@ -153,15 +153,14 @@ impl<'a> Baseline<'a> {
             else {
                 continue;
             };
-            let made = workloads.entry(key).or_default();
-            match made.iter_mut().find(|made| made.controller == reference.name) {
-                Some(made) => made.pods.extend(members),
-                None => {
-                    made.push(ControllerPods { controller: reference.name.clone(), pods: members })
-                }
+            let groups = workloads.entry(key).or_default();
+            match groups.iter_mut().find(|group| group.controller == reference.name) {
+                Some(group) => group.pods.extend(members),
+                None => groups
+                    .push(ControllerPods { controller: reference.name.clone(), pods: members }),
             }
         }
-        workloads.into_iter().map(|(key, made)| (key, Rc::new(made))).collect()
+        workloads.into_iter().map(|(key, groups)| (key, Rc::new(groups))).collect()
     }
 
     /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
@@ -186,11 +185,11 @@ impl<'a> Baseline<'a> {
     /// Returns the pods in the snapshot that serve a Service port.
     pub fn endpoint_pods(&self, route: &PodRoute<'a>) -> PodIds {
         let namespace = &route.service().metadata.namespace;
-        let answers =
+        let serving_pods =
             || self.pods_in_namespace(namespace).filter(|pod| route.is_serving(self.pod(*pod)));
-        let place = (&raw const *route.service(), &raw const *route.port());
+        let key = (&raw const *route.service(), &raw const *route.port());
         let mut members = self.members(namespace);
-        members.routes.entry(place).or_insert_with(|| Rc::new(answers().collect())).clone()
+        members.routes.entry(key).or_insert_with(|| Rc::new(serving_pods().collect())).clone()
     }
 
     /// Returns the pods that are waiting to be scheduled, grouped by controller.
@@ -230,9 +229,9 @@ impl<'a> Baseline<'a> {
 /// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
 fn find_unexplained_pending(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
     let pods = &placement.snapshot().pods;
-    let mut found = BTreeMap::new();
-    for alike in pending::unscheduled_pods(pods) {
-        let refused = alike.iter().filter_map(|index| {
+    let mut unexplained = BTreeMap::new();
+    for group in pending::unscheduled_pods(pods) {
+        let refused = group.iter().filter_map(|index| {
             let pod = pods.at(*index);
             let mut conditions = pod.status.conditions.iter();
             let refusal = conditions.find(|condition| {
@@ -245,13 +244,13 @@ fn find_unexplained_pending(placement: &Placement<'_>) -> BTreeMap<(String, Stri
             scheduling::fits_anywhere(placement, &IncomingPod::from_pod(pod), false)
         };
         if refused.first().is_some_and(has_room) {
-            found.extend(refused.into_iter().map(|(pod, message)| {
+            unexplained.extend(refused.into_iter().map(|(pod, message)| {
                 let (namespace, name) = pod.key();
                 ((namespace.to_owned(), name.to_owned()), message)
             }));
         }
     }
-    found
+    unexplained
 }
 
 /// Returns whether `new` belongs to the same workload, PDBs and Service ports as the pod that it

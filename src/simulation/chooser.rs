@@ -19,7 +19,7 @@ pub struct Chooser {
 #[derive(Debug)]
 enum ChooserMode {
     Random(Rng),
-    Exhaustive { forks: Vec<ChoicePoint>, next: usize },
+    Exhaustive { choice_points: Vec<ChoicePoint>, next: usize },
 }
 
 /// A choice point on the current path.
@@ -37,23 +37,26 @@ impl Chooser {
 
     /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
     pub fn exhaustive() -> Self {
-        Self { mode: ChooserMode::Exhaustive { forks: Vec::new(), next: 0 }, path_estimate: 1 }
+        Self {
+            mode: ChooserMode::Exhaustive { choice_points: Vec::new(), next: 0 },
+            path_estimate: 1,
+        }
     }
 
-    /// Picks an index in `0..of`.
-    pub fn pick(&mut self, of: usize) -> usize {
-        if of < 2 {
+    /// Picks an index in `0..options`.
+    pub fn pick(&mut self, options: usize) -> usize {
+        if options < 2 {
             return 0;
         }
-        self.path_estimate = self.path_estimate.saturating_mul(of);
+        self.path_estimate = self.path_estimate.saturating_mul(options);
         match &mut self.mode {
-            ChooserMode::Random(rng) => rng.usize(..of),
-            ChooserMode::Exhaustive { forks, next } => {
-                if forks.len() == *next {
-                    forks.push(ChoicePoint { chosen: 0, options: of });
+            ChooserMode::Random(rng) => rng.usize(..options),
+            ChooserMode::Exhaustive { choice_points, next } => {
+                if choice_points.len() == *next {
+                    choice_points.push(ChoicePoint { chosen: 0, options });
                 }
                 *next += 1;
-                forks[*next - 1].chosen
+                choice_points[*next - 1].chosen
             }
         }
     }
@@ -72,16 +75,16 @@ impl Chooser {
     /// Returns `false` if there is none. A random chooser always returns `true`.
     pub fn advance(&mut self) -> bool {
         self.path_estimate = 1;
-        let ChooserMode::Exhaustive { forks, next } = &mut self.mode else {
+        let ChooserMode::Exhaustive { choice_points, next } = &mut self.mode else {
             return true;
         };
         *next = 0;
-        while let Some(last) = forks.last_mut() {
+        while let Some(last) = choice_points.last_mut() {
             last.chosen += 1;
             if last.chosen < last.options {
                 return true;
             }
-            forks.pop();
+            choice_points.pop();
         }
         false
     }
@@ -110,12 +113,12 @@ mod tests {
 
     #[test]
     fn random_chooser_is_deterministic_per_seed() {
-        let drawn = |seed| {
+        let sample_runs = |seed| {
             let mut chooser = Chooser::random(seed);
             (0..20).map(|_| sample_run(&mut chooser)).collect::<Vec<_>>()
         };
-        assert_eq!(drawn(1), drawn(1));
-        assert_ne!(drawn(1), drawn(2));
+        assert_eq!(sample_runs(1), sample_runs(1));
+        assert_ne!(sample_runs(1), sample_runs(2));
         assert_eq!(Chooser::random(1).pick(1), 0);
     }
 }

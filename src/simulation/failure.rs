@@ -69,7 +69,7 @@ pub struct FailureTrace<'a> {
 /// Simulates the failure of `nodes` under every set of assumptions. `evaluate` gets the trace that
 /// assumes the worst as its second argument, and the others, best first, as its first.
 pub fn simulate<T>(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     nodes: &[String],
     effort: Effort,
     evaluate: impl FnOnce(&[FailureTrace<'_>], &FailureTrace<'_>) -> T,
@@ -78,11 +78,13 @@ pub fn simulate<T>(
     let (mut classes, mut victims) = (BTreeSet::new(), BTreeSet::new());
     loop {
         let templates =
-            PodTemplates::new(before.snapshot(), nodes, &victims).with_later_drains(&[], effort);
-        let mut assumptions = Assumptions::combinations(&classes);
-        let worst = trace_failure(before, &templates, nodes, assumptions.pop().unwrap_or_default());
-        let others =
-            assumptions.into_iter().map(|assume| trace_failure(before, &templates, nodes, assume));
+            PodTemplates::new(baseline.snapshot(), nodes, &victims).with_later_drains(&[], effort);
+        let mut combinations = Assumptions::combinations(&classes);
+        let worst =
+            trace_failure(baseline, &templates, nodes, combinations.pop().unwrap_or_default());
+        let others = combinations
+            .into_iter()
+            .map(|assumptions| trace_failure(baseline, &templates, nodes, assumptions));
         let others = Vec::from_iter(others);
         let traces = others.iter().chain([&worst]).map(|simulated| &simulated.trace);
         let known = (classes.len(), victims.len());
@@ -98,11 +100,11 @@ pub fn simulate<T>(
 }
 
 fn trace_failure<'a>(
-    before: &Baseline<'a>,
+    baseline: &Baseline<'a>,
     templates: &'a PodTemplates,
     nodes: &[String],
-    assume: Assumptions,
+    assumptions: Assumptions,
 ) -> FailureTrace<'a> {
-    let (model, failure) = Model::for_failure(before, templates, nodes, assume);
+    let (model, failure) = Model::for_failure(baseline, templates, nodes, assumptions);
     FailureTrace { trace: Trace::from_model(model), failure }
 }

@@ -68,22 +68,22 @@ impl<I: From<usize>, T> IdVec<I, T> {
 
     /// Iterates over the entries with their ids.
     pub fn with_ids(&self) -> impl Iterator<Item = (I, &T)> {
-        self.entries.iter().enumerate().map(|(place, entry)| (I::from(place), entry))
+        self.entries.iter().enumerate().map(|(index, entry)| (I::from(index), entry))
     }
 
     /// Returns the id of the first matching entry.
-    pub fn find(&self, is: impl Fn(&T) -> bool) -> Option<I> {
-        self.entries.iter().position(is).map(I::from)
+    pub fn find(&self, predicate: impl Fn(&T) -> bool) -> Option<I> {
+        self.entries.iter().position(predicate).map(I::from)
     }
 
     /// Returns the ids of all matching entries.
-    pub fn ids_where(&self, is: impl Fn(&T) -> bool) -> Vec<I> {
-        self.with_ids().filter(|(_, entry)| is(entry)).map(|(id, _)| id).collect()
+    pub fn ids_where(&self, predicate: impl Fn(&T) -> bool) -> Vec<I> {
+        self.with_ids().filter(|(_, entry)| predicate(entry)).map(|(id, _)| id).collect()
     }
 
     /// Maps each entry into a new list with the same ids.
-    pub fn map<U>(&self, each: impl Fn(&T) -> U) -> IdVec<I, U> {
-        IdVec { entries: self.entries.iter().map(each).collect(), id: PhantomData }
+    pub fn map<U>(&self, transform: impl Fn(&T) -> U) -> IdVec<I, U> {
+        IdVec { entries: self.entries.iter().map(transform).collect(), id: PhantomData }
     }
 }
 

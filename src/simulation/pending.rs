@@ -34,17 +34,17 @@ pub struct PendingRival<'a> {
 
 /// Returns the pods that are waiting to be scheduled, grouped by controller.
 pub(super) fn unscheduled_pods(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
-    let mut kinds: Vec<Vec<PodId>> = Vec::new();
+    let mut groups: Vec<Vec<PodId>> = Vec::new();
     for (index, pod) in
         pods.loaded().ids().zip(pods.loaded()).filter(|(_, pod)| is_schedulable(pod))
     {
         let same = |other: &PodId| same_controller(pod, pods.at(*other));
-        match kinds.last_mut() {
-            Some(kind) if kind.first().is_some_and(same) => kind.push(index),
-            _ => kinds.push(vec![index]),
+        match groups.last_mut() {
+            Some(group) if group.first().is_some_and(same) => group.push(index),
+            _ => groups.push(vec![index]),
         }
     }
-    kinds
+    groups
 }
 
 fn is_schedulable(pod: &Pod) -> bool {
@@ -63,8 +63,8 @@ fn same_controller(one: &Pod, other: &Pod) -> bool {
 
 /// Returns the Pending pods that may fit on a node once the drained pods are gone.
 pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
-    let kinds = model.baseline.unscheduled_pods();
-    if kinds.is_empty() || !model.removes_anything() {
+    let groups = model.baseline.unscheduled_pods();
+    if groups.is_empty() || !model.removes_anything() {
         return Vec::new();
     }
     let mut placement = model.placement.clone();
@@ -75,7 +75,8 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
         placement.remove(candidate.node, &meta.namespace, &meta.name);
     }
     let mut pending_rivals: Vec<PendingRival<'a>> = Vec::new();
-    for pending_rival in kinds.iter().filter_map(|kind| PendingRival::new(model, &placement, kind))
+    for pending_rival in
+        groups.iter().filter_map(|group| PendingRival::new(model, &placement, group))
     {
         match pending_rivals.iter_mut().find(|other| other.is_equivalent(&pending_rival)) {
             Some(other) => other.load.add(&pending_rival.load, 1),
@@ -92,8 +93,8 @@ pub(super) fn schedule_rivals_first<'a>(
     placement: &mut Placement<'a>,
 ) -> Vec<&'a Pod> {
     let mut placed = Vec::new();
-    for kind in model.baseline.unscheduled_pods() {
-        for pod in kind.iter().map(|index| model.baseline.pod(*index)) {
+    for group in model.baseline.unscheduled_pods() {
+        for pod in group.iter().map(|index| model.baseline.pod(*index)) {
             let fits = |node: &&NodeId| {
                 scheduling::decide_on_node(placement, &IncomingPod::from_pod(pod), **node)
                     == Decision::Fits
@@ -117,14 +118,14 @@ fn is_simulated(model: &Model<'_>, pod: &Pod) -> bool {
 impl<'a> PendingRival<'a> {
     /// Builds a group from equivalent pods. Returns `None` if they are all part of the simulation,
     /// or if no node fits them.
-    fn new(model: &Model<'a>, placement: &Placement<'a>, kind: &[PodId]) -> Option<Self> {
-        let pod = kind
+    fn new(model: &Model<'a>, placement: &Placement<'a>, group: &[PodId]) -> Option<Self> {
+        let pod = group
             .iter()
             .map(|index| model.baseline.pod(*index))
             .find(|pod| !is_simulated(model, pod))?;
         let incoming = IncomingPod::from_pod(pod);
         let mut load = Load::default();
-        load.add(&Load::for_pod(&incoming), kind.len());
+        load.add(&Load::for_pod(&incoming), group.len());
         let mut new = Self {
             pod,
             incoming,
@@ -140,8 +141,9 @@ impl<'a> PendingRival<'a> {
     /// Returns the nodes on which one of the pods may fit.
     fn feasible_nodes(&self, placement: &Placement<'a>) -> NodeSet {
         let mut nodes: NodeSet = self.nominated.into_iter().collect();
-        for taking in scheduling::feasible_nodes_any_scheduler(placement, &self.prepared).values() {
-            nodes.union_with(taking);
+        for feasible in scheduling::feasible_nodes_any_scheduler(placement, &self.prepared).values()
+        {
+            nodes.union_with(feasible);
         }
         nodes
     }

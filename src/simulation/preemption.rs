@@ -72,21 +72,22 @@ impl<'a> Run<'_, 'a, '_> {
                 "on many nodes pods of a lower priority may have to give way to it",
             );
         }
-        let ways = self.preemption_options(state, incoming, priority, &preemption_candidates);
-        let (mut ways, unplayed) = match self.simulatable_options(state, ways) {
-            Ok(playable) => playable,
+        let options = self.preemption_options(state, incoming, priority, &preemption_candidates);
+        let (mut options, has_unsimulated) = match self.simulatable_options(state, options) {
+            Ok(simulatable) => simulatable,
             Err(why) => {
                 return self.assume_preemption_result(state, index, &preemption_candidates, why);
             }
         };
-        if unplayed && (ways.is_empty() || self.chooser.pick_bool()) {
+        if has_unsimulated && (options.is_empty() || self.chooser.pick_bool()) {
             let why = "pods of a lower priority have to give way to it, and too many may";
             return self.assume_preemption_result(state, index, &preemption_candidates, why);
         }
-        if ways.is_empty() {
+        if options.is_empty() {
             return false;
         }
-        let SimulatedPreemption { node, victims } = ways.swap_remove(self.chooser.pick(ways.len()));
+        let SimulatedPreemption { node, victims } =
+            options.swap_remove(self.chooser.pick(options.len()));
         state.preempt(self.model, index, node, &victims);
         true
     }
@@ -96,31 +97,34 @@ impl<'a> Run<'_, 'a, '_> {
     fn simulatable_options(
         &self,
         state: &RunState<'a>,
-        ways: Vec<PreemptionOption<'a>>,
+        options: Vec<PreemptionOption<'a>>,
     ) -> Result<(Vec<SimulatedPreemption>, bool), &'static str> {
-        let mut playable = Vec::new();
-        let mut unplayed = false;
-        for way in ways {
-            let mut victims: Vec<Victim> =
-                way.victims.iter().filter_map(|victim| self.find_victim(state, victim)).collect();
-            if victims.len() == way.victims.len() {
+        let mut simulatable = Vec::new();
+        let mut has_unsimulated = false;
+        for option in options {
+            let mut victims: Vec<Victim> = option
+                .victims
+                .iter()
+                .filter_map(|victim| self.find_victim(state, victim))
+                .collect();
+            if victims.len() == option.victims.len() {
                 victims.sort_unstable();
-                playable.push(SimulatedPreemption { node: way.node, victims });
-            } else if self.model.nodes.contains(&way.node) {
+                simulatable.push(SimulatedPreemption { node: option.node, victims });
+            } else if self.model.nodes.contains(&option.node) {
                 return Err(
                     "pods of a lower priority on a drained node may have to give way to it",
                 );
             } else {
-                self.record_missing_victims(state, &way);
-                unplayed = true;
+                self.record_missing_victims(state, &option);
+                has_unsimulated = true;
             }
         }
-        playable.retain(|way: &SimulatedPreemption| {
-            !way.victims.iter().any(|victim| self.removal_is_rejected(state, victim))
+        simulatable.retain(|option: &SimulatedPreemption| {
+            !option.victims.iter().any(|victim| self.removal_is_rejected(state, victim))
         });
-        playable.sort_unstable();
-        playable.dedup();
-        Ok((playable, unplayed))
+        simulatable.sort_unstable();
+        simulatable.dedup();
+        Ok((simulatable, has_unsimulated))
     }
 
     /// Records a gap for a preemption that is not simulated. The pod gets a node under the
@@ -148,8 +152,9 @@ impl<'a> Run<'_, 'a, '_> {
     }
 
     /// Records the victims that must be added to the model to simulate this preemption.
-    fn record_missing_victims(&self, state: &RunState<'a>, way: &PreemptionOption<'a>) {
-        let unknown = way.victims.iter().filter(|victim| self.find_victim(state, victim).is_none());
+    fn record_missing_victims(&self, state: &RunState<'a>, option: &PreemptionOption<'a>) {
+        let unknown =
+            option.victims.iter().filter(|victim| self.find_victim(state, victim).is_none());
         let names = unknown.map(|victim| (victim.namespace.to_owned(), victim.name.to_owned()));
         self.sampler.victims.borrow_mut().extend(names);
     }
@@ -175,35 +180,35 @@ impl<'a> Run<'_, 'a, '_> {
         let snapshot = self.model.snapshot;
         let known = |budget| self.model.budgets.find(|entry| std::ptr::eq(entry.budget, budget));
         let allowed = |budget| known(budget).map(|known| state.allowances[known].allowed);
-        let guards: Vec<preemption::PdbAllowance<'a>> = snapshot
+        let allowances: Vec<preemption::PdbAllowance<'a>> = snapshot
             .budgets
             .loaded()
             .iter()
             .map(|budget| (budget, allowed(budget).unwrap_or(budget.status.disruptions_allowed)))
             .collect();
-        let since = |occupant: &Occupant<'a>| {
+        let start_time = |occupant: &Occupant<'a>| {
             snapshot.pods.find(occupant.namespace, occupant.name)?.status.start_time.get()
         };
         let rules = preemption::PreemptionInputs {
             priority,
-            budgets: &guards,
-            start_time: &since,
+            budgets: &allowances,
+            start_time: &start_time,
             counts_as_fit: &|decision| RunState::is_feasible(self.model, decision),
         };
-        let ways: Vec<PreemptionOption<'a>> = [false, true]
+        let options: Vec<PreemptionOption<'a>> = [false, true]
             .into_iter()
             .flat_map(|reversed| {
-                let ways = preemption_candidates.iter().filter_map(|node| {
+                let options = preemption_candidates.iter().filter_map(|node| {
                     preemption::select_victims(&state.placement, incoming, &rules, *node, reversed)
                 });
-                preemption::best_options(ways.collect())
+                preemption::best_options(options.collect())
             })
             .collect();
         // PDBs affect which victims are chosen, but not whether preemption succeeds.
-        if !ways.is_empty() {
+        if !options.is_empty() {
             self.record_budget_gaps(state, priority, preemption_candidates);
         }
-        ways
+        options
     }
 
     /// Records gaps for the unread PDBs of possible victims.
@@ -233,18 +238,19 @@ impl<'a> Run<'_, 'a, '_> {
     /// Looks up a victim among the candidates and the placed replacements.
     fn find_victim(&self, state: &RunState<'a>, victim: &Occupant<'a>) -> Option<Victim> {
         let name = (victim.namespace, victim.name);
-        let is = |candidate: &Candidate<'a>| candidate.is_victim && candidate.pod.key() == name;
-        if let Some(found) = self.model.candidates.find(is) {
-            return Some(Victim::Candidate(found));
+        let is_victim =
+            |candidate: &Candidate<'a>| candidate.is_victim && candidate.pod.key() == name;
+        if let Some(matching) = self.model.candidates.find(is_victim) {
+            return Some(Victim::Candidate(matching));
         }
         let has_node = |id: &ReplacementId| state.replacements[*id].progress.occupies_node();
         let mut placed = state.replacements.ids().filter(has_node);
-        let found = placed.find(|index| {
+        let matching = placed.find(|index| {
             let occupant = state.as_occupant(self.model, *index);
             occupant.is_some_and(|occupant| {
                 (occupant.namespace, occupant.name) == (victim.namespace, victim.name)
             })
         });
-        found.map(Victim::Replacement)
+        matching.map(Victim::Replacement)
     }
 }

@@ -62,11 +62,11 @@ impl RoundRemovals {
 
 impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
     pub(super) fn new(
-        plays: &'p Sampler<'a, 'b>,
+        sampler: &'p Sampler<'a, 'b>,
         strategy: PlacementStrategy,
         chooser: &'p mut Chooser,
     ) -> Self {
-        Self { model: plays.model, sampler: plays, strategy, chooser }
+        Self { model: sampler.model, sampler, strategy, chooser }
     }
 
     /// Runs the simulation from `state` to the end of the drain.
@@ -129,11 +129,11 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         let mut later = state.clone();
         later.round = 1;
         self.settle(&mut later);
-        let some = later.count_placed() > state.count_placed();
-        if some {
+        let any_placed = later.count_placed() > state.count_placed();
+        if any_placed {
             *state = later;
         }
-        some
+        any_placed
     }
 
     /// Returns whether `--timeout` may expire before the last round's pods are gone, given that
@@ -205,9 +205,9 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         &self,
         state: &RunState<'a>,
     ) -> impl Iterator<Item = CandidateId> + use<'a, 'b> {
-        let (turn, model) = (state.drain_position, self.model);
+        let (position, model) = (state.drain_position, self.model);
         model.candidates.ids().filter(move |index| {
-            model.candidates[*index].drain_position == turn
+            model.candidates[*index].drain_position == position
                 && model.is_removal_requested(&model.candidates[*index])
         })
     }
@@ -258,14 +258,14 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
     /// Returns the evictions that the API server accepts or fails in this state.
     fn simulate_evictions(&mut self, state: &RunState<'a>) -> RoundRemovals {
         let mut removals = RoundRemovals::default();
-        let mut costly: BTreeMap<BudgetId, Vec<CandidateId>> = BTreeMap::new();
+        let mut by_budget: BTreeMap<BudgetId, Vec<CandidateId>> = BTreeMap::new();
         for index in
             self.pods_to_remove(state).filter(|index| state.fates[*index] == PodFate::InPlace)
         {
             let candidate = &self.model.candidates[index];
-            let moved_by =
+            let operator_retried =
                 candidate.removal.operator_webhook.map(|(_, webhook)| webhook.is_retried());
-            if moved_by == Some(false) && state.operators_deny
+            if operator_retried == Some(false) && state.operators_deny
                 || candidate.removal.denied.is_some_and(|denied| !denied.is_retried())
                 || !state.admits(self.model, &candidate.removal.eviction)
             {
@@ -273,7 +273,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 continue;
             }
             // kubectl keeps retrying these rejections, so the pod neither leaves nor fails.
-            if moved_by == Some(true)
+            if operator_retried == Some(true)
                 || candidate.removal.denied.is_some()
                 || state.is_rejected_by_eviction_webhook(self.model, index)
             {
@@ -291,7 +291,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
             match eviction::respond(candidate.pod.is_ready(), &budgets) {
                 EvictionResponse::Accepted => removals.accepted.push(index),
                 EvictionResponse::AcceptedUsingBudget => {
-                    costly.entry(candidate.budgets[0]).or_default().push(index)
+                    by_budget.entry(candidate.budgets[0]).or_default().push(index)
                 }
                 EvictionResponse::TooManyRequests => {}
                 EvictionResponse::Forbidden | EvictionResponse::Overlap => {
@@ -299,7 +299,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 }
             }
         }
-        for (budget, pods) in costly {
+        for (budget, pods) in by_budget {
             let allowed = usize::try_from(state.allowances[budget].allowed).unwrap_or(0);
             removals.accepted.extend(self.choose_evicted(&pods, allowed));
             removals.budgets.push(budget);
@@ -313,7 +313,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         if pods.len() <= allowed {
             return pods.to_vec();
         }
-        let mut kinds: BTreeMap<_, Vec<CandidateId>> = BTreeMap::new();
+        let mut groups: BTreeMap<_, Vec<CandidateId>> = BTreeMap::new();
         for index in pods {
             let candidate = &self.model.candidates[*index];
             // A lease holder is not equivalent to its siblings. The node's own lease, if it was
@@ -322,7 +322,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 self.model.baseline.leases_possibly_held_by(std::iter::once(candidate.pod));
             let leases: Vec<_> =
                 leases.map(|lease| (&lease.metadata.namespace, &lease.metadata.name)).collect();
-            kinds
+            groups
                 .entry((
                     candidate.controller,
                     candidate.pod.is_ready(),
@@ -333,19 +333,19 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 .or_default()
                 .push(*index);
         }
-        let mut kinds: Vec<Vec<CandidateId>> = kinds.into_values().collect();
-        let mut share = Vec::new();
-        while share.len() < allowed {
+        let mut groups: Vec<Vec<CandidateId>> = groups.into_values().collect();
+        let mut chosen = Vec::new();
+        while chosen.len() < allowed {
             // Only move forward through the groups, so that no subset is chosen twice, and only as
             // far as enough pods remain.
-            let left = |from: usize| kinds[from..].iter().map(Vec::len).sum::<usize>();
+            let left = |from: usize| groups[from..].iter().map(Vec::len).sum::<usize>();
             let enough =
-                (0..kinds.len()).take_while(|from| left(*from) >= allowed - share.len()).count();
-            kinds.drain(..self.chooser.pick(enough));
-            share.extend(kinds[0].pop());
-            kinds.retain(|kind| !kind.is_empty());
+                (0..groups.len()).take_while(|from| left(*from) >= allowed - chosen.len()).count();
+            groups.drain(..self.chooser.pick(enough));
+            chosen.extend(groups[0].pop());
+            groups.retain(|group| !group.is_empty());
         }
-        share
+        chosen
     }
 
     /// Marks replacements from earlier nodes as certainly Ready, as many as the PDB needed in order
@@ -362,10 +362,10 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 && entry.controllers.contains(&replacement.controller)
                 && state.is_ready(self.model, replacement)
         });
-        let going = accepted
+        let evicted = accepted
             .iter()
             .filter(|index| self.model.candidates[**index].budgets.contains(&budget));
-        let needed = saturating_i64(going.count())
+        let needed = saturating_i64(evicted.count())
             - (state.allowances[budget].allowed - saturating_i64(unsure.len()));
         for index in unsure.into_iter().take(usize::try_from(needed).unwrap_or(0)) {
             state.replacements[index].certainly_ready = true;
@@ -395,10 +395,10 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
         let accepted = &removals.accepted;
         // In an unlucky run all pods are evicted together, and the target is scheduled last.
         let unlucky = matches!(self.strategy, PlacementStrategy::WorstTieBreak(_));
-        let open = !unlucky
+        let pace_matters = !unlucky
             && self.eviction_pace_matters(accepted)
             && !self.all_replacements_fit_at_once(state, accepted);
-        let one_after_another = open && self.chooser.pick_bool();
+        let one_after_another = pace_matters && self.chooser.pick_bool();
         for index in accepted {
             state.evict(self.model, *index);
             // Controllers and the scheduler replace this pod before the next eviction.

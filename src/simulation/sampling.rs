@@ -134,15 +134,19 @@ pub struct Sampler<'a, 'b> {
 
 /// Simulates the drain, exhaustively if possible and by sampling otherwise.
 pub fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
-    let mut plays = Sampler::new(model);
-    let mut final_states = plays.scored_runs();
-    if !plays.order_independent && !model.effort.quick {
+    let mut sampler = Sampler::new(model);
+    let mut final_states = sampler.scored_runs();
+    if !sampler.order_independent && !model.effort.quick {
         let controllers = model.controllers.ids();
-        plays.has_capacity =
+        sampler.has_capacity =
             controllers.map(|controller| !lacks_room(&final_states, controller)).collect();
-        final_states.extend(plays.adversarial_runs());
+        final_states.extend(sampler.adversarial_runs());
     }
-    RunResults { final_states, gaps: plays.gaps.into_inner(), victims: plays.victims.into_inner() }
+    RunResults {
+        final_states,
+        gaps: sampler.gaps.into_inner(),
+        victims: sampler.victims.into_inner(),
+    }
 }
 
 /// Returns whether, in any run, a replacement of the controller stayed Pending or had to preempt.
@@ -157,17 +161,17 @@ fn lacks_room(final_states: &[RunState<'_>], controller: ControllerId) -> bool {
 impl<'a, 'b> Sampler<'a, 'b> {
     /// Builds the shared context, and checks whether the drain is order-independent.
     pub fn new(model: &'b Model<'a>) -> Self {
-        let mut plays = Self::without_order_check(model);
+        let mut sampler = Self::without_order_check(model);
         let pending_rivals = pending::pending_rivals(model);
-        plays.order_dependent =
-            order_dependent_controllers(model, &plays.prepared, &pending_rivals);
-        if !plays.order_dependent.is_empty() {
-            plays.pending_rivals = pending_rivals;
+        sampler.order_dependent =
+            order_dependent_controllers(model, &sampler.prepared, &pending_rivals);
+        if !sampler.order_dependent.is_empty() {
+            sampler.pending_rivals = pending_rivals;
         }
-        plays.order_independent = model.waiting.is_empty()
+        sampler.order_independent = model.waiting.is_empty()
             && model.later_nodes.is_empty()
-            && plays.order_dependent.is_empty();
-        plays
+            && sampler.order_dependent.is_empty();
+        sampler
     }
 
     /// Builds the context without the order-independence check, which only pays off for many runs.
@@ -191,8 +195,8 @@ impl<'a, 'b> Sampler<'a, 'b> {
     }
 
     /// Runs controllers and the scheduler on `state` to a fixpoint, without evicting anything.
-    pub fn run_to_fixpoint(&self, mut state: RunState<'a>, play: usize) -> RunState<'a> {
-        Run::new(self, PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(play)))
+    pub fn run_to_fixpoint(&self, mut state: RunState<'a>, run: usize) -> RunState<'a> {
+        Run::new(self, PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(run)))
             .settle(&mut state);
         state
     }
@@ -252,11 +256,11 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if !self.has_capacity[replacement.controller] || replacement.waiting.is_some() {
             return NodeSet::default();
         }
-        let weightless = self.prepared_without_requests[replacement.controller]
+        let without_requests = self.prepared_without_requests[replacement.controller]
             .get_or_init(|| PreparedPod::without_requests(incoming));
         let open = RunState::feasible_nodes(
             self.model,
-            &scheduling::feasible_nodes(&state.placement, weightless),
+            &scheduling::feasible_nodes(&state.placement, without_requests),
         );
         scheduling::full_nodes(
             &state.placement,
@@ -291,19 +295,20 @@ impl<'a, 'b> Sampler<'a, 'b> {
         self.run_once(PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(run)))
     }
 
-    /// Runs every path through the tree of choices. Returns `None` if there are more than `most`.
+    /// Runs every path through the tree of choices. Returns `None` if there are more than
+    /// `max_runs`.
     fn exhaustive_runs(
         &self,
         strategy: PlacementStrategy,
-        most: usize,
+        max_runs: usize,
     ) -> Option<Vec<RunState<'a>>> {
         let mut chooser = Chooser::exhaustive();
         let mut final_states = vec![self.run_once(strategy, &mut chooser)];
-        if chooser.path_estimate() > most {
+        if chooser.path_estimate() > max_runs {
             return None;
         }
         while chooser.advance() {
-            if final_states.len() == most {
+            if final_states.len() == max_runs {
                 return None;
             }
             final_states.push(self.run_once(strategy, &mut chooser));
@@ -314,15 +319,16 @@ impl<'a, 'b> Sampler<'a, 'b> {
     /// Samples runs until they add no new facts, then adds unlucky runs for the order-dependent
     /// controllers.
     fn random_runs(&self) -> Vec<RunState<'a>> {
-        let mut told = HashSet::default();
-        let mut news = 0;
+        let mut facts = HashSet::default();
+        let mut last_new_fact = 0;
         let mut final_states = Vec::new();
-        let (least, most) = (
+        let (min_runs, max_runs) = (
             self.scale_run_count(*SAMPLED_RUNS.start()),
             self.scale_run_count(*SAMPLED_RUNS.end()),
         );
-        while final_states.len() < most
-            && (final_states.len() < least || final_states.len() - news < STABLE_RUNS_TO_STOP)
+        while final_states.len() < max_runs
+            && (final_states.len() < min_runs
+                || final_states.len() - last_new_fact < STABLE_RUNS_TO_STOP)
         {
             // Scores that are not modelled, such as image locality, can make up a few points.
             let leeway = [0, 0, 4, 20][final_states.len() % 4];
@@ -330,11 +336,11 @@ impl<'a, 'b> Sampler<'a, 'b> {
                 PlacementStrategy::Scored(leeway),
                 &mut Chooser::random(run_seed(final_states.len())),
             );
-            let before = told.len();
-            told.extend(run_facts(self.model, &end));
+            let before = facts.len();
+            facts.extend(run_facts(self.model, &end));
             final_states.push(end);
-            if told.len() > before {
-                news = final_states.len();
+            if facts.len() > before {
+                last_new_fact = final_states.len();
             }
         }
         let unlucky = self.order_dependent.iter().take(self.scale_run_count(MAX_WORST_CASE_RUNS));
@@ -367,8 +373,8 @@ impl<'a, 'b> Sampler<'a, 'b> {
     }
 
     /// Scales a number of runs down for a large drain, to no fewer than two.
-    fn scale_run_count(&self, plays: usize) -> usize {
-        (plays * MAX_PODS_FOR_ALL_RUNS / self.model.candidates.len().max(MAX_PODS_FOR_ALL_RUNS))
+    fn scale_run_count(&self, runs: usize) -> usize {
+        (runs * MAX_PODS_FOR_ALL_RUNS / self.model.candidates.len().max(MAX_PODS_FOR_ALL_RUNS))
             .max(2)
     }
 
@@ -397,20 +403,20 @@ impl<'a, 'b> Sampler<'a, 'b> {
     }
 }
 
-pub(super) fn run_seed(play: usize) -> u64 {
-    u64::try_from(play).unwrap_or(0) + 1
+pub(super) fn run_seed(run: usize) -> u64 {
+    u64::try_from(run).unwrap_or(0) + 1
 }
 
 /// Builds the initial state of a run, and chooses the unknowns that stay fixed during it.
 fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
     let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
-    let unfamiliar = blockers.any(DeletionBlocker::is_uncertain);
+    let has_uncertain_blocker = blockers.any(DeletionBlocker::is_uncertain);
     let disrupted = model.budgets.iter().any(|budget| {
         !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
     });
-    let others_act = !(unfamiliar || disrupted) || !chooser.pick_bool();
+    let third_parties_cooperate = !(has_uncertain_blocker || disrupted) || !chooser.pick_bool();
     let termination_grace = choose_termination_grace(model, chooser);
-    let mut state = RunState::new(model, others_act, termination_grace);
+    let mut state = RunState::new(model, third_parties_cooperate, termination_grace);
     state.operators_deny =
         model.candidates.iter().any(|pod| pod.removal.may_be_denied()) && chooser.pick_bool();
     state.eviction_webhooks_deny =
@@ -424,7 +430,7 @@ fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
         .controllers
         .ids()
         .filter(|controller| {
-            model.quotas.iter().any(|rationed| rationed.controllers.contains(controller))
+            model.quotas.iter().any(|applied| applied.controllers.contains(controller))
         })
         .collect();
     while !left.is_empty() {
@@ -438,9 +444,10 @@ fn choose_termination_grace(model: &Model<'_>, chooser: &mut Chooser) -> Termina
     if !model.depends_on_termination_grace() {
         return TerminationGrace::No;
     }
-    let asked_twice = model.controllers.iter().any(|it| it.start_requests.calls_webhooks_twice());
-    let ways = [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
-    ways[chooser.pick(if asked_twice { 3 } else { 2 })]
+    let calls_twice = model.controllers.iter().any(|it| it.start_requests.calls_webhooks_twice());
+    let options =
+        [TerminationGrace::No, TerminationGrace::UntilBound, TerminationGrace::UntilCreated];
+    options[chooser.pick(if calls_twice { 3 } else { 2 })]
 }
 
 /// Returns a controller's preprocessed template, computing it on first use.
@@ -450,22 +457,23 @@ fn get_or_prepare<'p, 'a>(
     controller: ControllerId,
     incoming: &IncomingPod<'a>,
 ) -> &'p PreparedPod<'a> {
-    let read = || PreparedPod::with_requests(incoming, &model.controllers[controller].load);
-    all[controller].get_or_init(|| read().sharing_cache_with(all.iter().filter_map(OnceCell::get)))
+    let prepare = || PreparedPod::with_requests(incoming, &model.controllers[controller].load);
+    all[controller]
+        .get_or_init(|| prepare().sharing_cache_with(all.iter().filter_map(OnceCell::get)))
 }
 
 /// Returns the controllers whose result may depend on where the other replacements and the Pending
 /// rivals are placed.
 fn order_dependent_controllers<'a>(
     model: &Model<'a>,
-    read: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    prepared: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
     pending_rivals: &[PendingRival<'a>],
 ) -> Vec<ControllerId> {
     let demand = CompetingPods::new(model, pending_rivals);
-    let open = demand.templates.iter().filter(|(controller, template)| {
-        !demand.is_order_independent(model, read, *controller, template)
+    let dependent = demand.templates.iter().filter(|(controller, template)| {
+        !demand.is_order_independent(model, prepared, *controller, template)
     });
-    open.map(|(controller, _)| *controller).collect()
+    dependent.map(|(controller, _)| *controller).collect()
 }
 
 /// All pods that may compete for nodes during the drain.
@@ -479,7 +487,7 @@ struct CompetingPods<'r, 'a> {
 
 impl<'r, 'a> CompetingPods<'r, 'a> {
     fn new(model: &Model<'a>, pending_rivals: &'r [PendingRival<'a>]) -> Self {
-        let made: Vec<(ControllerId, IncomingPod<'a>)> = model
+        let templates: Vec<(ControllerId, IncomingPod<'a>)> = model
             .controllers
             .with_ids()
             .filter(|(_, controller)| {
@@ -488,7 +496,7 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
             .filter_map(|(id, controller)| Some((id, controller.template?)))
             .collect();
         let mut load = Load::default();
-        for (controller, _) in &made {
+        for (controller, _) in &templates {
             let pods = model
                 .candidates
                 .iter()
@@ -497,7 +505,7 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
             load.add(&model.controllers[*controller].load, pods);
         }
         pending_rivals.iter().for_each(|pending_rival| load.add(&pending_rival.load, 1));
-        Self { templates: made, pending_rivals, load }
+        Self { templates, pending_rivals, load }
     }
 
     /// Returns whether a controller's replacements have the same result wherever other pods go. The
@@ -505,7 +513,7 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
     fn is_order_independent(
         &self,
         model: &Model<'a>,
-        read: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+        prepared: &IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
         controller: ControllerId,
         template: &IncomingPod<'a>,
     ) -> bool {
@@ -516,8 +524,8 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
         {
             return false;
         }
-        if self.templates.iter().any(|(other, there)| {
-            *other != controller && linked_by_spread_or_affinity(template, there)
+        if self.templates.iter().any(|(other, other_template)| {
+            *other != controller && linked_by_spread_or_affinity(template, other_template)
         }) {
             return false;
         }
@@ -526,17 +534,18 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
         }
         let decisions = scheduling::decide_all_prepared(
             &placement_after_eviction(model, entry),
-            get_or_prepare(model, read, controller, template),
+            get_or_prepare(model, prepared, controller, template),
         );
         let nodes = RunState::feasible_nodes(model, &decisions);
         // A drained node may become feasible once the controller's own pods have left it.
-        let mut sooner_or_later = nodes.clone();
+        let mut eventually_feasible = nodes.clone();
         for (decision, more) in &decisions {
             if matches!(decision, Decision::Refused(refusal) if refusal.resolvable) {
-                sooner_or_later.union_with(more);
+                eventually_feasible.union_with(more);
             }
         }
-        let (elsewhere, drained) = sooner_or_later.split(&model.nodes.iter().copied().collect());
+        let (elsewhere, drained) =
+            eventually_feasible.split(&model.nodes.iter().copied().collect());
         if !elsewhere.is_empty() && !drained.is_empty() {
             return false;
         }
@@ -558,28 +567,28 @@ fn placement_after_eviction<'a>(model: &Model<'a>, controller: &Controller<'a>) 
 }
 
 /// Returns whether capacity and self-repulsion give a controller's replacements the same result
-/// under every placement of the total load `all`. `nodes` are feasible for the first replacement.
+/// under every placement of `total_load`. `nodes` are feasible for the first replacement.
 fn capacity_is_order_independent(
     model: &Model<'_>,
     controller: &Controller<'_>,
     template: &IncomingPod<'_>,
     nodes: &NodeSet,
-    all: &Load<'_>,
+    total_load: &Load<'_>,
 ) -> bool {
     let placement = &model.placement;
     let one = std::slice::from_ref(nodes);
     if !scheduling::depends_on_other_pods(template.spec) {
-        return placement.keeps_room_for(&controller.load, one, 0, all);
+        return placement.keeps_room_for(&controller.load, one, 0, total_load);
     }
     // A single replacement is constrained only by pods that do not move.
     let more = controller.members.len().saturating_sub(1);
     if more == 0 {
-        let for_good = nodes.is_empty()
+        let never_fits = nodes.is_empty()
             && !(controller.preempts && controller.priority > model.baseline.lowest_priority());
-        return for_good || placement.keeps_room_for(&controller.load, one, 0, all);
+        return never_fits || placement.keeps_room_for(&controller.load, one, 0, total_load);
     }
     let Some(key) = single_topology_key(template) else { return false };
-    if placement.each_has_room_for(nodes, all) {
+    if placement.each_has_room_for(nodes, total_load) {
         return true;
     }
     // Each replacement closes at most its own topology domain to the next.
@@ -589,7 +598,7 @@ fn capacity_is_order_independent(
         domains.values().filter(|domain| !domain.split(nodes).1.is_empty()).collect();
     open.iter().all(|domain| domain.split(&drained).1.is_empty()) && {
         let open: Vec<NodeSet> = open.into_iter().map(|domain| domain.split(nodes).1).collect();
-        placement.keeps_room_for(&controller.load, &open, more, all)
+        placement.keeps_room_for(&controller.load, &open, more, total_load)
     }
 }
 

@@ -39,10 +39,10 @@ impl SnapshotChanges {
     /// plan.
     pub fn apply<'a>(
         self,
-        mut before: Baseline<'a>,
+        mut baseline: Baseline<'a>,
         clusters: &'a Arena<Snapshot>,
     ) -> Baseline<'a> {
-        let mut snapshot = before.snapshot().clone();
+        let mut snapshot = baseline.snapshot().clone();
         let pods = snapshot.objects.pods.replace_pods(self.deleted_pods, self.pods);
         let nodes = !self.nodes.is_empty();
         if nodes {
@@ -54,49 +54,49 @@ impl SnapshotChanges {
         let snapshot = clusters.alloc(snapshot);
         match pods {
             Some(pods) if !nodes => {
-                before.advance_to(snapshot, &pods);
-                before
+                baseline.advance_to(snapshot, &pods);
+                baseline
             }
             _ => {
                 let mut next = Baseline::new(snapshot);
-                next.unexplained = before.unexplained;
+                next.unexplained = baseline.unexplained;
                 next
             }
         }
     }
 }
 
-/// Returns up to `most` distinct sets of changes. Each leads to a possible cluster after the drain
+/// Returns up to `limit` distinct sets of changes. Each leads to a possible cluster after the drain
 /// has finished, the nodes are uncordoned and Pending pods are scheduled.
-pub fn successors(trace: &Trace<'_>, most: usize) -> Vec<SnapshotChanges> {
-    let mut found: Vec<SnapshotChanges> = Vec::new();
-    if most == 0 {
-        return found;
+pub fn successors(trace: &Trace<'_>, limit: usize) -> Vec<SnapshotChanges> {
+    let mut successors: Vec<SnapshotChanges> = Vec::new();
+    if limit == 0 {
+        return successors;
     }
     let mut seen = Vec::new();
-    let plays = OnceCell::new();
+    let sampler = OnceCell::new();
     let finishes = |end: &&FinalState<'_>| {
         end.node_outcomes.iter().all(|outcome| *outcome == DrainOutcome::Finishes)
     };
-    // Alternate between score-based and unusual runs, so that both are represented.
-    let (unusual, usual): (Vec<_>, Vec<_>) =
+    // Alternate between score-based and adversarial runs, so that both are represented.
+    let (adversarial, scored): (Vec<_>, Vec<_>) =
         trace.final_states.iter().filter(finishes).partition(|end| end.adversarial);
-    let longest = usual.len().max(unusual.len());
-    let in_turn =
-        (0..longest).flat_map(|index| usual.get(index).into_iter().chain(unusual.get(index)));
-    for (index, end) in in_turn.enumerate() {
-        if found.len() == most {
+    let longest = scored.len().max(adversarial.len());
+    let interleaved =
+        (0..longest).flat_map(|index| scored.get(index).into_iter().chain(adversarial.get(index)));
+    for (index, end) in interleaved.enumerate() {
+        if successors.len() == limit {
             break;
         }
-        let plays = plays.get_or_init(|| Sampler::new(&trace.model));
-        let state = settled_after_uncordon(plays, end, index);
-        let places = successor_key(trace, &state);
-        if !seen.contains(&places) {
-            found.push(changes_in(trace, &state));
-            seen.push(places);
+        let sampler = sampler.get_or_init(|| Sampler::new(&trace.model));
+        let state = settled_after_uncordon(sampler, end, index);
+        let key = successor_key(trace, &state);
+        if !seen.contains(&key) {
+            successors.push(changes_in(trace, &state));
+            seen.push(key);
         }
     }
-    found
+    successors
 }
 
 /// Returns the changes from a trace that only let the cluster settle.
@@ -152,7 +152,7 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
             continue;
         };
         let mut pod = Pod::default();
-        let place = match (replacement.waiting, replacement.replaces) {
+        let superseded = match (replacement.waiting, replacement.replaces) {
             (Some(waiting), _) => {
                 let waiting = &trace.model.waiting[waiting];
                 pod = waiting.pod.clone();
@@ -163,11 +163,11 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
                 pod.status = PodStatus::for_replacement(old);
                 pod.metadata.namespace = old.metadata.namespace.clone();
                 // A StatefulSet pod keeps its name, which determines its ordinal and its claims.
-                let named_again = old
+                let keeps_name = old
                     .metadata
                     .controller()
                     .is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
-                if named_again {
+                if keeps_name {
                     pod.metadata.name = old.metadata.name.clone();
                 } else {
                     let counted = counts_as_failed(trace, &trace.model.candidates[candidate]);
@@ -190,7 +190,7 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
             pod.status.conditions = is_ready.clone();
         }
         pod.node_name = node.to_owned().into();
-        changes.pods.push((place, pod));
+        changes.pods.push((superseded, pod));
     }
     changes
 }

@@ -41,20 +41,20 @@ fn candidate_named(model: &Model<'_>, pod: &str) -> CandidateId {
     model.candidates.find(|candidate| candidate.pod.metadata.name == pod).expect("the pod")
 }
 
-/// Builds the model for draining `n1` and passes it to `read`.
+/// Builds the model for draining `n1` and passes it to `inspect`.
 fn with_model<T>(
     snapshot: &Snapshot,
-    assume: Assumptions,
-    read: impl FnOnce(&Model<'_>) -> T,
+    assumptions: Assumptions,
+    inspect: impl FnOnce(&Model<'_>) -> T,
 ) -> T {
     let nodes = ["n1".to_owned()];
     let pod_templates = PodTemplates::new(snapshot, &nodes, &BTreeSet::new());
-    read(&Model::new(
+    inspect(&Model::new(
         &Baseline::new(snapshot),
         &pod_templates,
         &nodes,
         &DrainFlags::default(),
-        assume,
+        assumptions,
     ))
 }
 
@@ -63,15 +63,15 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
     let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, spec: \
         {hard: {pods: 9}}, status: {hard: {pods: 9}, used: {pods: 1}}}";
     let ending = pod("web-1", "n1", ", deletionTimestamp: '2026-01-01T00:00:10Z'");
-    let mut read = snapshot(&[NODE, REPLICA_SET, quota, &ending].join("\n---\n"));
+    let mut cluster = snapshot(&[NODE, REPLICA_SET, quota, &ending].join("\n---\n"));
     for (now, overdue) in [
         ("2026-01-01T00:00:09Z", false),
         ("2026-01-01T00:00:10Z", false),
         ("2026-01-01T00:00:11Z", true),
         ("", true),
     ] {
-        read.observed_at = now.parse().ok();
-        with_model(&read, Assumptions::default(), |model| {
+        cluster.observed_at = now.parse().ok();
+        with_model(&cluster, Assumptions::default(), |model| {
             assert_eq!(
                 model.candidates[0.into()].deletion_blockers.contains(&DeletionBlocker::Overdue),
                 overdue,
@@ -85,11 +85,11 @@ fn a_pod_is_overdue_after_its_deletion_timestamp() {
 
 #[test]
 fn partial_pod_list_still_yields_candidates() {
-    let read = snapshot_without(
+    let cluster = snapshot_without(
         &[Kind::Pod],
         &[NODE, REPLICA_SET, &pod("web-1", "n1", ""), &pod("web-2", "n2", "")].join("\n---\n"),
     );
-    with_model(&read, Assumptions::default(), |model| {
+    with_model(&cluster, Assumptions::default(), |model| {
         let names: Vec<&str> =
             model.candidates.iter().map(|candidate| candidate.pod.metadata.name.as_str()).collect();
         assert_eq!(names, ["web-1"]);
@@ -100,12 +100,12 @@ fn partial_pod_list_still_yields_candidates() {
 #[test]
 fn kueue_is_assumed_both_ways_if_pods_are_unread() {
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
-    let read = snapshot_without(&[Kind::Pod], &[NODE, REPLICA_SET, &held].join("\n---\n"));
-    let ways = Assumptions::combinations(&BTreeSet::from([GapClass::Webhooks]));
-    let goes: Vec<bool> = ways
+    let cluster = snapshot_without(&[Kind::Pod], &[NODE, REPLICA_SET, &held].join("\n---\n"));
+    let combinations = Assumptions::combinations(&BTreeSet::from([GapClass::Webhooks]));
+    let clears: Vec<bool> = combinations
         .into_iter()
-        .map(|assume| {
-            with_model(&read, assume, |model| {
+        .map(|assumptions| {
+            with_model(&cluster, assumptions, |model| {
                 let state = RunState::new(model, true, TerminationGrace::No);
                 let deletion_blockers = &model.candidates[0.into()].deletion_blockers;
                 assert!(!deletion_blockers.is_empty());
@@ -115,7 +115,7 @@ fn kueue_is_assumed_both_ways_if_pods_are_unread() {
             })
         })
         .collect();
-    assert_eq!(goes, [true, false]);
+    assert_eq!(clears, [true, false]);
 }
 
 #[test]
@@ -124,12 +124,12 @@ fn terminating_kueue_may_still_remove_its_finalizer() {
     let kueue = pod("kueue-1", "n1", labels)
         .replace("phase: Running", "phase: Running, conditions: [{type: Ready, status: 'True'}]");
     let held = pod("web-1", "n1", ", finalizers: [kueue.x-k8s.io/managed]");
-    let read = snapshot(&[NODE, REPLICA_SET, &kueue, &held].join("\n---\n"));
-    with_model(&read, Assumptions::default(), |model| {
+    let cluster = snapshot(&[NODE, REPLICA_SET, &kueue, &held].join("\n---\n"));
+    with_model(&cluster, Assumptions::default(), |model| {
         assert!(model.depends_on_termination_grace());
         let index = |name: &str| candidate_named(model, name);
         let (kueue, web) = (index("kueue-1"), index("web-1"));
-        for (end, termination_grace, goes) in [
+        for (end, termination_grace, clears) in [
             (PodFate::Terminating(1), TerminationGrace::UntilCreated, true),
             (PodFate::Terminating(1), TerminationGrace::No, false),
             (PodFate::Terminating(0), TerminationGrace::UntilBound, false),
@@ -139,7 +139,7 @@ fn terminating_kueue_may_still_remove_its_finalizer() {
             state.round = 1;
             state.fates[kueue] = end;
             let blocker = DeletionBlocker::Kueue { worker: false };
-            assert_eq!(state.blocker_clears(model, web, &blocker), goes, "{termination_grace:?}");
+            assert_eq!(state.blocker_clears(model, web, &blocker), clears, "{termination_grace:?}");
             assert!(!state.blocker_clears(model, web, &DeletionBlocker::Kueue { worker: true }));
         }
     });
@@ -173,7 +173,7 @@ fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
     );
     for (lesser, equal, unread) in [("500m", "500m", 0), ("500m", "50m", 1)] {
         let others = [pod_on_n2("low", 0, lesser), pod_on_n2("same", 10, equal)].join("\n---\n");
-        let mut read = snapshot_without(
+        let mut cluster = snapshot_without(
             &[Kind::PodDisruptionBudget],
             &[
                 &single_cpu_node("n1"),
@@ -186,11 +186,11 @@ fn unread_victim_pdbs_matter_only_if_preemption_succeeds() {
             .join("\n---\n"),
         );
         let own = crate::cluster::snapshot::Scope::Namespace("app".to_owned());
-        read.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
+        cluster.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
         let nodes = ["n1".to_owned()];
-        let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
+        let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
         let trace = super::trace::simulate(
-            &Baseline::new(&read),
+            &Baseline::new(&cluster),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
@@ -298,19 +298,19 @@ fn unread_pdb_may_allow_one_disruption_per_workload() {
         other,
         elsewhere,
     ];
-    let mut read = snapshot_without(&[Kind::PodDisruptionBudget], &objects.join("\n---\n"));
+    let mut cluster = snapshot_without(&[Kind::PodDisruptionBudget], &objects.join("\n---\n"));
     let own = crate::cluster::snapshot::Scope::Namespace("away".to_owned());
-    read.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
-    let ways = Assumptions::combinations(&BTreeSet::from([GapClass::Budgets]));
-    with_model(&read, ways[0].clone(), |model| assert!(model.budgets.is_empty()));
-    with_model(&read, ways[2].clone(), |model| {
+    cluster.objects.record_coverage(Kind::PodDisruptionBudget, own, Ok(()));
+    let combinations = Assumptions::combinations(&BTreeSet::from([GapClass::Budgets]));
+    with_model(&cluster, combinations[0].clone(), |model| assert!(model.budgets.is_empty()));
+    with_model(&cluster, combinations[2].clone(), |model| {
         let state = RunState::new(model, true, TerminationGrace::No);
         assert!(
             !model.budgets.is_empty()
                 && state.allowances.iter().all(|allowance| allowance.allowed == 0)
         );
     });
-    with_model(&read, ways[1].clone(), |model| {
+    with_model(&cluster, combinations[1].clone(), |model| {
         let index = |name: &str| candidate_named(model, name);
         let (first, second, other) = (index("web-1"), index("web-2"), index("other-1"));
         let budgets: Vec<Vec<CandidateId>> =
@@ -380,11 +380,11 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
             "disruptionsAllowed: 2",
         ),
     ];
-    let read = snapshot_without(&[Kind::Deployment], &objects.join("\n---\n"));
-    for (assume, back) in
+    let cluster = snapshot_without(&[Kind::Deployment], &objects.join("\n---\n"));
+    for (assumptions, recovered) in
         Assumptions::combinations(&BTreeSet::from([GapClass::Budgets])).into_iter().zip([1, 1, 0])
     {
-        with_model(&read, assume, |model| {
+        with_model(&cluster, assumptions, |model| {
             let index = |name: &str| candidate_named(model, name);
             let (first, second, other) = (index("web-1"), index("web-2"), index("other-1"));
             assert!(model.budgets[0.into()].missing_for_status.is_some());
@@ -400,7 +400,7 @@ fn a_budget_whose_scale_was_not_read_starts_from_its_status() {
                     &[first],
                     Some(running_replacement(controller, Some(first), 1))
                 ),
-                1 + back
+                1 + recovered
             );
             assert_eq!(
                 allowed_without(
@@ -451,10 +451,10 @@ fn overlapping_pdb_resyncs_after_losing_an_exclusive_pod() {
             ),
             budget("also", "minAvailable: 0, selector: {matchLabels: {also: this}}", observed),
         ];
-        let mut read = snapshot(&objects.join("\n---\n"));
+        let mut cluster = snapshot(&objects.join("\n---\n"));
         // Kubernetes 1.38 and later update every PDB that selects a pod.
-        read.server_version = Some(ServerVersion { git_version: "v1.37.2".to_owned() });
-        with_model(&read, Assumptions::default(), |model| {
+        cluster.server_version = Some(ServerVersion { git_version: "v1.37.2".to_owned() });
+        with_model(&cluster, Assumptions::default(), |model| {
             let mut state = RunState::new(model, true, TerminationGrace::No);
             assert_eq!(state.allowances[0.into()].allowed, before);
             state.fates[0.into()] = PodFate::Gone(1);
@@ -477,8 +477,8 @@ fn pdb_counts_the_pending_pods_it_selects() {
         budget("all", "minAvailable: 1, selector: {matchLabels: {app: web}}", ""),
         budget("old", "minAvailable: 1, selector: {matchLabels: {old: this}}", ""),
     ];
-    let read = snapshot(&objects.join("\n---\n"));
-    with_model(&read, Assumptions::default(), |model| {
+    let cluster = snapshot(&objects.join("\n---\n"));
+    with_model(&cluster, Assumptions::default(), |model| {
         let mut state = RunState::new(model, true, TerminationGrace::No);
         let allowed = |state: &RunState<'_>| {
             state.allowances.iter().map(|now| (now.allowed, now.healthy)).collect::<Vec<_>>()
@@ -529,15 +529,15 @@ fn stuck_or_timed_out(
 #[test]
 fn distinguishes_stuck_pods_from_timed_out_pods() {
     let mirror = ready_pod("mirror", "n1", ", annotations: {kubernetes.io/config.mirror: x}");
-    let read =
+    let cluster =
         snapshot(&[NODE, REPLICA_SET, &ready_pod("web-1", "n1", ""), &mirror].join("\n---\n"));
     let nodes = ["n1".to_owned()];
-    let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
+    let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
     for (timeout, skip) in [(None, 0), (None, 5), (Some(Duration::from_secs(60)), 0)] {
         let flags =
             DrainFlags { timeout, skip_wait_for_delete_timeout: skip, ..DrainFlags::default() };
         let trace = super::trace::simulate(
-            &Baseline::new(&read),
+            &Baseline::new(&cluster),
             &pod_templates,
             &nodes,
             &flags,
@@ -585,10 +585,10 @@ fn high_priority_replica_set(cpu: usize) -> String {
 
 #[test]
 fn preemption_victims_are_collected_up_to_the_limit() {
-    let named = |read: &Snapshot| {
-        super::trace::possible_victims(read, &["n1".to_owned()], &DrainFlags::default())
+    let victims_in = |cluster: &Snapshot| {
+        super::trace::possible_victims(cluster, &["n1".to_owned()], &DrainFlags::default())
     };
-    for (pods, found) in [(1, 1), (64, 64), (65, 0)] {
+    for (pods, expected) in [(1, 1), (64, 64), (65, 0)] {
         let mut objects = vec![
             PRIORITY_CLASS.to_owned(),
             node("n1", 99),
@@ -597,20 +597,20 @@ fn preemption_victims_are_collected_up_to_the_limit() {
             ready_pod("web-1", "n1", ""),
         ];
         objects.extend((0..pods).map(|index| bare_pod(&format!("low-{index}"), "n2", 0, "1")));
-        let read = snapshot(&objects.join("\n---\n"));
-        let victims = named(&read);
+        let cluster = snapshot(&objects.join("\n---\n"));
+        let victims = victims_in(&cluster);
         let nodes = ["n1".to_owned()];
-        let pod_templates = PodTemplates::new(&read, &nodes, &victims);
+        let pod_templates = PodTemplates::new(&cluster, &nodes, &victims);
         let trace = super::trace::simulate(
-            &Baseline::new(&read),
+            &Baseline::new(&cluster),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
             Assumptions::default(),
         );
         let why = "pods of a lower priority have to give way to it, and too many may";
-        assert_eq!(trace.gaps.iter().any(|gap| gap.why == why), found == 0, "{pods}");
-        assert_eq!(victims.len(), found, "{pods}");
+        assert_eq!(trace.gaps.iter().any(|gap| gap.why == why), expected == 0, "{pods}");
+        assert_eq!(victims.len(), expected, "{pods}");
         assert!(
             victims.iter().all(|(namespace, name)| namespace == "app" && name.starts_with("low-"))
         );
@@ -623,7 +623,7 @@ fn preemption_victims_are_collected_up_to_the_limit() {
         ready_pod("web-1", "n1", ""),
         bare_pod("same", "n2", 10, "1"),
     ];
-    assert!(named(&snapshot(&equal.join("\n---\n"))).is_empty());
+    assert!(victims_in(&snapshot(&equal.join("\n---\n"))).is_empty());
 }
 
 #[test]
@@ -645,13 +645,13 @@ fn a_default_class_that_may_not_be_read_could_let_a_replacement_preempt() {
             ready_pod("web-1", "n1", ""),
             bare_pod("same", "n2", 0, "1"),
         ];
-        let mut read = snapshot_without(&[Kind::PriorityClass], &objects.join("\n---\n"));
+        let mut cluster = snapshot_without(&[Kind::PriorityClass], &objects.join("\n---\n"));
         let (kind, scope) = (Kind::PriorityClass, Scope::Cluster);
-        read.objects.record_coverage(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
+        cluster.objects.record_coverage(kind, scope.clone(), Err(NotRead { kind, scope, reason }));
         let nodes = ["n1".to_owned()];
-        let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
+        let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
         let trace = super::trace::simulate(
-            &Baseline::new(&read),
+            &Baseline::new(&cluster),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
@@ -686,19 +686,20 @@ fn preemption_is_tried_on_sixty_four_nodes() {
             objects.push(node(&format!("m{index}"), 1));
             objects.push(bare_pod(&format!("low-{index}"), &format!("m{index}"), 0, "1"));
         }
-        let read = snapshot(&objects.join("\n---\n"));
+        let cluster = snapshot(&objects.join("\n---\n"));
         let nodes = ["n1".to_owned()];
-        let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
-        for (assume, lands) in Assumptions::combinations(&BTreeSet::from([GapClass::Nodes]))
-            .into_iter()
-            .zip([true, false])
+        let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
+        for (assumptions, gets_node) in
+            Assumptions::combinations(&BTreeSet::from([GapClass::Nodes]))
+                .into_iter()
+                .zip([true, false])
         {
             let trace = super::trace::simulate(
-                &Baseline::new(&read),
+                &Baseline::new(&cluster),
                 &pod_templates,
                 &nodes,
                 &DrainFlags::default(),
-                assume,
+                assumptions,
             );
             assert_eq!(!trace.victims.is_empty(), tried, "{many}");
             let why = "on many nodes pods of a lower priority may have to give way to it";
@@ -706,7 +707,7 @@ fn preemption_is_tried_on_sixty_four_nodes() {
             if !tried {
                 assert_eq!(
                     trace.final_states.iter().all(|end| has_ready_replacement(&trace, end)),
-                    lands
+                    gets_node
                 );
             }
         }
@@ -783,11 +784,11 @@ fn order_independent_drain_needs_one_run() {
             )
         }));
         all.extend(objects);
-        let read = snapshot(&all.join("\n---\n"));
+        let cluster = snapshot(&all.join("\n---\n"));
         let nodes = ["n1".to_owned()];
-        let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
+        let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
         let trace = super::trace::simulate(
-            &Baseline::new(&read),
+            &Baseline::new(&cluster),
             &pod_templates,
             &nodes,
             &DrainFlags::default(),
@@ -811,7 +812,7 @@ fn equivalent_pending_pods_are_grouped() {
     let apart = "spec: {affinity: {podAntiAffinity: \
         {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: host, labelSelector: \
         {matchLabels: {is: shunned}}}]}}, ";
-    let read = snapshot(
+    let cluster = snapshot(
         &[
             node("n1", 4).replace("metadata: {", "metadata: {labels: {host: n1}, "),
             node("n2", 4).replace("metadata: {", "metadata: {labels: {host: n2}, "),
@@ -827,7 +828,7 @@ fn equivalent_pending_pods_are_grouped() {
         ]
         .join("\n---\n"),
     );
-    with_model(&read, Assumptions::default(), |model| {
+    with_model(&cluster, Assumptions::default(), |model| {
         let pending_rivals = pending_rivals(model);
         let first =
             pending_rivals.iter().map(|pending_rival| pending_rival.pod.metadata.name.as_str());
@@ -843,22 +844,22 @@ fn any_pod_under_a_pdb_may_be_evicted_first() {
             .flat_map(|index| replica_set_on_n1("app", &format!("web{index}"), 1, "app: web", "")),
     );
     objects.push(budget("web", "minAvailable: 7, selector: {matchLabels: {app: web}}", ""));
-    let read = snapshot(&objects.join("\n---\n"));
+    let cluster = snapshot(&objects.join("\n---\n"));
     let nodes = ["n1".to_owned()];
-    let pod_templates = PodTemplates::new(&read, &nodes, &BTreeSet::new());
+    let pod_templates = PodTemplates::new(&cluster, &nodes, &BTreeSet::new());
     let trace = super::trace::simulate(
-        &Baseline::new(&read),
+        &Baseline::new(&cluster),
         &pod_templates,
         &nodes,
         &DrainFlags::default(),
         Assumptions::default(),
     );
-    let kept: BTreeSet<CandidateId> = trace
+    let evicted: BTreeSet<CandidateId> = trace
         .final_states
         .iter()
         .flat_map(|end| {
             end.fates.with_ids().filter(|(_, fate)| !fate.is_in_place()).map(|(index, _)| index)
         })
         .collect();
-    assert_eq!(kept.len(), 8);
+    assert_eq!(evicted.len(), 8);
 }

@@ -99,28 +99,28 @@ impl Frequency {
 
 /// Simulates draining `nodes` in the given order.
 pub fn simulate<'a>(
-    before: &Baseline<'a>,
+    baseline: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
     nodes: &[String],
     flags: &DrainFlags,
-    assume: Assumptions,
+    assumptions: Assumptions,
 ) -> Trace<'a> {
-    Trace::from_model(Model::new(before, pod_templates, nodes, flags, assume))
+    Trace::from_model(Model::new(baseline, pod_templates, nodes, flags, assumptions))
 }
 
-/// Schedules the cluster's waiting pods without draining any node. `draw` selects the random seed.
+/// Schedules the cluster's waiting pods without draining any node. `run` selects the random seed.
 pub fn settle<'a>(
-    before: &Baseline<'a>,
+    baseline: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
-    draw: usize,
+    run: usize,
 ) -> Trace<'a> {
     let model =
-        Model::new(before, pod_templates, &[], &DrainFlags::default(), Assumptions::default());
+        Model::new(baseline, pod_templates, &[], &DrainFlags::default(), Assumptions::default());
     let start = RunState::new(&model, true, TerminationGrace::No);
-    let plays = Sampler::new(&model);
-    let end = plays.run_to_fixpoint(start, draw);
-    let victims = plays.victims.take();
-    drop(plays);
+    let sampler = Sampler::new(&model);
+    let end = sampler.run_to_fixpoint(start, run);
+    let victims = sampler.victims.take();
+    drop(sampler);
     let final_states = vec![FinalState::new(&model, end)];
     Trace { model, final_states, gaps: BTreeSet::new(), victims }
 }
@@ -135,14 +135,15 @@ pub fn possible_victims(
     nodes: &[String],
     flags: &DrainFlags,
 ) -> BTreeSet<(String, String)> {
-    let before = Baseline::new(snapshot);
-    if !may_preempt(&before, nodes, flags) {
+    let baseline = Baseline::new(snapshot);
+    if !may_preempt(&baseline, nodes, flags) {
         return BTreeSet::new();
     }
     let mut victims = BTreeSet::new();
     loop {
         let pod_templates = PodTemplates::new(snapshot, nodes, &victims);
-        let more = simulate(&before, &pod_templates, nodes, flags, Assumptions::default()).victims;
+        let more =
+            simulate(&baseline, &pod_templates, nodes, flags, Assumptions::default()).victims;
         if more.is_empty() || victims.len() + more.len() > MAX_VICTIMS {
             return victims;
         }
@@ -151,13 +152,13 @@ pub fn possible_victims(
 }
 
 /// Returns whether any pod to be scheduled has a higher priority than some bound pod.
-fn may_preempt(before: &Baseline<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
-    let pod_templates = PodTemplates::new(before.snapshot(), nodes, &BTreeSet::new());
-    let model = Model::new(before, &pod_templates, nodes, flags, Assumptions::default());
+fn may_preempt(baseline: &Baseline<'_>, nodes: &[String], flags: &DrainFlags) -> bool {
+    let pod_templates = PodTemplates::new(baseline.snapshot(), nodes, &BTreeSet::new());
+    let model = Model::new(baseline, &pod_templates, nodes, flags, Assumptions::default());
     let waiting = model.waiting.iter().map(|waiting| preemption::pod_priority(&waiting.pod.spec));
     let highest =
         model.controllers.iter().map(|controller| controller.priority).chain(waiting).max();
-    highest.is_some_and(|highest| highest > before.lowest_priority())
+    highest.is_some_and(|highest| highest > baseline.lowest_priority())
 }
 
 impl<'a> Trace<'a> {
@@ -179,13 +180,13 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// Returns the worst outcome for the node at position `turn`, and how often it occurs.
-    pub fn node_outcome(&self, turn: usize) -> (DrainOutcome, Frequency) {
-        let of = |end: &FinalState<'a>| {
-            end.node_outcomes.get(turn).copied().unwrap_or(DrainOutcome::NotReached)
+    /// Returns the worst outcome for the node at `position`, and how often it occurs.
+    pub fn node_outcome(&self, position: usize) -> (DrainOutcome, Frequency) {
+        let outcome_of = |end: &FinalState<'a>| {
+            end.node_outcomes.get(position).copied().unwrap_or(DrainOutcome::NotReached)
         };
-        let worst = self.final_states.iter().map(of).max().unwrap_or(DrainOutcome::Unknown);
-        (worst, self.frequency(|end| of(end) == worst))
+        let worst = self.final_states.iter().map(outcome_of).max().unwrap_or(DrainOutcome::Unknown);
+        (worst, self.frequency(|end| outcome_of(end) == worst))
     }
 
     /// Returns a candidate's replacement in one run.
@@ -263,8 +264,8 @@ impl<'a> Trace<'a> {
         let mut same = self.final_states.iter().filter(|other| other.state == *end);
         let known = same.find_map(|other| other.after_uncordon.get().cloned());
         // If there are several runs, they already cover different scheduler choices.
-        let draws = if self.final_states.len() == 1 { UNCORDON_SAMPLES } else { 1 };
-        known.unwrap_or_else(|| UncordonResult::sample(&self.model, end, draws).into())
+        let samples = if self.final_states.len() == 1 { UNCORDON_SAMPLES } else { 1 };
+        known.unwrap_or_else(|| UncordonResult::sample(&self.model, end, samples).into())
     }
 
     /// Returns one settled state after the drained nodes are uncordoned.

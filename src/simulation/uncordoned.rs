@@ -36,26 +36,28 @@ pub struct UncordonResult {
 }
 
 impl UncordonResult {
-    /// Samples `draws` placements. If unrelated Pending pods fit on the uncordoned nodes, adds one
-    /// more in which they are scheduled first.
-    pub(super) fn sample<'a>(model: &Model<'a>, end: &RunState<'a>, draws: usize) -> Vec<Self> {
-        let plays = Sampler::without_order_check(model);
-        let draw = |draw| Self::from_state(model, &settled_after_uncordon(&plays, end, draw), &[]);
-        let mut ways: Vec<Self> = (0..draws).map(draw).collect();
+    /// Simulates `samples` random placements. If unrelated Pending pods fit on the uncordoned
+    /// nodes, adds one more in which they are scheduled first.
+    pub(super) fn sample<'a>(model: &Model<'a>, end: &RunState<'a>, samples: usize) -> Vec<Self> {
+        let sampler = Sampler::without_order_check(model);
+        let settle =
+            |run| Self::from_state(model, &settled_after_uncordon(&sampler, end, run), &[]);
+        let mut results: Vec<Self> = (0..samples).map(settle).collect();
         let mut taken = end.clone();
         model.nodes.iter().for_each(|node| taken.placement.uncordon(*node));
         let first = pending::schedule_rivals_first(model, &mut taken.placement);
         if first.is_empty() {
-            return ways;
+            return results;
         }
-        let mut worse = Self::from_state(model, &settled_after_uncordon(&plays, &taken, 0), &first);
+        let mut worse =
+            Self::from_state(model, &settled_after_uncordon(&sampler, &taken, 0), &first);
         for (id, replacement) in end.replacements.with_ids() {
             if !first.iter().any(|pod| is_rival(model, replacement.controller, pod)) {
-                worse.replacements[id] = ways[0].replacements[id];
+                worse.replacements[id] = results[0].replacements[id];
             }
         }
-        ways.push(worse);
-        ways
+        results.push(worse);
+        results
     }
 
     fn from_state<'a>(model: &Model<'a>, state: &RunState<'a>, first: &[&Pod]) -> Self {
@@ -78,14 +80,14 @@ fn is_rival(model: &Model<'_>, controller: ControllerId, pod: &Pod) -> bool {
             != Some(&model.workload_of(controller).key)
 }
 
-/// Uncordons the drained nodes and lets the cluster settle. `draw` selects the random seed.
+/// Uncordons the drained nodes and lets the cluster settle. `run` selects the random seed.
 pub(super) fn settled_after_uncordon<'a>(
-    plays: &Sampler<'a, '_>,
+    sampler: &Sampler<'a, '_>,
     end: &RunState<'a>,
-    draw: usize,
+    run: usize,
 ) -> RunState<'a> {
     let mut state = end.clone();
-    for node in &plays.model.nodes {
+    for node in &sampler.model.nodes {
         state.placement.uncordon(*node);
     }
     let placed = |replacement: &SimulatedPod| {
@@ -98,5 +100,5 @@ pub(super) fn settled_after_uncordon<'a>(
     for replacement in state.replacements.iter_mut() {
         replacement.retry = RetryState::OnNextChange;
     }
-    plays.run_to_fixpoint(state, draw)
+    sampler.run_to_fixpoint(state, run)
 }

@@ -90,24 +90,24 @@ pub fn rejection_message(why: &str) -> String {
 
 fn check_request(snapshot: &Snapshot, request: &AdmissionRequest<'_>) -> Result<(), String> {
     let (webhooks, _) = admission::all_webhooks(snapshot);
-    let mut required = webhooks.into_iter().filter(|of| {
-        admission::fails_closed(of.webhook)
-            && admission::matches_request(snapshot, of.webhook, request)
+    let mut required = webhooks.into_iter().filter(|configured| {
+        admission::fails_closed(configured.webhook)
+            && admission::matches_request(snapshot, configured.webhook, request)
                 != admission::WebhookMatch::No
     });
-    let without_endpoint = required.find(|of| {
-        let service = of.webhook.client_config.service.as_ref();
+    let without_endpoint = required.find(|configured| {
+        let service = configured.webhook.client_config.service.as_ref();
         service.is_some_and(|service| {
             let route =
                 endpoints::resolve_route(snapshot, &service.namespace, &service.name, service.port);
-            let called = Extension {
+            let extension = Extension {
                 kind: ExtensionKind::Webhook,
-                name: &of.configuration.metadata.name,
+                name: &configured.configuration.metadata.name,
                 service: (&service.namespace, &service.name),
                 port: service.port,
                 fails_closed: true,
             };
-            match (route, api_extensions::resolve_backends(snapshot, &called)) {
+            match (route, api_extensions::resolve_backends(snapshot, &extension)) {
                 (Route::Broken(_), _) => true,
                 (Route::Slices(ready), _) => ready.is_empty(),
                 (_, ExtensionBackends::Pods(_, pods)) => pods.is_empty(),
@@ -115,7 +115,10 @@ fn check_request(snapshot: &Snapshot, request: &AdmissionRequest<'_>) -> Result<
             }
         })
     });
-    without_endpoint.map_or(Ok(()), |of| {
-        Err(format!("webhook {} has to admit its pods, and has no ready endpoint", of.webhook.name))
+    without_endpoint.map_or(Ok(()), |configured| {
+        Err(format!(
+            "webhook {} has to admit its pods, and has no ready endpoint",
+            configured.webhook.name
+        ))
     })
 }

@@ -102,16 +102,16 @@ fn create_missing_pods(
     let owner = pods::owner_reference("DaemonSet", &key.name, &set.metadata.uid);
     let model = pods::from_template(new, &key, &set.spec.template, owner);
     let mut created = Vec::new();
-    let before = Baseline::new(new);
+    let baseline = Baseline::new(new);
     for node in nodes.iter().filter(|node| !existing.iter().any(|pod| pod.node() == Some(node))) {
         let mut pod = pinned(&model, node);
         pod.metadata.name = format!("{}-{node}", key.name);
         while new.pods.find(&key.namespace, &pod.metadata.name).is_some() {
             pod.metadata.name.push_str("-new");
         }
-        scheduler::bind_if_it_fits(&before.placement, &mut pod, node);
+        scheduler::bind_if_it_fits(&baseline.placement, &mut pod, node);
         created.push(pod);
     }
-    drop(before);
+    drop(baseline);
     pods::add_if_admitted(new, created)
 }

@@ -20,10 +20,10 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
     node.metadata.deletion_timestamp = Default::default();
     let others = pool.iter().filter(|other| **other != old.metadata.name);
     let others: Vec<&Node> = others.filter_map(|other| snapshot.nodes.find("", other)).collect();
-    let by_hand =
+    let is_manual =
         |key: &str| !others.iter().any(|other| other.metadata.labels.get_str(key).is_some());
     let labels = old.metadata.labels.iter();
-    let labels = labels.filter(|(key, _)| others.is_empty() || !by_hand(key));
+    let labels = labels.filter(|(key, _)| others.is_empty() || !is_manual(key));
     node.metadata.labels = labels
         .map(|(key, value)| match key.as_str() {
             HOSTNAME_LABEL => (key.clone(), name.as_str().into()),
@@ -52,14 +52,14 @@ pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> St
         drivers.metadata.name.clone_from(&name);
         snapshot.objects.csi_nodes.upsert_all(vec![drivers]);
     }
-    let everywhere = |pod: &&Pod| {
+    let runs_on_every_node = |pod: &&Pod| {
         pod.is_mirror()
             || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
     };
     let pods: Vec<Pod> = snapshot
         .pods
         .loaded_on_node(&old.metadata.name)
-        .filter(everywhere)
+        .filter(runs_on_every_node)
         .map(|pod| {
             let mut pod = pod.clone();
             pod.metadata.name = format!("{}-{name}", pod.metadata.name);
@@ -83,13 +83,13 @@ pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     let leaving = nodes.map(|node| {
         let mut node = node.clone();
         node.spec.unschedulable = true;
-        let mark = crate::cluster::objects::Taint {
+        let leaving_taint = crate::cluster::objects::Taint {
             key: LEAVING_TAINT.to_owned(),
             effect: "NoSchedule".to_owned(),
             ..Default::default()
         };
         let others = node.spec.taints.iter().filter(|taint| taint.key != LEAVING_TAINT).cloned();
-        node.spec.taints = others.chain([mark]).collect::<Vec<_>>().into();
+        node.spec.taints = others.chain([leaving_taint]).collect::<Vec<_>>().into();
         node
     });
     let leaving = leaving.collect();

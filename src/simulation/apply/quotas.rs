@@ -77,21 +77,21 @@ pub fn check_room(
     more: usize,
 ) -> Result<(), String> {
     let charge = QuotaUsage::for_pod(&model.spec, false).map_err(|error| error.to_string())?;
-    let mut since = QuotaUsage::zero();
+    let mut added = QuotaUsage::zero();
     for _ in 0..more {
-        for found in quota::pod_quotas(snapshot, &key.namespace).unwrap_or_default() {
-            let quota = Quota::new(found)?;
+        for resource_quota in quota::pod_quotas(snapshot, &key.namespace).unwrap_or_default() {
+            let quota = Quota::new(resource_quota)?;
             if quota.matches_scopes(&model.spec) != Some(false)
                 && let Some(why) = quota
                     .missing_resources(&model.spec)
                     .into_iter()
-                    .chain(quota.rejection_message(&since, &charge))
+                    .chain(quota.rejection_message(&added, &charge))
                     .next()
             {
                 return Err(why);
             }
         }
-        since.add(&charge);
+        added.add(&charge);
     }
     Ok(())
 }

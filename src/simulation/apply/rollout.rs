@@ -70,7 +70,7 @@ pub enum FailureCause {
     Stalls(Stall),
     /// Its pods preempt others.
     Preempts,
-    /// Something that decides it is unknown.
+    /// The outcome depends on an unknown fact.
     Undecided(Gap),
 }
 
@@ -118,8 +118,9 @@ fn undecided_rollouts(
     seed: usize,
 ) -> Vec<FailedRollout> {
     let Some(shared) = undecided(&rollouts[0], gaps) else { return Vec::new() };
-    let alone = |rollout| undecided(rollout, simulator.run_once(slice::from_ref(rollout), seed).1);
-    let failed = Vec::from_iter(rollouts.iter().filter_map(alone));
+    let run_alone =
+        |rollout| undecided(rollout, simulator.run_once(slice::from_ref(rollout), seed).1);
+    let failed = Vec::from_iter(rollouts.iter().filter_map(run_alone));
     // The gap may arise only when the rollouts compete for room.
     if failed.is_empty() { vec![shared] } else { failed }
 }
@@ -133,7 +134,7 @@ fn failure_cause(result: RunResult, pods: usize) -> Option<FailureCause> {
     if !result.preempted.is_empty() {
         return Some(FailureCause::Preempts);
     }
-    // Replicas that were Pending before may stay so.
+    // Replicas that were already Pending may stay Pending.
     let before = result.timeline.first().map_or(0, |step| step.ready);
     let is_harmless = result.outdated == 0 && before <= result.nodes.len() && before < pods;
     result.stall.filter(|_| !is_harmless).map(FailureCause::Stalls)

@@ -81,29 +81,21 @@ pub(super) struct AdmissionPass<'p, 'a> {
 
 impl<'p, 'a> AdmissionPass<'p, 'a> {
     pub fn collect(
-        evicted: &'p DrainScope<'a>,
+        scope: &'p DrainScope<'a>,
         owners: &'p OwnerPass<'p, 'a>,
         serving: &'p BackendPass<'p, 'a>,
         BudgetPass { budgets, .. }: &'p BudgetPass<'p, 'a>,
     ) -> Self {
-        let unasked = evicted.snapshot.dry_runs.skipped.iter();
-        let gaps = unasked.map(|unasked| Gap::undecided(&unasked.what, &unasked.why)).collect();
+        let skipped = scope.snapshot.dry_runs.skipped.iter();
+        let gaps = skipped.map(|skipped| Gap::undecided(&skipped.what, &skipped.why)).collect();
         let (cordons, starts, removals, quotas) = Default::default();
-        let mut found = Self {
-            scope: evicted,
-            owners,
-            serving,
-            budgets,
-            cordons,
-            starts,
-            removals,
-            quotas,
-            gaps,
-        };
-        found.cordons = (0..evicted.nodes.len()).map(|turn| found.cordon_request(turn)).collect();
-        found.starts = owners.controllers.ids().map(|id| found.start_requests(id)).collect();
-        found.removals = evicted.candidates.ids().map(|id| found.removal_requests(id)).collect();
-        found
+        let mut pass =
+            Self { scope, owners, serving, budgets, cordons, starts, removals, quotas, gaps };
+        pass.cordons =
+            (0..scope.nodes.len()).map(|position| pass.cordon_request(position)).collect();
+        pass.starts = owners.controllers.ids().map(|id| pass.start_requests(id)).collect();
+        pass.removals = scope.candidates.ids().map(|id| pass.removal_requests(id)).collect();
+        pass
     }
 
     /// Combines requests that are made together into one call, with all the webhooks they need.
@@ -158,7 +150,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         else {
             return StartRequests::default();
         };
-        let none = StringMap::new();
+        let no_labels = StringMap::new();
         let (namespace, labels) = (template.namespace, template.labels);
         let mut creation =
             self.api_call([AdmissionRequest::for_pod(Operation::Create, "", namespace, labels)]);
@@ -166,7 +158,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
             Operation::Create,
             "binding",
             namespace,
-            &none,
+            &no_labels,
         )]);
         let status = self.api_call([AdmissionRequest::for_pod(
             Operation::Update,
@@ -177,7 +169,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         let endpoints = self.api_call([AdmissionRequest {
             group: "discovery.k8s.io",
             resource: "endpointslices",
-            ..AdmissionRequest::for_pod(Operation::Update, "", namespace, &none)
+            ..AdmissionRequest::for_pod(Operation::Update, "", namespace, &no_labels)
         }]);
         let mut obstacles =
             pod_admission::obstacles(self.scope.snapshot, namespace, labels, template.spec);
@@ -215,8 +207,8 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         let update = AdmissionRequest::for_pod(Operation::Update, "", namespace, labels);
         let status = AdmissionRequest::for_pod(Operation::Update, "status", namespace, labels);
         let delete = AdmissionRequest::for_pod(Operation::Delete, "", namespace, labels);
-        let none = StringMap::new();
-        let evict = AdmissionRequest::for_pod(Operation::Create, "eviction", namespace, &none);
+        let no_labels = StringMap::new();
+        let evict = AdmissionRequest::for_pod(Operation::Create, "eviction", namespace, &no_labels);
         let by_eviction =
             !self.scope.candidates[index].is_victim && !self.scope.flags.disable_eviction;
         let mut eviction = match by_eviction {
@@ -226,12 +218,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
             false if self.scope.candidates[index].is_victim => self.api_call([status, delete]),
             false => self.api_call([delete]),
         };
-        let (moved_by, judged_by) = if by_eviction {
+        let (operator_webhook, eviction_webhook) = if by_eviction {
             (self.operator_webhook(pod), self.eviction_webhook(pod))
         } else {
             (None, None)
         };
-        let mut end = self.api_call([status, delete]);
+        let mut termination = self.api_call([status, delete]);
         let requested = |what: &str| format!("{what} pods of namespace {namespace}");
         let may_deny = |request, what| {
             pod_admission::denying_policies(self.scope.snapshot, request, &requested(what))
@@ -241,7 +233,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         if !pod.metadata.finalizers.is_empty() {
             denials.extend(may_deny(&update, "an update of"));
         }
-        let mut gaps = end.add_obstacles(denials, GapClass::Webhooks);
+        let mut gaps = termination.add_obstacles(denials, GapClass::Webhooks);
         if by_eviction && self.scope.snapshot.dry_runs.eviction(pod).is_none() {
             gaps.extend(
                 eviction.add_obstacles(may_deny(&evict, "the eviction of"), GapClass::Webhooks),
@@ -251,11 +243,11 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         let update = self.api_call([update]);
         let removal = RemovalRequests {
             eviction,
-            eviction_webhook: judged_by,
-            operator_webhook: moved_by,
+            eviction_webhook,
+            operator_webhook,
             denied: None,
             update,
-            termination: end,
+            termination,
         };
         // The API server's dry-run result overrides the prediction.
         match self
@@ -272,7 +264,7 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
             Some(Err(denied)) => {
                 // A known operator rejects evictions only until it has moved the pod, which says
                 // more than the denial does.
-                let known = moved_by.is_some_and(|(_, webhook)| webhook.is_retried());
+                let known = operator_webhook.is_some_and(|(_, webhook)| webhook.is_retried());
                 let denied = Some(denied).filter(|denied| !(known && denied.is_retried()));
                 RemovalRequests { denied, eviction_webhook: None, ..removal }
             }
@@ -286,9 +278,9 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         else {
             return None;
         };
-        let costs = candidate.pod.is_ready() && !self.scope.ignores_budgets(candidate);
+        let uses_budget = candidate.pod.is_ready() && !self.scope.ignores_budgets(candidate);
         let meta = &self.budgets[budget].budget.metadata;
-        costs.then(|| AdmissionRequest {
+        uses_budget.then(|| AdmissionRequest {
             group: "policy",
             resource: "poddisruptionbudgets",
             ..AdmissionRequest::for_pod(Operation::Update, "status", &meta.namespace, &meta.labels)
@@ -297,24 +289,24 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
 
     /// Returns the operator whose webhook rejects the pod's eviction, if that webhook is available.
     fn operator_webhook(&self, pod: &Pod) -> Option<(&'static Operator, &'static EvictionWebhook)> {
-        let none = StringMap::new();
+        let no_labels = StringMap::new();
         let request = AdmissionRequest::for_pod(
             Operation::Create,
             "eviction",
             &pod.metadata.namespace,
-            &none,
+            &no_labels,
         );
         self.serving.webhooks.iter().find_map(|hook| {
             let webhook = hook.configured.webhook;
-            let found = operators::rejecting_webhook(&webhook.name, pod)?;
-            let answers = hook
+            let rejecting = operators::rejecting_webhook(&webhook.name, pod)?;
+            let is_available = hook
                 .backend
                 .is_none_or(|backend| self.serving.backends[backend].initial_endpoints() > 0);
             let called = !matches!(
                 admission::matches_request(self.scope.snapshot, webhook, &request),
                 WebhookMatch::No
             );
-            (answers && called).then_some(found)
+            (is_available && called).then_some(rejecting)
         })
     }
 
@@ -324,12 +316,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
     /// Webhooks of known operators are excluded, because their responses are known. A webhook that
     /// matches all resources is assumed to admit the request, as it is for new pods.
     fn eviction_webhook(&self, pod: &Pod) -> Option<WebhookId> {
-        let none = StringMap::new();
+        let no_labels = StringMap::new();
         let request = AdmissionRequest::for_pod(
             Operation::Create,
             "eviction",
             &pod.metadata.namespace,
-            &none,
+            &no_labels,
         );
         self.serving.webhooks.find(|hook| {
             let webhook = hook.configured.webhook;
@@ -349,8 +341,8 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
     }
 
     /// Builds the request that cordons a node. A node that is already cordoned needs none.
-    fn cordon_request(&mut self, turn: usize) -> ApiCall {
-        let node = self.scope.placement.node(self.scope.nodes[turn]).node();
+    fn cordon_request(&mut self, position: usize) -> ApiCall {
+        let node = self.scope.placement.node(self.scope.nodes[position]).node();
         if node.spec.unschedulable {
             return ApiCall::default();
         }
@@ -391,16 +383,16 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
         };
 
         let mut obstacles = Vec::new();
-        for found in quotas {
-            let name = &found.metadata.name;
-            let read = match Quota::new(found) {
-                Ok(read) => read,
+        for resource_quota in quotas {
+            let name = &resource_quota.metadata.name;
+            let parsed = match Quota::new(resource_quota) {
+                Ok(parsed) => parsed,
                 Err(why) => {
                     obstacles.push(quota::undecided_obstacle(namespace, name, why));
                     continue;
                 }
             };
-            match read.matches_scopes(template.spec) {
+            match parsed.matches_scopes(template.spec) {
                 Some(false) => continue,
                 Some(true) => {}
                 None => obstacles.push(quota::undecided_obstacle(
@@ -409,13 +401,18 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
                     "whether its scopes hold is unknown",
                 )),
             }
-            obstacles.extend(read.missing_resources(template.spec).map(AdmissionObstacle::Refused));
+            obstacles
+                .extend(parsed.missing_resources(template.spec).map(AdmissionObstacle::Refused));
             let known = self.quotas.iter().position(|known| {
                 known.quota.namespace() == namespace && known.quota.name() == name
             });
             let position = known.unwrap_or_else(|| {
-                let candidates = self.charged_candidates(&read, namespace);
-                self.quotas.push(AppliedQuota { quota: read, controllers: Vec::new(), candidates });
+                let candidates = self.charged_candidates(&parsed, namespace);
+                self.quotas.push(AppliedQuota {
+                    quota: parsed,
+                    controllers: Vec::new(),
+                    candidates,
+                });
                 self.quotas.len() - 1
             });
             self.quotas[position].controllers.push(index);

@@ -26,14 +26,13 @@ pub(super) struct BudgetPass<'p, 'a> {
 
 impl<'p, 'a> BudgetPass<'p, 'a> {
     pub fn collect(
-        evicted: &'p DrainScope<'a>,
+        scope: &'p DrainScope<'a>,
         owners: &'p OwnerPass<'p, 'a>,
         pod_templates: &'a PodTemplates,
     ) -> Self {
-        let mut found =
-            Self { scope: evicted, owners, budgets: IdVec::default(), gaps: Gaps::new() };
-        found.gather_budgets(pod_templates);
-        found
+        let mut pass = Self { scope, owners, budgets: IdVec::default(), gaps: Gaps::new() };
+        pass.gather_budgets(pod_templates);
+        pass
     }
 
     fn gather_budgets(&mut self, pod_templates: &'a PodTemplates) {
@@ -85,7 +84,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         let status = &budget.status;
         let (pods, shared) = self.scope.baseline.pods_selected_by(budget);
         let pods: Vec<&Pod> = pods.iter().map(|pod| self.scope.baseline.pod(*pod)).collect();
-        let guard = operators::identify_manager_with_pods(self.scope.snapshot, budget, &pods);
+        let manager = operators::identify_manager_with_pods(self.scope.snapshot, budget, &pods);
         let mut entry = Budget {
             budget,
             unread: false,
@@ -97,9 +96,9 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                 let selects = |template: IncomingPod<'_>| {
                     selector.is_some_and(|selector| selectors::matches(selector, template.labels))
                 };
-                let here =
+                let in_namespace =
                     |template: &IncomingPod<'_>| template.namespace == budget.metadata.namespace;
-                controller.template.filter(here).is_some_and(selects)
+                controller.template.filter(in_namespace).is_some_and(selects)
             }),
             initial: Allowance {
                 allowed: status.disruptions_allowed,
@@ -108,7 +107,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                 stale: status.observed_generation < budget.metadata.generation,
                 too_many_disrupted: status.disrupted_pods.len() > eviction::MAX_DISRUPTED_PODS,
             },
-            operator_unblocks: guard.is_some_and(|guard| !guard.is_final()),
+            operator_unblocks: manager.is_some_and(|manager| !manager.is_final()),
             missing_for_status: None,
             may_stay_stale: false,
         };

@@ -60,55 +60,45 @@ pub struct DrainScope<'a> {
 
 impl<'a> DrainScope<'a> {
     pub(super) fn collect(
-        before: &Baseline<'a>,
+        baseline: &Baseline<'a>,
         pod_templates: &PodTemplates,
         nodes: &[String],
         flags: &DrainFlags,
-        assume: Assumptions,
+        assumptions: Assumptions,
     ) -> (Self, Gaps) {
-        let (snapshot, mut placement) = (before.snapshot(), before.placement.clone());
+        let (snapshot, mut placement) = (baseline.snapshot(), baseline.placement.clone());
         let nodes: Vec<NodeId> = nodes.iter().filter_map(|node| placement.node_id(node)).collect();
         let (mut candidates, mut gaps) = (IdVec::default(), Gaps::new());
-        for (turn, node) in nodes.iter().enumerate() {
+        for (position, node) in nodes.iter().enumerate() {
             placement.cordon(*node);
             let name = placement.node(*node).name();
             if let Err(missing) = snapshot.pods.covered(&Scope::Node(name.to_owned())) {
                 gaps.insert(Gap::unread(format!("the pods on {name}"), &missing).decisive());
             }
             for pod in snapshot.pods.ids_on_node(name) {
-                let (filtered, gap) =
-                    apply_drain_filters(snapshot, before.pod(pod), flags, &assume);
+                let (filter_result, gap) =
+                    apply_drain_filters(snapshot, baseline.pod(pod), flags, &assumptions);
                 gaps.extend(gap);
-                let found = victim_candidate(snapshot, pod, *node);
+                let defaults = victim_candidate(snapshot, pod, *node);
                 candidates.add(Candidate {
-                    drain_position: turn,
-                    filter_result: filtered,
+                    drain_position: position,
+                    filter_result,
                     is_victim: false,
-                    ..found
+                    ..defaults
                 });
             }
         }
         for (namespace, name) in &pod_templates.victims {
             if let Some(pod) = snapshot.pods.id_of(namespace, name)
-                && let Some(node) = before.pod(pod).node().and_then(|node| placement.node_id(node))
+                && let Some(node) =
+                    baseline.pod(pod).node().and_then(|node| placement.node_id(node))
                 && !nodes.contains(&node)
             {
                 candidates.add(victim_candidate(snapshot, pod, node));
             }
         }
-        let (before, flags) = (before.clone(), flags.clone());
-        (
-            Self {
-                baseline: before,
-                snapshot,
-                flags,
-                nodes,
-                placement,
-                assumptions: assume,
-                candidates,
-            },
-            gaps,
-        )
+        let (baseline, flags) = (baseline.clone(), flags.clone());
+        (Self { baseline, snapshot, flags, nodes, placement, assumptions, candidates }, gaps)
     }
 
     /// Returns the pod's candidate id if the pod may be evicted or preempted.
@@ -161,10 +151,10 @@ impl<'a> DrainScope<'a> {
         self.placement.node(candidate.node).name()
     }
 
-    /// Returns whether kubectl's filters refuse to drain the node at position `turn`.
-    pub fn is_node_refused(&self, turn: usize) -> bool {
+    /// Returns whether kubectl's filters refuse to drain the node at `position`.
+    pub fn is_node_refused(&self, position: usize) -> bool {
         self.candidates.iter().any(|candidate| {
-            candidate.drain_position == turn
+            candidate.drain_position == position
                 && matches!(candidate.filter_result, FilterResult::Refuse(_))
         })
     }
@@ -174,9 +164,9 @@ impl<'a> DrainScope<'a> {
         self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
     }
 
-    /// Returns the name of the node at position `turn` in the drain order.
-    pub fn node_name(&self, turn: usize) -> &'a str {
-        self.placement.node(self.nodes[turn]).name()
+    /// Returns the name of the node at `position` in the drain order.
+    pub fn node_name(&self, position: usize) -> &'a str {
+        self.placement.node(self.nodes[position]).name()
     }
 }
 
@@ -186,7 +176,7 @@ fn apply_drain_filters(
     snapshot: &Snapshot,
     pod: &Pod,
     flags: &DrainFlags,
-    assume: &Assumptions,
+    assumptions: &Assumptions,
 ) -> (FilterResult, Option<Gap>) {
     let (name, now) = (&pod.metadata.name, snapshot.observed_at);
     let (gap, worst, best) = match drain::filter_pod(snapshot, pod, flags, now) {
@@ -206,7 +196,7 @@ fn apply_drain_filters(
         decided => return (decided, None),
     };
     let assumed =
-        if assume.is_worst(GapClass::Replacements) { worst } else { FilterResult::Keep(best) };
+        if assumptions.is_worst(GapClass::Replacements) { worst } else { FilterResult::Keep(best) };
     (assumed, Some(gap.with_class(GapClass::Replacements)))
 }
 

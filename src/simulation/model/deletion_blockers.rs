@@ -63,53 +63,58 @@ pub(super) struct DeletionBlockerPass {
 
 impl DeletionBlockerPass {
     pub fn collect(
-        evicted: &DrainScope<'_>,
+        scope: &DrainScope<'_>,
         owners: &OwnerPass<'_, '_>,
         admission: &AdmissionPass<'_, '_>,
     ) -> Self {
-        let mut held = Self::default();
-        let pods = evicted.candidates.iter().zip(&admission.removals);
-        held.blockers = pods
-            .map(|(pod, removal)| held.blockers_for(evicted, pod, &removal.termination))
+        let mut pass = Self::default();
+        let pods = scope.candidates.iter().zip(&admission.removals);
+        pass.blockers = pods
+            .map(|(pod, removal)| pass.blockers_for(scope, pod, &removal.termination))
             .collect();
         // Finding these components scans every pod, so only do it when they matter.
-        if held.blockers.iter().flatten().any(|by| matches!(by, DeletionBlocker::Kueue { .. })) {
-            held.kueue = component_pods(evicted, owners, &is_kueue);
-            held.worker = component_pods(evicted, owners, &is_worker);
-            if let Err(missing) = evicted.snapshot.pods.all() {
+        if pass
+            .blockers
+            .iter()
+            .flatten()
+            .any(|blocker| matches!(blocker, DeletionBlocker::Kueue { .. }))
+        {
+            pass.kueue = component_pods(scope, owners, &is_kueue);
+            pass.worker = component_pods(scope, owners, &is_worker);
+            if let Err(missing) = scope.snapshot.pods.all() {
                 let what = "whether Kueue and the worker run off the drained nodes";
-                held.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Webhooks));
+                pass.gaps.insert(Gap::unread(what, &missing).with_class(GapClass::Webhooks));
             }
         }
-        held
+        pass
     }
 
     /// Returns what blocks a pod's deletion after its eviction is accepted.
     fn blockers_for(
         &mut self,
-        evicted: &DrainScope<'_>,
+        scope: &DrainScope<'_>,
         candidate: &Candidate<'_>,
-        end: &ApiCall,
+        termination: &ApiCall,
     ) -> Vec<DeletionBlocker> {
-        if !evicted.may_be_removed(candidate) {
+        if !scope.may_be_removed(candidate) {
             return Vec::new();
         }
         let pod = candidate.pod;
-        let node = evicted.placement.node(candidate.node).node();
-        if evicted.flags.abandons_pods(node) && !candidate.is_victim {
+        let node = scope.placement.node(candidate.node).node();
+        if scope.flags.abandons_pods(node) && !candidate.is_victim {
             return Vec::new();
         }
         let mut deletion_blockers = Vec::new();
         // With a grace period of 0 the API server removes the object without the kubelet, for both
         // deletes and evictions (`pkg/registry/core/pod/storage/eviction.go` passes on the delete
         // options).
-        let at_once = evicted.flags.grace_period == 0 && !candidate.is_victim;
+        let at_once = scope.flags.grace_period == 0 && !candidate.is_victim;
         // The pod garbage collector removes terminating pods from an out-of-service node.
-        let lost = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE_TAINT);
-        if !node.is_reachable() && !lost && !at_once && !pod.is_finished() {
+        let out_of_service = node.spec.taints.iter().any(|taint| taint.key == OUT_OF_SERVICE_TAINT);
+        if !node.is_reachable() && !out_of_service && !at_once && !pod.is_finished() {
             if node.status.conditions.is_empty() {
                 let what = format!("whether the kubelet of {} answers", node.metadata.name);
-                let missing = evicted.snapshot.nodes.all().err().unwrap_or(MISSING_NODE_STATUS);
+                let missing = scope.snapshot.nodes.all().err().unwrap_or(MISSING_NODE_STATUS);
                 self.gaps.insert(Gap::unread(what, &missing).decisive());
             } else {
                 deletion_blockers.push(DeletionBlocker::UnreachableNode);
@@ -117,7 +122,7 @@ impl DeletionBlockerPass {
         }
         // A finished pod is removed at once (`pkg/registry/core/pod/strategy.go`,
         // CheckGracefulDelete).
-        if *end != ApiCall::default() && !at_once && !pod.is_finished() {
+        if *termination != ApiCall::default() && !at_once && !pod.is_finished() {
             deletion_blockers.push(DeletionBlocker::Deletion);
         }
         let release = tenants::classify_tenant(pod).map(|tenant| tenant.release);
@@ -126,7 +131,7 @@ impl DeletionBlockerPass {
             finalizers.map(|finalizer| classify_finalizer(finalizer, &candidate.owner, release)),
         );
         // Added last, because any other blocker is a more specific explanation.
-        if evicted.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_ready() {
+        if scope.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_ready() {
             deletion_blockers.push(DeletionBlocker::Overdue);
         }
 
@@ -161,37 +166,37 @@ fn classify_finalizer(
     }
 }
 
-/// Collects the running pods, and the controllers, of the component whose labels match `is`.
+/// Collects the running pods, and the controllers, of the component that `matches_labels` selects.
 fn component_pods(
-    evicted: &DrainScope<'_>,
+    scope: &DrainScope<'_>,
     owners: &OwnerPass<'_, '_>,
-    is: &dyn Fn(&StringMap) -> bool,
+    matches_labels: &dyn Fn(&StringMap) -> bool,
 ) -> ComponentPods {
-    let mut alive = ComponentPods {
+    let mut component = ComponentPods {
         controllers: owners.controllers.ids_where(|controller| {
-            controller.template.is_some_and(|template| is(template.labels))
+            controller.template.is_some_and(|template| matches_labels(template.labels))
         }),
-        may_be_incomplete: evicted.snapshot.pods.all().is_err(),
+        may_be_incomplete: scope.snapshot.pods.all().is_err(),
         ..ComponentPods::default()
     };
     // A component starts its controllers only once it is Ready. If none of its pods is Ready now,
     // assume that none will be.
-    let running: Vec<&Pod> = evicted
+    let running: Vec<&Pod> = scope
         .snapshot
         .pods
         .loaded()
         .iter()
-        .filter(|pod| is(&pod.metadata.labels) && evicted.snapshot.is_pod_running(pod))
+        .filter(|pod| matches_labels(&pod.metadata.labels) && scope.snapshot.is_pod_running(pod))
         .collect();
     if running.iter().any(|pod| pod.is_ready()) {
         for pod in running {
-            match evicted.removable_candidate(pod) {
-                Some(candidate) => alive.candidates.push(candidate),
-                None => alive.others += 1,
+            match scope.removable_candidate(pod) {
+                Some(candidate) => component.candidates.push(candidate),
+                None => component.others += 1,
             }
         }
     }
-    alive
+    component
 }
 
 fn is_kueue(labels: &StringMap) -> bool {

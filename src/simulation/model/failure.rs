@@ -59,25 +59,25 @@ pub struct LostEndpoints {
 }
 
 /// Makes the nodes unreachable instead of cordoned, and selects the pods that are simulated.
-fn fail_nodes(evicted: &mut DrainScope<'_>) {
-    evicted.placement = evicted.baseline.placement.clone();
-    for node in &evicted.nodes {
-        evicted.placement.set_health(*node, NodeHealth::Unreachable);
+fn fail_nodes(scope: &mut DrainScope<'_>) {
+    scope.placement = scope.baseline.placement.clone();
+    for node in &scope.nodes {
+        scope.placement.set_health(*node, NodeHealth::Unreachable);
     }
     // A DaemonSet's pod is never replaced, so it matters only if the API server calls it.
-    let snapshot = evicted.snapshot;
-    let called = api_extensions::all_extensions(snapshot);
-    for candidate in evicted.candidates.iter_mut() {
+    let snapshot = scope.snapshot;
+    let extensions = api_extensions::all_extensions(snapshot);
+    for candidate in scope.candidates.iter_mut() {
         if candidate.filter_result == FilterResult::Keep(KeepReason::DaemonSet)
-            && called.iter().any(|called| serves_extension(snapshot, called, candidate.pod))
+            && extensions.iter().any(|it| serves_extension(snapshot, it, candidate.pod))
         {
             candidate.filter_result = FilterResult::Remove;
         }
     }
 }
 
-fn serves_extension(snapshot: &Snapshot, called: &Extension<'_>, pod: &Pod) -> bool {
-    let (namespace, name) = called.service;
+fn serves_extension(snapshot: &Snapshot, extension: &Extension<'_>, pod: &Pod) -> bool {
+    let (namespace, name) = extension.service;
     pod.metadata.namespace == namespace
         && snapshot
             .services
@@ -88,10 +88,10 @@ fn serves_extension(snapshot: &Snapshot, called: &Extension<'_>, pod: &Pod) -> b
 impl<'a> Model<'a> {
     /// Builds the model for the failure of `nodes`, and returns it with its [`Model::failure`].
     pub fn for_failure(
-        before: &Baseline<'a>,
+        baseline: &Baseline<'a>,
         pod_templates: &'a PodTemplates,
         nodes: &[String],
-        assume: Assumptions,
+        assumptions: Assumptions,
     ) -> (Self, Rc<FailureModel<'a>>) {
         // With these flags kubectl's filters select every pod except static and DaemonSet pods.
         let flags = DrainFlags {
@@ -100,9 +100,10 @@ impl<'a> Model<'a> {
             delete_emptydir_data: true,
             ..DrainFlags::default()
         };
-        let (mut evicted, gaps) = DrainScope::collect(before, pod_templates, nodes, &flags, assume);
-        fail_nodes(&mut evicted);
-        let mut model = Self::from_candidates(evicted, gaps, pod_templates);
+        let (mut scope, gaps) =
+            DrainScope::collect(baseline, pod_templates, nodes, &flags, assumptions);
+        fail_nodes(&mut scope);
+        let mut model = Self::from_candidates(scope, gaps, pod_templates);
         let failure = Rc::new(model.apply_failure());
         model.failure = Some(Rc::clone(&failure));
         (model, failure)
@@ -125,7 +126,7 @@ impl<'a> Model<'a> {
                 candidate.deletion_blockers.push(DeletionBlocker::UnreachableNode);
             }
         }
-        // Nothing asks a PDB when a node fails.
+        // PDBs do not apply when a node fails.
         self.gaps.retain(|gap| gap.class != Some(GapClass::Budgets));
         FailureModel {
             zones: node_lifecycle::failed_zones(self.snapshot, &failed, &timers),
@@ -203,11 +204,11 @@ impl<'a> Model<'a> {
     /// grace period of 0 the API server removes it (`pkg/registry/core/pod/strategy.go`), but a Job
     /// that waits for the phase Failed keeps it with a finalizer.
     fn needs_kubelet(&self, candidate: &Candidate<'a>) -> bool {
-        let when = candidate.controller.and_then(|id| self.controllers[id].replacement_timing);
+        let timing = candidate.controller.and_then(|id| self.controllers[id].replacement_timing);
         self.is_removal_requested(candidate)
             && !candidate.pod.is_finished()
             && (candidate.pod.spec.termination_grace_period_seconds != Some(0)
-                || when == Some(ReplacementTiming::AfterStopped))
+                || timing == Some(ReplacementTiming::AfterStopped))
     }
 
     fn stops_control_plane(&self, failed: &[&Node]) -> bool {

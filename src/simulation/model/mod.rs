@@ -179,7 +179,7 @@ pub struct PodGroup {
     pub ready_staying: i64,
 }
 
-/// The controller that sets a readiness gate, where the drain may remove all of its pods.
+/// A controller that sets a readiness gate, and whose pods the drain may all remove.
 #[derive(Clone, Debug)]
 pub struct GateController {
     pub name: String,
@@ -349,78 +349,81 @@ pub(super) fn saturating_i64(number: usize) -> i64 {
 impl<'a> Model<'a> {
     /// Builds the model for draining `nodes` in the given order.
     pub fn new(
-        before: &Baseline<'a>,
+        baseline: &Baseline<'a>,
         pod_templates: &'a PodTemplates,
         nodes: &[String],
         flags: &DrainFlags,
-        assume: Assumptions,
+        assumptions: Assumptions,
     ) -> Self {
-        let (evicted, gaps) = DrainScope::collect(before, pod_templates, nodes, flags, assume);
-        Self::from_candidates(evicted, gaps, pod_templates)
+        let (scope, gaps) = DrainScope::collect(baseline, pod_templates, nodes, flags, assumptions);
+        Self::from_candidates(scope, gaps, pod_templates)
     }
 
     /// Runs the passes that follow the collection of the candidates.
     fn from_candidates(
-        mut evicted: DrainScope<'a>,
+        mut scope: DrainScope<'a>,
         mut gaps: Gaps,
         pod_templates: &'a PodTemplates,
     ) -> Self {
-        let owners = OwnerPass::collect(&evicted, pod_templates);
-        let serving = BackendPass::collect(&evicted, &owners);
-        let budgets = BudgetPass::collect(&evicted, &owners, pod_templates);
-        let admission = AdmissionPass::collect(&evicted, &owners, &serving, &budgets);
-        let held = DeletionBlockerPass::collect(&evicted, &owners, &admission);
+        let owners = OwnerPass::collect(&scope, pod_templates);
+        let serving = BackendPass::collect(&scope, &owners);
+        let budgets = BudgetPass::collect(&scope, &owners, pod_templates);
+        let admission = AdmissionPass::collect(&scope, &owners, &serving, &budgets);
+        let deletion = DeletionBlockerPass::collect(&scope, &owners, &admission);
 
-        let AdmissionPass { cordons, quotas, removals, starts, gaps: of_admission, .. } = admission;
-        let BudgetPass { budgets, gaps: of_budgets, .. } = budgets;
+        let AdmissionPass { cordons, quotas, removals, starts, gaps: admission_gaps, .. } =
+            admission;
+        let BudgetPass { budgets, gaps: budget_gaps, .. } = budgets;
         let BackendPass {
             backends,
-            webhooks: hooks,
+            webhooks,
             apis,
             conversions,
             plain_services,
-            gaps: of_serving,
+            gaps: backend_gaps,
             ..
         } = serving;
-        let OwnerPass { mut controllers, workloads, waiting, owned, gaps: of_owners, .. } = owners;
+        let OwnerPass { mut controllers, workloads, waiting, owned, gaps: owner_gaps, .. } = owners;
         gaps.extend(
-            [of_owners, of_serving, of_budgets, of_admission, held.gaps].into_iter().flatten(),
+            [owner_gaps, backend_gaps, budget_gaps, admission_gaps, deletion.gaps]
+                .into_iter()
+                .flatten(),
         );
         // Runs look these up for every pod at every step, so store them on the candidate.
-        let of_pods = owned.iter().zip(removals).zip(held.blockers);
+        let per_candidate = owned.iter().zip(removals).zip(deletion.blockers);
         for (candidate, ((controller, removal), blockers)) in
-            evicted.candidates.iter_mut().zip(of_pods)
+            scope.candidates.iter_mut().zip(per_candidate)
         {
             candidate.controller = *controller;
             candidate.workload = controller.map(|controller| controllers[controller].workload);
             (candidate.removal, candidate.deletion_blockers) = (removal, blockers);
         }
         for (id, budget) in budgets.with_ids() {
-            budget.candidates.iter().for_each(|pod| evicted.candidates[*pod].budgets.push(id));
+            budget.candidates.iter().for_each(|pod| scope.candidates[*pod].budgets.push(id));
         }
         controllers
             .iter_mut()
             .zip(starts)
             .for_each(|(controller, start)| controller.start_requests = start);
-        let later =
-            pod_templates.later_nodes.iter().filter_map(|name| evicted.placement.node_id(name));
-        let later = later.collect();
+        let later_nodes =
+            pod_templates.later_nodes.iter().filter_map(|name| scope.placement.node_id(name));
+        let later_nodes = later_nodes.collect();
         Self {
-            scope: evicted,
-            later_nodes: later,
+            scope,
+            later_nodes,
             effort: pod_templates.effort,
             controllers,
             workloads,
             budgets,
             quotas,
             backends,
-            webhooks: hooks,
+            webhooks,
             cordons,
             apis,
             conversions,
             plain_services,
-            kueue: held.kueue,
-            worker: held.worker,
+            kueue: deletion.kueue,
+            worker: deletion.worker,
             waiting,
             replacement_names: &pod_templates.names,
             gaps,
@@ -457,9 +460,10 @@ impl<'a> Model<'a> {
 
     /// Returns whether the node has more pods to remove than kubectl's request burst, so that
     /// seconds pass between the first and the last request.
-    pub fn is_throttled(&self, turn: usize) -> bool {
-        let of_node = self.candidates.iter().filter(|candidate| candidate.drain_position == turn);
-        of_node.filter(|candidate| self.is_removal_requested(candidate)).count()
+    pub fn is_throttled(&self, position: usize) -> bool {
+        let on_node =
+            self.candidates.iter().filter(|candidate| candidate.drain_position == position);
+        on_node.filter(|candidate| self.is_removal_requested(candidate)).count()
             > drain::REQUEST_BURST
     }
 
@@ -474,9 +478,10 @@ impl<'a> Model<'a> {
     /// working while they terminate. This can affect creating and binding replacements, and
     /// deleting evicted pods.
     pub fn depends_on_termination_grace(&self) -> bool {
-        let ends = self.candidates.iter().map(|candidate| &candidate.removal.termination);
+        let terminations = self.candidates.iter().map(|candidate| &candidate.removal.termination);
         let starts = self.controllers.iter().map(|controller| &controller.start_requests);
-        let mut calls = starts.flat_map(|start| [&start.creation, &start.binding]).chain(ends);
+        let mut calls =
+            starts.flat_map(|start| [&start.creation, &start.binding]).chain(terminations);
         calls.any(|call| self.loses_webhook(call))
             || self.candidates.iter().any(|candidate| self.finalizer_races(candidate))
     }
@@ -484,7 +489,8 @@ impl<'a> Model<'a> {
     /// Returns whether removing the pod's finalizer races with the eviction of a component that the
     /// removal needs.
     fn finalizer_races(&self, candidate: &Candidate<'_>) -> bool {
-        let drained = |alive: &ComponentPods| alive.others == 0 && !alive.candidates.is_empty();
+        let drained =
+            |component: &ComponentPods| component.others == 0 && !component.candidates.is_empty();
         let webhook = self.loses_webhook(&candidate.removal.update);
         candidate.deletion_blockers.iter().any(|blocker| match blocker {
             DeletionBlocker::Kueue { worker: false } => webhook || drained(&self.kueue),
@@ -504,7 +510,9 @@ impl<'a> Model<'a> {
     /// Returns the drain positions of the nodes whose cordon a webhook rejects before any eviction.
     pub fn failed_cordons(&self) -> Vec<usize> {
         let start = super::state::RunState::new(self, true, super::state::TerminationGrace::No);
-        (0..self.cordons.len()).filter(|turn| !start.admits(self, &self.cordons[*turn])).collect()
+        (0..self.cordons.len())
+            .filter(|position| !start.admits(self, &self.cordons[*position]))
+            .collect()
     }
 
     /// Returns whether cordoning any of the nodes fails.

@@ -40,10 +40,10 @@ pub(super) struct OwnerPass<'p, 'a> {
 }
 
 impl<'p, 'a> OwnerPass<'p, 'a> {
-    pub fn collect(evicted: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
+    pub fn collect(scope: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
         let (controllers, workloads, waiting, gaps) = Default::default();
-        let owned = evicted.candidates.map(|_| None);
-        let mut owners = Self { scope: evicted, controllers, workloads, waiting, owned, gaps };
+        let owned = scope.candidates.map(|_| None);
+        let mut owners = Self { scope, controllers, workloads, waiting, owned, gaps };
         owners.gather_controllers(pod_templates);
         owners.gather_workloads();
         for id in owners.workloads.ids() {
@@ -64,7 +64,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         role: Option<&'a str>,
     ) -> WorkloadId {
         let candidate = &self.scope.candidates[index];
-        let alone = key.kind == WorkloadKind::Pod;
+        let is_bare_pod = key.kind == WorkloadKind::Pod;
         let workload = Workload {
             key,
             role,
@@ -72,8 +72,8 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             desired: candidate.owner.workload_desired_replicas(),
             staying: Vec::new(),
             ready_staying: 0,
-            ready_before: i64::from(alone && candidate.pod.is_ready()),
-            pods_before: i64::from(alone),
+            ready_before: i64::from(is_bare_pod && candidate.pod.is_ready()),
+            pods_before: i64::from(is_bare_pod),
             fully_read: true,
             members: Vec::new(),
         };
@@ -120,12 +120,12 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 self.workloads.find(|workload| workload.key == key && workload.role == role);
             let workload = workload.unwrap_or_else(|| self.add_workload(index, key, role));
             // A DaemonSet's pod is tied to its node, so each is modelled separately.
-            let alone = matches!(self.scope.candidates[index].owner, Owner::DaemonSet(_));
+            let is_daemon_pod = matches!(self.scope.candidates[index].owner, Owner::DaemonSet(_));
             let namespace = pod.metadata.namespace.to_string();
             let own_template =
                 pod_templates.templates.get(&(namespace.clone(), pod.metadata.name.clone()));
             // A pod with its own template is modelled as a separate controller.
-            let own_name = match own_template.is_some() || alone {
+            let own_name = match own_template.is_some() || is_daemon_pod {
                 true => format!("{name}/{}", pod.metadata.name),
                 false => name.clone(),
             };
@@ -144,10 +144,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
 
     /// Returns the pod's role, unless all pods of its owner have the same one.
     fn distinct_role(&self, key: &WorkloadKey, pod: &'a Pod) -> Option<&'a str> {
-        let (role, before) = (roles::pod_role(pod)?, &self.scope.baseline);
-        let made = before.workload_pods(key);
-        let mut pods = made.iter().flat_map(|made| &made.pods);
-        let differs = pods.any(|it| roles::pod_role(before.pod(it.index)) != Some(role));
+        let (role, baseline) = (roles::pod_role(pod)?, &self.scope.baseline);
+        let groups = baseline.workload_pods(key);
+        let mut pods = groups.iter().flat_map(|group| &group.pods);
+        let differs = pods.any(|it| roles::pod_role(baseline.pod(it.index)) != Some(role));
         (differs || key.kind == WorkloadKind::Deployment).then_some(role)
     }
 
@@ -357,7 +357,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             template_untried: assumed && failing.is_some()
                 || self
                     .pods_with_next_template(owner, pod)
-                    .is_some_and(|made_so| made_so.is_empty()),
+                    .is_some_and(|same_revision| same_revision.is_empty()),
             ports: template
                 .map(|template| host_ports::bound_ports(template.spec))
                 .unwrap_or_default(),
@@ -470,10 +470,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     /// Returns why new pods of this pod's template cannot start, if an unready sibling shows a
     /// configuration error.
     fn sibling_config_error(&self, workload: WorkloadId, pod: &Pod) -> Option<NeverReady> {
-        let before = &self.scope.baseline;
-        let made = before.workload_pods(&self.workloads[workload].key);
-        let unready = made.iter().flat_map(|made| &made.pods).filter(|member| !member.ready);
-        let unready = unready.map(|member| before.pod(member.index));
+        let baseline = &self.scope.baseline;
+        let groups = baseline.workload_pods(&self.workloads[workload].key);
+        let unready = groups.iter().flat_map(|group| &group.pods).filter(|member| !member.ready);
+        let unready = unready.map(|member| baseline.pod(member.index));
         readiness::container_config_error(
             unready.filter(|other| workloads::same_template(pod, other)),
         )
@@ -482,8 +482,8 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     /// Returns why a StatefulSet's next pod will not become Ready during a stalled rollout, where
     /// pods of the same template have started but none is Ready.
     fn failing_rollout(&self, owner: &Owner<'_>, pod: &Pod) -> Option<NeverReady> {
-        let made_so = self.pods_with_next_template(owner, pod)?;
-        let started = made_so.iter().filter(|pod| pod.node().is_some() && !pod.is_starting());
+        let same_revision = self.pods_with_next_template(owner, pod)?;
+        let started = same_revision.iter().filter(|pod| pod.node().is_some() && !pod.is_starting());
         let unready = started.clone().find(|pod| !pod.is_ready())?;
         (!started.clone().any(|pod| pod.is_ready())).then(|| NeverReady {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),
@@ -499,13 +499,13 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         if !stateful_set::is_rolling_out(set) {
             return None;
         }
-        let made = stateful_set::replacement_revision(self.scope.snapshot, set, pod);
+        let revision = stateful_set::replacement_revision(self.scope.snapshot, set, pod);
         let siblings = self.scope.snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
-        let made_so = siblings.filter(|other| {
+        let same_revision = siblings.filter(|other| {
             other.metadata.controller() == pod.metadata.controller()
-                && stateful_set::has_revision(set, made, other)
+                && stateful_set::has_revision(set, revision, other)
         });
-        Some(made_so.collect())
+        Some(same_revision.collect())
     }
 
     /// Returns the template's claims that attach to one node at a time, each with whether that is
@@ -537,10 +537,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
 
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
-        let several =
+        let with_controller =
             self.workloads.iter().filter(|workload| workload.key.kind != WorkloadKind::Pod);
         let namespaces: BTreeSet<String> =
-            several.map(|workload| workload.key.namespace.clone()).collect();
+            with_controller.map(|workload| workload.key.namespace.clone()).collect();
         for namespace in namespaces {
             if let Err(missing) =
                 self.scope.snapshot.pods.covered(&Scope::Namespace(namespace.clone()))
@@ -549,10 +549,10 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                     Gap::unread(format!("the other pods of namespace {namespace}"), &missing)
                         .decisive(),
                 );
-                let here = |workload: &&mut Workload<'_>| {
+                let in_namespace = |workload: &&mut Workload<'_>| {
                     workload.key.namespace == namespace && workload.key.kind != WorkloadKind::Pod
                 };
-                for workload in self.workloads.iter_mut().filter(here) {
+                for workload in self.workloads.iter_mut().filter(in_namespace) {
                     workload.fully_read = false;
                 }
                 continue;
@@ -562,9 +562,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 if workload.key.namespace != namespace {
                     continue;
                 }
-                for made in self.scope.baseline.workload_pods(&workload.key).iter() {
-                    let controller = self.scaled_controller(index, &made.controller);
-                    let pods = made.pods.iter().filter(|member| {
+                for group in self.scope.baseline.workload_pods(&workload.key).iter() {
+                    let controller = self.scaled_controller(index, &group.controller);
+                    let pods = group.pods.iter().filter(|member| {
                         self.has_role(workload, self.scope.baseline.pod(member.index))
                     });
                     members.extend(pods.map(|member| (*member, index, controller)));

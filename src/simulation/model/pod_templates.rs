@@ -69,11 +69,11 @@ impl PodTemplates {
             pod_templates
                 .names
                 .add(format!("{}/replacement of {}", pod.metadata.namespace, pod.metadata.name));
-            let admitted = |template: &PodSpec, shown: &Pod, origin: ResourceOrigin| {
-                predict_admitted_spec(snapshot, pod, template, (shown, origin))
+            let admitted = |template: &PodSpec, evidence: &Pod, origin: ResourceOrigin| {
+                predict_admitted_spec(snapshot, pod, template, (evidence, origin))
             };
             let owner = workloads::resolve_owner(snapshot, pod);
-            let (shown, origin) = admission_evidence(snapshot, &owner, pod);
+            let (evidence, origin) = admission_evidence(snapshot, &owner, pod);
             match &owner {
                 Owner::Bare if models::is_recreated_in_place(snapshot, pod) => {
                     let (labels, spec) = models::replacement_template(pod);
@@ -97,7 +97,7 @@ impl PodTemplates {
                     if stateful_set::replacement_revision(snapshot, controller, pod)
                         == Revision::Current =>
                 {
-                    let mut spec = (*shown.spec).clone();
+                    let mut spec = (*evidence.spec).clone();
                     // Each StatefulSet pod has its own claims.
                     spec.volumes = pod.spec.volumes.clone();
                     pod_templates.templates.insert(key, (pod.metadata.labels.clone(), spec));
@@ -105,7 +105,7 @@ impl PodTemplates {
                 Owner::StatefulSet(controller)
                     if !controller.spec.volume_claim_templates.is_empty() =>
                 {
-                    let mut spec = admitted(&controller.spec.template.spec, shown, origin);
+                    let mut spec = admitted(&controller.spec.template.spec, evidence, origin);
                     stateful_set::add_claims(controller, &pod.metadata.name, &mut spec);
                     pod_templates
                         .templates
@@ -116,7 +116,7 @@ impl PodTemplates {
                     let key =
                         (reference.kind.to_string(), namespace.to_owned(), reference.name.clone());
                     pod_templates.admitted.entry(key).or_insert_with(|| match owner.template() {
-                        Some(template) => admitted(&template.spec, shown, origin),
+                        Some(template) => admitted(&template.spec, evidence, origin),
                         // If the owner's template is unknown, use the pod's spec without its node.
                         None => (*pod.spec).clone(),
                     });
@@ -127,13 +127,13 @@ impl PodTemplates {
     }
 }
 
-/// Predicts the spec of a pod's replacement after admission, using `shown` as evidence. What a
+/// Predicts the spec of a pod's replacement after admission, using the pod `evidence`. What a
 /// default class or a controller added to that pod is assumed to be added to the replacement too.
 fn predict_admitted_spec(
     snapshot: &Snapshot,
     pod: &Pod,
     template: &PodSpec,
-    (shown, origin): (&Pod, ResourceOrigin),
+    (evidence, origin): (&Pod, ResourceOrigin),
 ) -> PodSpec {
     // Prefer the API server's own dry-run result.
     if let Some(CreationResult::Admitted(spec)) = snapshot.dry_runs.replacement(pod) {
@@ -150,12 +150,12 @@ fn predict_admitted_spec(
     }
     // Kueue decides the placement again for each pod that it admits, so do not copy it.
     if !tenants::is_managed_by_kueue(pod) {
-        injected::add_injected_fields(&mut spec, &shown.spec);
+        injected::add_injected_fields(&mut spec, &evidence.spec);
     }
     let mut spec = pod_admission::apply_mutations(snapshot, &pod.metadata.namespace, &spec);
     // If the PriorityClass was not read, take its value from the running pod.
     spec.priority = spec.priority.or(pod.spec.priority);
-    injected::add_resources(&mut spec, template, &shown.spec, origin);
+    injected::add_resources(&mut spec, template, &evidence.spec, origin);
     spec
 }
 
@@ -169,14 +169,14 @@ fn admission_evidence<'a>(
 ) -> (&'a Pod, ResourceOrigin) {
     match owner {
         Owner::StatefulSet(set) => {
-            let made = stateful_set::replacement_revision(snapshot, set, pod);
-            if stateful_set::has_revision(set, made, pod) {
+            let revision = stateful_set::replacement_revision(snapshot, set, pod);
+            if stateful_set::has_revision(set, revision, pod) {
                 return (pod, spec_origin(pod));
             }
             let mut siblings = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
             let sibling = siblings.find(|other| {
                 other.metadata.controller() == pod.metadata.controller()
-                    && stateful_set::has_revision(set, made, other)
+                    && stateful_set::has_revision(set, revision, other)
             });
             sibling.map_or((pod, ResourceOrigin::Unsure), |sibling| (sibling, spec_origin(sibling)))
         }

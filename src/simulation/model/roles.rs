@@ -40,6 +40,6 @@ pub(super) fn pods_lost_with<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Vec<&'
     // matter while another group serves.
     let info =
         operators::identify_operator(snapshot, pod).filter(|info| info.restarts_whole_group());
-    let alone = info.filter(|info| info.has_no_peer() == Some(true));
-    alone.and_then(|info| info.pods_lost_with_it().ok()).unwrap_or_default()
+    let without_peer = info.filter(|info| info.has_no_peer() == Some(true));
+    without_peer.and_then(|info| info.pods_lost_with_it().ok()).unwrap_or_default()
 }

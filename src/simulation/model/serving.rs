@@ -27,19 +27,11 @@ pub(super) struct BackendPass<'p, 'a> {
 }
 
 impl<'p, 'a> BackendPass<'p, 'a> {
-    pub fn collect(evicted: &'p DrainScope<'a>, owners: &'p OwnerPass<'p, 'a>) -> Self {
-        let (backends, hooks, apis, conversions, plain_services, gaps) = Default::default();
-        let mut serving = Self {
-            scope: evicted,
-            owners,
-            backends,
-            webhooks: hooks,
-            apis,
-            conversions,
-            plain_services,
-            gaps,
-        };
-        if evicted.removes_anything() {
+    pub fn collect(scope: &'p DrainScope<'a>, owners: &'p OwnerPass<'p, 'a>) -> Self {
+        let (backends, webhooks, apis, conversions, plain_services, gaps) = Default::default();
+        let mut serving =
+            Self { scope, owners, backends, webhooks, apis, conversions, plain_services, gaps };
+        if scope.removes_anything() {
             serving.gather_webhooks();
             serving.gather_apis();
         }
@@ -177,11 +169,11 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             Route::Pods(route) => self.fill_endpoints(&mut backend, &route),
             Route::Slices(ready) => {
                 for endpoint in ready {
-                    let found = self.scope.candidates.find(|candidate| {
+                    let matching = self.scope.candidates.find(|candidate| {
                         self.scope.may_be_removed(candidate)
                             && endpoints::endpoint_is_pod(endpoint, namespace, candidate.pod)
                     });
-                    match found {
+                    match matching {
                         Some(candidate) => backend.candidates.push(candidate),
                         None => {
                             backend.others.push(endpoint.node_name.as_deref().unwrap_or_default())
@@ -206,12 +198,12 @@ impl<'p, 'a> BackendPass<'p, 'a> {
                     .with_class(GapClass::Webhooks);
             // An unread Service can only select pods in its own namespace, but unread
             // EndpointSlices can point anywhere.
-            let mine = |candidate: &Candidate<'_>| {
+            let may_be_endpoint = |candidate: &Candidate<'_>| {
                 self.scope.may_be_removed(candidate)
                     && candidate.pod.metadata.namespace == *namespace
             };
-            let decisive =
-                missing.kind == Kind::EndpointSlice || self.scope.candidates.iter().any(mine);
+            let decisive = missing.kind == Kind::EndpointSlice
+                || self.scope.candidates.iter().any(may_be_endpoint);
             self.gaps.insert(if decisive { gap.decisive() } else { gap });
         }
     }
@@ -254,9 +246,14 @@ impl<'p, 'a> BackendPass<'p, 'a> {
             .collect();
         let mut wanted = Vec::new();
         for namespace in namespaces {
-            let here = |pod: &&Pod| pod.metadata.namespace == namespace;
-            let pods: Vec<&Pod> =
-                self.scope.candidates.iter().map(|candidate| candidate.pod).filter(here).collect();
+            let in_namespace = |pod: &&Pod| pod.metadata.namespace == namespace;
+            let pods: Vec<&Pod> = self
+                .scope
+                .candidates
+                .iter()
+                .map(|candidate| candidate.pod)
+                .filter(in_namespace)
+                .collect();
             // Ordinary Services only produce informational findings, so unread ones are no gap.
             let Ok(services) = self.scope.snapshot.services.in_namespace(namespace) else {
                 continue;

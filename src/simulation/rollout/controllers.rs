@@ -95,11 +95,11 @@ impl Run<'_> {
         pod.map_or(Phase::Gone, |pod| self.pods[pod].phase)
     }
 
-    fn count(&self, pods: impl Iterator<Item = usize>, is: impl Fn(Phase) -> bool) -> usize {
-        pods.filter(|pod| is(self.pods[*pod].phase)).count()
+    fn count(&self, pods: impl Iterator<Item = usize>, predicate: impl Fn(Phase) -> bool) -> usize {
+        pods.filter(|pod| predicate(self.pods[*pod].phase)).count()
     }
 
-    /// Asks for those of the pods that were not created yet. Returns whether there were any.
+    /// Requests up to `limit` of the pods that are still planned. Returns whether there were any.
     fn request(&mut self, pods: impl IntoIterator<Item = usize>, limit: usize) -> bool {
         let planned = pods.into_iter().filter(|pod| self.pods[*pod].phase == Phase::Planned);
         let planned = Vec::from_iter(planned.take(limit));
@@ -150,7 +150,7 @@ impl Run<'_> {
 
     /// Returns a Deployment's old pods in the order in which their ReplicaSet deletes them
     /// (`pkg/controller/controller_utils.go`, ActivePodsWithRanks). The controller compares ages
-    /// only roughly, so chance decides in their place.
+    /// only roughly, so a random order stands in for them.
     fn deletion_order(&mut self, rollout: &RolloutModel<'_>) -> Vec<usize> {
         let is_active = |pod: &usize| self.pods[*pod].phase.is_active();
         let mut per_node: BTreeMap<Option<NodeId>, usize> = BTreeMap::new();

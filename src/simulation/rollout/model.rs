@@ -271,11 +271,12 @@ impl<'a> Model<'a> {
     }
 
     fn add_quotas(&mut self, namespace: &str) {
-        for found in quota::pod_quotas(self.snapshot(), namespace).unwrap_or_default() {
-            let quota = match Quota::new(found) {
+        for resource_quota in quota::pod_quotas(self.snapshot(), namespace).unwrap_or_default() {
+            let quota = match Quota::new(resource_quota) {
                 Ok(quota) => quota,
                 Err(why) => {
-                    let what = format!("whether quota {} admits new pods", found.metadata.name);
+                    let what =
+                        format!("whether quota {} admits new pods", resource_quota.metadata.name);
                     self.add_gap(Gap::undecided(what, why).decisive());
                     continue;
                 }
@@ -399,7 +400,7 @@ impl<'a> Model<'a> {
             (PodRequest::ReportStatus, Operation::Update, "status"),
             (PodRequest::Delete, Operation::Delete, ""),
         ];
-        let (meta, mut found) = (&pod.metadata, Vec::new());
+        let (meta, mut interceptions) = (&pod.metadata, Vec::new());
         for (webhook, backend) in self.simulator.webhooks.iter().copied() {
             for (request, operation, subresource) in requests {
                 let sent = AdmissionRequest::for_pod(
@@ -411,11 +412,16 @@ impl<'a> Model<'a> {
                 let called = admission::matches_request(self.snapshot(), webhook, &sent);
                 if called != admission::WebhookMatch::No {
                     let certain = called == admission::WebhookMatch::Yes;
-                    found.push(Interception { request, webhook: &webhook.name, backend, certain });
+                    interceptions.push(Interception {
+                        request,
+                        webhook: &webhook.name,
+                        backend,
+                        certain,
+                    });
                 }
             }
         }
-        found
+        interceptions
     }
 
     /// Records what decides a rollout but is not simulated.

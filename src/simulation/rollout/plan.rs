@@ -347,9 +347,9 @@ fn admission_evidence<'p>(
         }
         _ => pods.max_by_key(|pod| (pod.is_ready(), pod.status.start_time))?,
     };
-    let of_replica_set = matches!(previous, Workload::Deployment(_))
+    let replica_set_template = matches!(previous, Workload::Deployment(_))
         .then(|| workloads::resolve_owner(snapshot, pod).template());
-    Some((pod, of_replica_set.flatten().unwrap_or(previous.template())))
+    Some((pod, replica_set_template.flatten().unwrap_or(previous.template())))
 }
 
 /// Returns the spec of a new pod after admission.

@@ -66,12 +66,12 @@ pub(super) struct PodState {
     since: u64,
 }
 
-/// How a run decides what the snapshot leaves open.
+/// The policy by which a run picks nodes and resolves unknowns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Luck {
-    /// The scheduler picks among the nodes that score within so many points of the best.
+    /// The scheduler picks among the nodes that score within this many points of the best.
     Scored(i64),
-    /// Pods go where they can start, and every doubt is resolved in their favor.
+    /// Pods go where they can start, and every unknown is resolved in their favor.
     Best,
     /// Pods go where they cannot start, or else next to each other.
     Worst,
@@ -320,13 +320,13 @@ impl<'a> Run<'a> {
     pub fn unavailable_webhook(&self, pod: usize, request: PodRequest) -> Option<&'a str> {
         let webhooks = &self.model.rollouts[self.model.pods[pod].rollout?].webhooks;
         let mut called = webhooks.iter().filter(|it| it.request == request);
-        let found = called.find(|it| {
+        let unavailable = called.find(|it| {
             let Endpoints { ready, terminating, .. } = self.endpoints[it.backend];
             // The API server may still hold a connection to a pod that is shutting down.
             let lingers = terminating > 0 && self.luck == Luck::Best;
             ready == 0 && !lingers && (it.certain || self.luck == Luck::Worst)
         });
-        found.map(|it| it.webhook)
+        unavailable.map(|it| it.webhook)
     }
 
     pub fn result(&self, index: usize) -> RunResult {

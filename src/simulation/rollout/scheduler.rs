@@ -83,12 +83,12 @@ impl<'a> Run<'a> {
         };
         let plan = self.model.rollouts[rollout].plan;
         let (mut nodes, mut gaps) = (NodeSet::default(), Vec::new());
-        for (decision, those) in decisions.iter() {
+        for (decision, undecided_nodes) in decisions.iter() {
             if let Decision::Unknown(undecided) = decision {
                 let what = format!("where the new pods of {} fit", plan.rollout.key().name);
                 let missing = undecided.missing.clone();
                 gaps.push(Gap { missing, ..Gap::undecided(what, &undecided.why) }.decisive());
-                nodes.union_with(those);
+                nodes.union_with(undecided_nodes);
             }
         }
         // A pod fits where one with the same spec has just left.

@@ -133,7 +133,7 @@ impl Run<'_> {
             Strategy::ScaleUp => rollout.old.clone(),
             _ => rollout.new.clone(),
         };
-        let of_new_pod = awaited.find_map(|pod| match self.pods[pod].phase {
+        let new_pod_blocker = awaited.find_map(|pod| match self.pods[pod].phase {
             Phase::Requested => self.creation_blocker(pod),
             Phase::Pending => Some(self.scheduling_blocker(index, pod)),
             Phase::Starting => self.start_blocker(pod, self.pods[pod].node),
@@ -148,7 +148,7 @@ impl Run<'_> {
         let unready =
             [Phase::Unready, Phase::Pending, Phase::Starting].into_iter().find_map(old_in);
         let unready = || Stall::UnreadyPod(unready.map_or_else(|| "an old pod".to_owned(), name));
-        Some(of_new_pod.or(undeletable).or(on_dead_node).unwrap_or_else(unready))
+        Some(new_pod_blocker.or(undeletable).or(on_dead_node).unwrap_or_else(unready))
     }
 
     fn webhook_blocker(&self, pod: usize, request: PodRequest) -> Option<Stall> {
@@ -259,11 +259,12 @@ impl Run<'_> {
             });
             let users = users.map(|(other, state)| (other.pod, state.node));
             let other_user = disk.other_user.map(|it| (it, self.placement.node_id(&it.node_name)));
-            let (holder, at) = users.chain(other_user).find(|(_, at)| *at != Some(node))?;
+            let (holder, holder_node) =
+                users.chain(other_user).find(|(_, holder_node)| *holder_node != Some(node))?;
             Some(Stall::Volume {
                 claim: disk.claim.to_owned(),
                 holder: holder.metadata.name.clone(),
-                node: self.placement.node(at?).name().to_owned(),
+                node: self.placement.node(holder_node?).name().to_owned(),
             })
         })
     }

@@ -48,7 +48,7 @@ impl<'a> Run<'_, 'a, '_> {
         // Pods of one controller are interchangeable, except for those that were already Pending,
         // which have their own spec.
         let mut seen = self.model.controllers.map(|_| false);
-        let mut kinds: Vec<usize> = (0..waiting.len())
+        let mut choices: Vec<usize> = (0..waiting.len())
             .filter(|at| {
                 let replacement = &state.replacements[waiting[*at]];
                 replacement.waiting.is_some()
@@ -57,11 +57,11 @@ impl<'a> Run<'_, 'a, '_> {
             .collect();
         if let PlacementStrategy::WorstFor(controller)
         | PlacementStrategy::WorstTieBreak(controller) = self.strategy
-            && kinds.iter().any(|at| state.replacements[waiting[*at]].controller != controller)
+            && choices.iter().any(|at| state.replacements[waiting[*at]].controller != controller)
         {
-            kinds.retain(|at| state.replacements[waiting[*at]].controller != controller);
+            choices.retain(|at| state.replacements[waiting[*at]].controller != controller);
         }
-        kinds[self.chooser.pick(kinds.len())]
+        choices[self.chooser.pick(choices.len())]
     }
 
     /// Binds a pod to a feasible node, or preempts others for it. Returns whether either succeeded.
@@ -93,20 +93,20 @@ impl<'a> Run<'_, 'a, '_> {
             return false;
         }
         let node = self.pick_node(state, index, &incoming, &nodes);
-        let mut alike = self.equivalent_nodes(state, index, &nodes, node);
+        let mut equivalent = self.equivalent_nodes(state, index, &nodes, node);
         if self.sampler.order_independent {
             // This run represents all orders. In another order the pod could get a node that others
             // filled here, or swap nodes with an earlier pod of its controller.
-            let at_first =
+            let initially_feasible =
                 self.sampler.initially_feasible(state.replacements[index].controller, &incoming);
-            alike.union_with(&self.equivalent_nodes(state, index, at_first, node));
+            equivalent.union_with(&self.equivalent_nodes(state, index, initially_feasible, node));
             for replacement in state.replacements.iter().filter(|replacement| {
                 replacement.controller == state.replacements[index].controller
             }) {
-                alike.union_with(&replacement.nodes);
+                equivalent.union_with(&replacement.nodes);
             }
         }
-        state.bind(self.model, index, node, alike);
+        state.bind(self.model, index, node, equivalent);
         if self.may_not_run(state, index, &nodes, node) && self.chooser.pick_bool() {
             state.replacements[index].progress = ReplacementStage::Placed { node, crashes: true };
         }
@@ -124,16 +124,16 @@ impl<'a> Run<'_, 'a, '_> {
     ) -> NodeSet {
         let Sampler { drained, later_nodes: later, .. } = self.sampler;
         // Nodes of later drains are drained at different times, so no two are equivalent.
-        let turn = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
-        let marks = [
+        let same_drain = if later.contains(node) { &NodeSet::from_iter([node]) } else { later };
+        let partitions = [
             &state.crashing_nodes(self.model, index, nodes),
             drained,
             state.placement.ready_nodes(),
-            turn,
+            same_drain,
         ];
-        marks
-            .into_iter()
-            .fold(nodes.clone(), |alike, mark| alike.retain_same_membership(node, mark))
+        partitions.into_iter().fold(nodes.clone(), |equivalent, partition| {
+            equivalent.retain_same_membership(node, partition)
+        })
     }
 
     /// Returns whether the pod might fail to run on `node`, given that `nodes` were feasible.
@@ -149,8 +149,8 @@ impl<'a> Run<'_, 'a, '_> {
             ReplacementStage::Placed { crashes: false, .. }
         );
         let obstacles = &self.model.controllers[state.replacements[index].controller].obstacles;
-        let mut here = obstacles.iter().filter(|obstacle| obstacle.nodes.contains(node));
-        runs && here.any(|obstacle| {
+        let mut on_node = obstacles.iter().filter(|obstacle| obstacle.nodes.contains(node));
+        runs && on_node.any(|obstacle| {
             !obstacle.only_as_last_resort || nodes.split(&obstacle.nodes).0.is_empty()
         })
     }
@@ -163,8 +163,11 @@ impl<'a> Run<'_, 'a, '_> {
         incoming: &IncomingPod<'a>,
         nodes: &NodeSet,
     ) -> NodeId {
-        let all_the_same = self.sampler.order_independent && !self.model.effort.has_next_drain;
-        if let Some(first) = nodes.iter().next().filter(|_| all_the_same || nodes.len() == 1) {
+        let choice_is_irrelevant =
+            self.sampler.order_independent && !self.model.effort.has_next_drain;
+        if let Some(first) =
+            nodes.iter().next().filter(|_| choice_is_irrelevant || nodes.len() == 1)
+        {
             return first;
         }
         if !self.sampler.order_independent {
@@ -173,10 +176,10 @@ impl<'a> Run<'_, 'a, '_> {
         // The choice only affects later drains. Use a separate random chooser, so that it adds no
         // paths to the enumeration.
         let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
-        let chance = Chooser::random(run_seed(drain + (usize::from(index) << 32)));
-        let open = std::mem::replace(self.chooser, chance);
+        let random_chooser = Chooser::random(run_seed(drain + (usize::from(index) << 32)));
+        let main_chooser = std::mem::replace(self.chooser, random_chooser);
         let node = self.pick_by_strategy(state, index, incoming, nodes);
-        *self.chooser = open;
+        *self.chooser = main_chooser;
         node
     }
 
@@ -199,16 +202,16 @@ impl<'a> Run<'_, 'a, '_> {
             }
             PlacementStrategy::WorstTieBreak(target) => {
                 let best = self.best_scoring_nodes(state, controller, incoming, nodes, 0);
-                let (pod, kept_out) = (
+                let (load, target_load) = (
                     &self.model.controllers[controller].load,
                     &self.model.controllers[target].load,
                 );
-                let closes = |node: &&NodeId| {
-                    target != controller && state.placement.crowds_out(**node, pod, kept_out)
+                let crowds_out = |node: &&NodeId| {
+                    target != controller && state.placement.crowds_out(**node, load, target_load)
                 };
-                let closing: Vec<NodeId> = best.iter().filter(closes).copied().collect();
-                let some = if closing.is_empty() { best } else { closing };
-                some[self.chooser.pick(some.len())]
+                let crowding: Vec<NodeId> = best.iter().filter(crowds_out).copied().collect();
+                let choices = if crowding.is_empty() { best } else { crowding };
+                choices[self.chooser.pick(choices.len())]
             }
             PlacementStrategy::WorstFor(target) if target == controller => {
                 self.pick_worst_node(state, index, nodes)
@@ -225,10 +228,10 @@ impl<'a> Run<'_, 'a, '_> {
                 );
                 let common: Vec<NodeId> =
                     nodes.iter().filter(|node| wanted.contains(*node)).collect();
-                let some = if common.is_empty() { nodes.iter().collect() } else { common };
-                let scores = self.score_nodes(state, controller, incoming, &some);
+                let choices = if common.is_empty() { nodes.iter().collect() } else { common };
+                let scores = self.score_nodes(state, controller, incoming, &choices);
                 let least = scores.iter().copied().min().unwrap_or(0);
-                let worst = nodes_with_score(&some, &scores, |score| score == least);
+                let worst = nodes_with_score(&choices, &scores, |score| score == least);
                 worst[self.chooser.pick(worst.len())]
             }
         }
@@ -244,30 +247,30 @@ impl<'a> Run<'_, 'a, '_> {
         leeway: i64,
     ) -> Vec<NodeId> {
         let all = self.choose_drained_or_other(nodes);
-        let some = self.sample_nodes(&all, state.placement.node_count());
-        let scores = self.score_nodes(state, controller, incoming, &some);
+        let sampled = self.sample_nodes(&all, state.placement.node_count());
+        let scores = self.score_nodes(state, controller, incoming, &sampled);
         let best = scores.iter().copied().max().unwrap_or(0);
-        nodes_with_score(&some, &scores, |score| score + leeway >= best)
+        nodes_with_score(&sampled, &scores, |score| score + leeway >= best)
     }
 
     /// Chooses between the drained and the other feasible nodes. Scores cannot decide this, because
     /// a drained node's score depends on how many of its pods are gone by then.
     fn choose_drained_or_other(&mut self, nodes: &NodeSet) -> NodeSet {
         let (elsewhere, drained) = nodes.split(&self.sampler.drained);
-        let back = elsewhere.is_empty() || !drained.is_empty() && self.chooser.pick_bool();
-        if back { drained } else { elsewhere }
+        let picks_drained = elsewhere.is_empty() || !drained.is_empty() && self.chooser.pick_bool();
+        if picks_drained { drained } else { elsewhere }
     }
 
     /// Returns the feasible nodes that the scheduler scores. In a large cluster it takes a window
     /// that starts where its last search ended, which is unknown here.
     fn sample_nodes(&mut self, nodes: &NodeSet, size: usize) -> Vec<NodeId> {
         let share = (50usize.saturating_sub(size / 125)).max(5);
-        let most = (size * share / 100).max(MIN_NODES_TO_SCORE);
-        if nodes.len() <= most {
+        let limit = (size * share / 100).max(MIN_NODES_TO_SCORE);
+        if nodes.len() <= limit {
             return nodes.iter().collect();
         }
         let first = self.chooser.pick(nodes.len());
-        nodes.iter().skip(first).chain(nodes.iter()).take(most).collect()
+        nodes.iter().skip(first).chain(nodes.iter()).take(limit).collect()
     }
 
     fn score_nodes(
@@ -278,18 +281,18 @@ impl<'a> Run<'_, 'a, '_> {
         nodes: &[NodeId],
     ) -> Vec<i64> {
         let workload = self.model.controllers[controller].workload;
-        let mut since = Vec::new();
+        let mut placed_siblings = Vec::new();
         for replacement in &state.replacements {
             if let ReplacementStage::Placed { node, .. } = replacement.progress
                 && self.model.controllers[replacement.controller].workload == workload
             {
-                since.push(node);
+                placed_siblings.push(node);
             }
         }
         self.sampler.scoring_inputs(controller, incoming).score_nodes(
             &state.placement,
             nodes,
-            &since,
+            &placed_siblings,
         )
     }
 
@@ -301,19 +304,19 @@ impl<'a> Run<'_, 'a, '_> {
         index: ReplacementId,
         nodes: &NodeSet,
     ) -> NodeId {
-        let doubted = self.model.controllers[state.replacements[index].controller]
+        let with_obstacles = self.model.controllers[state.replacements[index].controller]
             .obstacles
             .iter()
             .map(|obstacle| obstacle.nodes.clone());
 
         let next = self.model.later_nodes.iter().map(|node| NodeSet::from_iter([*node]));
         let bad = std::iter::once(state.crashing_nodes(self.model, index, nodes))
-            .chain(doubted)
+            .chain(with_obstacles)
             .chain([self.sampler.drained.clone()])
             .chain(next);
         let worst = bad.map(|bad| nodes.split(&bad).1).find(|bad| !bad.is_empty());
-        let some: Vec<NodeId> = worst.as_ref().unwrap_or(nodes).iter().collect();
-        some[self.chooser.pick(some.len())]
+        let choices: Vec<NodeId> = worst.as_ref().unwrap_or(nodes).iter().collect();
+        choices[self.chooser.pick(choices.len())]
     }
 
     /// Returns the feasible nodes for a pod, and records gaps for undecidable filters.

@@ -30,20 +30,23 @@ fn drops_to_zero(low: &MinCount) -> DropsToZero {
 }
 
 pub(super) fn run_facts<'a>(model: &Model<'a>, end: &RunState<'a>) -> Vec<RunFact> {
-    let not_running = end.replacements.iter().filter_map(|one| match one.progress {
-        ReplacementStage::NotCreated => Some(RunFact::NotCreated(one.controller)),
-        ReplacementStage::Gated => Some(RunFact::Gated(one.controller)),
+    let not_running = end.replacements.iter().filter_map(|pod| match pod.progress {
+        ReplacementStage::NotCreated => Some(RunFact::NotCreated(pod.controller)),
+        ReplacementStage::Gated => Some(RunFact::Gated(pod.controller)),
         ReplacementStage::Pending | ReplacementStage::Nominated { .. } => {
-            Some(RunFact::Pending(one.controller))
+            Some(RunFact::Pending(pod.controller))
         }
         ReplacementStage::Placed { crashes, .. } => {
-            crashes.then_some(RunFact::Crashes(one.controller))
+            crashes.then_some(RunFact::Crashes(pod.controller))
         }
     });
     let mut facts = Vec::from_iter(not_running);
     facts.push(RunFact::NotRunning(facts.len()));
     facts.extend(
-        end.node_outcomes.iter().enumerate().map(|(turn, how)| RunFact::Outcome(turn, *how)),
+        end.node_outcomes
+            .iter()
+            .enumerate()
+            .map(|(position, outcome)| RunFact::Outcome(position, *outcome)),
     );
     facts.extend(
         end.workload_lows.with_ids().map(|(id, low)| RunFact::Workload(id, drops_to_zero(low))),

@@ -39,19 +39,14 @@ struct TestWorkload {
 
 fn any_workload() -> impl proptest::strategy::Strategy<Value = TestWorkload> {
     let host = "kubernetes.io/hostname";
-    let apart = prop_oneof![
+    let separation = prop_oneof![
         3 => Just(Separation::No),
         1 => Just(Separation::Affinity(host)),
         1 => Just(Separation::Spread(host)),
         1 => Just(Separation::Spread(ZONE)),
     ];
-    (prop::collection::vec(0..4_usize, 1..4), 1..4_u32, apart, any::<bool>()).prop_map(
-        |(on, cpu, apart, guarded)| TestWorkload {
-            nodes: on,
-            cpu,
-            separation: apart,
-            has_pdb: guarded,
-        },
+    (prop::collection::vec(0..4_usize, 1..4), 1..4_u32, separation, any::<bool>()).prop_map(
+        |(nodes, cpu, separation, has_pdb)| TestWorkload { nodes, cpu, separation, has_pdb },
     )
 }
 
@@ -59,11 +54,11 @@ fn any_workload() -> impl proptest::strategy::Strategy<Value = TestWorkload> {
 fn cluster_yaml(nodes: &[u32], workloads: &[TestWorkload], pending: &[u32]) -> String {
     let mut objects: Vec<String> = Vec::new();
     for (index, free) in nodes.iter().enumerate() {
-        let here = workloads.iter().map(|one| {
+        let used = workloads.iter().map(|one| {
             one.cpu
                 * u32::try_from(one.nodes.iter().filter(|node| **node == index).count()).unwrap()
         });
-        let cpu = free + here.sum::<u32>();
+        let cpu = free + used.sum::<u32>();
         let labels = format!("{{kubernetes.io/hostname: n{index}, {ZONE}: z{}}}", index % 2);
         objects.push(format!(
             "{{apiVersion: v1, kind: Node, metadata: {{name: n{index}, labels: {labels}}}, \
@@ -132,8 +127,8 @@ fn facts_per_run(model: &Model<'_>, ends: &[RunState<'_>]) -> Vec<FactSet> {
     ends.iter().map(|end| run_facts(model, end).into_iter().collect()).collect()
 }
 
-fn union(told: &[FactSet]) -> FactSet {
-    told.iter().flatten().copied().collect()
+fn union(fact_sets: &[FactSet]) -> FactSet {
+    fact_sets.iter().flatten().copied().collect()
 }
 
 fn compare_with_enumeration(
@@ -141,41 +136,43 @@ fn compare_with_enumeration(
     workloads: &[TestWorkload],
     pending: &[u32],
 ) -> Result<(), TestCaseError> {
-    let read = snapshot(&cluster_yaml(nodes, workloads, pending));
+    let cluster = snapshot(&cluster_yaml(nodes, workloads, pending));
     let drained = ["n0".to_owned()];
-    let pod_templates = PodTemplates::new(&read, &drained, &BTreeSet::new());
+    let pod_templates = PodTemplates::new(&cluster, &drained, &BTreeSet::new());
     let model = Model::new(
-        &Baseline::new(&read),
+        &Baseline::new(&cluster),
         &pod_templates,
         &drained,
         &DrainFlags::default(),
         Assumptions::default(),
     );
-    let mut plays = Sampler::new(&model);
-    if plays.order_independent {
+    let mut sampler = Sampler::new(&model);
+    if sampler.order_independent {
         // One scheduling order must produce the same facts as every possible placement.
         let one = facts_per_run(
             &model,
-            &plays.exhaustive_runs(PlacementStrategy::Scored(0), MAX_PATHS).unwrap(),
+            &sampler.exhaustive_runs(PlacementStrategy::Scored(0), MAX_PATHS).unwrap(),
         );
-        plays.order_independent = false;
-        plays.pending_rivals = pending::pending_rivals(&model);
-        if let Some(every) = plays.exhaustive_runs(PlacementStrategy::Anywhere, MAX_PATHS) {
+        sampler.order_independent = false;
+        sampler.pending_rivals = pending::pending_rivals(&model);
+        if let Some(every) = sampler.exhaustive_runs(PlacementStrategy::Anywhere, MAX_PATHS) {
             prop_assert_eq!(union(&one), union(&facts_per_run(&model, &every)));
-            prop_assert!(plays.gaps.borrow().is_empty(), "Pending pods are in the way of none");
+            prop_assert!(sampler.gaps.borrow().is_empty(), "Pending pods are in the way of none");
         }
         return Ok(());
     }
-    let Some(listed) = plays.exhaustive_runs(PlacementStrategy::Scored(0), MAX_PATHS) else {
+    let Some(listed) = sampler.exhaustive_runs(PlacementStrategy::Scored(0), MAX_PATHS) else {
         return Ok(());
     };
     let listed = union(&facts_per_run(&model, &listed));
-    let mut drawn = plays.random_runs();
-    drawn.extend(plays.adversarial_runs());
-    let drawn = union(&facts_per_run(&model, &drawn));
+    let mut sampled = sampler.random_runs();
+    sampled.extend(sampler.adversarial_runs());
+    let sampled = union(&facts_per_run(&model, &sampled));
     // Sampling may miss an extreme value of the total number of unschedulable pods.
-    let missed: Vec<_> =
-        listed.difference(&drawn).filter(|fact| !matches!(fact, RunFact::NotRunning(_))).collect();
+    let missed: Vec<_> = listed
+        .difference(&sampled)
+        .filter(|fact| !matches!(fact, RunFact::NotRunning(_)))
+        .collect();
     prop_assert!(missed.is_empty(), "{missed:?} of {listed:?}");
     Ok(())
 }

@@ -12,7 +12,7 @@ impl<'a> RunState<'a> {
     pub(super) fn count_ready_replacements(
         &self,
         model: &Model<'a>,
-        only_sure: bool,
+        only_certain: bool,
         belongs: impl Fn(&SimulatedPod) -> bool,
     ) -> i64 {
         saturating_i64(
@@ -20,7 +20,7 @@ impl<'a> RunState<'a> {
                 .iter()
                 .filter(|replacement| {
                     belongs(replacement)
-                        && (replacement.certainly_ready || !only_sure)
+                        && (replacement.certainly_ready || !only_certain)
                         && self.is_ready(model, replacement)
                 })
                 .count(),
@@ -56,37 +56,42 @@ impl<'a> RunState<'a> {
     }
 
     /// Counts a workload's Ready pods that serve nothing, because their group lacks a member. With
-    /// `only_sure`, replacements count only if they were certainly Ready in time.
+    /// `only_certain`, replacements count only if they were certainly Ready in time.
     pub fn ready_in_broken_groups(
         &self,
         model: &Model<'a>,
         workload: WorkloadId,
-        only_sure: bool,
+        only_certain: bool,
     ) -> i64 {
         let mut idle = 0;
         for group in &model.workloads[workload].groups {
-            let (here, lost): (Vec<CandidateId>, Vec<_>) =
+            let (in_place, lost): (Vec<CandidateId>, Vec<_>) =
                 group.candidates.iter().partition(|id| self.is_in_place(**id));
-            let back = self.count_ready_replacements(model, only_sure, |replacement| {
+            let recovered = self.count_ready_replacements(model, only_certain, |replacement| {
                 replacement.replaces.is_some_and(|old| lost.contains(&old))
             });
-            if back < saturating_i64(lost.len()) {
-                let pods = here.iter().map(|id| model.candidates[*id].pod);
+            if recovered < saturating_i64(lost.len()) {
+                let pods = in_place.iter().map(|id| model.candidates[*id].pod);
                 let ready = pods.filter(|pod| pod.is_ready() && !pod.metadata.is_terminating());
-                idle += group.ready_staying + saturating_i64(ready.count()) + back;
+                idle += group.ready_staying + saturating_i64(ready.count()) + recovered;
             }
         }
         idle
     }
 
-    /// Returns the number of endpoints of a backend. With `only_sure`, replacements count only if
-    /// they were certainly Ready in time.
-    pub fn count_endpoints(&self, model: &Model<'a>, backend: BackendId, only_sure: bool) -> i64 {
+    /// Returns the number of endpoints of a backend. With `only_certain`, replacements count only
+    /// if they were certainly Ready in time.
+    pub fn count_endpoints(
+        &self,
+        model: &Model<'a>,
+        backend: BackendId,
+        only_certain: bool,
+    ) -> i64 {
         let entry = &model.backends[backend];
-        let here =
+        let in_place =
             entry.candidates.iter().filter(|candidate| self.is_in_place(**candidate)).count();
-        saturating_i64(entry.others.len() + here)
-            + self.count_ready_replacements(model, only_sure, |replacement| {
+        saturating_i64(entry.others.len() + in_place)
+            + self.count_ready_replacements(model, only_certain, |replacement| {
                 entry.controllers.contains(&replacement.controller) && replacement.in_endpoints
             })
     }
@@ -137,17 +142,17 @@ impl<'a> RunState<'a> {
     ) -> Allowance {
         let missing = budget.candidates.iter().filter(|candidate| !self.is_in_place(**candidate));
         let missing = saturating_i64(missing.count());
-        let back = replacements.iter().filter(|replacement| {
+        let recovered = replacements.iter().filter(|replacement| {
             replacement.replaces.is_some() && self.is_ready(model, replacement)
         });
-        let back = saturating_i64(back.count());
+        let recovered = saturating_i64(recovered.count());
         if budget.unread {
             // Depending on the assumption, allow one missing pod at a time or none at all.
-            let allowed = i64::from(model.assumptions.one_at_a_time() && missing <= back);
+            let allowed = i64::from(model.assumptions.one_at_a_time() && missing <= recovered);
             return Allowance { allowed, ..Allowance::default() };
         }
-        let back = if model.assumptions.is_worst(GapClass::Budgets) { 0 } else { back };
-        let allowed = budget.initial.allowed - missing + back;
+        let recovered = if model.assumptions.is_worst(GapClass::Budgets) { 0 } else { recovered };
+        let allowed = budget.initial.allowed - missing + recovered;
         Allowance { allowed: allowed.clamp(0, budget.initial.allowed.max(0)), ..budget.initial }
     }
 
@@ -184,17 +189,18 @@ impl<'a> RunState<'a> {
                 false => pod.healthy &= !budget.budget.status.disrupted_pods.contains_key(pod.name),
             }
         }
-        let made = replacements.iter().filter_map(|replacement| {
+        let created = replacements.iter().filter_map(|replacement| {
             Some((*replacement, model.candidates[replacement.replaces?].pod))
         });
         let others: &[SimulatedPod] =
             if model.waiting.is_empty() { &[] } else { &self.replacements };
-        let waited = others
+        let previously_pending = others
             .iter()
             .filter_map(|replacement| Some((replacement, model.waiting[replacement.waiting?].pod)));
-        let waited = waited.filter(|(_, pod)| eviction::selects(budget.budget, pod));
-        for (replacement, pod) in made
-            .chain(waited)
+        let previously_pending =
+            previously_pending.filter(|(_, pod)| eviction::selects(budget.budget, pod));
+        for (replacement, pod) in created
+            .chain(previously_pending)
             .filter(|(replacement, _)| replacement.progress != ReplacementStage::NotCreated)
         {
             pods.push(BudgetPod {
@@ -208,27 +214,32 @@ impl<'a> RunState<'a> {
     /// Updates the minimum Ready and endpoint counts with the current ones.
     pub fn record_minimums(&mut self, model: &Model<'a>) {
         // Between drains that run in parallel, only a PDB gives a replacement time to become Ready.
-        let at_best = |all, sure| if model.flags.in_parallel { sure } else { all };
+        let at_best = |all, certain| if model.flags.in_parallel { certain } else { all };
         let ready = self.ready_by_workload(model);
-        for (low, (all, sure)) in self.workload_lows.iter_mut().zip(ready.iter()) {
-            update_minimum(low, at_best(*all, *sure), *sure);
+        for (low, (all, certain)) in self.workload_lows.iter_mut().zip(ready.iter()) {
+            update_minimum(low, at_best(*all, *certain), *certain);
         }
-        let mut back = model.controllers.map(|_| (0, 0));
+        let mut recovered = model.controllers.map(|_| (0, 0));
         for replacement in self
             .replacements
             .iter()
             .filter(|replacement| replacement.in_endpoints && self.is_ready(model, replacement))
         {
-            back[replacement.controller].0 += 1;
-            back[replacement.controller].1 += i64::from(replacement.certainly_ready);
+            recovered[replacement.controller].0 += 1;
+            recovered[replacement.controller].1 += i64::from(replacement.certainly_ready);
         }
         for (index, entry) in model.backends.with_ids() {
-            let here =
+            let in_place =
                 entry.candidates.iter().filter(|candidate| self.is_in_place(**candidate)).count();
-            let back = entry.controllers.iter().map(|controller| back[*controller]);
-            let (all, sure) = back.fold((0, 0), |sum, back| (sum.0 + back.0, sum.1 + back.1));
-            let stay = saturating_i64(entry.others.len() + here);
-            update_minimum(&mut self.backend_lows[index], stay + at_best(all, sure), stay + sure);
+            let recovered = entry.controllers.iter().map(|controller| recovered[*controller]);
+            let (all, certain) =
+                recovered.fold((0, 0), |sum, recovered| (sum.0 + recovered.0, sum.1 + recovered.1));
+            let stay = saturating_i64(entry.others.len() + in_place);
+            update_minimum(
+                &mut self.backend_lows[index],
+                stay + at_best(all, certain),
+                stay + certain,
+            );
         }
     }
 }

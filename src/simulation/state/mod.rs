@@ -204,49 +204,49 @@ pub struct RunState<'a> {
     pub new_templates_fail: bool,
     /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
     pub unblocked_by_operator: BTreeSet<CandidateId>,
-    /// Empty in a drain.
+    /// The timing of a node failure. Empty in a drain.
     pub timeline: Timeline<'a>,
 }
 
-/// Ignores the placement, which is derived from the other fields.
+/// Ignores the placement, which is derived from the other fields, and the failure timeline.
 impl PartialEq for RunState<'_> {
     fn eq(&self, other: &Self) -> bool {
         let Self {
             placement: _,
-            drain_position: turn,
+            drain_position,
             round,
             fates,
             replacements,
             allowances,
             workload_lows,
             backend_lows,
-            node_outcomes: ended,
-            third_parties_cooperate: others_act,
+            node_outcomes,
+            third_parties_cooperate,
             termination_grace,
-            quota_order: order,
-            adversarial: unusual,
+            quota_order,
+            adversarial,
             preempted,
             operators_deny,
-            eviction_webhooks_deny: judges_refuse,
+            eviction_webhooks_deny,
             new_templates_fail,
             unblocked_by_operator,
             timeline: _,
         } = self;
-        *turn == other.drain_position
+        *drain_position == other.drain_position
             && *round == other.round
             && *fates == other.fates
             && *replacements == other.replacements
             && *allowances == other.allowances
             && *workload_lows == other.workload_lows
             && *backend_lows == other.backend_lows
-            && *ended == other.node_outcomes
-            && *others_act == other.third_parties_cooperate
+            && *node_outcomes == other.node_outcomes
+            && *third_parties_cooperate == other.third_parties_cooperate
             && *termination_grace == other.termination_grace
-            && *order == other.quota_order
-            && *unusual == other.adversarial
+            && *quota_order == other.quota_order
+            && *adversarial == other.adversarial
             && *preempted == other.preempted
             && *operators_deny == other.operators_deny
-            && *judges_refuse == other.eviction_webhooks_deny
+            && *eviction_webhooks_deny == other.eviction_webhooks_deny
             && *new_templates_fail == other.new_templates_fail
             && *unblocked_by_operator == other.unblocked_by_operator
     }
@@ -262,7 +262,11 @@ impl<'a> RunState<'a> {
     }
 
     /// Builds the state at the start of the drain, with the nodes cordoned.
-    pub fn new(model: &Model<'a>, others_act: bool, termination_grace: TerminationGrace) -> Self {
+    pub fn new(
+        model: &Model<'a>,
+        third_parties_cooperate: bool,
+        termination_grace: TerminationGrace,
+    ) -> Self {
         let low = |count| MinCount { certain: count, possible: count };
         let mut state = Self {
             placement: model.placement.clone(),
@@ -291,7 +295,7 @@ impl<'a> RunState<'a> {
             workload_lows: model.workloads.map(|workload| low(workload.ready_before)),
             backend_lows: model.backends.map(|backend| low(backend.initial_endpoints())),
             node_outcomes: Vec::new(),
-            third_parties_cooperate: others_act,
+            third_parties_cooperate,
             termination_grace,
             quota_order: Vec::new(),
             adversarial: false,
@@ -302,10 +306,10 @@ impl<'a> RunState<'a> {
             unblocked_by_operator: BTreeSet::new(),
             timeline: Timeline::default(),
         };
-        for (turn, cordon) in model.cordons.iter().enumerate() {
+        for (drain_position, cordon) in model.cordons.iter().enumerate() {
             // kubectl prints a failed cordon but continues to drain.
             if !state.admits(model, cordon) {
-                state.placement.uncordon(model.nodes[turn]);
+                state.placement.uncordon(model.nodes[drain_position]);
             }
         }
         state.recompute_budgets(model);
@@ -413,31 +417,31 @@ impl<'a> RunState<'a> {
             PodFate::Terminating(round) => Some((index, *round)),
             _ => None,
         });
-        let (held, mut going): (Vec<_>, Vec<_>) =
+        let (held, mut unblocked): (Vec<_>, Vec<_>) =
             ending.partition(|(index, _)| self.is_held(model, *index));
         // Delete webhook backends last, so that they also admit the replacements of the others.
-        let answers = |index: CandidateId| {
+        let serves_webhook = |index: CandidateId| {
             model.webhooks.ids().any(|hook| webhook_candidates(model, hook).contains(&index))
         };
         if self.termination_grace != TerminationGrace::No
-            && going.iter().any(|(index, _)| !answers(*index))
+            && unblocked.iter().any(|(index, _)| !serves_webhook(*index))
         {
-            going.retain(|(index, _)| !answers(*index));
+            unblocked.retain(|(index, _)| !serves_webhook(*index));
         }
         let held = held.into_iter().map(|(index, _)| index);
         let ended: Vec<CandidateId> =
             held.filter(|index| self.containers_stop(model, *index)).collect();
-        for (index, round) in &going {
+        for (index, round) in &unblocked {
             self.fates[*index] = PodFate::Gone(*round);
         }
-        let mut any = !going.is_empty();
-        for index in going.into_iter().map(|(index, _)| index).chain(ended) {
+        let mut any = !unblocked.is_empty();
+        for index in unblocked.into_iter().map(|(index, _)| index).chain(ended) {
             let candidate = &model.candidates[index];
             let meta = &candidate.pod.metadata;
             any |= self.placement.remove(candidate.node, &meta.namespace, &meta.name).is_some();
         }
-        let room = self.bind_nominated(model);
-        any || room
+        let any_bound = self.bind_nominated(model);
+        any || any_bound
     }
 
     /// Binds nominated pods whose victims are gone. Returns whether there were any.
@@ -648,13 +652,13 @@ impl<'a> RunState<'a> {
 
     /// Returns the feasible nodes, resolving unknown decisions by the current assumptions.
     pub fn feasible_nodes(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
-        let mut taking = NodeSet::default();
+        let mut feasible = NodeSet::default();
         for (_, nodes) in
             decisions.iter().filter(|(decision, _)| Self::is_feasible(model, decision))
         {
-            taking.union_with(nodes);
+            feasible.union_with(nodes);
         }
-        taking
+        feasible
     }
 
     /// Returns whether a decision means that the pod fits, under the current assumptions.

@@ -16,18 +16,19 @@ impl<'a> RunState<'a> {
         self.remove_failed_job_pods(model);
         let mut any = false;
         let mut replaced = model.candidates.map(|_| false);
-        let mut made = model.controllers.map(|_| 0);
+        let mut created = model.controllers.map(|_| 0);
         for replacement in &self.replacements {
             if let Some(candidate) = replacement.replaces {
                 replaced[candidate] = true;
-                made[replacement.controller] += 1;
+                created[replacement.controller] += 1;
             }
         }
-        for (controller, made) in made.with_ids() {
-            let mut made = *made;
-            while let Some(candidate) = self.next_to_replace(model, controller, &replaced, made) {
+        for (controller, created) in created.with_ids() {
+            let mut created = *created;
+            while let Some(candidate) = self.next_to_replace(model, controller, &replaced, created)
+            {
                 replaced[candidate] = true;
-                made += 1;
+                created += 1;
                 self.replacements.add(SimulatedPod {
                     controller,
                     replaces: Some(candidate),
@@ -85,32 +86,32 @@ impl<'a> RunState<'a> {
     /// Returns the reason if a quota currently rejects a controller's new pod.
     pub fn quota_rejection(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
         let mut quotas =
-            model.quotas.iter().filter(|rationed| rationed.controllers.contains(&controller));
+            model.quotas.iter().filter(|applied| applied.controllers.contains(&controller));
         let charge = &model.controllers[controller].start_requests.quota_usage;
-        quotas.find_map(|rationed| {
-            rationed.quota.rejection_message(&self.quota_usage_change(model, rationed), charge)
+        quotas.find_map(|applied| {
+            applied.quota.rejection_message(&self.quota_usage_change(model, applied), charge)
         })
     }
 
     /// Returns the net change in a quota's usage since the snapshot.
-    pub fn quota_usage_change(&self, model: &Model<'a>, rationed: &AppliedQuota<'a>) -> QuotaUsage {
-        let mut since = QuotaUsage::zero();
+    pub fn quota_usage_change(&self, model: &Model<'a>, applied: &AppliedQuota<'a>) -> QuotaUsage {
+        let mut change = QuotaUsage::zero();
         for replacement in &self.replacements {
             if replacement.replaces.is_some()
                 && replacement.progress != ReplacementStage::NotCreated
-                && rationed.controllers.contains(&replacement.controller)
+                && applied.controllers.contains(&replacement.controller)
             {
-                since.add(&model.controllers[replacement.controller].start_requests.quota_usage);
+                change.add(&model.controllers[replacement.controller].start_requests.quota_usage);
             }
         }
-        for (candidate, charge) in &rationed.candidates {
+        for (candidate, charge) in &applied.candidates {
             if matches!(self.fates[*candidate], PodFate::Gone(_))
                 || self.timeline.uncharged.contains(candidate)
             {
-                since.subtract(charge);
+                change.subtract(charge);
             }
         }
-        since
+        change
     }
 
     /// Returns a controller's candidates that are terminating or deleted.
@@ -126,12 +127,12 @@ impl<'a> RunState<'a> {
     /// Returns whether the controller is a Job that has failed because of its lost pods.
     pub(super) fn job_failed(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let Owner::Job(owner) = &model.controllers[controller].owner else { return false };
-        let (judgement, _) = job::failure_effects(owner, !model.flags.disable_eviction);
+        let (effect, _) = job::failure_effects(owner, !model.flags.disable_eviction);
         // A pod that was already terminating has already been counted.
         let lost = self
             .lost_pods(model, controller)
             .filter(|index| !model.candidates[*index].pod.metadata.is_terminating());
-        job::loss_fails_job(owner, judgement, saturating_i64(lost.count()))
+        job::loss_fails_job(owner, effect, saturating_i64(lost.count()))
     }
 
     /// Removes the replacements of failed Jobs.
@@ -153,21 +154,21 @@ impl<'a> RunState<'a> {
         }
     }
 
-    /// Returns the next lost pod that a controller replaces. `made` is the number of replacements
-    /// that it has created so far.
+    /// Returns the next lost pod that a controller replaces. `created` is the number of
+    /// replacements that it has created so far.
     fn next_to_replace(
         &self,
         model: &Model<'a>,
         controller: ControllerId,
         replaced: &IdVec<CandidateId, bool>,
-        made: i64,
+        created: i64,
     ) -> Option<CandidateId> {
         let entry = &model.controllers[controller];
-        let when = match (
+        let timing = match (
             entry.replacement_timing,
             entry.replacement_unknown && !model.assumptions.is_worst(GapClass::Replacements),
         ) {
-            (Some(when), ..) => when,
+            (Some(timing), ..) => timing,
             (None, true) => ReplacementTiming::AfterDeleted,
             _ => return None,
         };
@@ -180,7 +181,9 @@ impl<'a> RunState<'a> {
         match (&entry.owner, entry.desired) {
             // A StatefulSet decides per ordinal instead of by replica count.
             (Owner::StatefulSet(_), _) | (_, None) => {}
-            (_, Some(wanted)) if entry.active - saturating_i64(gone.count()) + made >= wanted => {
+            (_, Some(wanted))
+                if entry.active - saturating_i64(gone.count()) + created >= wanted =>
+            {
                 return None;
             }
             _ => {}
@@ -188,7 +191,7 @@ impl<'a> RunState<'a> {
         self.lost_pods(model, controller)
             .filter(|index| self.is_still_wanted(model, controller, *index))
             .filter(|index| !replaced[*index])
-            .find(|index| match when {
+            .find(|index| match timing {
                 ReplacementTiming::OnTerminating => true,
                 ReplacementTiming::AfterStopped => !self.occupies_node(model, *index),
                 ReplacementTiming::AfterDeleted => matches!(self.fates[*index], PodFate::Gone(_)),
@@ -206,8 +209,8 @@ impl<'a> RunState<'a> {
         match &model.controllers[controller].owner {
             Owner::StatefulSet(set) => stateful_set::wants_pod(set, &pod.metadata.name),
             Owner::Job(owner) => {
-                let (judgement, _) = job::failure_effects(owner, !model.flags.disable_eviction);
-                !job::loss_fails_index(owner, pod, judgement)
+                let (effect, _) = job::failure_effects(owner, !model.flags.disable_eviction);
+                !job::loss_fails_index(owner, pod, effect)
             }
             _ => true,
         }

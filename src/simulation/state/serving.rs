@@ -13,12 +13,12 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether at least one pod of a component is running.
-    pub(super) fn is_running(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
-        alive.others > 0
-            || alive.may_be_incomplete && !model.assumptions.is_worst(GapClass::Webhooks)
-            || alive.candidates.iter().any(|candidate| self.is_in_place(*candidate))
+    pub(super) fn is_running(&self, model: &Model<'a>, component: &ComponentPods) -> bool {
+        component.others > 0
+            || component.may_be_incomplete && !model.assumptions.is_worst(GapClass::Webhooks)
+            || component.candidates.iter().any(|candidate| self.is_in_place(*candidate))
             || self.replacements.iter().any(|replacement| {
-                alive.controllers.contains(&replacement.controller)
+                component.controllers.contains(&replacement.controller)
                     && self.becomes_ready(model, replacement.controller)
                     && matches!(replacement.progress, ReplacementStage::Placed { node, crashes: false } if self.placement.node(node).node().is_ready())
             })
@@ -57,9 +57,8 @@ impl<'a> RunState<'a> {
         model: &Model<'a>,
         candidate: CandidateId,
     ) -> bool {
-        let judge = model.candidates[candidate].removal.eviction_webhook;
-        self.eviction_webhooks_deny
-            && judge.is_some_and(|judge| !self.is_webhook_down(model, judge))
+        let hook = model.candidates[candidate].removal.eviction_webhook;
+        self.eviction_webhooks_deny && hook.is_some_and(|hook| !self.is_webhook_down(model, hook))
     }
 
     /// Returns whether a deletion blocker of the candidate clears in this state.
@@ -83,9 +82,9 @@ impl<'a> RunState<'a> {
             DeletionBlocker::Deletion => self.admits_termination(model, candidate),
             DeletionBlocker::Kueue { worker: true } => {
                 let both = [&model.kueue, &model.worker];
-                (both.iter().all(|alive| self.is_running(model, alive))
+                (both.iter().all(|component| self.is_running(model, component))
                     && self.admits(model, update))
-                    || (both.iter().all(|alive| self.may_still_work(model, alive))
+                    || (both.iter().all(|component| self.may_still_work(model, component))
                         && self.admits_during_grace(model, update)
                         && model.is_throttled(entry.drain_position))
             }
@@ -103,8 +102,8 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether a component is running, or is terminating in this round and may still work.
-    fn may_still_work(&self, model: &Model<'a>, alive: &ComponentPods) -> bool {
-        self.is_running(model, alive) || self.any_in_grace_period(&alive.candidates)
+    fn may_still_work(&self, model: &Model<'a>, component: &ComponentPods) -> bool {
+        self.is_running(model, component) || self.any_in_grace_period(&component.candidates)
     }
 
     /// Returns whether the API server admits a request that immediately follows the evictions,
