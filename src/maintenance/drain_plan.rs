@@ -249,12 +249,7 @@ impl Planner<'_> {
             model_loads: document.models.iter().map(|row| row.loads).sum(),
             api_away: reboot.any(|finding| ends_api.contains(&finding.code)),
             checks_etcd_members: self.etcd_tolerates_loss
-                && nodes.iter().any(|node| {
-                    control_plane::looks_like_control_plane(
-                        self.sequence.current_state().snapshot(),
-                        node,
-                    )
-                }),
+                && nodes.iter().any(|node| self.is_control_plane(node)),
             commands: vec![document.drain_command.clone(), uncordon],
             expected_findings: plan.as_ref().map_or_else(
                 || Finding::verdict_keys(&document.findings),
@@ -317,13 +312,7 @@ impl Planner<'_> {
         while step.len() < most && place < left.len() {
             let node = left[place].clone();
             place += 1;
-            let member = |node: &String| {
-                control_plane::looks_like_control_plane(
-                    self.sequence.current_state().snapshot(),
-                    node,
-                )
-            };
-            if member(&node) && step.iter().any(member) {
+            if self.is_control_plane(&node) && step.iter().any(|it| self.is_control_plane(it)) {
                 continue;
             }
             let alone = self.preflight(std::slice::from_ref(&node));
@@ -341,6 +330,10 @@ impl Planner<'_> {
             (step, document, after) = (nodes, together, next);
         }
         (step, document, after)
+    }
+
+    fn is_control_plane(&self, node: &str) -> bool {
+        control_plane::looks_like_control_plane(self.sequence.current_state().snapshot(), node)
     }
 }
 

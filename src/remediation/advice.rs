@@ -37,19 +37,6 @@ pub fn verify_remedies(
     let change = |remedy: &Remedy| {
         remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
-    let after = |cluster: &Snapshot, scripts: &[Script]| {
-        let commands = scripts.iter().flat_map(Script::commands);
-        let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
-        // Not every report has a finding for an unschedulable replica, so count Pending pods too.
-        if count_pending(&changed) > count_pending(cluster) {
-            return None;
-        }
-        let found = install
-            .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
-        let problems =
-            finding_keys(&assess(&changed, found.as_ref().and_then(Installations::single)));
-        Some((changed, problems))
-    };
     let pods = snapshot.pods.loaded().len();
     let mut standing = finding_keys(findings);
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
@@ -61,7 +48,7 @@ pub fn verify_remedies(
     // over the pods, so this also has to fit the budget.
     if advised.is_empty()
         || advised.len() * pods <= MAX_SIMULATED_PODS
-            && after(snapshot, &advised).is_some_and(|(_, left)| {
+            && simulate_scripts(snapshot, &advised, install, &assess).is_some_and(|(_, left)| {
                 left.is_disjoint(&changeable) && adds_no_problem(&left, &standing)
             })
     {
@@ -89,7 +76,11 @@ pub fn verify_remedies(
                 return;
             }
             left -= 1;
-            let Some((changed, problems)) = after(&cluster, &[command]) else { continue };
+            let Some((changed, problems)) =
+                simulate_scripts(&cluster, &[command], install, &assess)
+            else {
+                continue;
+            };
             if !problems.contains(&problem) && adds_no_problem(&problems, &standing) {
                 let solved = standing.difference(&problems).cloned();
                 solved_by.extend(solved.map(|solved| (solved, option.clone())));
@@ -99,6 +90,26 @@ pub fn verify_remedies(
             }
         }
     }
+}
+
+/// Returns the cluster after the scripts, and its findings. Returns `None` if a command fails or
+/// leaves more pods Pending.
+fn simulate_scripts(
+    cluster: &Snapshot,
+    scripts: &[Script],
+    install: Option<&Install<'_>>,
+    assess: &impl Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding>,
+) -> Option<(Snapshot, FindingKeys)> {
+    let commands = scripts.iter().flat_map(Script::commands);
+    let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
+    // Not every report has a finding for an unschedulable replica, so count Pending pods too.
+    if count_pending(&changed) > count_pending(cluster) {
+        return None;
+    }
+    let found = install
+        .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
+    let problems = finding_keys(&assess(&changed, found.as_ref().and_then(Installations::single)));
+    Some((changed, problems))
 }
 
 fn count_pending(cluster: &Snapshot) -> usize {

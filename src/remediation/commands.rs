@@ -126,6 +126,11 @@ fn patch_action(resource: &'static str, name: &NamespacedName, patch: Value) -> 
     PlanAction::Patch { object: action_object(resource, name), patch }
 }
 
+/// Sets the resync annotation of a PDB, or removes it if `value` is `None`.
+fn resync_action(budget: &NamespacedName, value: Option<&'static str>) -> PlanAction {
+    PlanAction::Annotate { object: action_object("pdb", budget), key: RESYNC_ANNOTATION, value }
+}
+
 /// Scales a workload through the bounds of its autoscaler, which would revert `kubectl scale`.
 fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &mut Actions) {
     let (meta, spec) = (&scaler.metadata, &scaler.spec);
@@ -230,12 +235,7 @@ impl ActionBuilder<'_> {
             actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, back));
         }
         for budget in self.budgets_needing_resync(changes) {
-            let annotate = |value| PlanAction::Annotate {
-                object: action_object("pdb", &budget),
-                key: RESYNC_ANNOTATION,
-                value,
-            };
-            actions.push(annotate(Some("")), annotate(None));
+            actions.push(resync_action(&budget, Some("")), resync_action(&budget, None));
         }
         actions
     }

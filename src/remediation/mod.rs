@@ -203,16 +203,7 @@ fn unchanged_plan(
     request: &DrainRequest,
     now: Problems,
 ) -> Option<Plan> {
-    let mut findings = document.findings.iter();
-    let helps = |finding: &Finding| {
-        let remedy = &finding.remedy;
-        finding.affects_verdict()
-            // The search has already tried a rollout that keeps these pods off the node.
-            && finding.code != Code::ReplacementReturns
-            && matches!(remedy.timing, RemedyTiming::First | RemedyTiming::Before)
-            && !remedy.text.is_empty()
-    };
-    if now.unfinished > 0 || findings.any(helps) {
+    if now.unfinished > 0 || document.findings.iter().any(recommends_preparation) {
         return None;
     }
     let plain = plan::unchanged_drain_plan(document);
@@ -239,6 +230,16 @@ fn unchanged_plan(
         after,
         ..plain
     })
+}
+
+/// Returns whether a finding affects the verdict and has a remedy to apply before the drain.
+fn recommends_preparation(finding: &Finding) -> bool {
+    let remedy = &finding.remedy;
+    finding.affects_verdict()
+        // The search has already tried a rollout that keeps these pods off the node.
+        && finding.code != Code::ReplacementReturns
+        && matches!(remedy.timing, RemedyTiming::First | RemedyTiming::Before)
+        && !remedy.text.is_empty()
 }
 
 /// Returns whether the changes leave pods Pending in workloads that were not scaled up.

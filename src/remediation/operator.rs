@@ -8,6 +8,7 @@ use crate::checks::drain::preflight::{self, DrainRequest};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{self, PlanCommand};
 use crate::document::finding::Certainty;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::plan;
 use crate::document::plan::Plan;
 use crate::document::preflight::{DrainPreflight, PodAction};
@@ -34,24 +35,32 @@ pub fn operator_plan(
         return None;
     }
     let kubectl = &request.kubectl;
-    let commands = |steps: &mut dyn Iterator<Item = Vec<String>>| -> Vec<PlanCommand> {
-        let mut commands = PlanCommand::from_actions(kubectl, steps.map(action::PlanAction::Run));
-        commands.dedup();
-        commands
-    };
     let mut back =
         vec![PlanCommand::new(kubectl, action::PlanAction::Uncordon(request.nodes.clone()))];
-    back.extend(commands(&mut steps.values().filter_map(|step| undo_command(&step.command))));
+    back.extend(plan_commands(
+        kubectl,
+        steps.values().filter_map(|step| undo_command(&step.command)),
+    ));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Plan {
         downtime: problems.downtime,
         fewer_replicas: summary::degraded_workloads(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
         side_effects: plan::side_effects(&after),
-        before: commands(&mut steps.into_values().map(|step| step.command)),
+        before: plan_commands(kubectl, steps.into_values().map(|step| step.command)),
         after: back,
         ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
     })
+}
+
+/// Converts argument lists into plan commands, dropping consecutive duplicates.
+fn plan_commands(
+    kubectl: &CommandBuilder,
+    argvs: impl Iterator<Item = Vec<String>>,
+) -> Vec<PlanCommand> {
+    let mut commands = PlanCommand::from_actions(kubectl, argvs.map(action::PlanAction::Run));
+    commands.dedup();
+    commands
 }
 
 type BudgetKey = (String, String);

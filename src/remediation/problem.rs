@@ -190,12 +190,17 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
 
 /// Returns the workloads whose pods may be rescheduled onto the drained node.
 pub fn returning_workloads(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
-    let returns = |finding: &&Finding| {
-        finding.code == Code::ReplacementReturns
-            && finding.affects_verdict()
-            && finding.object.kind != "Node"
-    };
-    document.findings.iter().filter(returns).map(|finding| &finding.object)
+    document
+        .findings
+        .iter()
+        .filter(|finding| reports_returning_workload(finding))
+        .map(|finding| &finding.object)
+}
+
+fn reports_returning_workload(finding: &Finding) -> bool {
+    finding.code == Code::ReplacementReturns
+        && finding.affects_verdict()
+        && finding.object.kind != "Node"
 }
 
 fn pod_problem(row: &EvictionRow, snapshot: &Snapshot, request: &DrainRequest) -> Option<Problem> {

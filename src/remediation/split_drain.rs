@@ -60,19 +60,23 @@ pub fn request_excluding(
     let here = request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let (own, others): (Vec<&Pod>, Vec<&Pod>) =
         here.partition(|pod| workloads::workload_key(snapshot, pod).as_ref() == Some(workload));
-    let tells = |key: &&&str| {
-        let value = own.first().and_then(|pod| pod.metadata.labels.get_str(key));
-        let same = |pod: &&Pod| pod.metadata.labels.get_str(key) == value;
-        value.is_some() && own.iter().all(same) && !others.iter().any(same)
-    };
-    let key =
-        DISTINGUISHING_LABELS.iter().find(tells).ok_or("no label tells its pods from others")?;
+    let key = DISTINGUISHING_LABELS
+        .iter()
+        .find(|key| label_distinguishes(key, &own, &others))
+        .ok_or("no label tells its pods from others")?;
     let value = own.first().and_then(|pod| pod.metadata.labels.get_str(key)).unwrap_or_default();
     let selector = format!("{key}!={value}");
     let mut request = request.clone();
     request.flags.pod_selector = selectors::parse(&selector).ok();
     request.flag_args.push(format!("--pod-selector={selector}"));
     Ok(request)
+}
+
+/// Returns whether all pods in `own` share a value for the label that no pod in `others` has.
+fn label_distinguishes(key: &str, own: &[&Pod], others: &[&Pod]) -> bool {
+    let value = own.first().and_then(|pod| pod.metadata.labels.get_str(key));
+    let same = |pod: &&Pod| pod.metadata.labels.get_str(key) == value;
+    value.is_some() && own.iter().all(same) && !others.iter().any(same)
 }
 
 /// Returns the cluster after this drain has finished, with its nodes still cordoned.

@@ -36,12 +36,7 @@ pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String])
     let allowing =
         changes.iter().filter(|change| matches!(change, Change::RelaxBudget(..))).count();
     let off: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
-    let together = |change: &&Change| match change {
-        Change::RelaxBudget(..) => allowing > 1,
-        Change::DisableBudget(_) => off.len() > 1,
-        _ => false,
-    };
-    let others = changes.iter().filter(|change| !together(change));
+    let others = changes.iter().filter(|change| !shares_a_step(change, allowing, off.len()));
     steps.extend(others.filter_map(|change| describe_preparation(change, nodes)));
     if allowing > 1 {
         steps.push(format!("let {allowing} PDBs allow more evictions"));
@@ -64,6 +59,15 @@ pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String])
         false => format!("drain {}", how.join(", ")),
     });
     steps
+}
+
+/// Returns whether a PDB change is described in one step together with others of its kind.
+fn shares_a_step(change: &Change, relaxed_count: usize, disabled_count: usize) -> bool {
+    match change {
+        Change::RelaxBudget(..) => relaxed_count > 1,
+        Change::DisableBudget(_) => disabled_count > 1,
+        _ => false,
+    }
 }
 
 fn describe_disabled_budget(change: &Change) -> Option<String> {
@@ -128,15 +132,9 @@ fn describe_drain_change(change: &Change) -> Option<String> {
 /// permanently. Smaller temporary losses are normal in a drain. Also includes workloads whose pods
 /// may be rescheduled onto the drained node.
 pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<FewerReplicas> {
-    let added = |loss: &WorkloadLoss| {
-        let more = changes.iter().find_map(|change| match change {
-            Change::Scale(workload, more) if loss.matches_workload(workload) => Some(*more),
-            _ => None,
-        });
-        more.unwrap_or(0)
-    };
     let said = document.losses.iter().filter_map(|loss| {
-        let (name, least, before) = (&loss.name, loss.after.least, loss.before - added(loss));
+        let (name, least, before) =
+            (&loss.name, loss.after.least, loss.before - added_replicas(changes, loss));
         let for_good = loss.after_uncordon.most < before;
         if least == 0 || least >= before || 2 * least > before && !for_good {
             return None;
@@ -168,4 +166,13 @@ pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<
         }
     }
     fewer
+}
+
+/// Returns the number of replicas that the changes add to the workload of `loss`.
+fn added_replicas(changes: &[Change], loss: &WorkloadLoss) -> i64 {
+    let more = changes.iter().find_map(|change| match change {
+        Change::Scale(workload, more) if loss.matches_workload(workload) => Some(*more),
+        _ => None,
+    });
+    more.unwrap_or(0)
 }

@@ -55,12 +55,11 @@ pub fn trials() -> Vec<Trial> {
 }
 
 fn trials_for_seeds(seeds: &str) -> impl Iterator<Item = Trial> {
-    let trial = |seed| {
-        Trial::test(format!("advice-{seed}"), move || {
-            run_isolated_trial(&random::write_state(seed))
-        })
-    };
-    random::parse_seeds(seeds).into_iter().map(trial)
+    random::parse_seeds(seeds).into_iter().map(trial_for_seed)
+}
+
+fn trial_for_seed(seed: u64) -> Trial {
+    Trial::test(format!("advice-{seed}"), move || run_isolated_trial(&random::write_state(seed)))
 }
 
 fn trials_for_folder(folder: &Path) -> impl Iterator<Item = Trial> {
@@ -263,12 +262,6 @@ impl AdviceTrial<'_> {
     fn mutable_specs(&self) -> BTreeMap<String, String> {
         // Without metrics no autoscaler scales down again.
         let scalers = self.api.list("/apis/autoscaling/v2/horizontalpodautoscalers");
-        let autoscaled = |object: &Value| {
-            object["spec"]["replicas"].is_number()
-                && scalers.iter().any(|scaler| {
-                    str_at(scaler, "/spec/scaleTargetRef/name") == str_at(object, "/metadata/name")
-                })
-        };
         let mut specs = BTreeMap::new();
         for (path, fields) in [
             ("/api/v1/nodes", ["/spec/unschedulable", ""]),
@@ -278,7 +271,9 @@ impl AdviceTrial<'_> {
             ("/apis/batch/v1/jobs", ["/spec/suspend", ""]),
             ("/apis/policy/v1/poddisruptionbudgets", ["/spec", "/metadata/annotations"]),
         ] {
-            for mut object in self.api.list(path).into_iter().filter(|object| !autoscaled(object)) {
+            for mut object in
+                self.api.list(path).into_iter().filter(|object| !is_autoscaled(object, &scalers))
+            {
                 remove_restart_annotation(&mut object);
                 let values = fields.iter().filter(|field| !field.is_empty());
                 let values = values.map(|field| match object.pointer(field) {
@@ -292,6 +287,13 @@ impl AdviceTrial<'_> {
         }
         specs
     }
+}
+
+fn is_autoscaled(object: &Value, scalers: &[Value]) -> bool {
+    object["spec"]["replicas"].is_number()
+        && scalers.iter().any(|scaler| {
+            str_at(scaler, "/spec/scaleTargetRef/name") == str_at(object, "/metadata/name")
+        })
 }
 
 fn has_finding(document: &Value, kind: &str, name: &str) -> bool {

@@ -98,25 +98,28 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
             problems.push(format!("{row}\n  alone {expected}"));
         }
     }
-    let sorted = |values: &[Value]| {
-        let mut texts: Vec<String> = values.iter().map(Value::to_string).collect();
-        texts.sort();
-        texts
-    };
     // Only a single-node preflight searches for fixes, so remedies are not compared.
-    let without_remedies = |findings: &[Value]| -> Vec<Value> {
-        let mut findings = findings.to_vec();
-        findings.iter_mut().for_each(|finding| finding["remedy"] = Value::Null);
-        findings
-    };
     let told = document["findings"].as_array().expect("findings");
-    if sorted(&without_remedies(told)) != sorted(&without_remedies(&findings)) {
+    if sorted_texts(&without_remedies(told)) != sorted_texts(&without_remedies(&findings)) {
         problems.push("the findings are others".to_owned());
     }
-    let mut gaps = sorted(&gaps);
+    let mut gaps = sorted_texts(&gaps);
     gaps.dedup();
-    if sorted(document["notAssessed"].as_array().expect("gaps")) != gaps {
+    if sorted_texts(document["notAssessed"].as_array().expect("gaps")) != gaps {
         problems.push("what was not assessed is other".to_owned());
     }
     fail_on_problems(problems)
+}
+
+/// Serializes the values and sorts them, so that lists compare equal in any order.
+fn sorted_texts(values: &[Value]) -> Vec<String> {
+    let mut texts: Vec<String> = values.iter().map(Value::to_string).collect();
+    texts.sort();
+    texts
+}
+
+fn without_remedies(findings: &[Value]) -> Vec<Value> {
+    let mut findings = findings.to_vec();
+    findings.iter_mut().for_each(|finding| finding["remedy"] = Value::Null);
+    findings
 }

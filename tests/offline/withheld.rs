@@ -85,6 +85,15 @@ pub fn reports_assumption(answer: &CommandResult, kind: Kind) -> bool {
     assumed.flatten().any(names)
 }
 
+/// Returns whether the answer names a kind in a gap that affects the verdict.
+fn reports_missing_kind(answer: &CommandResult, kind: Kind) -> bool {
+    let gaps = answer.document.iter().flat_map(|document| document["notAssessed"].as_array());
+    gaps.flatten().any(|entry| {
+        entry["affectsVerdict"] == true
+            && entry["why"].as_str().is_some_and(|why| why.contains(kind.info().plural))
+    })
+}
+
 /// Without kinds that a file lacks the verdict is the same, or unknown and it says which kind is
 /// missing, or it says what it supposes instead.
 fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
@@ -111,17 +120,7 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
             problem(format!("exit {} with {found}: {}", answer.exit, answer.errors));
         }
         if found == "unknown" && full != "unknown" {
-            let named = |kind: &Kind| {
-                answer.document.iter().any(|document| {
-                    document["notAssessed"].as_array().into_iter().flatten().any(|entry| {
-                        entry["affectsVerdict"] == true
-                            && entry["why"]
-                                .as_str()
-                                .is_some_and(|why| why.contains(kind.info().plural))
-                    })
-                })
-            };
-            if !kinds.iter().any(named) {
+            if !kinds.iter().any(|kind| reports_missing_kind(&answer, *kind)) {
                 problem("unknown, and not said that it is missing".to_owned());
             }
             if kinds.iter().all(|kind| IRRELEVANT_KINDS.contains(kind)) {
@@ -165,14 +164,7 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
                 // No install can be looked for.
                 "none" if answer.exit == 3 && named(&answer.errors) => {}
                 "unknown" if full != "unknown" => {
-                    let gaps = answer
-                        .document
-                        .iter()
-                        .flat_map(|document| document["notAssessed"].as_array());
-                    let said = gaps.flatten().any(|entry| {
-                        entry["affectsVerdict"] == true && entry["why"].as_str().is_some_and(named)
-                    });
-                    if !said || answer.exit != 3 {
+                    if !reports_missing_kind(&answer, **kind) || answer.exit != 3 {
                         problem(format!("exit {}, and not said that it is missing", answer.exit));
                     }
                 }

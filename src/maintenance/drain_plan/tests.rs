@@ -8,6 +8,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
+use crate::simulation::successor::SnapshotChanges;
 
 use super::*;
 
@@ -83,6 +84,18 @@ fn permutations(nodes: &[String]) -> Vec<Vec<String>> {
     }
 }
 
+/// Returns upper bounds on leader moves and pod moves for `order`, given the pods on each node.
+fn count_moves(
+    order: &[String],
+    elections: &[ElectionNodes],
+    pods: &BTreeMap<&String, usize>,
+) -> (usize, usize) {
+    let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
+    let pods: usize =
+        order.iter().rev().enumerate().map(|(later, node)| pods[node] * (later + 1)).sum();
+    (leader_moves(elections, &steps), pods)
+}
+
 #[test]
 fn planned_order_is_nearly_optimal() {
     let mut chance = Rng::with_seed(1);
@@ -94,12 +107,7 @@ fn planned_order_is_nearly_optimal() {
         let elections = all_election_nodes(&read);
         let pods: BTreeMap<&String, usize> =
             nodes.iter().map(|node| (node, count_removed_pods(&read, &request, node))).collect();
-        let moves = |order: &[String]| {
-            let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
-            let pods: usize =
-                order.iter().rev().enumerate().map(|(later, node)| pods[node] * (later + 1)).sum();
-            (leader_moves(&elections, &steps), pods)
-        };
+        let moves = |order: &[String]| count_moves(order, &elections, &pods);
         let class = |node: &String| node_rank(&read, node);
         let allowed = |order: &&Vec<String>| order.is_sorted_by_key(class);
         let least = permutations(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
@@ -182,6 +190,14 @@ fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
     (snapshot(&objects.join("\n---\n")), nodes)
 }
 
+fn evaluate_with_successor(
+    baseline: &Baseline<'_>,
+    request: &DrainRequest,
+) -> (DrainPreflight, Vec<SnapshotChanges>) {
+    let options = EvaluationOptions { max_successors: 1, ..EvaluationOptions::default() };
+    preflight::evaluate_drain(baseline, &Installations::None, request, options)
+}
+
 #[test]
 fn incremental_baseline_matches_a_fresh_one() {
     let mut chance = Rng::with_seed(1);
@@ -192,16 +208,8 @@ fn incremental_baseline_matches_a_fresh_one() {
         let mut now = Baseline::new(&read);
         for node in &nodes {
             let request = request(std::slice::from_ref(node));
-            let judge = |before: &Baseline<'_>| {
-                preflight::evaluate_drain(
-                    before,
-                    &Installations::None,
-                    &request,
-                    EvaluationOptions { max_successors: 1, ..EvaluationOptions::default() },
-                )
-            };
-            let (document, after) = judge(&now);
-            let (anew, _) = judge(&Baseline::new(now.snapshot()));
+            let (document, after) = evaluate_with_successor(&now, &request);
+            let (anew, _) = evaluate_with_successor(&Baseline::new(now.snapshot()), &request);
             assert_eq!(
                 serde_json::to_value(document).unwrap(),
                 serde_json::to_value(anew).unwrap()

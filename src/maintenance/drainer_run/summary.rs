@@ -12,7 +12,7 @@ use crate::checks::drain::sequence::FindingCollector;
 use crate::checks::results::build_header;
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Pod, PodDisruptionBudget};
+use crate::cluster::objects::{Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
@@ -49,16 +49,22 @@ pub(super) fn budgets_preventing_start<'a>(
     snapshot: &'a Snapshot,
     asked: &RunOptions<'_>,
 ) -> Vec<&'a PodDisruptionBudget> {
-    let refuses = |budget: &&PodDisruptionBudget| {
-        let status = &budget.status;
-        status.expected_pods > 0
-            && match asked.drainer.pdb_precondition {
-                PdbPrecondition::Nothing => false,
-                PdbPrecondition::CanEverAllow => status.desired_healthy >= status.expected_pods,
-                PdbPrecondition::AllowsNow => status.disruptions_allowed == 0,
-            }
-    };
-    snapshot.budgets.loaded().iter().filter(refuses).collect()
+    snapshot
+        .budgets
+        .loaded()
+        .iter()
+        .filter(|budget| prevents_start(asked.drainer, budget))
+        .collect()
+}
+
+fn prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
+    let status = &budget.status;
+    status.expected_pods > 0
+        && match drainer.pdb_precondition {
+            PdbPrecondition::Nothing => false,
+            PdbPrecondition::CanEverAllow => status.desired_healthy >= status.expected_pods,
+            PdbPrecondition::AllowsNow => status.disruptions_allowed == 0,
+        }
 }
 
 /// Merges the turns of a run into one document.
@@ -404,18 +410,7 @@ fn adapt_advice(asked: &RunOptions<'_>, finding: &Finding) -> Finding {
 /// Returns the pods that the run leaves Pending, and how many extra nodes they need if adding nodes
 /// helps.
 fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String>, Option<usize>) {
-    let waits = |pod: &&Pod| pod.node().is_none() && !pod.is_finished();
-    let before = |pod: &Pod| {
-        end.snapshot
-            .pods
-            .find(&pod.metadata.namespace, &pod.metadata.name)
-            .is_some_and(|old| old.node().is_none())
-    };
-    let left = |snapshot: &Snapshot| -> Vec<String> {
-        let pods = snapshot.pods.loaded().filter(waits).filter(|pod| !before(pod));
-        pods.map(|pod| format!("{}/{}", pod.metadata.namespace, original_name(pod))).collect()
-    };
-    let pending = left(end.final_snapshot);
+    let pending = newly_pending_pods(end.snapshot, end.final_snapshot);
     let old = asked.request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
     let (Some(old), false) = (old, pending.is_empty()) else { return (pending, None) };
     let arena = Arena::new();
@@ -425,7 +420,7 @@ fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String
         node_pool::add_node_like(&mut more, old, &asked.request.nodes);
         let rest = scheduler::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena, 0)
             .baseline;
-        let still = left(rest.snapshot()).len();
+        let still = newly_pending_pods(end.snapshot, rest.snapshot()).len();
         if still < best.0 {
             best = (still, number);
         }
@@ -434,6 +429,20 @@ fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String
         }
     }
     (pending, Some(best.1).filter(|number| *number > 0))
+}
+
+/// Returns `namespace/name` of the pods that have no node in `current`, unless that was already so
+/// in `start`.
+fn newly_pending_pods(start: &Snapshot, current: &Snapshot) -> Vec<String> {
+    let pods = current.pods.loaded().filter(|pod| pod.node().is_none() && !pod.is_finished());
+    let pods = pods.filter(|pod| !was_unscheduled(start, pod));
+    pods.map(|pod| format!("{}/{}", pod.metadata.namespace, original_name(pod))).collect()
+}
+
+/// Returns whether the pod already had no node in `start`, the cluster before the run.
+fn was_unscheduled(start: &Snapshot, pod: &Pod) -> bool {
+    let old = start.pods.find(&pod.metadata.namespace, &pod.metadata.name);
+    old.is_some_and(|old| old.node().is_none())
 }
 
 /// Describes a drainer setting, filling in the placeholders of its command for these nodes.
@@ -446,20 +455,9 @@ fn describe_setting(
     let stop = stopped.first().and_then(|turn| turn.nodes.first());
     let name = stop.or(asked.request.nodes.first()).map_or("", String::as_str);
     let node = end.snapshot.nodes.find("", name);
-    let annotation = |key: &str| node.and_then(|node| node.metadata.annotations.get_str(key));
-    let filled = |word: &str| {
-        let pool = node.and_then(|node| node.metadata.labels.get_str(asked.drainer.pool_label?));
-        word.replace("{node}", name)
-            .replace("{pool}", pool.unwrap_or("POOL"))
-            .replace("{machine}", annotation("cluster.x-k8s.io/machine").unwrap_or("MACHINE"))
-            .replace(
-                "{namespace}",
-                annotation("cluster.x-k8s.io/cluster-namespace").unwrap_or("NAMESPACE"),
-            )
-    };
     let mut words = Vec::new();
     for word in setting.command.split_whitespace() {
-        words.push(filled(word));
+        words.push(fill_placeholders(word, asked.drainer, name, node));
         // kubectl accepts several nodes in one command.
         if word == "{node}" && words[0] == "kubectl" {
             words.extend(stopped.iter().flat_map(|turn| &turn.nodes).skip(1).cloned());
@@ -475,6 +473,19 @@ fn describe_setting(
         words => Some(words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")),
     };
     SettingInfo { text: setting.text.to_owned(), command }
+}
+
+/// Replaces the placeholders in one word of a setting's command with the values for node `name`.
+fn fill_placeholders(word: &str, drainer: &Drainer, name: &str, node: Option<&Node>) -> String {
+    let annotation = |key: &str| node.and_then(|node| node.metadata.annotations.get_str(key));
+    let pool = node.and_then(|node| node.metadata.labels.get_str(drainer.pool_label?));
+    word.replace("{node}", name)
+        .replace("{pool}", pool.unwrap_or("POOL"))
+        .replace("{machine}", annotation("cluster.x-k8s.io/machine").unwrap_or("MACHINE"))
+        .replace(
+            "{namespace}",
+            annotation("cluster.x-k8s.io/cluster-namespace").unwrap_or("NAMESPACE"),
+        )
 }
 
 /// Builds the document's description of a drainer.

@@ -499,11 +499,6 @@ impl<'a> Search<'a> {
     /// Returns the Ready count of each workload that gains Ready pods, either from a scale-up or
     /// because its Pending pods fit on an uncordoned node.
     fn ready_counts(&self, before: &Baseline<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
-        let count = |before: &Baseline<'_>, workload: &WorkloadKey| {
-            let made = before.workload_pods(workload);
-            let pods = made.iter().flat_map(|made| &made.pods);
-            i64::try_from(pods.filter(|member| member.ready).count()).unwrap_or(0)
-        };
         let mut workloads: BTreeSet<WorkloadKey> = BTreeSet::new();
         for change in changes {
             match change {
@@ -516,9 +511,11 @@ impl<'a> Search<'a> {
                 _ => {}
             }
         }
-        let known = workloads.into_iter().map(|workload| (count(before, &workload), workload));
-        let more =
-            known.filter(|(ready, workload)| *ready > count(&self.clusters.baseline, workload));
+        let known =
+            workloads.into_iter().map(|workload| (count_ready_pods(before, &workload), workload));
+        let more = known.filter(|(ready, workload)| {
+            *ready > count_ready_pods(&self.clusters.baseline, workload)
+        });
         more.map(|(ready, workload)| (workload, ready)).collect()
     }
 
@@ -568,6 +565,12 @@ fn exclude_model_pods(request: &mut DrainRequest) {
     words.retain(|word| !word.starts_with(POD_SELECTOR_FLAG));
     words.push(format!("{POD_SELECTOR_FLAG}{selector}"));
     request.flags.pod_selector = selectors::parse(&selector).ok();
+}
+
+fn count_ready_pods(baseline: &Baseline<'_>, workload: &WorkloadKey) -> i64 {
+    let sets = baseline.workload_pods(workload);
+    let pods = sets.iter().flat_map(|set| &set.pods);
+    i64::try_from(pods.filter(|member| member.ready).count()).unwrap_or(0)
 }
 
 fn score(changes: &[Change], problems: &Problems, goal: Goal) -> Score {

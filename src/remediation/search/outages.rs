@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
-use super::{Goal, MAX_RETRIES, Search, score};
+use super::{Goal, MAX_RETRIES, Score, Search, score};
 use crate::document::downtime::OutageLength;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::change::{Change, with_change};
@@ -104,16 +104,15 @@ impl Search<'_> {
 
     /// Returns the set of changes with the better score, preferring `known` on a tie.
     fn pick_better(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
-        let mut scored = |changes| {
-            Some(score(
-                changes,
-                &self.evaluate_in_current_mode(changes)?.problems,
-                Goal::LeastDowntime,
-            ))
-        };
-        match (scored(&known), scored(&new)) {
+        match (self.score_for_downtime(&known), self.score_for_downtime(&new)) {
             (Some(old), Some(score)) if score < old => new,
             _ => known,
         }
+    }
+
+    /// Scores the changes for [`Goal::LeastDowntime`]. Returns `None` if one cannot be applied.
+    fn score_for_downtime(&mut self, changes: &[Change]) -> Option<Score> {
+        let evaluation = self.evaluate_in_current_mode(changes)?;
+        Some(score(changes, &evaluation.problems, Goal::LeastDowntime))
     }
 }

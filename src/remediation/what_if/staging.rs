@@ -146,18 +146,13 @@ impl<'a> Staging<'a> {
                 may_keep_fields.push(rollout.key().name);
             }
         }
-        let about = |names: &[String], what: &str, why: &str| {
-            (!names.is_empty()).then(|| {
-                (what.replace("{}", &abbreviated_list(names, MAX_LISTED_NAMES)), why.to_owned())
-            })
-        };
         let notes = [
-            about(
+            note_about(
                 &may_not_restart,
                 "a restart of {}",
                 "the snapshot is too old to compare whole pod templates",
             ),
-            about(
+            note_about(
                 &may_keep_fields,
                 "the fields that the manifest of {} omits are removed",
                 "without managedFields, it is not known whether a later edit set them",
@@ -170,6 +165,12 @@ impl<'a> Staging<'a> {
             .map(|(what, why)| Assumption { what, why, basis: AssumptionBasis::Unknowable })
             .collect()
     }
+}
+
+/// Returns `what`, with the names in place of its `{}`, and `why`. Returns `None` without names.
+fn note_about(names: &[String], what: &str, why: &str) -> Option<(String, String)> {
+    (!names.is_empty())
+        .then(|| (what.replace("{}", &abbreviated_list(names, MAX_LISTED_NAMES)), why.to_owned()))
 }
 
 impl Invocation {

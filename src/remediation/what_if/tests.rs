@@ -119,28 +119,31 @@ fn a_rollout_that_its_old_pods_block_is_refused() {
     assert!(refusal.contains("no node has room for a new pod while the old ones run"), "{refusal}");
 }
 
+/// Gives the pods of web these start times, applies `change` and scales web to one replica. Returns
+/// the names of the pods that remain with any seed.
+fn pods_kept_by_scale_down(first: &str, second: &str, change: &str) -> String {
+    let status = "status: {phase: Running, ";
+    let started = |time| format!("status: {{startTime: '{time}', phase: Running, ");
+    let cluster =
+        CLUSTER.replacen(status, &started(first), 1).replacen(status, &started(second), 1);
+    let mut cluster = snapshot(&cluster);
+    cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
+    let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
+    let names = (0..8).map(|draw| {
+        let after = Invocation::default().apply(cluster.clone(), &changes, draw).unwrap();
+        after.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
+    });
+    Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
+}
+
 #[test]
 fn a_scale_down_keeps_the_pod_that_a_replica_set_keeps() {
-    let kept = |first: &str, second: &str, change: &str| {
-        let status = "status: {phase: Running, ";
-        let started = |time| format!("status: {{startTime: '{time}', phase: Running, ");
-        let cluster =
-            CLUSTER.replacen(status, &started(first), 1).replacen(status, &started(second), 1);
-        let mut cluster = snapshot(&cluster);
-        cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
-        let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
-        let names = (0..8).map(|draw| {
-            let after = Invocation::default().apply(cluster.clone(), &changes, draw).unwrap();
-            after.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
-        });
-        Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
-    };
     let (old, new) = ("2026-01-01T00:00:00Z", "2026-01-30T00:00:00Z");
-    assert_eq!(kept(old, new, ""), "web-1-a");
-    assert_eq!(kept(new, old, ""), "web-1-b");
-    assert_eq!(kept(old, "2026-01-01T00:00:09Z", ""), "web-1-a or web-1-b");
+    assert_eq!(pods_kept_by_scale_down(old, new, ""), "web-1-a");
+    assert_eq!(pods_kept_by_scale_down(new, old, ""), "web-1-b");
+    assert_eq!(pods_kept_by_scale_down(old, "2026-01-01T00:00:09Z", ""), "web-1-a or web-1-b");
     let dear = "kubectl annotate pod web-1-b -n app controller.kubernetes.io/pod-deletion-cost=9";
-    assert_eq!(kept(old, new, dear), "web-1-b");
+    assert_eq!(pods_kept_by_scale_down(old, new, dear), "web-1-b");
 }
 
 #[test]
@@ -166,20 +169,22 @@ spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {l
     assert_eq!(web_state(&["kubectl cordon n1", &format!("kubectl apply -f '{file}'")]), (2, 2, 1));
 }
 
+/// Returns a command that records `spec` as the last applied configuration of web.
+fn annotate_last_applied(spec: &str) -> String {
+    format!(
+        "kubectl annotate deploy web -n app {}='{{\"spec\":{{{spec}}}}}'",
+        crate::cluster::objects::LAST_APPLIED_ANNOTATION
+    )
+}
+
 #[test]
 fn replicas_that_a_manifest_no_longer_sets_become_one() {
     let file = tempfile::NamedTempFile::new().unwrap();
     let manifest = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}}";
     std::fs::write(&file, manifest).unwrap();
     let file = file.path().to_str().unwrap();
-    let applied = |spec: &str| {
-        format!(
-            "kubectl annotate deploy web -n app {}='{{\"spec\":{{{spec}}}}}'",
-            crate::cluster::objects::LAST_APPLIED_ANNOTATION
-        )
-    };
-    assert_eq!(web_state(&[&applied("\"replicas\":2"), file]), (1, 0, 0));
-    assert_eq!(web_state(&[&applied("\"paused\":false"), file]), (2, 0, 0));
+    assert_eq!(web_state(&[&annotate_last_applied("\"replicas\":2"), file]), (1, 0, 0));
+    assert_eq!(web_state(&[&annotate_last_applied("\"paused\":false"), file]), (2, 0, 0));
 }
 
 #[test]
@@ -256,35 +261,44 @@ fn a_manifest_gets_the_namespace_of_the_flag_or_the_context() {
     }
 }
 
+fn patch_budget_selector(labels: &str) -> String {
+    format!(
+        "kubectl patch pdb web -n app -p '{{spec: {{minAvailable: 1, selector: {{matchLabels: {labels}}}}}}}'"
+    )
+}
+
+fn patch_spread_constraint(key: &str) -> String {
+    patch_pod_spec(&format!(
+        "{{topologySpreadConstraints: [{{topologyKey: {key}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}}]}}"
+    ))
+}
+
 #[test]
 fn a_strategic_patch_replaces_a_pdb_selector_and_merges_spread_constraints() {
-    let selector = |labels: &str| {
-        format!(
-            "kubectl patch pdb web -n app -p '{{spec: {{minAvailable: 1, selector: {{matchLabels: {labels}}}}}}}'"
-        )
-    };
-    assert_eq!(web_state(&[&selector("{tier: x}"), &selector("{app: web}")]), (2, 0, 1));
+    assert_eq!(
+        web_state(&[&patch_budget_selector("{tier: x}"), &patch_budget_selector("{app: web}")]),
+        (2, 0, 1)
+    );
 
-    let spread = |key: &str| {
-        patch_pod_spec(&format!(
-            "{{topologySpreadConstraints: [{{topologyKey: {key}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}}]}}"
-        ))
-    };
-    let after = apply_changes(&[&spread("zone"), &spread("host")]).unwrap();
+    let after =
+        apply_changes(&[&patch_spread_constraint("zone"), &patch_spread_constraint("host")])
+            .unwrap();
     let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
     let keys = spec.topology_spread_constraints.iter().map(|it| it.topology_key.as_str());
     assert_eq!(Vec::from_iter(keys), ["host", "zone"]);
 }
 
+/// Labels a pod of web. Returns whether it still has a controller, and the total number of pods.
+fn ownership_after_label(label: &str) -> (bool, usize) {
+    let after = apply_changes(&[&format!("kubectl label pod web-1-a -n app {label}")]).unwrap();
+    let pod = after.pods.find("app", "web-1-a").unwrap();
+    (pod.metadata.controller().is_some(), after.pods.loaded().len())
+}
+
 #[test]
 fn a_replica_set_releases_only_a_pod_that_it_no_longer_selects() {
-    let owned = |label: &str| {
-        let after = apply_changes(&[&format!("kubectl label pod web-1-a -n app {label}")]).unwrap();
-        let pod = after.pods.find("app", "web-1-a").unwrap();
-        (pod.metadata.controller().is_some(), after.pods.loaded().len())
-    };
-    assert_eq!(owned("app-"), (false, 3));
-    assert_eq!(owned("debug=yes"), (true, 2));
+    assert_eq!(ownership_after_label("app-"), (false, 3));
+    assert_eq!(ownership_after_label("debug=yes"), (true, 2));
 }
 
 #[test]
@@ -319,23 +333,27 @@ fn a_restart_stalls_without_room_for_the_surge_pod() {
     assert_eq!(restart(&format!("{cluster}{quota}")), Ok(()));
 }
 
+/// Gives web a volume with this access mode, cordons its node and restarts it.
+fn restart_with_access_mode(mode: &str) -> Result<(), String> {
+    let volume = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}], containers:";
+    let cluster = format!(
+        "{}---\n{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data, \
+        namespace: app, annotations: {{pv.kubernetes.io/bind-completed: 'yes'}}}}, spec: \
+        {{accessModes: [{mode}], volumeName: pv}}, status: {{phase: Bound}}}}\n---\n\
+        {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
+        CLUSTER.replace("containers:", volume)
+    );
+    Invocation::default()
+        .apply(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0)
+        .map(drop)
+}
+
 #[test]
 fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
-    let restart = |mode: &str| {
-        let volume = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}], containers:";
-        let cluster = format!(
-            "{}---\n{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data, \
-            namespace: app, annotations: {{pv.kubernetes.io/bind-completed: 'yes'}}}}, spec: \
-            {{accessModes: [{mode}], volumeName: pv}}, status: {{phase: Bound}}}}\n---\n\
-            {{apiVersion: v1, kind: PersistentVolume, metadata: {{name: pv}}, spec: {{csi: {{driver: disk}}}}}}",
-            CLUSTER.replace("containers:", volume)
-        );
-        Invocation::default()
-            .apply(snapshot(&cluster), &[format!("kubectl cordon n1\n{RESTART}")], 0)
-            .map(drop)
-    };
-    assert!(restart("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data"));
-    assert_eq!(restart("ReadWriteMany"), Ok(()));
+    assert!(
+        restart_with_access_mode("ReadWriteOnce").unwrap_err().contains("ReadWriteOnce claim data")
+    );
+    assert_eq!(restart_with_access_mode("ReadWriteMany"), Ok(()));
 }
 
 #[test]
@@ -361,6 +379,17 @@ fn a_daemon_set_runs_on_the_nodes_that_it_selects() {
     assert_eq!(web_state(&[label, &set, "kubectl delete ds agent -n app"]), (2, 0, 0));
 }
 
+/// Applies the changes. Returns the number of tolerations of web, and the number of pods on n2.
+fn tolerations_and_moved_pods(
+    cluster: &Snapshot,
+    changes: &[String],
+    seed: usize,
+) -> (usize, usize) {
+    let after = Invocation::default().apply(cluster.clone(), changes, seed).unwrap();
+    let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
+    (spec.tolerations.len(), after.pods.loaded_on_node("n2").count())
+}
+
 #[test]
 fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
     let directory = tempfile::tempdir().unwrap();
@@ -369,12 +398,8 @@ fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
     let cluster = snapshot(
         &CLUSTER.replace("containers:", "tolerations: [{key: a, operator: Exists}], containers:"),
     );
-    let outcome = |seed| {
-        let after = Invocation::default().apply(cluster.clone(), &changes, seed).unwrap();
-        let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
-        (spec.tolerations.len(), after.pods.loaded_on_node("n2").count())
-    };
-    assert_eq!([outcome(0), outcome(1)], [(1, 0), (0, 2)]);
+    let outcomes = [0, 1].map(|seed| tolerations_and_moved_pods(&cluster, &changes, seed));
+    assert_eq!(outcomes, [(1, 0), (0, 2)]);
 }
 
 #[test]

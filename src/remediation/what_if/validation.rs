@@ -114,15 +114,14 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
 fn claims_differ(old: &Value, new: &Value) -> bool {
     let (old, new) =
         (array_items(&old["volumeClaimTemplates"]), array_items(&new["volumeClaimTemplates"]));
+    old.len() != new.len() || old.iter().zip(new).any(|(old, new)| claim_differs(old, new))
+}
+
+fn claim_differs(old: &Value, new: &Value) -> bool {
     let fields =
         ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
     // Files may hold abridged objects, so only the fields that the old claim has are compared.
-    let differs = |(old, new): (&Value, &Value)| {
-        fields
-            .iter()
-            .any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
-    };
-    old.len() != new.len() || old.iter().zip(new).any(differs)
+    fields.iter().any(|field| old.pointer(field).is_some_and(|it| new.pointer(field) != Some(it)))
 }
 
 /// Follows `ValidatePodUpdate`.
