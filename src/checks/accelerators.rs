@@ -243,10 +243,14 @@ fn rejects_despite_room(
     let node = placement.node(id);
     matches!(decide_on_node(placement, &IncomingPod::from_pod(pod), id), Decision::Refused(_))
         && !asks.is_empty()
-        && asks.iter().all(|(name, count)| {
-            let (used, allocatable) = node.usage(name);
-            allocatable - used >= *count
-        })
+        && has_free_accelerators(node, asks)
+}
+
+fn has_free_accelerators(node: &NodeState<'_>, requested: &BTreeMap<String, i64>) -> bool {
+    requested.iter().all(|(name, count)| {
+        let (used, allocatable) = node.usage(name);
+        allocatable - used >= *count
+    })
 }
 
 /// Describes the free accelerators on other nodes, most first. They are not summed, because a pod
@@ -291,14 +295,8 @@ fn model_fits_elsewhere(
     let mut others = placement.nodes().filter(|node| {
         Some(node.name()) != pod.node() && models::worker_on_node(snapshot, node.name()).is_some()
     });
-    let fits = |node: &NodeState<'_>| {
-        asks.iter().all(|(name, count)| {
-            let (used, all) = node.usage(name);
-            all - used >= *count
-        })
-    };
     let spread = !models::instance_peers(snapshot, pod).is_empty();
-    match others.any(fits) {
+    match others.any(|node| has_free_accelerators(node, asks)) {
         true if asks.is_empty() || spread => "perhaps",
         true => "yes",
         false => "no",
@@ -403,52 +401,40 @@ fn check_autoscaler(
         })
         .collect();
     let mut found = Vec::new();
-    let mut add =
-        |code, message: String, consequence: &str, text: &str, command: Option<Script>| {
-            let mut item = new_finding(
-                code,
-                Severity::AtRisk,
-                Certainty::Certain,
-                object_ref("HorizontalPodAutoscaler", namespace, name),
-                message,
-            );
-            if code == Code::HpaMetricUnsupported {
-                item.evidence.clone_from(&says);
-            }
-            item.consequence = consequence.to_owned();
-            item.remedy.text = text.to_owned();
-            item.remedy.command = command;
-            found.push(item);
-        };
     let corrections = AutoscalerPatch::for_autoscaler(snapshot, scaler);
-    let patch = |changes: &[String], more: &[&str]| {
-        let changes = format!("[{}]", changes.join(","));
-        let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", changes.as_str()];
-        Some(kubectl.call(words.iter().chain(more)))
-    };
     if let Some(metric) = corrections.unserved_metric {
-        add(
-            Code::HpaMetricUnsupported,
-            format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
-            "it never scales on that metric",
-            "scale on an exporter's metric, such as DCGM's through prometheus-adapter:",
-            patch(&corrections.metrics, &[]),
+        found.push(
+            autoscaler_finding(
+                scaler,
+                Code::HpaMetricUnsupported,
+                format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
+                "it never scales on that metric",
+                "scale on an exporter's metric, such as DCGM's through prometheus-adapter:",
+                Some(patch_autoscaler_command(kubectl, scaler, &corrections.metrics, &[])),
+            )
+            .with_evidence(says),
         );
     }
     let applied =
         meta.annotations.get_str(LAST_APPLIED_ANNOTATION).filter(|part| *part != SETS_REPLICAS);
     if let Some(version) = applied.or(meta.managed_fields.removed_api_version()) {
         let all = [corrections.metrics.as_slice(), &corrections.replicas].concat();
-        add(
+        found.push(autoscaler_finding(
+            scaler,
             Code::HpaVersionRemoved,
             format!("HPA {name} was applied as {version}, which Kubernetes 1.26 no longer has"),
             "the next kubectl apply or helm upgrade with its manifest fails",
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match all.is_empty() {
                 true => Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
-                false => patch(&all, &["--dry-run=client", "-o", "yaml"]),
+                false => Some(patch_autoscaler_command(
+                    kubectl,
+                    scaler,
+                    &all,
+                    &["--dry-run=client", "-o", "yaml"],
+                )),
             },
-        );
+        ));
     }
     let kind = Kind::ALL.iter().copied().find(|kind| kind.info().kind == target.kind);
     let missing = match kind {
@@ -464,7 +450,8 @@ fn check_autoscaler(
         _ => false,
     };
     if missing {
-        add(
+        found.push(autoscaler_finding(
+            scaler,
             Code::HpaTargetMissing,
             format!(
                 "HPA {name} scales {}/{}, which does not exist",
@@ -474,7 +461,7 @@ fn check_autoscaler(
             "it does nothing",
             "correct its scaleTargetRef, or delete it:",
             Some(kubectl.call(["delete", "hpa", name, "-n", namespace])),
-        );
+        ));
     }
     if !corrections.replicas.is_empty() {
         // The owner of an autoscaler, such as an InferenceService, would revert a patch.
@@ -488,16 +475,45 @@ fn check_autoscaler(
             ),
             None => (
                 "let it run two, if there are accelerators for them:".to_owned(),
-                patch(&corrections.replicas, &[]),
+                Some(patch_autoscaler_command(kubectl, scaler, &corrections.replicas, &[])),
             ),
         };
-        add(
+        found.push(autoscaler_finding(
+            scaler,
             Code::HpaMinOne,
             format!("HPA {name} can scale down to one replica"),
             "in quiet hours the loss of one node leaves none, until another has loaded its model",
             &text,
             command,
-        );
+        ));
     }
     found
+}
+
+fn autoscaler_finding(
+    scaler: &HorizontalPodAutoscaler,
+    code: Code,
+    message: String,
+    consequence: &str,
+    advice: &str,
+    command: Option<Script>,
+) -> Finding {
+    let meta = &scaler.metadata;
+    let object = object_ref("HorizontalPodAutoscaler", &meta.namespace, &meta.name);
+    new_finding(code, Severity::AtRisk, Certainty::Certain, object, message)
+        .with_consequence(consequence)
+        .with_remedy(Remedy::new(advice).with_command(command))
+}
+
+/// Builds the command that applies JSON patch operations to an autoscaler.
+fn patch_autoscaler_command(
+    kubectl: &CommandBuilder,
+    scaler: &HorizontalPodAutoscaler,
+    operations: &[String],
+    flags: &[&str],
+) -> Script {
+    let (name, namespace) = (scaler.metadata.name.as_str(), scaler.metadata.namespace.as_str());
+    let patch = format!("[{}]", operations.join(","));
+    let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", patch.as_str()];
+    kubectl.call(words.iter().chain(flags))
 }

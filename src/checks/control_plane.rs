@@ -11,7 +11,7 @@ use crate::document::codes::Code;
 use crate::document::control_plane::{
     ControlPlaneMembers, ControlPlaneNode, ControlPlaneStatus, Reboot, StoreInfo,
 };
-use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::gap::Gap;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::control_plane::{
@@ -108,17 +108,12 @@ fn node_rows(
     let servers = plane.servers.iter().filter_map(|server| server.node);
     let names: BTreeSet<&str> =
         voters.chain(servers).map(|node| node.metadata.name.as_str()).collect();
-    let state = |up: Option<bool>| match up {
-        Some(true) => "up",
-        Some(false) => "down",
-        None => "none",
-    };
     names
         .into_iter()
         .map(|name| ControlPlaneNode {
             node: name.to_owned(),
-            etcd: state(plane.voter_on(name).map(|voter| voter.healthy)),
-            api_server: state(plane.server_on(name).map(|server| server.healthy)),
+            etcd: health_label(plane.voter_on(name).map(|voter| voter.healthy)),
+            api_server: health_label(plane.server_on(name).map(|server| server.healthy)),
             endpoint: api_endpoint_nodes(snapshot)
                 .iter()
                 .any(|(_, node)| node.metadata.name == name),
@@ -127,19 +122,33 @@ fn node_rows(
         .collect()
 }
 
+/// Returns the state of an etcd member or API server. `None` means that the node runs none.
+fn health_label(up: Option<bool>) -> &'static str {
+    match up {
+        Some(true) => "up",
+        Some(false) => "down",
+        None => "none",
+    }
+}
+
 /// Returns the nodes that the kubeconfig or the kubelets use as the API address, each with the
 /// source of that address.
 fn api_endpoint_nodes(snapshot: &Snapshot) -> Vec<(&'static str, &Node)> {
-    let of = |who, address: Option<&String>| {
-        // A loopback address means the user's machine, even if a node lists the same address.
-        let host = Some(extract_host(address?)).filter(|host| !control_plane::is_loopback(host))?;
-        Some((who, node_by_address(snapshot, host)?))
-    };
-    let found = [
-        of("kubeadm's controlPlaneEndpoint", snapshot.control_plane_endpoint.as_ref()),
-        of("your kubeconfig", snapshot.server.as_ref()),
+    let addresses = [
+        ("kubeadm's controlPlaneEndpoint", snapshot.control_plane_endpoint.as_deref()),
+        ("your kubeconfig", snapshot.server.as_deref()),
     ];
-    found.into_iter().flatten().collect()
+    addresses
+        .into_iter()
+        .filter_map(|(source, address)| Some((source, node_at_address(snapshot, address?)?)))
+        .collect()
+}
+
+/// Returns the node that an API address points to.
+fn node_at_address<'a>(snapshot: &'a Snapshot, address: &str) -> Option<&'a Node> {
+    // A loopback address means the user's machine, even if a node lists the same address.
+    let host = Some(extract_host(address)).filter(|host| !control_plane::is_loopback(host))?;
+    node_by_address(snapshot, host)
 }
 
 /// Returns the control plane problems that exist before any node is rebooted.
@@ -155,19 +164,6 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
         .filter(|voter| !voter.healthy)
         .map(|voter| voter.node.metadata.name.clone())
         .collect();
-    let mut add = |code,
-                   severity,
-                   about: ObjectRef,
-                   message: String,
-                   evidence: Vec<String>,
-                   consequence: &str,
-                   remedy: Remedy| {
-        let item = new_finding(code, severity, Certainty::Certain, about, message)
-            .with_evidence(evidence)
-            .with_consequence(consequence.to_owned())
-            .with_remedy(remedy);
-        found.push(item);
-    };
     let members = format!("members on {}", join_names(&names));
     if voters >= 2 && up <= quorum {
         let remedy = match down.is_empty() {
@@ -177,57 +173,76 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
                 join_names(&down)
             )),
         };
-        add(
-            Code::EtcdQuorumAtEdge,
-            Severity::AtRisk,
-            etcd(),
-            format!("etcd can lose no member: {up} of {voters} are up, and quorum needs {quorum}"),
-            vec![members.clone()],
-            "the loss or the reboot of one more node stops the API",
-            remedy,
+        found.push(
+            new_finding(
+                Code::EtcdQuorumAtEdge,
+                Severity::AtRisk,
+                Certainty::Certain,
+                etcd(),
+                format!(
+                    "etcd can lose no member: {up} of {voters} are up, and quorum needs {quorum}"
+                ),
+            )
+            .with_evidence(vec![members.clone()])
+            .with_consequence("the loss or the reboot of one more node stops the API")
+            .with_remedy(remedy),
         );
     }
     if voters > 0 && voters % 2 == 0 {
-        add(
-            Code::EtcdEvenMembers,
-            Severity::Info,
-            etcd(),
-            format!(
-                "etcd with {voters} members survives no more failures than with {}",
-                voters - 1
-            ),
-            vec![members.clone()],
-            "one more member lets it survive one more failure",
-            grow_etcd_remedy(snapshot),
+        found.push(
+            new_finding(
+                Code::EtcdEvenMembers,
+                Severity::Info,
+                Certainty::Certain,
+                etcd(),
+                format!(
+                    "etcd with {voters} members survives no more failures than with {}",
+                    voters - 1
+                ),
+            )
+            .with_evidence(vec![members.clone()])
+            .with_consequence("one more member lets it survive one more failure")
+            .with_remedy(grow_etcd_remedy(snapshot)),
         );
     }
     if voters == 1 && plane.store == Datastore::Etcd {
         let alone = snapshot.nodes.loaded().len() == 1;
-        add(
-            Code::EtcdSingleMember,
-            if alone { Severity::Info } else { Severity::AtRisk },
-            etcd(),
-            format!("etcd has one member, on {}", join_names(&names)),
-            vec![members],
-            "while its node reboots, nothing is scheduled, replaced or scaled. If its disk is \
+        found.push(
+            new_finding(
+                Code::EtcdSingleMember,
+                if alone { Severity::Info } else { Severity::AtRisk },
+                Certainty::Certain,
+                etcd(),
+                format!("etcd has one member, on {}", join_names(&names)),
+            )
+            .with_evidence(vec![members])
+            .with_consequence(
+                "while its node reboots, nothing is scheduled, replaced or scaled. If its disk is \
                 lost, so is the cluster",
-            grow_etcd_remedy(snapshot),
+            )
+            .with_remedy(grow_etcd_remedy(snapshot)),
         );
     }
     if plane.servers.len() > 1 {
         for (who, node) in api_endpoint_nodes(snapshot) {
             let name = &node.metadata.name;
-            add(
-                Code::EndpointNotLoadBalanced,
-                Severity::AtRisk,
-                object_ref("Node", "", name),
-                format!("{who} names {name}, though there are {} API servers", plane.servers.len()),
-                vec![format!("an address of {name}")],
-                "while that node reboots, this address reaches no API server",
-                Remedy::new(
+            found.push(
+                new_finding(
+                    Code::EndpointNotLoadBalanced,
+                    Severity::AtRisk,
+                    Certainty::Certain,
+                    object_ref("Node", "", name),
+                    format!(
+                        "{who} names {name}, though there are {} API servers",
+                        plane.servers.len()
+                    ),
+                )
+                .with_evidence(vec![format!("an address of {name}")])
+                .with_consequence("while that node reboots, this address reaches no API server")
+                .with_remedy(Remedy::new(
                     "put a load balancer or a virtual IP in front of the API servers, and use \
                         its address",
-                ),
+                )),
             );
         }
     }
@@ -291,26 +306,11 @@ fn reboot_findings(
 ) -> Vec<Finding> {
     let goes = |node: &Node| nodes.contains(&node.metadata.name);
     let mut found: Vec<Finding> = Vec::new();
-    let mut add = |code, severity, node: &str, message: String, consequence: &str, remedy: &str| {
-        // Only the first problem keeps its severity. Later ones have the same cause and become
-        // info.
-        let carried = found.iter().any(|known| known.severity > Severity::Info);
-        let item = new_finding(
-            code,
-            if carried { Severity::Info } else { severity },
-            Certainty::Certain,
-            object_ref("Node", "", node),
-            message,
-        )
-        .on_node(node)
-        .with_consequence(consequence.to_owned())
-        .with_remedy(Remedy::new(remedy.to_owned()));
-        found.push(item);
-    };
     let servers = plane.servers.iter().filter(|server| server.healthy);
     let (lost, left): (Vec<_>, Vec<_>) = servers.partition(|server| server.node.is_some_and(goes));
     if let (Some(node), []) = (lost.iter().find_map(|server| server.node), left.as_slice()) {
-        add(
+        push_reboot_finding(
+            &mut found,
             Code::LastControlPlaneNode,
             Severity::Unsafe,
             &node.metadata.name,
@@ -327,7 +327,8 @@ fn reboot_findings(
     {
         let (node, left, voters) = (&first.node.metadata.name, staying.len(), plane.voters.len());
         if left < quorum {
-            add(
+            push_reboot_finding(
+                &mut found,
                 Code::EtcdQuorumLost,
                 Severity::Unsafe,
                 node,
@@ -348,7 +349,8 @@ fn reboot_findings(
                 },
             );
         } else if left == quorum {
-            add(
+            push_reboot_finding(
+                &mut found,
                 Code::EtcdQuorumAtEdge,
                 Severity::Info,
                 node,
@@ -362,7 +364,8 @@ fn reboot_findings(
     }
     for (who, node) in api_endpoint_nodes(snapshot).into_iter().filter(|(_, node)| goes(node)) {
         let name = &node.metadata.name;
-        add(
+        push_reboot_finding(
+            &mut found,
             Code::ApiEndpointOnNode,
             Severity::AtRisk,
             name,
@@ -376,4 +379,25 @@ fn reboot_findings(
         found.extend(super::failure::control_plane::virtual_ip_finding(snapshot, nodes));
     }
     found
+}
+
+/// Adds a finding about the reboot of `node`. Only the first problem keeps its severity. Later ones
+/// have the same cause and become `info`.
+fn push_reboot_finding(
+    findings: &mut Vec<Finding>,
+    code: Code,
+    severity: Severity,
+    node: &str,
+    message: String,
+    consequence: &str,
+    remedy: &str,
+) {
+    let has_problem = findings.iter().any(|finding| finding.severity > Severity::Info);
+    let severity = if has_problem { Severity::Info } else { severity };
+    findings.push(
+        new_finding(code, severity, Certainty::Certain, object_ref("Node", "", node), message)
+            .on_node(node)
+            .with_consequence(consequence)
+            .with_remedy(Remedy::new(remedy)),
+    );
 }

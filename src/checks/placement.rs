@@ -140,23 +140,10 @@ fn count_ready_by<'f>(
 
 /// Returns the state of each of the workload's leader elections.
 fn election_states(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Vec<ElectionState> {
-    let state = |election: &ResolvedElection<'_>| match (&election.lease, &election.holder) {
-        (Ok(None), _) if election.rule.lock != "Lease" => Leadership::NoLease,
-        (Ok(None), _) => Leadership::Missing,
-        (Err(_), _) | (Ok(Some(_)), None | Some(Holder::Unknown(_))) => Leadership::Unknown,
-        (Ok(Some(_)), Some(Holder::Released)) => Leadership::Released,
-        (Ok(Some(_)), Some(holder)) if why_holder_is_gone(facts, workload, holder).is_some() => {
-            Leadership::HolderGone
-        }
-        (Ok(Some(lease)), Some(_)) if leases::is_expired(facts.snapshot, lease) == Some(true) => {
-            Leadership::Stale
-        }
-        (Ok(Some(_)), Some(_)) => Leadership::Held,
-    };
     let elections = workload.elections.iter().filter(|_| workload.desired != Some(0));
     elections
         .map(|election| {
-            let state = state(election);
+            let state = leadership(facts, workload, election);
             let held = election
                 .lease
                 .as_ref()
@@ -176,6 +163,26 @@ fn election_states(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Ve
             }
         })
         .collect()
+}
+
+fn leadership(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+    election: &ResolvedElection<'_>,
+) -> Leadership {
+    match (&election.lease, &election.holder) {
+        (Ok(None), _) if election.rule.lock != "Lease" => Leadership::NoLease,
+        (Ok(None), _) => Leadership::Missing,
+        (Err(_), _) | (Ok(Some(_)), None | Some(Holder::Unknown(_))) => Leadership::Unknown,
+        (Ok(Some(_)), Some(Holder::Released)) => Leadership::Released,
+        (Ok(Some(_)), Some(holder)) if why_holder_is_gone(facts, workload, holder).is_some() => {
+            Leadership::HolderGone
+        }
+        (Ok(Some(lease)), Some(_)) if leases::is_expired(facts.snapshot, lease) == Some(true) => {
+            Leadership::Stale
+        }
+        (Ok(Some(_)), Some(_)) => Leadership::Held,
+    }
 }
 
 /// Maps each running leader pod to the Leases that it holds.

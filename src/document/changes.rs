@@ -169,13 +169,15 @@ impl ComparableFinding {
 
 /// Strips the generated suffixes from a pod name: `web-74f7d7bd55-gq6tc` becomes `web`.
 fn strip_generated_suffixes(name: &str) -> &str {
-    let cut = |name: &str, length: std::ops::RangeInclusive<usize>| {
-        let (start, end) = name.rsplit_once('-')?;
-        let made_up = end.chars().all(|letter| GENERATED_NAME_CHARS.contains(letter));
-        (length.contains(&end.len()) && made_up).then_some(start.len())
-    };
-    let Some(set) = cut(name, 5..=5) else { return name };
-    &name[..cut(&name[..set], 8..=10).unwrap_or(set)]
+    let Some(set) = generated_suffix_start(name, 5..=5) else { return name };
+    &name[..generated_suffix_start(&name[..set], 8..=10).unwrap_or(set)]
+}
+
+/// Returns the index of the last hyphen, if a generated suffix of this length follows it.
+fn generated_suffix_start(name: &str, length: std::ops::RangeInclusive<usize>) -> Option<usize> {
+    let (start, end) = name.rsplit_once('-')?;
+    let is_generated = end.chars().all(|letter| GENERATED_NAME_CHARS.contains(letter));
+    (length.contains(&end.len()) && is_generated).then_some(start.len())
 }
 
 /// Groups findings by cause, worst first. Each entry lists all nodes that show the problem.
@@ -190,24 +192,30 @@ fn group_by_cause<'a>(
             None => groups.push(vec![known]),
         }
     }
-    let change = |group: Vec<&ComparableFinding>| {
-        let worst = group
-            .iter()
-            .copied()
-            .reduce(|worst, known| if known.severity > worst.severity { known } else { worst })?;
-        let nodes: BTreeSet<String> = group.iter().filter_map(|known| known.node.clone()).collect();
-        Some(FindingChange {
-            code: worst.code.clone(),
-            severity: worst.severity,
-            object: worst.object.clone(),
-            turned: nodes.iter().filter(|node| turned(node)).cloned().collect(),
-            nodes: nodes.into_iter().collect(),
-            message: worst.message.clone(),
-        })
-    };
-    let mut changes: Vec<FindingChange> = groups.into_iter().filter_map(change).collect();
+    let mut changes: Vec<FindingChange> =
+        groups.iter().filter_map(|group| merge_group(group, &turned)).collect();
     changes.sort_by_key(|change| std::cmp::Reverse(change.severity));
     changes
+}
+
+/// Merges findings with the same cause into one change, which the worst of them describes.
+fn merge_group(
+    group: &[&ComparableFinding],
+    turned: impl Fn(&str) -> bool,
+) -> Option<FindingChange> {
+    let worst = group
+        .iter()
+        .copied()
+        .reduce(|worst, known| if known.severity > worst.severity { known } else { worst })?;
+    let nodes: BTreeSet<String> = group.iter().filter_map(|known| known.node.clone()).collect();
+    Some(FindingChange {
+        code: worst.code.clone(),
+        severity: worst.severity,
+        object: worst.object.clone(),
+        turned: nodes.iter().filter(|node| turned(node)).cloned().collect(),
+        nodes: nodes.into_iter().collect(),
+        message: worst.message.clone(),
+    })
 }
 
 #[cfg(test)]
@@ -219,18 +227,19 @@ mod tests {
     /// Builds a result for nodes n1 and n2. Each finding is written as `code severity kind/name
     /// node`.
     fn result_with(findings: &[&str], hangs: &[&str]) -> ComparableResult {
-        let finding = |text: &&str| {
-            let words: Vec<&str> = text.split(' ').collect();
-            let (kind, name) = words[2].split_once('/').unwrap();
-            json!({"code": words[0], "severity": words[1], "node": words[3], "message": words[2], "accepted": words.len() > 4,
-                "object": {"kind": kind, "namespace": "a", "name": name}})
-        };
         let row = |node: &str| json!({"node": node, "outcome": if hangs.contains(&node) { "hangs" } else { "finishes" }, "certainty": "certain"});
         serde_json::from_value(json!({
             "kind": "DrainPreflights", "observedAt": "2026-01-01T00:00:00Z",
-            "nodes": [row("n1"), row("n2")], "findings": findings.iter().map(finding).collect::<Vec<_>>()
+            "nodes": [row("n1"), row("n2")], "findings": findings.iter().copied().map(finding_json).collect::<Vec<_>>()
         }))
         .unwrap()
+    }
+
+    fn finding_json(text: &str) -> serde_json::Value {
+        let words: Vec<&str> = text.split(' ').collect();
+        let (kind, name) = words[2].split_once('/').unwrap();
+        json!({"code": words[0], "severity": words[1], "node": words[3], "message": words[2], "accepted": words.len() > 4,
+            "object": {"kind": kind, "namespace": "a", "name": name}})
     }
 
     fn names(changes: &[FindingChange]) -> Vec<&str> {

@@ -353,12 +353,7 @@ pub fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<St
     let Some((worst, others)) = all.split_first() else { return Vec::new() };
     let mut distinct = BTreeSet::from_iter(others.iter().map(|down| &down.subject));
     distinct.remove(&worst.subject);
-    let is_certain = |what: &&String| {
-        others
-            .iter()
-            .any(|down| down.subject == **what && down.kind != OutageKind::MayHaveNoReadyPod)
-    };
-    let go = match distinct.iter().all(is_certain) {
+    let go = match distinct.iter().all(|subject| is_certainly_down(others, subject)) {
         true => singular_or_plural(distinct.len(), "goes", "go"),
         false => "may go",
     };
@@ -368,6 +363,10 @@ pub fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<St
         said.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
     }
     said.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
+}
+
+fn is_certainly_down(outages: &[&Downtime], subject: &str) -> bool {
+    outages.iter().any(|down| down.subject == subject && down.kind != OutageKind::MayHaveNoReadyPod)
 }
 
 #[cfg(test)]

@@ -41,17 +41,20 @@ pub struct CodeExplanation {
 impl Explanation {
     /// Builds the explanations of `codes`.
     pub fn for_codes(codes: &[Code]) -> Self {
-        let explained = |code: &Code| CodeExplanation {
-            code: *code,
-            severities: code.severities().collect(),
-            meaning: code.meaning(),
-            page: code.explanation(),
-        };
         Self {
             api_version: API_VERSION,
             kind: "Explanation",
             tool_version: env!("CARGO_PKG_VERSION"),
-            codes: codes.iter().map(explained).collect(),
+            codes: codes.iter().copied().map(explain_code).collect(),
         }
+    }
+}
+
+fn explain_code(code: Code) -> CodeExplanation {
+    CodeExplanation {
+        code,
+        severities: code.severities().collect(),
+        meaning: code.meaning(),
+        page: code.explanation(),
     }
 }

@@ -316,19 +316,19 @@ impl Finding {
     pub fn most_severe(findings: &[Self]) -> Option<&Self> {
         let open = findings.iter().filter(|finding| finding.affects_verdict());
         // The consequences of a workload's outage rank below the outage itself.
-        let follows = |finding: &Self| {
-            matches!(
-                finding.code,
-                Code::ApiServiceUnserved
-                    | Code::ConversionWebhookUnserved
-                    | Code::LeaderWithoutStandby
-            )
-        };
         let harm = |finding: &Self| {
-            (!follows(finding), !finding.stays_up, finding.code == Code::UnmanagedPod)
+            (!finding.follows_from_outage(), !finding.stays_up, finding.code == Code::UnmanagedPod)
         };
         // Among equals, pick the first, because it is shown first.
         open.rev().max_by_key(|finding| (finding.severity, finding.rank(), harm(finding)))
+    }
+
+    /// Returns whether the finding is a consequence of a workload's outage.
+    fn follows_from_outage(&self) -> bool {
+        matches!(
+            self.code,
+            Code::ApiServiceUnserved | Code::ConversionWebhookUnserved | Code::LeaderWithoutStandby
+        )
     }
 
     /// Returns the sort key for the finding's harm. A greater key is worse.

@@ -33,16 +33,24 @@ pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
             phrasing::singular_or_plural(jobs.len(), "is", "are")
         )
     });
-    let costs = |finding: &&Finding| match (finding.code, finding.object.kind.as_str()) {
+    let others = doc
+        .findings
+        .iter()
+        .filter(|finding| is_side_effect(doc, finding))
+        .map(|finding| finding.message.clone());
+    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
+    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
+}
+
+/// Returns whether the finding is a cost that counts against the verdict and is not an outage.
+fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
+    match (finding.code, finding.object.kind.as_str()) {
         (Code::ReplicaNeverReady, "Pod") => {
             finding.affects_verdict() && !is_told_as_outage(doc, finding)
         }
         (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.affects_verdict(),
         _ => false,
-    };
-    let others = doc.findings.iter().filter(costs).map(|finding| finding.message.clone());
-    let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
-    stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
+    }
 }
 
 /// Describes what the plan's commands do.

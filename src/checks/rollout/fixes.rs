@@ -170,17 +170,12 @@ pub fn for_stalls(
             patched[index] = previous;
         }
     }
-    let fix = |(index, patch): (usize, Patch)| {
-        (
-            index,
-            Fix {
-                patch,
-                action: patch.action(&rollouts[index].workload),
-                result: results[index].clone(),
-            },
-        )
-    };
-    patches.into_iter().map(fix).collect()
+    let mut fixes = BTreeMap::new();
+    for (index, patch) in patches {
+        let action = patch.action(&rollouts[index].workload);
+        fixes.insert(index, Fix { patch, action, result: results[index].clone() });
+    }
+    fixes
 }
 
 fn harms_others(before: &[Predicted], after: &[Predicted]) -> bool {

@@ -354,24 +354,28 @@ impl Assessment<'_> {
 /// Returns whether each kind of workload was read. A workload that was inferred from its pods has
 /// no update strategy, so it does not count as read.
 fn workload_coverage(snapshot: &Snapshot, scope: &Scope) -> [(Kind, Result<(), NotRead>); 3] {
-    let inferred = |kind| {
-        let in_scope = |namespace: &str| !matches!(scope, Scope::Namespace(it) if it != namespace);
-        let reason = if snapshot.has_forbidden_lists() {
-            NotReadReason::Forbidden
-        } else {
-            NotReadReason::NotInFiles
-        };
-        match snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
-            true => Err(NotRead { kind, scope: scope.clone(), reason }),
-            false => Ok(()),
-        }
-    };
     [
         (Kind::Deployment, snapshot.deployments.covered(scope)),
         (Kind::StatefulSet, snapshot.stateful_sets.covered(scope)),
         (Kind::DaemonSet, snapshot.daemon_sets.covered(scope)),
     ]
-    .map(|(kind, coverage)| (kind, coverage.and_then(|()| inferred(kind))))
+    .map(|(kind, coverage)| {
+        (kind, coverage.and_then(|()| check_not_inferred(snapshot, scope, kind)))
+    })
+}
+
+/// Fails if workloads of this kind in `scope` were inferred from their pods.
+fn check_not_inferred(snapshot: &Snapshot, scope: &Scope, kind: Kind) -> Result<(), NotRead> {
+    let in_scope = |namespace: &str| !matches!(scope, Scope::Namespace(it) if it != namespace);
+    let reason = if snapshot.has_forbidden_lists() {
+        NotReadReason::Forbidden
+    } else {
+        NotReadReason::NotInFiles
+    };
+    match snapshot.inferred.iter().any(|it| it.0 == kind && in_scope(&it.1)) {
+        true => Err(NotRead { kind, scope: scope.clone(), reason }),
+        false => Ok(()),
+    }
 }
 
 fn count_range(range: &RangeInclusive<usize>) -> CountRange {

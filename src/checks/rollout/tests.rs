@@ -209,15 +209,16 @@ fn a_scale_up_with_the_old_template_takes_the_spare_node() {
     let mut next = manifest("Deployment", "web", 3, GPU, "{}");
     next["spec"]["template"]["spec"]["containers"][0]["image"] = "web:2".into();
     assert!(outcomes(&Cluster::new(3).web(&[0], GPU, "{}").apply(&[next])).starts_with("Stalls"));
-    let scaled = |replicas| {
-        Cluster::new(2)
-            .web(&[0], GPU, "{}")
-            .command(&format!("kubectl scale deploy/web -n app --replicas={replicas}"))
-    };
     assert_eq!(
-        (outcomes(&scaled(2)), outcomes(&scaled(3))),
+        (outcomes(&scale_on_two_gpus(2)), outcomes(&scale_on_two_gpus(3))),
         (String::new(), "Stalls 1".to_owned())
     );
+}
+
+fn scale_on_two_gpus(replicas: usize) -> RolloutPreflight {
+    Cluster::new(2)
+        .web(&[0], GPU, "{}")
+        .command(&format!("kubectl scale deploy/web -n app --replicas={replicas}"))
 }
 
 #[test]
@@ -288,31 +289,32 @@ fn daemon_sets_stall_on_their_own_port_and_on_a_dead_node() {
 
 #[test]
 fn a_webhook_that_admits_its_own_pods_deadlocks_with_recreate() {
-    let cluster = |spec| {
-        Cluster::new(2)
-            .web(&[0, 1], PLAIN, spec)
-            .with("{apiVersion: v1, kind: Service, metadata: {name: web, namespace: app}, spec: {selector: {app: web}, ports: [{port: 443}]}}")
-            .with("{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: gate}, webhooks: [{name: gate.example.com, clientConfig: {service: {name: web, namespace: app}}, rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}")
-    };
-    assert_eq!(cluster("{}").restart().verdict, Verdict::Safe);
-    let document = cluster(RECREATE).restart();
+    assert_eq!(cluster_with_webhook("{}").restart().verdict, Verdict::Safe);
+    let document = cluster_with_webhook(RECREATE).restart();
     assert_eq!(outcomes(&document), "Stalls 0");
     assert_eq!(severity(&document, Code::WebhookUnserved), Some(Severity::Unsafe));
+}
+
+/// Returns a cluster in which `web` serves a webhook that intercepts the creation of all pods.
+fn cluster_with_webhook(spec: &str) -> Cluster {
+    Cluster::new(2)
+        .web(&[0, 1], PLAIN, spec)
+        .with("{apiVersion: v1, kind: Service, metadata: {name: web, namespace: app}, spec: {selector: {app: web}, ports: [{port: 443}]}}")
+        .with("{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: gate}, webhooks: [{name: gate.example.com, clientConfig: {service: {name: web, namespace: app}}, rules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}]}")
 }
 
 #[test]
 fn max_downtime_tolerates_only_shorter_outages() {
     let snapshot = snapshot(&Cluster::new(1).web(&[0], PLAIN, RECREATE).text());
-    let verdict = |seconds| {
-        preflight(
-            &snapshot,
-            Change::none(&snapshot),
-            Some(Scope::Cluster),
-            Some(Duration::from_secs(seconds)),
-        )
-        .verdict
-    };
-    assert_eq!((verdict(30), verdict(600)), (Verdict::AtRisk, Verdict::Safe));
+    assert_eq!(
+        (verdict_with_max_downtime(&snapshot, 30), verdict_with_max_downtime(&snapshot, 600)),
+        (Verdict::AtRisk, Verdict::Safe)
+    );
+}
+
+fn verdict_with_max_downtime(snapshot: &Snapshot, seconds: u64) -> Verdict {
+    let max_downtime = Some(Duration::from_secs(seconds));
+    preflight(snapshot, Change::none(snapshot), Some(Scope::Cluster), max_downtime).verdict
 }
 
 #[test]

@@ -259,15 +259,10 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     if !budgets.missing.is_empty() {
         return Vec::new();
     }
-    let guarded = |workload: &&WorkloadFacts<'_>| {
-        workload.desired.is_some_and(|replicas| replicas > 1)
-            && workload.id != Some(ComponentId::NfdGc)
-            && matches!(workload.key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
-    };
     let alone = facts
         .workloads
         .iter()
-        .filter(guarded)
+        .filter(|workload| needs_budget(workload))
         .filter(|workload| budgets.protecting(workload).next().is_none());
     alone
         .map(|workload| {
@@ -306,6 +301,12 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ))
         })
         .collect()
+}
+
+fn needs_budget(workload: &WorkloadFacts<'_>) -> bool {
+    workload.desired.is_some_and(|replicas| replicas > 1)
+        && workload.id != Some(ComponentId::NfdGc)
+        && matches!(workload.key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet)
 }
 
 /// Reports PDBs that protect no pod or workload.

@@ -188,23 +188,18 @@ impl<'a> ClusterFacts<'a> {
             return (ReplicaState::Terminating, until);
         }
         let collision = (!pod.is_ready()).then(|| self.conflicting_host_port(pod)).flatten();
-        let waiting = |wanted: &dyn Fn(&str) -> bool| {
-            let statuses =
-                pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
-            statuses
-                .filter_map(|status| Some((status, status.state.waiting.as_ref()?)))
-                .find(|(_, waiting)| wanted(&waiting.reason))
-                .map(|(status, waiting)| format!("container {}: {}", status.name, waiting.reason))
-        };
         if let Some((port, other)) = &collision {
             let why = format!("port {} is taken by {}", port.port, other.metadata.name);
             return (ReplicaState::CrashLoops, Some(why));
         }
-        if let Some(why) = waiting(&|reason| reason == "CrashLoopBackOff") {
+        if let Some(why) = describe_waiting_container(pod, |reason| reason == "CrashLoopBackOff") {
             return (ReplicaState::CrashLoops, Some(why));
         }
         if pod.status.phase == "Pending" || pod.node().is_none() {
-            return (ReplicaState::Pending, why_pending(pod).or_else(|| waiting(&|_| true)));
+            return (
+                ReplicaState::Pending,
+                why_pending(pod).or_else(|| describe_waiting_container(pod, |_| true)),
+            );
         }
         if !self.snapshot.is_kubelet_responsive(pod) {
             return (
@@ -216,7 +211,7 @@ impl<'a> ClusterFacts<'a> {
             return (ReplicaState::Ready, None);
         }
         let unready = pod.status.container_statuses.iter().find(|status| !status.ready);
-        let why = waiting(&|_| true)
+        let why = describe_waiting_container(pod, |_| true)
             .or_else(|| unready.map(|status| format!("container {} is not ready", status.name)));
         (ReplicaState::NotReady, why)
     }
@@ -356,6 +351,15 @@ fn why_pending(pod: &Pod) -> Option<String> {
     })
 }
 
+/// Describes the first container that is waiting for a reason that `matches_reason` accepts.
+fn describe_waiting_container(pod: &Pod, matches_reason: impl Fn(&str) -> bool) -> Option<String> {
+    let statuses = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses);
+    statuses
+        .filter_map(|status| Some((status, status.state.waiting.as_ref()?)))
+        .find(|(_, waiting)| matches_reason(&waiting.reason))
+        .map(|(status, waiting)| format!("container {}: {}", status.name, waiting.reason))
+}
+
 fn namespaces_in_scope<'a>(
     components: &[(ComponentId, &'a Deployment)],
     all: bool,
@@ -436,17 +440,6 @@ fn other_workloads<'a>(
             known.insert(key, component_facts(snapshot, None, deployment, owned));
         }
     }
-    let plain = |key: WorkloadKey, pods: Vec<&'a Pod>, template, desired| WorkloadFacts {
-        unread: snapshot.pods.in_namespace(&key.namespace).err(),
-        id: None,
-        deployment: None,
-        template,
-        desired,
-        pods,
-        elections: Vec::new(),
-        extensions: Vec::new(),
-        key,
-    };
     for set in snapshot.stateful_sets.loaded() {
         let key = WorkloadKey {
             kind: WorkloadKind::StatefulSet,
@@ -455,7 +448,8 @@ fn other_workloads<'a>(
         };
         let template = &set.spec.template;
         let pods = owned.remove(&key).unwrap_or_default();
-        let workload = plain(
+        let workload = non_deployment_facts(
+            snapshot,
             key.clone(),
             pods,
             Some((&template.metadata.labels, &template.spec)),
@@ -471,9 +465,29 @@ fn other_workloads<'a>(
         let desired = pods
             .first()
             .and_then(|pod| workloads::resolve_owner(snapshot, pod).workload_desired_replicas());
-        known.insert(key.clone(), plain(key, pods, None, desired));
+        known.insert(key.clone(), non_deployment_facts(snapshot, key, pods, None, desired));
     }
     known.into_values().collect()
+}
+
+fn non_deployment_facts<'a>(
+    snapshot: &'a Snapshot,
+    key: WorkloadKey,
+    pods: Vec<&'a Pod>,
+    template: Option<(&'a StringMap, &'a PodSpec)>,
+    desired: Option<i64>,
+) -> WorkloadFacts<'a> {
+    WorkloadFacts {
+        unread: snapshot.pods.in_namespace(&key.namespace).err(),
+        id: None,
+        deployment: None,
+        template,
+        desired,
+        pods,
+        elections: Vec::new(),
+        extensions: Vec::new(),
+        key,
+    }
 }
 
 /// Returns the indexes of the webhooks and APIs whose Service selects the workload's pod template.

@@ -142,12 +142,7 @@ fn delete_one_pod_remedy(
     workload: &WorkloadFacts<'_>,
     pods: &[&Pod],
 ) -> Remedy {
-    let leads = |pod: &Pod| {
-        let holders =
-            workload.elections.iter().filter_map(|election| election.holder.as_ref()?.pod());
-        holders.into_iter().any(|holder| holder.key() == pod.key())
-    };
-    let chosen = pods.iter().min_by_key(|pod| (facts.is_ready(pod), leads(pod)));
+    let chosen = pods.iter().min_by_key(|pod| (facts.is_ready(pod), is_leader(workload, pod)));
     let key = if is_spread_enforced(facts.snapshot, workload) {
         None
     } else {
@@ -160,6 +155,12 @@ fn delete_one_pod_remedy(
         }),
         key,
     )
+}
+
+fn is_leader(workload: &WorkloadFacts<'_>, pod: &Pod) -> bool {
+    let mut holders =
+        workload.elections.iter().filter_map(|election| election.holder.as_ref()?.pod());
+    holders.any(|holder| holder.key() == pod.key())
 }
 
 /// Suggests adding a topology spread constraint to a Deployment that has none. The patch replaces

@@ -184,17 +184,10 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
         |_| Vec::new(),
         |plane| control_plane::existing_problems(facts.snapshot, &plane),
     );
-    let beside = |finding: &Finding| {
-        let mut workloads = facts.workloads.iter();
-        facts.whole_cluster
-            || workloads.any(|workload| {
-                finding.object.namespace.as_deref() == Some(workload.key.namespace.as_str())
-            })
-    };
     findings.extend(
         accelerators::check_autoscalers(facts.snapshot, &request.kubectl)
             .into_iter()
-            .filter(beside),
+            .filter(|finding| is_in_checked_namespace(facts, finding)),
     );
     let nothing = facts.install.is_none() && !serving::is_gpustack_present(facts.snapshot);
     if nothing && facts.snapshot.deployments.all().is_ok() {
@@ -202,6 +195,14 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
     }
     finalize_findings(findings, &BTreeSet::new(), &object_ref("Namespace", "", "default"), request)
         .0
+}
+
+fn is_in_checked_namespace(facts: &ClusterFacts<'_>, finding: &Finding) -> bool {
+    let mut workloads = facts.workloads.iter();
+    facts.whole_cluster
+        || workloads.any(|workload| {
+            finding.object.namespace.as_deref() == Some(workload.key.namespace.as_str())
+        })
 }
 
 /// Builds the checklist rows for the control plane and for autoscalers.
