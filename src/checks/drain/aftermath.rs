@@ -22,9 +22,10 @@ pub(super) fn summarize_aftermath(
     let pending: BTreeSet<String> = ends().flat_map(|end| pending_workloads(trace, end)).collect();
     let exhausted: BTreeSet<String> =
         ends().flat_map(|end| exhausted_budgets(trace, end)).collect();
-    let short: BTreeSet<String> = ends().flat_map(|end| degraded_workloads(trace, end)).collect();
-    let mut lonely: BTreeMap<String, String> = BTreeMap::new();
-    lonely.extend(ends().flat_map(|end| single_node_services(trace, end)));
+    let degraded: BTreeSet<String> =
+        ends().flat_map(|end| degraded_workloads(trace, end)).collect();
+    let mut single_node: BTreeMap<String, String> = BTreeMap::new();
+    single_node.extend(ends().flat_map(|end| single_node_services(trace, end)));
     let finished = trace.frequency(|end| {
         end.node_outcomes.len() == trace.model.nodes.len()
             && end.node_outcomes.iter().all(|outcome| *outcome == DrainOutcome::Finishes)
@@ -35,21 +36,19 @@ pub(super) fn summarize_aftermath(
         Frequency::Never => reasons.push("this drain does not finish".to_owned()),
         Frequency::Sometimes => reasons.push("this drain may not finish".to_owned()),
     }
-    reasons.extend(format_clause(&short, ["has", "have"], "fewer Ready pods than before"));
+    reasons.extend(format_clause(&degraded, ["has", "have"], "fewer Ready pods than before"));
     reasons.extend(format_clause(&exhausted, ["allows", "allow"], "no further eviction"));
-    if let Some((service, node)) = lonely.first_key_value() {
+    if let Some((service, node)) = single_node.first_key_value() {
         reasons.push(format!("{service} may have its last endpoints on {node} alone"));
     }
     if unserved.iter().any(|row| matches!(row.until, OutageEnd::Uncordon | OutageEnd::Never)) {
         reasons.push("a webhook, an API or a Service keeps no ready endpoint".to_owned());
     }
-    reasons.extend(
-        operators::pods_needing_manual_action(context)
-            .into_iter()
-            .map(|(pod, once)| format!("{} is not Ready until {once}", pod.metadata.name)),
-    );
-    let may = reasons.is_empty();
-    let why = if may {
+    reasons.extend(operators::pods_needing_manual_action(context).into_iter().map(
+        |(pod, precondition)| format!("{} is not Ready until {precondition}", pod.metadata.name),
+    ));
+    let next_node_may_follow = reasons.is_empty();
+    let why = if next_node_may_follow {
         "every evicted workload has its Ready count back, and its PDBs allow an eviction".to_owned()
     } else {
         let pending =
@@ -60,17 +59,17 @@ pub(super) fn summarize_aftermath(
         pending: pending.into_iter().collect(),
         pending_pods: losses::pending_pod_count(trace),
         exhausted_budgets: exhausted.into_iter().collect(),
-        next_node_may_follow: may,
+        next_node_may_follow,
         why,
     }
 }
 
-/// Formats `names`, the singular or plural verb, and `what` as a clause. Returns `None` if there
-/// are no names.
-fn format_clause(names: &BTreeSet<String>, verbs: [&str; 2], what: &str) -> Option<String> {
+/// Formats `names`, the singular or plural verb, and `predicate` as a clause. Returns `None` if
+/// there are no names.
+fn format_clause(names: &BTreeSet<String>, verbs: [&str; 2], predicate: &str) -> Option<String> {
     let verb = verbs[usize::from(names.len() > 1)];
     let names = Vec::from_iter(names.iter().cloned());
-    (!names.is_empty()).then(|| format!("{} {verb} {what}", join_names(&names)))
+    (!names.is_empty()).then(|| format!("{} {verb} {predicate}", join_names(&names)))
 }
 
 /// Returns the workload of each replacement that is still waiting for a node.
@@ -78,11 +77,11 @@ fn pending_workloads<'a>(
     trace: &'a Trace<'_>,
     end: &'a RunState<'_>,
 ) -> impl Iterator<Item = String> {
-    let waits = end
+    let waiting = end
         .replacements
         .iter()
         .filter(|replacement| replacement.progress.is_waiting() && replacement.replaces.is_some());
-    waits.map(|replacement| trace.model.workload_of(replacement.controller).key.to_string())
+    waiting.map(|replacement| trace.model.workload_of(replacement.controller).key.to_string())
 }
 
 /// Returns the PDBs that allow no further disruption.
@@ -106,12 +105,12 @@ fn degraded_workloads<'a>(
     trace: &'a Trace<'a>,
     end: &'a FinalState<'a>,
 ) -> impl Iterator<Item = String> {
-    let short = trace.model.workloads.with_ids().filter(|(index, workload)| {
-        let now = super::remaining::count_running(trace, end, *index, true);
+    let degraded = trace.model.workloads.with_ids().filter(|(index, workload)| {
+        let ready = super::remaining::count_running(trace, end, *index, true);
         let mut controllers = trace.model.controllers_of(*index);
-        now < workload.ready_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
+        ready < workload.ready_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
     });
-    short.map(|(_, workload)| workload.key.to_string())
+    degraded.map(|(_, workload)| workload.key.to_string())
 }
 
 /// Returns each webhook or API Service whose endpoints may all be on one node, with that node.

@@ -30,7 +30,7 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
             }
             _ => (String::new(), "by itself"),
         };
-        let item = new_finding(
+        let finding = new_finding(
             Code::PodAwaited,
             severity,
             certainty,
@@ -52,7 +52,7 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         let words = words.into_iter().filter(|word| !word.is_empty());
         let words = words.chain(overwrite.then_some("--overwrite"));
         Some(
-            item.with_remedy(
+            finding.with_remedy(
                 Remedy::new(text.to_owned())
                     .with_command(context.kubectl.call(words.chain(["-n", namespace]))),
             ),

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{CheckContext, DrainCheck, gitops_reminder, operators};
-use crate::catalog::operators as operators_of;
+use crate::catalog::operators as operator_catalog;
 use crate::checks::budgets::{self, budget_finding, format_threshold, patch_pdb_command};
 use crate::checks::{grade_by_frequency, join_names, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
@@ -39,8 +39,8 @@ fn best_case_status(context: &CheckContext<'_>, index: BudgetId) -> Option<Budge
     let mut pods = Vec::from_iter(others.map(|pod| BudgetPod { healthy: true, ..pod.clone() }));
     let waiting = model.waiting.iter().map(|waiting| waiting.pod);
     let waiting = waiting.filter(|pod| eviction::selects(budget.budget, pod));
-    let here = budget.candidates.iter().map(|id| model.candidates[*id].pod);
-    for pod in here.filter(|pod| may_be_healthy(pod)).chain(waiting) {
+    let candidates = budget.candidates.iter().map(|id| model.candidates[*id].pod);
+    for pod in candidates.filter(|pod| may_be_healthy(pod)).chain(waiting) {
         pods.push(BudgetPod {
             namespace: &pod.metadata.namespace,
             name: &pod.metadata.name,
@@ -93,33 +93,41 @@ fn blocking_budget_finding(
     let blocks = trace.frequency(|end| !rejected_pods(trace, end, entry).is_empty());
     let (severity, certainty) = grade_by_frequency(blocks, Severity::Unsafe, Severity::AtRisk)?;
     let mut ends = trace.final_states.iter().map(|end| (end, rejected_pods(trace, end, entry)));
-    let (end, refused) = ends.find(|(_, refused)| !refused.is_empty())?;
+    let (end, rejected) = ends.find(|(_, rejected)| !rejected.is_empty())?;
     let budget = entry.budget;
     let name = &budget.metadata.name;
-    let pods = trace.model.names_of(&refused);
-    let node = trace.model.node_of(&trace.model.candidates[refused[0]]);
-    let about =
+    let pods = trace.model.names_of(&rejected);
+    let node = trace.model.node_of(&trace.model.candidates[rejected[0]]);
+    let build_finding =
         |code, message| budget_finding(budget, code, severity, certainty, message).on_node(node);
     let best = best_case_status(context, index);
     if let Some(BudgetStatus::Failed(why)) = &best {
-        let keep = saturating_i64(entry.others.iter().filter(|pod| pod.healthy).count());
-        let blocked = (budget, Some(first_rejected_pod(context, &refused)));
+        let healthy_elsewhere =
+            saturating_i64(entry.others.iter().filter(|pod| pod.healthy).count());
+        let blocked = (budget, Some(first_rejected_pod(context, &rejected)));
         let (snapshot, grade) = (context.snapshot, (severity, certainty));
         return Some(
-            budgets::uncomputable_finding(snapshot, context.kubectl, blocked, grade, why, keep)
-                .on_node(node),
+            budgets::uncomputable_finding(
+                snapshot,
+                context.kubectl,
+                blocked,
+                grade,
+                why,
+                healthy_elsewhere,
+            )
+            .on_node(node),
         );
     }
-    let never = best.is_some_and(|best| best.disruptions_allowed() == 0);
-    let late = refused.iter().all(|candidate| trace.timed_out(end, *candidate));
+    let never_allows = best.is_some_and(|best| best.disruptions_allowed() == 0);
+    let timed_out = rejected.iter().all(|candidate| trace.timed_out(end, *candidate));
     // If the drain evicted none of the PDB's pods, a replacement cannot be the cause.
     let untouched = entry.initial.allowed == 0
         && entry.candidates.iter().all(|candidate| end.fates[*candidate] == PodFate::InPlace);
-    let word = if late && context.drained_by.is_kubectl() {
+    let problem = if timed_out && context.drained_by.is_kubectl() {
         "allows no further eviction before --timeout ends the drain"
-    } else if late {
+    } else if timed_out {
         "allows no further eviction before the time limit ends the drain"
-    } else if never {
+    } else if never_allows {
         "never allows an eviction"
     } else if entry.initial.too_many_disrupted {
         "may reject evictions, as its status lists too many disrupted pods"
@@ -138,25 +146,25 @@ fn blocking_budget_finding(
         .controllers
         .iter()
         .find_map(|controller| trace.model.controllers[*controller].never_ready.as_ref());
-    let now = end.allowances[index];
-    let then = if now == entry.initial { "" } else { "by then " };
-    let mut evidence = vec![match now.desired {
-        0 => format!("{}: it allows {} disruptions", format_threshold(budget), now.allowed),
+    let allowance = end.allowances[index];
+    let then = if allowance == entry.initial { "" } else { "by then " };
+    let mut evidence = vec![match allowance.desired {
+        0 => format!("{}: it allows {} disruptions", format_threshold(budget), allowance.allowed),
         desired => format!(
             "{}: {then}{} healthy and {desired} required, so it allows {} disruptions",
             format_threshold(budget),
-            now.healthy,
-            now.allowed
+            allowance.healthy,
+            allowance.allowed
         ),
     }];
     evidence.extend(why_not_refilled(context, end, index));
-    let mut message = format!("PDB {name} ({}) {word}", format_threshold(budget));
-    if let Some(why) = never_ready.filter(|_| !never && !late) {
+    let mut message = format!("PDB {name} ({}) {problem}", format_threshold(budget));
+    if let Some(why) = never_ready.filter(|_| !never_allows && !timed_out) {
         message.push_str(&format!(", as {}", why.reason));
     }
-    let item = about(Code::PdbBlocksDrain, message).with_evidence(evidence);
-    Some(match late {
-        true => item
+    let finding = build_finding(Code::PdbBlocksDrain, message).with_evidence(evidence);
+    Some(match timed_out {
+        true => finding
             .with_consequence(format!(
                 "{} stops. {} with {}",
                 context.drained_by.name(),
@@ -171,9 +179,9 @@ fn blocking_budget_finding(
                     format!("drain {node} with kubectl first, which waits for each replacement")
                 }
             })),
-        false => item
+        false => finding
             .with_consequence(refusal_consequence(context, node, &pods))
-            .with_remedy(blocking_budget_remedy(context, index, never, end, &refused)),
+            .with_remedy(blocking_budget_remedy(context, index, never_allows, end, &rejected)),
     })
 }
 
@@ -187,14 +195,14 @@ fn refusal_consequence(context: &CheckContext<'_>, node: &str, pods: &[String]) 
     )
 }
 
-/// Returns whether the progress of any replacement covered by the PDB matches `is`.
+/// Returns whether the progress of any replacement covered by the PDB matches `predicate`.
 fn has_replacement(
     end: &RunState<'_>,
     budget: &Budget<'_>,
-    is: fn(ReplacementStage) -> bool,
+    predicate: fn(ReplacementStage) -> bool,
 ) -> bool {
     end.replacements.iter().any(|replacement| {
-        budget.controllers.contains(&replacement.controller) && is(replacement.progress)
+        budget.controllers.contains(&replacement.controller) && predicate(replacement.progress)
     })
 }
 
@@ -270,19 +278,21 @@ fn relax_budget_remedy(
     context: &CheckContext<'_>,
     index: BudgetId,
     end: &RunState<'_>,
-    refused: &[CandidateId],
+    rejected: &[CandidateId],
 ) -> Remedy {
     let model = &context.trace.model;
     let budget = model.budgets[index].budget;
     let meta = &budget.metadata;
     let replaced = |pod: &CandidateId| model.controller_of(*pod).is_some_and(|it| it.becomes_ready);
-    let waits = end.replacements.iter().any(|replacement| {
+    let has_unplaced_replacement = end.replacements.iter().any(|replacement| {
         let placed =
             matches!(replacement.progress, ReplacementStage::Placed { crashes: false, .. });
         model.budgets[index].controllers.contains(&replacement.controller) && !placed
     });
-    let count = if refused.iter().all(replaced) && !waits { 1 } else { refused.len() };
-    let keep = (end.allowances[index].healthy - i64::try_from(count).unwrap_or(i64::MAX)).max(0);
+    let count =
+        if rejected.iter().all(replaced) && !has_unplaced_replacement { 1 } else { rejected.len() };
+    let min_available =
+        (end.allowances[index].healthy - i64::try_from(count).unwrap_or(i64::MAX)).max(0);
     let disruptions = match count {
         1 => "one disruption".to_owned(),
         _ => format!("{count} disruptions"),
@@ -293,20 +303,22 @@ fn relax_budget_remedy(
         "let PDB {} allow {disruptions} during the drain, and restore it \
             afterwards{}:",
         meta.name,
-        gitops_reminder(operators_of::budget_reverted_by(budget))
+        gitops_reminder(operator_catalog::budget_reverted_by(budget))
     ))
-    .with_command(patch(&format!(r#"{{"spec":{{"minAvailable":{keep},"maxUnavailable":null}}}}"#)));
+    .with_command(patch(&format!(
+        r#"{{"spec":{{"minAvailable":{min_available},"maxUnavailable":null}}}}"#
+    )));
     Remedy { undo: Some(patch(&saved.to_string())), ..remedy }
 }
 
-/// Chooses the remedy for a blocking PDB. `never` means that the PDB allows no eviction even when
-/// all of its pods are healthy.
+/// Chooses the remedy for a blocking PDB. `never_allows` means that the PDB allows no eviction
+/// even when all of its pods are healthy.
 fn blocking_budget_remedy(
     context: &CheckContext<'_>,
     index: BudgetId,
-    never: bool,
+    never_allows: bool,
     end: &RunState<'_>,
-    refused: &[CandidateId],
+    rejected: &[CandidateId],
 ) -> Remedy {
     let trace = context.trace;
     let entry = &trace.model.budgets[index];
@@ -317,25 +329,29 @@ fn blocking_budget_remedy(
         .iter()
         .find_map(|candidate| trace.model.candidates[*candidate].workload)
         .map(|workload| &trace.model.workloads[workload]);
-    let held = first_rejected_pod(context, refused);
+    let blocked_pod = first_rejected_pod(context, rejected);
     // A pod cannot terminate without its kubelet, so neither scaling up nor relaxing the PDB helps.
-    if let Some(node) = held.node().filter(|_| !context.snapshot.is_kubelet_responsive(held)) {
+    if let Some(node) =
+        blocked_pod.node().filter(|_| !context.snapshot.is_kubelet_responsive(blocked_pod))
+    {
         return context.unresponsive_node_remedy(node);
     }
     // An operator's own remedy does not help if draining an earlier node used up the PDB.
-    let one_at_a_time = !never && trace.model.nodes.len() > 1;
-    let guard = operators_of::identify_manager(context.snapshot, budget)
-        .filter(|guard| guard.reverts_manual_changes() && !one_at_a_time);
-    if let Some(step) = guard.and_then(|guard| guard.remedy_steps(held).into_iter().next()) {
+    let one_at_a_time = !never_allows && trace.model.nodes.len() > 1;
+    let manager = operator_catalog::identify_manager(context.snapshot, budget)
+        .filter(|manager| manager.reverts_manual_changes() && !one_at_a_time);
+    if let Some(step) =
+        manager.and_then(|manager| manager.remedy_steps(blocked_pod).into_iter().next())
+    {
         return operators::remedy_from_step(context.kubectl, step);
     }
-    let info = operators_of::identify_operator(context.snapshot, held)
+    let info = operator_catalog::identify_operator(context.snapshot, blocked_pod)
         .filter(|info| info.owning_resource.is_some());
     let mut controllers = entry.controllers.iter().map(|index| &trace.model.controllers[*index]);
     let unready = controllers.find_map(|controller| controller.never_ready.as_ref());
     let scale_to = workload.and_then(|workload| Some((&workload.key, workload.desired? + 1)));
     // Scaling up is only advised for an integer `minAvailable`, since a percentage grows with it.
-    let fixed = budget.spec.max_unavailable.is_none()
+    let has_integer_minimum = budget.spec.max_unavailable.is_none()
         && matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)));
     let cordoned = trace
         .model
@@ -345,10 +361,14 @@ fn blocking_budget_remedy(
         .find(|node| !trace.model.nodes.contains(node))
         .map(|node| trace.model.placement.node(node).name());
     match scale_to {
-        _ if never && fixed && info.is_some() => info
+        _ if never_allows && has_integer_minimum && info.is_some() => info
             .and_then(|info| operators::add_replica_remedy(context.kubectl, &info))
             .unwrap_or_default(),
-        Some((key, replicas)) if never && fixed && tolerates_extra_pod(context, key, replicas) => {
+        Some((key, replicas))
+            if never_allows
+                && has_integer_minimum
+                && tolerates_extra_pod(context, key, replicas) =>
+        {
             let room = if has_room_for_extra_pod(context, entry) {
                 ""
             } else {
@@ -361,7 +381,7 @@ fn blocking_budget_remedy(
                 &format!("run {replicas} replicas of {}{room}", key.name),
             )
         }
-        _ if never => relax_budget_remedy(context, index, end, refused),
+        _ if never_allows => relax_budget_remedy(context, index, end, rejected),
         _ if cordoned.is_some() => {
             Remedy::new("uncordon the other node first, and wait until the Pending pods are Ready")
                 .with_command(cordoned.map(|node| context.kubectl.uncordon([node])))
@@ -370,7 +390,7 @@ fn blocking_budget_remedy(
         // Relaxing the PDB would lose one Ready pod per eviction, so repair the cause instead.
         _ if let Some(why) = unready => context.repair_remedy(why),
         _ if entry.others.iter().all(|pod| pod.healthy) => {
-            relax_budget_remedy(context, index, end, refused)
+            relax_budget_remedy(context, index, end, rejected)
         }
         _ => fix_unready_pods_remedy(entry, workload)
             .with_command(context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"])),
@@ -393,8 +413,8 @@ fn unready_pod_names(budget: &Budget<'_>) -> Vec<String> {
     budget.others.iter().filter(|pod| !pod.healthy).map(|pod| pod.name.to_owned()).collect()
 }
 
-fn first_rejected_pod<'a>(context: &CheckContext<'a>, refused: &[CandidateId]) -> &'a Pod {
-    context.trace.model.candidates[refused[0]].pod
+fn first_rejected_pod<'a>(context: &CheckContext<'a>, rejected: &[CandidateId]) -> &'a Pod {
+    context.trace.model.candidates[rejected[0]].pod
 }
 
 /// Returns whether a remaining node can fit one more pod of a workload that the PDB covers.
@@ -422,7 +442,7 @@ fn check_overlapping_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
             groups.entry(candidate.budgets.clone()).or_default().push(index);
         }
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (budgets, candidates) in groups {
         let failed = trace.frequency(|end| {
             candidates.iter().any(|candidate| matches!(end.fates[*candidate], PodFate::Failed(_)))
@@ -439,7 +459,7 @@ fn check_overlapping_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
         let pods = trace.model.names_of(&candidates);
         let first = &trace.model.candidates[candidates[0]];
         let (namespace, node) = (&first.pod.metadata.namespace, trace.model.node_of(first));
-        found.push(
+        findings.push(
             budgets::overlap_finding(
                 context.snapshot,
                 context.kubectl,
@@ -452,7 +472,7 @@ fn check_overlapping_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
             .on_node(node),
         );
     }
-    found
+    findings
 }
 
 /// Reports PDBs whose status lags behind their spec.
@@ -488,7 +508,7 @@ fn check_bypassed_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
     else {
         return Vec::new();
     };
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (index, entry) in trace.model.budgets.with_ids() {
         let pods: Vec<&str> = entry
             .candidates
@@ -501,16 +521,16 @@ fn check_bypassed_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
             .map(|candidate| candidate.pod.metadata.name.as_str())
             .collect();
         let allowed = usize::try_from(start.allowances[index].allowed).unwrap_or(0);
-        let answer = eviction::respond(true, &[(entry.budget, start.allowances[index])]);
+        let response = eviction::respond(true, &[(entry.budget, start.allowances[index])]);
         if entry.unread
-            || (pods.len() <= allowed && answer == EvictionResponse::AcceptedUsingBudget)
+            || (pods.len() <= allowed && response == EvictionResponse::AcceptedUsingBudget)
             || pods.is_empty()
         {
             continue;
         }
         let meta = &entry.budget.metadata;
         let names: Vec<String> = pods.iter().map(|pod| (*pod).to_owned()).collect();
-        let item = budget_finding(
+        let finding = budget_finding(
             entry.budget,
             Code::EvictionBypassesBudget,
             Severity::AtRisk,
@@ -527,9 +547,9 @@ fn check_bypassed_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
         )])
         .with_consequence("the PDB is violated until the replacements are Ready")
         .with_remedy(Remedy::new("leave out --disable-eviction, so that kubectl respects PDBs"));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 fn tolerates_extra_pod(context: &CheckContext<'_>, key: &WorkloadKey, replicas: i64) -> bool {

@@ -36,26 +36,26 @@ pub(super) fn workload_issues(
         replacement_frequency(trace, index, |_, replacement| {
             replacement_crashes(trace, replacement, false)
         })
-        .map(|outcomes| port_collision_issue(context, index, entry, outcomes)),
+        .map(|frequency| port_collision_issue(context, index, entry, frequency)),
         replacement_frequency(trace, index, |_, replacement| {
             replacement_crashes(trace, replacement, true)
         })
-        .map(|outcomes| not_running_issue(context, index, entry, outcomes)),
+        .map(|frequency| not_running_issue(context, index, entry, frequency)),
         preemption::preemption_issue(context, index, entry),
         replacement_frequency(trace, index, |_, replacement| replacement.progress.is_waiting())
-            .map(|outcomes| pending_issue(context, index, entry, outcomes)),
+            .map(|frequency| pending_issue(context, index, entry, frequency)),
         replacement_frequency(trace, index, |_, replacement| {
             replacement.progress == ReplacementStage::NotCreated
         })
-        .map(|outcomes| not_created_issue(context, index, entry, outcomes)),
+        .map(|frequency| not_created_issue(context, index, entry, frequency)),
         replacement_frequency(trace, index, |end, replacement| {
             trace.is_on_drained_node(replacement) && end.is_ready(&trace.model, replacement)
         })
-        .map(|outcomes| returns_to_node_issue(context, index, entry, outcomes)),
+        .map(|frequency| returns_to_node_issue(context, index, entry, frequency)),
         replacement_frequency(trace, index, |_, replacement| {
             replacement.progress == ReplacementStage::Gated
         })
-        .map(|outcomes| scheduling_gate_issue(context, index, entry, outcomes)),
+        .map(|frequency| scheduling_gate_issue(context, index, entry, frequency)),
         gate_controller_issue(context, index, entry),
         no_standby_issue(context, index, entry, leaders),
         no_ready_pod_issue(context, index, entry),
@@ -65,21 +65,22 @@ pub(super) fn workload_issues(
     all.into_iter().flatten().collect()
 }
 
-/// Returns how often a replacement of the workload satisfies `so` in a final state, or `None` if it
-/// never does.
+/// Returns how often a replacement of the workload satisfies `predicate` in a final state, or
+/// `None` if it never does.
 fn replacement_frequency<'a>(
     trace: &Trace<'a>,
     workload: WorkloadId,
-    so: impl Fn(&RunState<'a>, &SimulatedPod) -> bool,
+    predicate: impl Fn(&RunState<'a>, &SimulatedPod) -> bool,
 ) -> Option<Frequency> {
     unless_never(trace.frequency(|end| {
         let mut replacements = end.replacements_of(workload);
-        replacements.any(|(_, replacement)| replacement.replaces.is_some() && so(end, replacement))
+        replacements
+            .any(|(_, replacement)| replacement.replaces.is_some() && predicate(end, replacement))
     }))
 }
 
-fn unless_never(outcomes: Frequency) -> Option<Frequency> {
-    (outcomes != Frequency::Never).then_some(outcomes)
+fn unless_never(frequency: Frequency) -> Option<Frequency> {
+    (frequency != Frequency::Never).then_some(frequency)
 }
 
 /// Returns whether a scheduled replacement fails to run: because of an obstacle on its node if
@@ -106,7 +107,7 @@ fn returns_to_node_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
     let model = &context.trace.model;
     let (why, fact, remedy) = if model.controllers_of(index).any(Controller::sets_node_name) {
@@ -130,10 +131,10 @@ fn returns_to_node_issue(
                 .with_values_key(tolerations_values_key(context, entry)),
         )
     };
-    let starts = if outcomes == Frequency::Always { "starts" } else { "may start" };
+    let starts = if frequency == Frequency::Always { "starts" } else { "may start" };
     WorkloadIssue {
         code: Code::ReplacementReturns,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::AtRisk,
         message: format!(
             "{} {starts} on the drained node again, as {why}. It then stops with the machine",
@@ -149,27 +150,27 @@ fn scheduling_gate_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
-    let foreign = non_kueue_gate(context.trace, index);
+    let foreign_gate = non_kueue_gate(context.trace, index);
     WorkloadIssue {
         code: Code::ReplacementGated,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::Info,
-        message: match foreign {
+        message: match foreign_gate {
             Some(_) => {
-                describe_loss(context.trace, index, entry, outcomes, "stays SchedulingGated")
+                describe_loss(context.trace, index, entry, frequency, "stays SchedulingGated")
             }
             None => describe_pending_loss(
                 context.trace,
                 index,
                 entry,
-                outcomes,
+                frequency,
                 "until Kueue admits its replacement",
             ),
         },
         evidence: vec!["its pods have a scheduling gate".to_owned()],
-        remedy: match foreign {
+        remedy: match foreign_gate {
             Some(gate) => Remedy::new(format!(
                 "find out which controller removes gate {gate}, and whether it runs"
             ))
@@ -189,7 +190,7 @@ fn gate_controller_issue(
     entry: &Workload<'_>,
 ) -> Option<WorkloadIssue> {
     let (trace, model) = (context.trace, &context.trace.model);
-    let outcomes = replacement_frequency(trace, index, |end, it| {
+    let frequency = replacement_frequency(trace, index, |end, it| {
         end.unavailable_gate_controller(model, it).is_some()
     })?;
     let setter = trace.final_states.iter().find_map(|end| {
@@ -198,13 +199,13 @@ fn gate_controller_issue(
     let name = &setter.name;
     Some(WorkloadIssue {
         code: Code::ReplicaNeverReady,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::Info,
         message: describe_loss(
             trace,
             index,
             entry,
-            outcomes,
+            frequency,
             &format!("is not Ready while {name} is down"),
         ),
         evidence: vec![format!("its readiness gate needs {name}, which the drain evicts too")],
@@ -219,18 +220,19 @@ fn no_standby_issue(
     entry: &Workload<'_>,
     leaders: &[DrainedLeader],
 ) -> Option<WorkloadIssue> {
-    let alone: Vec<&DrainedLeader> = leaders
+    let without_standby: Vec<&DrainedLeader> = leaders
         .iter()
         .filter(|leader| {
             leader.row.successors.is_empty()
                 && context.trace.model.candidates[leader.candidate].workload == Some(index)
         })
         .collect();
-    alone.first()?;
-    let leases: Vec<String> = alone.iter().map(|leader| leader.row.lease.clone()).collect();
+    without_standby.first()?;
+    let leases: Vec<String> =
+        without_standby.iter().map(|leader| leader.row.lease.clone()).collect();
     Some(WorkloadIssue {
         code: Code::LeaderWithoutStandby,
-        frequency: if alone.iter().all(|leader| leader.certainty == Certainty::Certain) {
+        frequency: if without_standby.iter().all(|leader| leader.certainty == Certainty::Certain) {
             Frequency::Always
         } else {
             Frequency::Sometimes
@@ -241,7 +243,7 @@ fn no_standby_issue(
             entry.key.name,
             join_names(&leases)
         ),
-        evidence: alone
+        evidence: without_standby
             .iter()
             .map(|leader| format!("{} holds lease {}", leader.row.holder, leader.row.lease))
             .collect(),
@@ -286,8 +288,8 @@ fn no_ready_pod_issue(
 
 /// Returns whether the workload's pods are known to be recreated.
 fn is_recreated(trace: &Trace<'_>, workload: WorkloadId) -> bool {
-    let mut its = trace.model.controllers_of(workload).peekable();
-    its.peek().is_some() && its.all(|controller| !controller.replacement_unknown)
+    let mut controllers = trace.model.controllers_of(workload).peekable();
+    controllers.peek().is_some() && controllers.all(|controller| !controller.replacement_unknown)
 }
 
 fn why_no_ready_pod(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
@@ -318,14 +320,14 @@ fn untried_template_issue(
                 && !end.becomes_ready(&trace.model, replacement.controller)
         })
     });
-    let outcomes = unless_never(untried)?;
+    let frequency = unless_never(untried)?;
     let why = match context.snapshot.is_inferred(Kind::StatefulSet, &key.namespace, &key.name) {
         true => "its newer revision has no Ready pod",
         false => "no pod has run its new template yet",
     };
     Some(WorkloadIssue {
         code: Code::ReplicaNeverReady,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::AtRisk,
         message: format!("the replacement of {} may not become Ready: {why}", key.name),
         evidence: vec!["a StatefulSet's pod that is deleted takes part in its rollout".to_owned()],

@@ -25,7 +25,7 @@ fn check_denied_evictions(context: &CheckContext<'_>) -> Vec<Finding> {
             groups.entry((denied.status, &denied.message)).or_default().push(index);
         }
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for ((status, message), pods) in groups {
         let first = &trace.model.candidates[pods[0]];
         let refused = trace.frequency(|end| {
@@ -48,7 +48,7 @@ fn check_denied_evictions(context: &CheckContext<'_>) -> Vec<Finding> {
         };
         let names = trace.model.names_of(&pods);
         let node = trace.model.node_of(first);
-        let item = new_finding(
+        let finding = new_finding(
             Code::WebhookBlocksEviction,
             severity,
             certainty,
@@ -73,7 +73,7 @@ fn check_denied_evictions(context: &CheckContext<'_>) -> Vec<Finding> {
             "do what the message asks for, or exempt these pods from the policy that \
                 rejects them",
         ));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

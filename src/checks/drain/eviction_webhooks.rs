@@ -25,7 +25,7 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
             groups.entry(hook).or_default().push(index);
         }
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (hook, pods) in groups {
         if trace.final_states.iter().all(|end| pods.iter().all(|pod| !trace.is_stuck(end, *pod))) {
             continue;
@@ -33,7 +33,7 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
         let configured = &trace.model.webhooks[hook].configured;
         let names = trace.model.names_of(&pods);
         let node = trace.model.node_of(&trace.model.candidates[pods[0]]);
-        let item = new_finding(
+        let finding = new_finding(
             Code::WebhookBlocksEviction,
             Severity::AtRisk,
             Certainty::Possible,
@@ -68,7 +68,7 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
                 "--timeout=20s",
             ])),
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

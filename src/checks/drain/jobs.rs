@@ -93,18 +93,18 @@ fn interrupted_job_finding(
 }
 
 /// Returns how often losing `pods` fails the Job or one of its indexes, when the losses are counted
-/// as `judgement` specifies.
+/// as `effect` specifies.
 fn failure_frequency(
     trace: &Trace<'_>,
     job: &Job,
     pods: &[CandidateId],
-    judgement: FailureEffect,
+    effect: FailureEffect,
 ) -> Frequency {
     trace.frequency(|end| {
         let lost = || pods.iter().filter(|pod| !end.fates[**pod].is_in_place());
-        job::loss_fails_job(job, judgement, saturating_i64(lost().count()))
+        job::loss_fails_job(job, effect, saturating_i64(lost().count()))
             || lost()
-                .any(|pod| job::loss_fails_index(job, trace.model.candidates[*pod].pod, judgement))
+                .any(|pod| job::loss_fails_index(job, trace.model.candidates[*pod].pod, effect))
     })
 }
 
@@ -113,11 +113,11 @@ fn describe_interruption(
     job: &Job,
     names: &str,
     fails: Frequency,
-    why_none: Option<&String>,
+    why_not_replaced: Option<&String>,
     ignored: bool,
 ) -> (String, String) {
     let name = &job.metadata.name;
-    match (fails, why_none) {
+    match (fails, why_not_replaced) {
         (Frequency::Never, Some(why)) => (
             format!("Job {name} loses {} and creates no replacement: {why}", names),
             "the work of this pod is not repeated".to_owned(),

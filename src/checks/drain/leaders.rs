@@ -30,7 +30,7 @@ pub struct DrainedLeader {
 }
 
 struct ElectionParameters {
-    form: HolderFormat,
+    holder_format: HolderFormat,
     released: bool,
     duration: i64,
     retry: i64,
@@ -51,8 +51,8 @@ pub fn drained_leaders(context: &CheckContext<'_>) -> Vec<DrainedLeader> {
 /// Returns the Lease's holder if the drain may stop it.
 fn drained_leader<'a>(context: &CheckContext<'a>, lease: &'a Lease) -> Option<DrainedLeader> {
     let trace = context.trace;
-    let rule = election_parameters(context, lease);
-    let holders = possible_holders(context, lease, &rule);
+    let election = election_parameters(context, lease);
+    let holders = possible_holders(context, lease, &election);
     let removed =
         |index: &CandidateId| trace.model.is_removal_requested(&trace.model.candidates[*index]);
     let indices: Vec<Option<CandidateId>> =
@@ -73,9 +73,9 @@ fn drained_leader<'a>(context: &CheckContext<'a>, lease: &'a Lease) -> Option<Dr
                 .workload
                 .map(|workload| successor_names(context, workload))
                 .unwrap_or_default(),
-            gap_seconds: match rule.released {
-                true => [0, seconds(rule.retry)],
-                false => [seconds(rule.duration), seconds(rule.duration + rule.retry)],
+            gap_seconds: match election.released {
+                true => [0, seconds(election.retry)],
+                false => [seconds(election.duration), seconds(election.duration + election.retry)],
             },
         },
         candidate: first,
@@ -90,17 +90,19 @@ fn drained_leader<'a>(context: &CheckContext<'a>, lease: &'a Lease) -> Option<Dr
 fn possible_holders<'a>(
     context: &CheckContext<'a>,
     lease: &'a Lease,
-    rule: &ElectionParameters,
+    election: &ElectionParameters,
 ) -> Vec<&'a Pod> {
-    let here = |pod: &Pod| pod.metadata.namespace == lease.metadata.namespace;
+    let in_lease_namespace = |pod: &Pod| pod.metadata.namespace == lease.metadata.namespace;
     let mut candidates = context.trace.model.candidates.iter();
-    if rule.component.is_none() && !candidates.any(|candidate| here(candidate.pod)) {
+    if election.component.is_none()
+        && !candidates.any(|candidate| in_lease_namespace(candidate.pod))
+    {
         return Vec::new();
     }
-    let may_lead = |pod: &Pod| may_join_election(context, lease, rule, pod);
-    match leases::resolve_holder(context.snapshot, lease, rule.form, &may_lead) {
+    let may_lead = |pod: &Pod| may_join_election(context, lease, election, pod);
+    match leases::resolve_holder(context.snapshot, lease, election.holder_format, &may_lead) {
         Holder::Pod(pod) | Holder::Node(_, Some(pod)) => vec![pod],
-        Holder::Node(node, None) if rule.component.is_some() => {
+        Holder::Node(node, None) if election.component.is_some() => {
             leases::candidates_on_node(context.snapshot, lease, node, &may_lead).collect()
         }
         Holder::Node(_, None) | Holder::Released | Holder::Unmatched(_) | Holder::Unknown(_) => {
@@ -113,10 +115,10 @@ fn possible_holders<'a>(
 fn may_join_election(
     context: &CheckContext<'_>,
     lease: &Lease,
-    rule: &ElectionParameters,
+    election: &ElectionParameters,
     pod: &Pod,
 ) -> bool {
-    match &rule.component {
+    match &election.component {
         Some(key) => workloads::workload_key(context.snapshot, pod).as_ref() == Some(key),
         None => pod.metadata.namespace == lease.metadata.namespace,
     }
@@ -164,13 +166,13 @@ fn election_parameters(context: &CheckContext<'_>, lease: &Lease) -> ElectionPar
                 namespace: deployment.metadata.namespace.to_string(),
                 name: deployment.metadata.name.clone(),
             }),
-            form: election.holder,
+            holder_format: election.holder,
             released: election.released_on_exit,
             duration: election.duration_seconds,
             retry: election.retry_seconds,
         },
         None => ElectionParameters {
-            form: HolderFormat::Unknown,
+            holder_format: HolderFormat::Unknown,
             released: false,
             duration: lease.spec.lease_duration_seconds,
             retry: 2,
@@ -191,7 +193,8 @@ fn check_leader_moves(context: &CheckContext<'_>) -> Vec<Finding> {
                 context.trace.model.node_of(&context.trace.model.candidates[leader.candidate]);
             let pods = context.snapshot.pods.loaded_in_namespace(&row.namespace);
             let takes_over = |pod: &&Pod| row.successors.contains(&pod.metadata.name);
-            let next: BTreeSet<&str> = pods.filter(takes_over).filter_map(Pod::node).collect();
+            let successor_nodes: BTreeSet<&str> =
+                pods.filter(takes_over).filter_map(Pod::node).collect();
             new_finding(
                 Code::LeaderMoves,
                 Severity::Info,
@@ -201,7 +204,7 @@ fn check_leader_moves(context: &CheckContext<'_>) -> Vec<Finding> {
                     "leader election {} {} from {node} to {} within {longest} s",
                     row.lease,
                     if *certainty == Certainty::Certain { "moves" } else { "may move" },
-                    Vec::from_iter(next).join(" or ")
+                    Vec::from_iter(successor_nodes).join(" or ")
                 ),
             )
             .on_node(node)

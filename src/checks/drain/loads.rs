@@ -50,24 +50,24 @@ pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
 /// Returns the bounds of each node's requests in the runs that `end` stands for.
 fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Vec<CountRange> {
     let usages = Vec::from_iter(end.placement.nodes().map(|node| node.usage(resource)));
-    let mut spans =
+    let mut ranges =
         Vec::from_iter(usages.iter().map(|(used, _)| CountRange { least: *used, most: *used }));
     for replacement in end.replacements.iter().filter(|it| it.nodes.len() > 1) {
         let ReplacementStage::Placed { node: picked, .. } = replacement.progress else { continue };
         let amount = replacement_request(trace, replacement, resource);
         for node in replacement.nodes.iter() {
-            let Some(span) = spans.get_mut(usize::from(node)) else { continue };
+            let Some(range) = ranges.get_mut(usize::from(node)) else { continue };
             match node == picked {
-                true => span.least = span.least.saturating_sub(amount),
-                false => span.most = span.most.saturating_add(amount),
+                true => range.least = range.least.saturating_sub(amount),
+                false => range.most = range.most.saturating_add(amount),
             }
         }
     }
     // The scheduler does not overcommit a node.
-    for (span, (used, allocatable)) in spans.iter_mut().zip(usages) {
-        span.most = span.most.min(allocatable.max(used));
+    for (range, (used, allocatable)) in ranges.iter_mut().zip(usages) {
+        range.most = range.most.min(allocatable.max(used));
     }
-    spans
+    ranges
 }
 
 fn replacement_request(trace: &Trace<'_>, replacement: &SimulatedPod, resource: &str) -> i64 {
@@ -79,15 +79,15 @@ fn replacement_request(trace: &Trace<'_>, replacement: &SimulatedPod, resource: 
     }
 }
 
-fn percent(used: i64, all: i64) -> i64 {
-    if all > 0 { used.saturating_mul(100) / all } else { 0 }
+fn percent(used: i64, total: i64) -> i64 {
+    if total > 0 { used.saturating_mul(100) / total } else { 0 }
 }
 
 /// Returns the percentage of a resource that is requested across all nodes.
 fn requested_percent(placement: &Placement<'_>, resource: &str) -> i64 {
     let usages = placement.nodes().map(|node| node.usage(resource));
-    let (used, all) = usages.fold((0, 0), |sum: (i64, i64), (used, all)| {
-        (sum.0.saturating_add(used), sum.1.saturating_add(all))
+    let (used, total) = usages.fold((0, 0), |sum: (i64, i64), (used, total)| {
+        (sum.0.saturating_add(used), sum.1.saturating_add(total))
     });
-    percent(used, all)
+    percent(used, total)
 }

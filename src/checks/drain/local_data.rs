@@ -32,13 +32,13 @@ fn check_local_data(context: &CheckContext<'_>) -> Vec<Finding> {
             continue;
         }
         let key = candidate.workload.map(|workload| &model.workloads[workload].key);
-        let about = key
+        let object = key
             .map_or_else(|| pod_ref(candidate), |it| object_ref(&it.kind, &it.namespace, &it.name));
-        groups.entry(about).or_default().extend(volumes.into_iter().map(|it| (candidate, it)));
+        groups.entry(object).or_default().extend(volumes.into_iter().map(|it| (candidate, it)));
     }
     groups
         .into_iter()
-        .filter_map(|(about, deleted)| costliest_volumes_finding(context, about, &deleted))
+        .filter_map(|(object, deleted)| costliest_volumes_finding(context, object, &deleted))
         .collect()
 }
 
@@ -70,15 +70,16 @@ fn deletion_cost(
 /// Builds the finding for the volumes whose deletion costs most.
 fn costliest_volumes_finding(
     context: &CheckContext<'_>,
-    about: ObjectRef,
+    object: ObjectRef,
     deleted: &[DeletedEmptyDir<'_, '_>],
 ) -> Option<Finding> {
-    let most = deleted.iter().map(|it| deletion_cost(context, it)).max()?;
-    let worst = Vec::from_iter(deleted.iter().filter(|it| deletion_cost(context, it) == most));
+    let highest_cost = deleted.iter().map(|it| deletion_cost(context, it)).max()?;
+    let worst =
+        Vec::from_iter(deleted.iter().filter(|it| deletion_cost(context, it) == highest_cost));
     let (first, ClassifiedEmptyDir { name, path, .. }) = worst.first()?;
     let pods = join_names(&dedup_names(worst.iter().map(|(it, _)| it.pod.metadata.name.clone())));
     let path = path.unwrap_or(name);
-    let message = match most {
+    let message = match highest_cost {
         DeletionCost::Data => format!("the data of {pods} in {path} is deleted"),
         DeletionCost::Resync => {
             format!("the data of {pods} in {path} is copied again from a replica")
@@ -90,17 +91,18 @@ fn costliest_volumes_finding(
             format!("emptyDir {volumes} of {pods} is deleted")
         }
     };
-    let severity = if most == DeletionCost::Data { Severity::AtRisk } else { Severity::Info };
-    let item = new_finding(Code::LocalData, severity, Certainty::Certain, about, message)
+    let severity =
+        if highest_cost == DeletionCost::Data { Severity::AtRisk } else { Severity::Info };
+    let finding = new_finding(Code::LocalData, severity, Certainty::Certain, object, message)
         .on_node(context.trace.model.node_of(first));
-    Some(match most {
-        DeletionCost::Data => item
+    Some(match highest_cost {
+        DeletionCost::Data => finding
             .with_fact(format!("volume {name} is an emptyDir"))
             .with_consequence("its replacement starts with an empty data directory")
             .with_remedy(Remedy::no_fix(format!(
                 "back up {path} if you need the data, or move it to a PersistentVolumeClaim"
             ))),
-        DeletionCost::Resync => item
+        DeletionCost::Resync => finding
             .with_fact(format!("volume {name} is an emptyDir, and another replica stays Ready"))
             .with_consequence("the data exists one time less until the replacement has caught up")
             .with_remedy(Remedy::new(
@@ -108,7 +110,8 @@ fn costliest_volumes_finding(
             )),
         DeletionCost::Scratch | DeletionCost::Unknown => {
             let names = dedup_names(deleted.iter().map(|(_, volume)| volume.name.to_owned()));
-            item.with_fact(format!("volumes: {}", names.join(", ")))
+            finding
+                .with_fact(format!("volumes: {}", names.join(", ")))
                 .with_consequence("the data is deleted with the pod")
                 .with_remedy(Remedy::no_fix(
                     "nothing, unless you need the data: --delete-emptydir-data=false makes \
@@ -120,11 +123,11 @@ fn costliest_volumes_finding(
 
 /// Drops repeated names, and keeps the order.
 fn dedup_names(names: impl Iterator<Item = String>) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut unique = Vec::new();
     for name in names {
-        if !found.contains(&name) {
-            found.push(name);
+        if !unique.contains(&name) {
+            unique.push(name);
         }
     }
-    found
+    unique
 }

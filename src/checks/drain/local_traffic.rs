@@ -39,17 +39,20 @@ fn dropped_traffic_finding(context: &CheckContext<'_>, backend: &Backend<'_>) ->
             load balancer notices",
         backend.name
     );
-    let about = object_ref("Service", &backend.namespace, &backend.name);
-    let item =
-        new_finding(Code::LocalTrafficDropped, Severity::Info, Certainty::Possible, about, message)
-            .on_node(first)
-            .with_fact(format!("no pod of the Service stays on {nodes}"))
-            .with_consequence(
-                "requests to a node without a pod are dropped, not forwarded to another node",
-            )
-            .with_remedy(Remedy::new(format!(
-                "take {nodes} out of the load balancer first, unless a preStop hook keeps the pods \
+    let object = object_ref("Service", &backend.namespace, &backend.name);
+    let finding = new_finding(
+        Code::LocalTrafficDropped,
+        Severity::Info,
+        Certainty::Possible,
+        object,
+        message,
+    )
+    .on_node(first)
+    .with_fact(format!("no pod of the Service stays on {nodes}"))
+    .with_consequence("requests to a node without a pod are dropped, not forwarded to another node")
+    .with_remedy(Remedy::new(format!(
+        "take {nodes} out of the load balancer first, unless a preStop hook keeps the pods \
                 serving until its health check fails"
-            )));
-    Some(item)
+    )));
+    Some(finding)
 }

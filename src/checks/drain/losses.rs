@@ -15,17 +15,18 @@ use super::{CheckContext, leaders, outages};
 pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
     let (trace, leaders) = (context.trace, leaders::drained_leaders(context));
     let model = &trace.model;
-    let mut found = Vec::new();
+    let mut losses = Vec::new();
     for (index, entry) in model.workloads.with_ids() {
         let mut controllers = model.controllers_of(index);
-        let ends = |owner: &Owner<'_>| matches!(owner, Owner::Job(_) | Owner::DaemonSet(_));
-        let goes = |candidate: &CandidateId| {
+        let is_job_or_daemon_set =
+            |owner: &Owner<'_>| matches!(owner, Owner::Job(_) | Owner::DaemonSet(_));
+        let may_be_removed = |candidate: &CandidateId| {
             trace.final_states.iter().any(|end| !end.fates[*candidate].is_in_place())
         };
         if !entry.fully_read
             || entry.ready_before == 0
-            || controllers.any(|controller| ends(&controller.owner))
-            || !entry.members.iter().any(goes)
+            || controllers.any(|controller| is_job_or_daemon_set(&controller.owner))
+            || !entry.members.iter().any(may_be_removed)
         {
             continue;
         }
@@ -36,11 +37,15 @@ pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             .map(|end| end.workload_lows[index].possible)
             .min()
             .unwrap_or(0);
-        let wanted = entry.desired.unwrap_or(entry.ready_before);
+        let desired = entry.desired.unwrap_or(entry.ready_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
-        let few = entry.ready_before < wanted && 2 * lowest <= wanted;
+        let may_lose_majority = entry.ready_before < desired && 2 * lowest <= desired;
         let quorum_loss = super::quorum::quorum_loss_certainty(trace, index);
-        if lowest > 0 && after.least >= entry.ready_before && !few && quorum_loss.is_none() {
+        if lowest > 0
+            && after.least >= entry.ready_before
+            && !may_lose_majority
+            && quorum_loss.is_none()
+        {
             continue;
         }
         let mut loss = WorkloadLoss {
@@ -50,7 +55,7 @@ pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             role: entry.role.map(str::to_owned),
             quorum_loss,
             before: entry.ready_before,
-            desired: wanted,
+            desired,
             lowest,
             always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),
             downtime_seconds: None,
@@ -65,9 +70,9 @@ pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
                 .map(ServingComponent::describe_outage),
         };
         loss.downtime_seconds = outages::estimate_downtime(context, index, &loss, &leaders);
-        found.push(loss);
+        losses.push(loss);
     }
-    found.sort_by(|a, b| {
+    losses.sort_by(|a, b| {
         (a.after.least, a.after.most, a.lowest, &a.namespace, &a.name).cmp(&(
             b.after.least,
             b.after.most,
@@ -76,7 +81,7 @@ pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             &b.name,
         ))
     });
-    found
+    losses
 }
 
 fn waits_for_kueue(trace: &Trace<'_>, workload: WorkloadId) -> bool {
@@ -102,17 +107,20 @@ fn ready_bounds_per_uncordon(
     if count_running(trace, end, workload, true) >= entry.ready_before {
         return vec![entry.ready_before];
     }
-    let ending = entry.members.iter().filter(|pod| end.fates[**pod].is_terminating());
-    let may_be_replaced =
-        saturating_i64(ending.filter(|id| trace.model.candidates[**id].pod.is_ready()).count());
-    let sure = count_not_evicted(trace, end, workload, true);
+    let terminating = entry.members.iter().filter(|pod| end.fates[**pod].is_terminating());
+    let may_be_replaced = saturating_i64(
+        terminating.filter(|id| trace.model.candidates[**id].pod.is_ready()).count(),
+    );
+    let not_evicted = count_not_evicted(trace, end, workload, true);
     let mut ready = Vec::new();
-    for way in trace.after_uncordon(end) {
-        let replacements = || end.replacements_of(workload).map(|(id, _)| way.replacements[id]);
-        let back = sure + saturating_i64(replacements().filter(|after| after.ready).count());
+    for uncordoned in trace.after_uncordon(end) {
+        let replacements =
+            || end.replacements_of(workload).map(|(id, _)| uncordoned.replacements[id]);
+        let recovered =
+            not_evicted + saturating_i64(replacements().filter(|after| after.ready).count());
         let gated = saturating_i64(replacements().filter(|after| after.gated).count());
-        let both = [back, back + gated + may_be_replaced];
-        ready.extend(both.map(|ready| entry.ready_before.min(ready)));
+        let bounds = [recovered, recovered + gated + may_be_replaced];
+        ready.extend(bounds.map(|ready| entry.ready_before.min(ready)));
     }
     ready
 }
@@ -120,10 +128,10 @@ fn ready_bounds_per_uncordon(
 /// Returns how many replacements of evicted pods cannot be scheduled.
 pub fn pending_pod_count(trace: &Trace<'_>) -> CountRange {
     let pending = trace.final_states.iter().map(|end| {
-        let waits = end.replacements.iter().filter(|replacement| {
+        let waiting = end.replacements.iter().filter(|replacement| {
             replacement.replaces.is_some() && replacement.progress.is_waiting()
         });
-        saturating_i64(waits.count())
+        saturating_i64(waiting.count())
     });
     CountRange::from_values(pending)
 }

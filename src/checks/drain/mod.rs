@@ -120,7 +120,7 @@ impl CheckContext<'_> {
     /// Returns the names of the drained nodes, in drain order.
     fn drained_nodes(&self) -> Vec<&str> {
         let model = &self.trace.model;
-        (0..model.nodes.len()).map(|turn| model.node_name(turn)).collect()
+        (0..model.nodes.len()).map(|position| model.node_name(position)).collect()
     }
 
     /// Builds the `kubectl drain` command line.

@@ -22,9 +22,9 @@ pub(super) const CHECKS: &[DrainCheck] = &[check_evicted_models];
 /// Returns the models on the drained nodes, in drain order.
 pub fn model_rows(context: &CheckContext<'_>) -> Vec<ServedModel> {
     let candidates = context.trace.model.candidates.with_ids();
-    let here =
+    let on_drained_nodes =
         candidates.filter(|(_, candidate)| !candidate.is_victim && !candidate.pod.is_finished());
-    here.filter_map(|(index, candidate)| model_row(context, index, candidate)).collect()
+    on_drained_nodes.filter_map(|(index, candidate)| model_row(context, index, candidate)).collect()
 }
 
 fn model_row(
@@ -33,7 +33,7 @@ fn model_row(
     candidate: &Candidate<'_>,
 ) -> Option<ServedModel> {
     let (snapshot, pod) = (context.snapshot, candidate.pod);
-    let found = models::parse_model_pod(pod)?;
+    let model_pod = models::parse_model_pod(pod)?;
     let node = context.trace.model.node_of(candidate);
     let fate = match (context.may_be_removed(index), candidate.controller) {
         (false, _) => ModelFate::Stays,
@@ -42,7 +42,7 @@ fn model_row(
         (true, Some(_)) => ModelFate::Returns,
     };
     let drained: Vec<&str> = (0..context.trace.model.nodes.len())
-        .map(|turn| context.trace.model.node_name(turn))
+        .map(|position| context.trace.model.node_name(position))
         .collect();
     let spans: BTreeSet<String> = models::instance_peers(snapshot, pod)
         .into_iter()
@@ -51,7 +51,7 @@ fn model_row(
         .map(str::to_owned)
         .collect();
     Some(ServedModel {
-        model: found.model.to_owned(),
+        model: model_pod.model.to_owned(),
         namespace: pod.metadata.namespace.to_string(),
         pod: pod.metadata.name.clone(),
         node: node.to_owned(),
@@ -68,7 +68,7 @@ fn model_row(
 fn check_evicted_models(context: &CheckContext<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
     let rows = model_rows(context);
-    let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn));
+    let nodes = (0..model.nodes.len()).map(|position| model.node_name(position));
     nodes.flat_map(|node| findings_for_node(context, node, &rows)).flatten().collect()
 }
 
@@ -77,14 +77,15 @@ fn findings_for_node(
     node: &str,
     rows: &[ServedModel],
 ) -> [Option<Finding>; 3] {
-    let here = || rows.iter().filter(|row| row.node == node);
-    let returns: Vec<_> = here().filter(|row| row.fate == ModelFate::Returns).collect();
-    let waits: Vec<_> = here().filter(|row| row.fate == ModelFate::Waits).collect();
-    let last: Vec<_> = returns.iter().copied().filter(|row| row.is_only_replica()).collect();
+    let on_node = || rows.iter().filter(|row| row.node == node);
+    let returning: Vec<_> = on_node().filter(|row| row.fate == ModelFate::Returns).collect();
+    let waiting: Vec<_> = on_node().filter(|row| row.fate == ModelFate::Waits).collect();
+    let only_replicas: Vec<_> =
+        returning.iter().copied().filter(|row| row.is_only_replica()).collect();
     [
-        restarted_in_place_finding(context, node, &returns),
-        waits_for_uncordon_finding(context, node, &waits),
-        only_replica_finding(node, &last),
+        restarted_in_place_finding(context, node, &returning),
+        waits_for_uncordon_finding(context, node, &waiting),
+        only_replica_finding(node, &only_replicas),
     ]
 }
 
@@ -97,7 +98,7 @@ fn restarted_in_place_finding(
     let first = rows.first()?;
     let names = join_model_names(rows);
     let them = if rows.len() == 1 { "it" } else { "them" };
-    let mut item = new_finding(
+    let mut finding = new_finding(
         Code::ReplacementReturns,
         Severity::AtRisk,
         Certainty::Certain,
@@ -109,11 +110,12 @@ fn restarted_in_place_finding(
     )
     .on_node(node)
     .with_evidence(rows.iter().map(|row| row.describe()).collect());
-    item.evidence.extend(first.started_again_by.as_ref().map(|worker| {
+    finding.evidence.extend(first.started_again_by.as_ref().map(|worker| {
         format!("{worker} starts {them} within 20 s, past the scheduler and the cordon")
     }));
     Some(
-        item.with_consequence(format!("each reboot of {node} then costs two loads instead of one"))
+        finding
+            .with_consequence(format!("each reboot of {node} then costs two loads instead of one"))
             .with_remedy(skip_models_remedy(context, node)),
     )
 }
@@ -125,10 +127,10 @@ fn waits_for_uncordon_finding(
     rows: &[&ServedModel],
 ) -> Option<Finding> {
     rows.first()?;
-    let alone = rows.iter().any(|row| row.is_only_replica());
-    let item = new_finding(
+    let has_only_replica = rows.iter().any(|row| row.is_only_replica());
+    let finding = new_finding(
         Code::ReplacementPending,
-        if alone { Severity::Unsafe } else { Severity::AtRisk },
+        if has_only_replica { Severity::Unsafe } else { Severity::AtRisk },
         Certainty::Certain,
         object_ref("Node", "", node),
         format!(
@@ -142,7 +144,7 @@ fn waits_for_uncordon_finding(
     .with_fact(format!("GPUStack recreates each with a node selector that only {node} fits"))
     .with_consequence("the model is not loaded until then")
     .with_remedy(skip_models_remedy(context, node));
-    Some(item)
+    Some(finding)
 }
 
 /// Reports models that have no other running replica.
@@ -199,23 +201,24 @@ pub fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
         FilterResult::Refuse(reason) => Some(reason.override_flag()),
         _ => None,
     });
-    let mut wanted: BTreeSet<&str> = refused.collect();
+    let mut override_flags: BTreeSet<&str> = refused.collect();
     let unmanaged = |candidate: &Candidate<'_>| {
         candidate.pod.metadata.controller().is_none()
             && candidate.filter_result == FilterResult::Remove
     };
     if model.flags.force && others().any(unmanaged) {
-        wanted.insert(DrainRefusal::Unmanaged.override_flag());
+        override_flags.insert(DrainRefusal::Unmanaged.override_flag());
     }
-    let forced = wanted.contains(DrainRefusal::Unmanaged.override_flag());
-    flags.extend(wanted.into_iter().map(str::to_owned));
-    let own = context.flag_args.iter().find_map(|word| word.strip_prefix("--pod-selector="));
-    let selector = match own {
-        Some(own) => format!("{own},{}", models::NON_GPUSTACK_SELECTOR),
+    let forced = override_flags.contains(DrainRefusal::Unmanaged.override_flag());
+    flags.extend(override_flags.into_iter().map(str::to_owned));
+    let user_selector =
+        context.flag_args.iter().find_map(|word| word.strip_prefix("--pod-selector="));
+    let selector = match user_selector {
+        Some(user_selector) => format!("{user_selector},{}", models::NON_GPUSTACK_SELECTOR),
         None => models::NON_GPUSTACK_SELECTOR.to_owned(),
     };
     flags.push(format!("--pod-selector={selector}"));
-    let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn).to_owned());
+    let nodes = (0..model.nodes.len()).map(|position| model.node_name(position).to_owned());
     let words = std::iter::once("drain".to_owned()).chain(nodes).chain(flags);
     let lost =
         if forced { ". That deletes other pods without a controller permanently" } else { "" };
@@ -234,28 +237,28 @@ pub fn is_created_by_gpustack(candidate: &Candidate<'_>) -> bool {
 /// Adds reboot findings for the models that are still, or again, on the drained nodes.
 pub fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Reboot {
     let rows = model_rows(context);
-    for turn in 0..context.trace.model.nodes.len() {
-        let node = context.trace.model.node_name(turn);
-        let there = |row: &&ServedModel| {
+    for position in 0..context.trace.model.nodes.len() {
+        let node = context.trace.model.node_name(position);
+        let runs_on_node = |row: &&ServedModel| {
             row.node == node && matches!(row.fate, ModelFate::Stays | ModelFate::Returns)
         };
-        let (alone, others): (Vec<&ServedModel>, Vec<&ServedModel>) =
-            rows.iter().filter(there).partition(|row| row.is_only_replica());
-        for (rows, severity) in [(alone, Severity::AtRisk), (others, Severity::Info)] {
+        let (only_replicas, others): (Vec<&ServedModel>, Vec<&ServedModel>) =
+            rows.iter().filter(runs_on_node).partition(|row| row.is_only_replica());
+        for (rows, severity) in [(only_replicas, Severity::AtRisk), (others, Severity::Info)] {
             let Some(first) = rows.first() else { continue };
-            let goes_on = match (severity, first.replicas_on.as_deref()) {
+            let availability = match (severity, first.replicas_on.as_deref()) {
                 (Severity::AtRisk, _) => {
                     format!("no replica answers until {node} is up and has loaded the model")
                 }
                 (_, Some(nodes)) => format!("{} keeps answering", join_names(nodes)),
                 (_, None) => "whether other replicas run was not read".to_owned(),
             };
-            let item = new_finding(
+            let finding = new_finding(
                 Code::SingleReplica,
                 severity,
                 Certainty::Certain,
                 object_ref("Node", "", node),
-                format!("{} stops on {node}, and {goes_on}", join_model_names(&rows)),
+                format!("{} stops on {node}, and {availability}", join_model_names(&rows)),
             )
             .on_node(node)
             .with_evidence(rows.iter().map(|row| row.describe()).collect())
@@ -264,7 +267,7 @@ pub fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Re
                 None => "no GPUStack worker on the node starts it again".to_owned(),
             })
             .with_remedy(Remedy::new("move it first, by GPUStack's API"));
-            reboot.findings.push(item);
+            reboot.findings.push(finding);
         }
     }
     crate::checks::results::sort_findings(&mut reboot.findings);

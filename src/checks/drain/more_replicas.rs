@@ -47,18 +47,19 @@ pub(super) fn add_budget_remedy(
 ) -> Option<Remedy> {
     let (model, key) = (&context.trace.model, &entry.key);
     let several = entry.ready_before > 1 && !model.flags.disable_eviction;
-    let alone = entry.members.iter().all(|member| model.candidates[*member].budgets.is_empty());
+    let unprotected =
+        entry.members.iter().all(|member| model.candidates[*member].budgets.is_empty());
     // Replicas that share a single-node volume must run together, so a PDB would block forever.
     if !several
-        || !alone
+        || !unprotected
         || shared_single_node_claim(context, entry).is_some()
         || context.snapshot.budgets.in_namespace(&key.namespace).is_err()
     {
         return None;
     }
     let values_key = context.component(&key.kind, &key.namespace, &key.name).and_then(|id| {
-        let keep = u32::try_from(entry.ready_before - 1).ok()?;
-        values::budget_advice(context.install?.values_location()?, id, keep)
+        let min_available = u32::try_from(entry.ready_before - 1).ok()?;
+        values::budget_advice(context.install?.values_location()?, id, min_available)
     });
     let deployment = context
         .snapshot
@@ -167,7 +168,7 @@ fn scale_remedy(
     }
     let deployment = snapshot.deployments.find(&key.namespace, &key.name);
     if deployment
-        .is_some_and(|found| found.metadata.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION))
+        .is_some_and(|it| it.metadata.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION))
     {
         return Remedy::no_fix(
             "drain when a short outage is acceptable. OpenShift's cluster version operator resets its replicas",

@@ -19,30 +19,30 @@ pub(super) const CHECKS: &[DrainCheck] =
 /// Reports nodes that kubectl refuses to drain because of its pod filters.
 fn check_refused_nodes(context: &CheckContext<'_>) -> Vec<Finding> {
     (0..context.trace.model.nodes.len())
-        .flat_map(|turn| refused_node_findings(context, turn))
+        .flat_map(|position| refused_node_findings(context, position))
         .collect()
 }
 
 /// Builds the findings for one refused node. Orphaned DaemonSet pods get a separate finding.
-fn refused_node_findings(context: &CheckContext<'_>, turn: usize) -> Vec<Finding> {
+fn refused_node_findings(context: &CheckContext<'_>, position: usize) -> Vec<Finding> {
     let trace = context.trace;
     let mut reasons: BTreeMap<DrainRefusal, Vec<String>> = BTreeMap::new();
     let mut made_by_gpustack = false;
     for candidate in
-        trace.model.candidates.iter().filter(|candidate| candidate.drain_position == turn)
+        trace.model.candidates.iter().filter(|candidate| candidate.drain_position == position)
     {
         if let FilterResult::Refuse(reason) = candidate.filter_result {
             reasons.entry(reason).or_default().push(pod_name(candidate));
             made_by_gpustack |= models::is_created_by_gpustack(candidate);
         }
     }
-    let reached = trace.frequency(|end| end.node_outcomes.len() > turn);
+    let reached = trace.frequency(|end| end.node_outcomes.len() > position);
     let graded = grade_by_frequency(reached, Severity::Unsafe, Severity::AtRisk);
     let Some((severity, certainty)) = graded.filter(|_| !reasons.is_empty()) else {
         return Vec::new();
     };
-    let node = trace.model.node_name(turn);
-    let says = reasons.iter().map(|(reason, pods)| {
+    let node = trace.model.node_name(position);
+    let sentences = reasons.iter().map(|(reason, pods)| {
         let (one, several) = reason.verb_phrases();
         format!(
             "{} {}",
@@ -52,13 +52,16 @@ fn refused_node_findings(context: &CheckContext<'_>, turn: usize) -> Vec<Finding
     });
     let evidence =
         reasons.iter().map(|(reason, pods)| format!("{}: {}", reason.message(), pods.join(", ")));
-    let who = if context.drained_by.is_kubectl() { "kubectl" } else { "The drain" };
-    let item = new_finding(
+    let drainer = if context.drained_by.is_kubectl() { "kubectl" } else { "The drain" };
+    let finding = new_finding(
         Code::DrainRefused,
         severity,
         certainty,
         object_ref("Node", "", node),
-        format!("{}. {who} evicts nothing from {node}", says.collect::<Vec<_>>().join(". ")),
+        format!(
+            "{}. {drainer} evicts nothing from {node}",
+            sentences.collect::<Vec<_>>().join(". ")
+        ),
     )
     .on_node(node)
     .with_evidence(evidence.collect())
@@ -68,7 +71,7 @@ fn refused_node_findings(context: &CheckContext<'_>, turn: usize) -> Vec<Finding
     ))
     .with_remedy(match made_by_gpustack {
         true => models::skip_models_remedy(context, node),
-        false => add_flags_remedy(context, turn, reasons.keys()),
+        false => add_flags_remedy(context, position, reasons.keys()),
     });
     let orphans = reasons.get(&DrainRefusal::OrphanedDaemonSet).map(|pods| Finding {
         code: Code::OrphanedDaemonSetPod,
@@ -77,15 +80,15 @@ fn refused_node_findings(context: &CheckContext<'_>, turn: usize) -> Vec<Finding
             join_names(pods),
             if pods.len() == 1 { "it" } else { "them" }
         ),
-        ..item.clone()
+        ..finding.clone()
     });
-    orphans.into_iter().chain([item]).collect()
+    orphans.into_iter().chain([finding]).collect()
 }
 
 /// Advises the flags that let the drain proceed, and names the pods that would be lost.
 fn add_flags_remedy<'r>(
     context: &CheckContext<'_>,
-    turn: usize,
+    position: usize,
     reasons: impl Iterator<Item = &'r DrainRefusal>,
 ) -> Remedy {
     let flags: BTreeSet<&str> = reasons.map(|reason| reason.override_flag()).collect();
@@ -94,20 +97,20 @@ fn add_flags_remedy<'r>(
         true => format!("add {flags}"),
         false => format!("configure {} to drain with {flags}", context.drained_by.title),
     };
-    let lost = match permanently_lost_pods(context, turn).as_slice() {
+    let lost = match permanently_lost_pods(context, position).as_slice() {
         [] => String::new(),
         lost => format!(". Nothing recreates {}", join_names(lost)),
     };
-    Remedy::new(match super::operators::explain_harmless_force(context, turn) {
+    Remedy::new(match super::operators::explain_harmless_force(context, position) {
         Some(why) => format!("{add}: {why}"),
         None => format!("{add} if you can lose these pods{lost}"),
     })
 }
 
 /// Returns the unmanaged pods that no known operator recreates.
-fn permanently_lost_pods(context: &CheckContext<'_>, turn: usize) -> Vec<String> {
+fn permanently_lost_pods(context: &CheckContext<'_>, position: usize) -> Vec<String> {
     let unmanaged = context.trace.model.candidates.iter().filter(|candidate| {
-        candidate.drain_position == turn
+        candidate.drain_position == position
             && candidate.filter_result == FilterResult::Refuse(DrainRefusal::Unmanaged)
     });
     let lost = unmanaged.filter(|candidate| {
@@ -120,7 +123,7 @@ fn permanently_lost_pods(context: &CheckContext<'_>, turn: usize) -> Vec<String>
 /// Reports nodes that were cordoned before the drain.
 fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for index in trace.model.placement.initially_cordoned().iter() {
         let name = &trace.model.placement.node(index).node().metadata.name;
         let drained = trace.model.nodes.contains(&index);
@@ -132,7 +135,7 @@ fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
                 format!("{name} is cordoned, too, so no replacement is scheduled there"),
             )
         };
-        let item = new_finding(
+        let finding = new_finding(
             code,
             Severity::Info,
             Certainty::Certain,
@@ -152,21 +155,21 @@ fn check_already_cordoned(context: &CheckContext<'_>) -> Vec<Finding> {
             Remedy::new("if its maintenance is over, uncordon it")
                 .with_command(context.kubectl.uncordon([name])),
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports nodes whose cordon a webhook rejects. kubectl prints the error and drains them anyway.
 fn check_rejected_cordons(context: &CheckContext<'_>) -> Vec<Finding> {
-    let turns = context.trace.model.failed_cordons().into_iter();
-    turns.map(|turn| rejected_cordon_finding(context, turn)).collect()
+    let positions = context.trace.model.failed_cordons().into_iter();
+    positions.map(|position| rejected_cordon_finding(context, position)).collect()
 }
 
-fn rejected_cordon_finding(context: &CheckContext<'_>, turn: usize) -> Finding {
+fn rejected_cordon_finding(context: &CheckContext<'_>, position: usize) -> Finding {
     let model = &context.trace.model;
-    let node = model.node_name(turn);
-    let hooks: Vec<String> = model.cordons[turn]
+    let node = model.node_name(position);
+    let hooks: Vec<String> = model.cordons[position]
         .webhooks
         .iter()
         .map(|(hook, _)| model.webhooks[*hook].configured.webhook.name.clone())

@@ -24,42 +24,44 @@ const MAX_SUCCESSOR_STATES: usize = 4;
 pub fn assess(
     snapshot: &Snapshot,
     request: &DrainRequest,
-    wanted: EvaluationOptions,
+    options: EvaluationOptions,
 ) -> DrainPreflight {
-    let futures = if wanted.quick { 1 } else { MAX_SUCCESSOR_STATES };
-    let all = Arena::new();
-    let found = install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
+    let max_states = if options.quick { 1 } else { MAX_SUCCESSOR_STATES };
+    let arena = Arena::new();
+    let installations =
+        install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
     let start = Baseline::new(snapshot);
-    let mut sequence = DrainSequence::new(start.clone(), &all);
-    let mut tally = FindingCollector::default();
-    let mut whole: Option<DrainPreflight> = None;
-    let mut sure = true;
+    let mut sequence = DrainSequence::new(start.clone(), &arena);
+    let mut collector = FindingCollector::default();
+    let mut combined: Option<DrainPreflight> = None;
+    let mut earlier_drains_finish = true;
     for (index, node) in request.nodes.iter().enumerate() {
-        let alone = DrainRequest {
+        let node_request = DrainRequest {
             nodes: vec![node.clone()],
             later_nodes: request.nodes[index + 1..].to_vec(),
             ..request.clone()
         };
 
-        let wanted = EvaluationOptions {
-            max_successors: if alone.later_nodes.is_empty() { 0 } else { futures },
-            ..wanted
+        let options = EvaluationOptions {
+            max_successors: if node_request.later_nodes.is_empty() { 0 } else { max_states },
+            ..options
         };
-        let (first, others, successors) = sequence.simulate_drain(&found, &alone, wanted);
-        let mut turn = merge_alternatives(first, others, sure);
-        tally.add_unknowns(&turn);
-        tally.add_findings(std::mem::take(&mut turn.findings));
-        sure &= turn.drain.outcome == DrainOutcome::Finishes;
-        whole = Some(match whole {
-            None => turn,
-            Some(before) => append_drain(before, turn),
+        let (first, others, successors) =
+            sequence.simulate_drain(&installations, &node_request, options);
+        let mut step = merge_alternatives(first, others, earlier_drains_finish);
+        collector.add_unknowns(&step);
+        collector.add_findings(std::mem::take(&mut step.findings));
+        earlier_drains_finish &= step.drain.outcome == DrainOutcome::Finishes;
+        combined = Some(match combined {
+            None => step,
+            Some(earlier) => append_drain(earlier, step),
         });
         if successors.is_empty() {
             break;
         }
         sequence = sequence.advance(successors);
     }
-    let mut document = whole.unwrap_or_else(|| {
+    let mut document = combined.unwrap_or_else(|| {
         preflight::evaluate_drain(
             &start,
             &install::Installations::None,
@@ -76,10 +78,10 @@ pub fn assess(
             why: Some("an earlier drain does not finish".to_owned()),
         });
     }
-    document.findings.extend(tally.take_findings());
+    document.findings.extend(collector.take_findings());
     document.verdict = Verdict::from_findings(&document.findings);
-    document.header.provided = tally.conditional_result(document.verdict);
-    document.not_assessed = tally.not_assessed();
+    document.header.provided = collector.conditional_result(document.verdict);
+    document.not_assessed = collector.not_assessed();
     document.nodes.clone_from(&request.nodes);
     let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
     (document.uncordon, document.cordoned) = (None, cordoned);
@@ -99,11 +101,11 @@ pub fn assess(
 /// Merges the documents for one drain from different starting states.
 ///
 /// A finding keeps its certainty only if all documents agree on it and the earlier drains finish
-/// (`sure`). Otherwise it is downgraded to possible.
+/// (`earlier_drains_finish`). Otherwise it is downgraded to possible.
 fn merge_alternatives(
     mut first: DrainPreflight,
     others: Vec<DrainPreflight>,
-    sure: bool,
+    earlier_drains_finish: bool,
 ) -> DrainPreflight {
     let count = others.len() + 1;
     let same = |a: &Finding, b: &Finding| a.code == b.code && a.object == b.object;
@@ -112,19 +114,23 @@ fn merge_alternatives(
         if findings.iter().any(|known| same(known, candidate)) {
             continue;
         }
-        let alike: Vec<&Finding> = std::iter::once(&first)
+        let matching: Vec<&Finding> = std::iter::once(&first)
             .chain(&others)
             .filter_map(|document| document.findings.iter().find(|other| same(other, candidate)))
             .collect();
-        let worst = alike
+        let worst = matching
             .iter()
             .copied()
             .max_by_key(|finding| finding.severity)
             .unwrap_or(candidate)
             .clone();
-        let everywhere =
-            alike.len() == count && alike.iter().all(|finding| finding.severity == worst.severity);
-        findings.push(if everywhere && sure { worst } else { downgrade_to_possible(worst) });
+        let everywhere = matching.len() == count
+            && matching.iter().all(|finding| finding.severity == worst.severity);
+        findings.push(if everywhere && earlier_drains_finish {
+            worst
+        } else {
+            downgrade_to_possible(worst)
+        });
     }
     first.findings = findings;
     for other in others {
@@ -185,29 +191,32 @@ fn downgrade_to_possible(finding: Finding) -> Finding {
 }
 
 /// Appends the rows and the outcome of the next drain.
-fn append_drain(mut before: DrainPreflight, turn: DrainPreflight) -> DrainPreflight {
-    if turn.drain.outcome > before.drain.outcome {
-        before.drain.outcome = turn.drain.outcome;
-        before.drain.certainty = turn.drain.certainty;
-        before.drain.why = turn.drain.why;
-    } else if before.drain.outcome == DrainOutcome::Finishes {
-        before.drain.why = format!("{}, then {}", before.drain.why, turn.drain.why);
+fn append_drain(mut combined: DrainPreflight, next: DrainPreflight) -> DrainPreflight {
+    if next.drain.outcome > combined.drain.outcome {
+        combined.drain.outcome = next.drain.outcome;
+        combined.drain.certainty = next.drain.certainty;
+        combined.drain.why = next.drain.why;
+    } else if combined.drain.outcome == DrainOutcome::Finishes {
+        combined.drain.why = format!("{}, then {}", combined.drain.why, next.drain.why);
     }
-    before.drain.per_node.extend(turn.drain.per_node);
-    before.evictions.extend(turn.evictions);
-    before.unserved.extend(
-        turn.unserved.into_iter().filter(|row| !before.unserved.contains(row)).collect::<Vec<_>>(),
+    combined.drain.per_node.extend(next.drain.per_node);
+    combined.evictions.extend(next.evictions);
+    combined.unserved.extend(
+        next.unserved
+            .into_iter()
+            .filter(|row| !combined.unserved.contains(row))
+            .collect::<Vec<_>>(),
     );
-    before.leaders.extend(turn.leaders);
-    WorkloadLoss::merge_into(&mut before.losses, turn.losses);
-    before.preempted.extend(turn.preempted);
-    before.models.extend(turn.models);
-    if before.moving.is_empty() {
-        before.moving = turn.moving;
+    combined.leaders.extend(next.leaders);
+    WorkloadLoss::merge_into(&mut combined.losses, next.losses);
+    combined.preempted.extend(next.preempted);
+    combined.models.extend(next.models);
+    if combined.moving.is_empty() {
+        combined.moving = next.moving;
     }
     // A later drain starts from a sample of the earlier one's outcomes, so it bounds no load.
-    before.node_loads.clear();
-    before.after = turn.after;
+    combined.node_loads.clear();
+    combined.after = next.after;
 
-    before
+    combined
 }

@@ -33,9 +33,9 @@ pub fn command_line_for_nodes(
     let mut commands = Vec::new();
     let mut pauses = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
-        if let Some(before) = index.checked_sub(1) {
-            let gone = evictions.iter().filter(|row| row.node == nodes[before]);
-            commands.extend(wait_commands(kubectl, &nodes[..index], gone, losses, cluster));
+        if let Some(previous) = index.checked_sub(1) {
+            let evicted = evictions.iter().filter(|row| row.node == nodes[previous]);
+            commands.extend(wait_commands(kubectl, &nodes[..index], evicted, losses, cluster));
         }
         let drain = ["drain", node.as_str()].into_iter().chain(flags.iter().map(String::as_str));
         commands.push(kubectl.command_line(drain));
@@ -71,10 +71,10 @@ pub fn wait_commands<'r>(
     let snapshot = cluster.snapshot();
     let mut moved: BTreeMap<&str, WaitTargets> = BTreeMap::new();
     // A model pod that the drain skips is stopped by the reboot, and returns under the same name.
-    let ends = |row: &&EvictionRow| {
+    let is_stopped = |row: &&EvictionRow| {
         row.action.removes_pod() || row.action == PodAction::Keep && is_model_pod(row, snapshot)
     };
-    for row in evictions.filter(ends) {
+    for row in evictions.filter(is_stopped) {
         if let Some(workload) = rollout_target(row, snapshot) {
             moved.entry(&row.namespace).or_default().workloads.insert(workload);
         } else if let Some(pod) = same_name_pod_ref(row, snapshot) {
@@ -135,14 +135,15 @@ fn is_model_pod(row: &EvictionRow, snapshot: &Snapshot) -> bool {
 fn same_name_pod_ref(row: &EvictionRow, snapshot: &Snapshot) -> Option<String> {
     let name = row.original_name();
     let pod = snapshot.pods.find(&row.namespace, name)?;
-    let of_set = row.owner.as_ref().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
+    let in_stateful_set =
+        row.owner.as_ref().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
     let recreation = operators::identify_operator(snapshot, pod).map(|info| info.recreation());
     let returns = matches!(
         recreation,
         Some(Recreation::SameName | Recreation::AfterSwitchover | Recreation::AfterUncordon)
     );
     let returns = returns || models::parse_model_pod(pod).is_some();
-    (of_set || returns).then(|| format!("pod/{name}"))
+    (in_stateful_set || returns).then(|| format!("pod/{name}"))
 }
 
 /// Returns the pod's workload if `kubectl rollout status` can wait for it.
@@ -163,8 +164,9 @@ fn rollout_target(row: &EvictionRow, snapshot: &Snapshot) -> Option<WorkloadKey>
         }
         WorkloadKind::StatefulSet => {
             let set = snapshot.stateful_sets.find(&row.namespace, &owner.name);
-            let waits = set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
-            waits.then(|| (WorkloadKind::StatefulSet, owner.name.clone()))?
+            let supports_rollout_status =
+                set.is_none_or(|set| set.spec.update_strategy.kind != "OnDelete");
+            supports_rollout_status.then(|| (WorkloadKind::StatefulSet, owner.name.clone()))?
         }
         _ => return None,
     };
@@ -186,9 +188,9 @@ fn partial_ready_target(
 ) -> Option<i64> {
     let (snapshot, WorkloadKey { kind, namespace, name }) = (cluster.snapshot(), workload);
     // Count pods, since the status dates from the snapshot and earlier steps may have changed it.
-    let made = cluster.workload_pods(workload);
+    let groups = cluster.workload_pods(workload);
     let pods =
-        Vec::from_iter(made.iter().flat_map(|made| &made.pods).map(|it| cluster.pod(it.index)));
+        Vec::from_iter(groups.iter().flat_map(|group| &group.pods).map(|it| cluster.pod(it.index)));
     let unready = Vec::from_iter(
         pods.iter().filter(|pod| !pod.is_ready() && !has_ready_sibling(pod, drained, &pods)),
     );
@@ -201,11 +203,11 @@ fn partial_ready_target(
     let Deployment { spec, status, .. } = snapshot.deployments.find(namespace, name)?;
     let desired = spec.replicas.unwrap_or(1);
     let ready = if pods.is_empty() { status.ready_replicas } else { ready };
-    let rolls = made.iter().filter(|made| !made.pods.is_empty()).count() > 1;
-    if rolls && spec.paused {
+    let is_rolling_out = groups.iter().filter(|group| !group.pods.is_empty()).count() > 1;
+    if is_rolling_out && spec.paused {
         return Some(ready);
     }
-    let stalls = rolls && !unready.is_empty();
+    let stalls = is_rolling_out && !unready.is_empty();
     (stalls || status.replicas > 0 && ready < desired).then_some(ready.min(desired))
 }
 
@@ -282,9 +284,9 @@ mod tests {
         );
     }
 
-    #[test]
-    fn does_not_wait_for_replicas_that_never_recover() {
-        let loss = |name: &str, ready| WorkloadLoss {
+    /// Builds the loss of a two-replica StatefulSet that has `ready` pods after the uncordon.
+    fn stateful_set_loss(name: &str, ready: i64) -> WorkloadLoss {
+        WorkloadLoss {
             role: None,
             quorum_loss: None,
             kind: WorkloadKind::StatefulSet,
@@ -300,11 +302,19 @@ mod tests {
             after_uncordon: CountRange { least: ready, most: ready },
             gated: false,
             stops: None,
-        };
+        }
+    }
+
+    #[test]
+    fn does_not_wait_for_replicas_that_never_recover() {
         let names = ["whole", "half", "none"];
         let rows: Vec<EvictionRow> =
             names.iter().map(|name| row("a", "StatefulSet", name, "0")).collect();
-        let losses = [loss("whole", 2), loss("half", 1), loss("none", 0)];
+        let losses = [
+            stateful_set_loss("whole", 2),
+            stateful_set_loss("half", 1),
+            stateful_set_loss("none", 0),
+        ];
         let cluster = snapshot("{apiVersion: v1, kind: Node, metadata: {name: a}}");
         assert_eq!(
             wait_commands(

@@ -73,17 +73,17 @@ fn check_lifted_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
 
 fn lifted_budget_finding(context: &CheckContext<'_>, entry: &Budget<'_>) -> Option<Finding> {
     let trace = context.trace;
-    let held: Vec<CandidateId> = entry
+    let blocked: Vec<CandidateId> = entry
         .candidates
         .iter()
         .copied()
         .filter(|index| unblocked_by_operator(trace, *index))
         .collect();
-    let first = &trace.model.candidates[*held.first()?];
-    let guard = operators::identify_manager(context.snapshot, entry.budget)?;
-    let names = trace.model.names_of(&held);
+    let first = &trace.model.candidates[*blocked.first()?];
+    let manager = operators::identify_manager(context.snapshot, entry.budget)?;
+    let names = trace.model.names_of(&blocked);
     let node = trace.model.node_of(first);
-    let mut item = budget_finding(
+    let mut finding = budget_finding(
         entry.budget,
         Code::PdbBlocksDrain,
         Severity::AtRisk,
@@ -93,21 +93,23 @@ fn lifted_budget_finding(context: &CheckContext<'_>, entry: &Budget<'_>) -> Opti
             entry.budget.metadata.name,
             format_threshold(entry.budget),
             join_names(&names),
-            guard.operator_name().unwrap_or("its operator")
+            manager.operator_name().unwrap_or("its operator")
         ),
     )
     .on_node(node)
-    .with_fact(guard.describe_behavior());
-    item.evidence.extend(
-        guard.blocking_condition().map(|unless| format!("evictions stay blocked if {unless}")),
+    .with_fact(manager.describe_behavior());
+    finding.evidence.extend(
+        manager
+            .blocking_condition()
+            .map(|condition| format!("evictions stay blocked if {condition}")),
     );
-    item.consequence = format!(
+    finding.consequence = format!(
         "if nothing moves the pod, {}, and {}",
         context.describe_blocked_behavior(),
         context.drained_by.describe_blocked_node(node)
     );
-    let step = guard.remedy_steps(first.pod).into_iter().next();
-    Some(item.with_remedy(match step {
+    let step = manager.remedy_steps(first.pod).into_iter().next();
+    Some(finding.with_remedy(match step {
         // No operator setting restores what the drains of earlier nodes have used up.
         _ if first.drain_position > 0 => context.one_by_one_remedy(),
         Some(step) => remedy_from_step(context.kubectl, step),
@@ -142,7 +144,7 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
     };
     let names = trace.model.names_of(pods);
     let node = trace.model.node_of(first);
-    let mut item = new_finding(
+    let mut finding = new_finding(
         Code::WebhookBlocksEviction,
         severity,
         certainty,
@@ -164,32 +166,33 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
         operators::identify_operator(context.snapshot, first.pod).map(|info| info.remedy_steps());
     let step = steps.and_then(|steps| steps.into_iter().next());
     if webhook.is_retried() {
-        item.consequence = format!(
+        finding.consequence = format!(
             "if the pod cannot be moved, {}, and {}",
             context.describe_blocked_behavior(),
             context.drained_by.describe_blocked_node(node)
         );
-        item.remedy = step.map(|step| remedy_from_step(context.kubectl, step)).unwrap_or_default();
+        finding.remedy =
+            step.map(|step| remedy_from_step(context.kubectl, step)).unwrap_or_default();
     } else {
-        item.consequence = format!(
+        finding.consequence = format!(
             "{} fails immediately, and {} with these pods",
             context.drained_by.title,
             context.drained_by.describe_blocked_node(node)
         );
-        item.remedy.text =
+        finding.remedy.text =
             "drain, and if that fails, drain again once the pod runs on another node:".to_owned();
-        item.remedy.command =
+        finding.remedy.command =
             Some(context.kubectl.script(PlanAction::Drain(context.drain_command())));
     }
-    Some(item)
+    Some(finding)
 }
 
 /// Explains that `--force` is harmless because operators recreate all pods that require it. Returns
 /// `None` unless that is known for every refused pod.
-pub fn explain_harmless_force(context: &CheckContext<'_>, turn: usize) -> Option<String> {
+pub fn explain_harmless_force(context: &CheckContext<'_>, position: usize) -> Option<String> {
     let candidates = context.trace.model.candidates.iter();
     let refused = candidates.filter(|candidate| {
-        candidate.drain_position == turn
+        candidate.drain_position == position
             && matches!(candidate.filter_result, FilterResult::Refuse(_))
     });
     let mut operators = BTreeSet::new();
@@ -208,7 +211,7 @@ pub fn explain_harmless_force(context: &CheckContext<'_>, turn: usize) -> Option
 /// workloads that otherwise stay available.
 fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         // The outage of one role does not say that the work of the others is lost.
         let down = |workload: WorkloadId| {
@@ -232,7 +235,7 @@ fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
         } else {
             continue;
         };
-        let item = new_finding(
+        let finding = new_finding(
             Code::JobInterrupted,
             Severity::AtRisk,
             Certainty::Possible,
@@ -243,9 +246,9 @@ fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
         .with_evidence(vec![info.describe_recreation()])
         .with_consequence(info.describe_loss())
         .with_remedy(first_step_remedy(context.kubectl, &info));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns the pods whose replacement needs manual action to become Ready, with that condition.
@@ -254,9 +257,9 @@ pub fn pods_needing_manual_action<'a>(context: &CheckContext<'a>) -> Vec<(&'a Po
     let candidates = candidates.filter(|(id, _)| is_replaced(context, *id));
     candidates
         .filter_map(|(_, candidate)| {
-            let once = operators::identify_operator(context.snapshot, candidate.pod)?
+            let precondition = operators::identify_operator(context.snapshot, candidate.pod)?
                 .ready_precondition()?;
-            Some((candidate.pod, once))
+            Some((candidate.pod, precondition))
         })
         .collect()
 }
@@ -275,7 +278,7 @@ fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
 fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
     pods_needing_manual_action(context)
         .into_iter()
-        .filter_map(|(pod, once)| {
+        .filter_map(|(pod, precondition)| {
             let info = operators::identify_operator(context.snapshot, pod)?;
             let others = info.peers().unwrap_or_default();
             let others = match others.iter().filter(|other| other.is_ready()).count() {
@@ -283,13 +286,13 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
                 1 => ". The other one stays Ready".to_owned(),
                 several => format!(". The other {several} stay Ready"),
             };
-            let mut item = new_finding(
+            let mut finding = new_finding(
                 Code::ReplicaNeverReady,
                 Severity::AtRisk,
                 Certainty::Possible,
                 object_ref("Pod", &pod.metadata.namespace, &pod.metadata.name),
                 format!(
-                    "pod {} restarts, and is not Ready until {once}{others}",
+                    "pod {} restarts, and is not Ready until {precondition}{others}",
                     pod.metadata.name
                 ),
             )
@@ -299,8 +302,8 @@ fn check_manual_readiness(context: &CheckContext<'_>) -> Vec<Finding> {
                 info.describe_loss()
             ))
             .with_remedy(first_step_remedy(context.kubectl, &info).after_drain());
-            item.node = pod.node().map(str::to_owned);
-            Some(item)
+            finding.node = pod.node().map(str::to_owned);
+            Some(finding)
         })
         .collect()
 }

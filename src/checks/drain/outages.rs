@@ -13,6 +13,7 @@ use crate::document::preflight::{OutageImpact, WorkloadLoss};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::{scheduling, startup};
 use crate::simulation::ids::{BackendId, WorkloadId};
+use crate::simulation::model::Model;
 
 use super::leaders::DrainedLeader;
 use super::outcome::BLOCKING_CODES;
@@ -49,24 +50,19 @@ fn evicted_pods<'a>(
     members.filter(|id| context.may_be_removed(**id)).map(|id| model.candidates[*id].pod)
 }
 
-/// Collects what makes the outage of a workload worse than its duration says.
+/// Collects the factors other than duration that make a workload's outage more harmful.
 pub(super) fn outage_impact(context: &CheckContext<'_>, workload: WorkloadId) -> OutageImpact {
     let model = &context.trace.model;
     let members = &model.workloads[workload].members;
     let backends = Vec::from_iter(
         model.backends.ids_where(|it| it.candidates.iter().any(|pod| members.contains(pod))),
     );
-    let is_called = |id: &BackendId| {
-        model.webhooks.iter().any(|hook| hook.backend == Some(*id))
-            || model.apis.iter().any(|(_, backend)| backend == id)
-            || model.conversions.iter().any(|(_, backend)| backend == id)
-    };
     let is_dns = |pod: &Pod| {
         pod.metadata.labels.get_str("k8s-app").is_some_and(|it| DNS_APP_LABELS.contains(&it))
     };
     let services = backends.iter().map(|id| &model.backends[*id]);
     OutageImpact {
-        is_dependency: backends.iter().any(is_called)
+        is_dependency: backends.iter().any(|id| is_called_by_api_server(model, *id))
             || evicted_pods(context, workload).any(is_dns),
         services: services.map(|it| object_ref("Service", &it.namespace, &it.name)).collect(),
         ready_precondition: evicted_pods(context, workload).find_map(|pod| {
@@ -74,6 +70,14 @@ pub(super) fn outage_impact(context: &CheckContext<'_>, workload: WorkloadId) ->
         }),
         loses_data: false,
     }
+}
+
+/// Returns whether the backend serves an admission webhook, an aggregated API or a conversion
+/// webhook.
+fn is_called_by_api_server(model: &Model<'_>, id: BackendId) -> bool {
+    model.webhooks.iter().any(|hook| hook.backend == Some(id))
+        || model.apis.iter().any(|(_, backend)| *backend == id)
+        || model.conversions.iter().any(|(_, backend)| *backend == id)
 }
 
 /// Estimates how long the workload has no Ready pod. Returns `None` if it stays up, if the outage
@@ -102,12 +106,13 @@ pub(super) fn estimate_downtime(
     // A replacement that preempts other pods waits until they have ended.
     let victims =
         model.candidates.with_ids().filter(|(id, it)| it.is_victim && context.may_be_removed(*id));
-    let ending = own.chain(victims.map(|(_, victim)| victim.pod));
-    let shutdown = ending.map(|pod| startup::shutdown_seconds(&pod.spec)).max().unwrap_or(0);
+    let terminating = own.chain(victims.map(|(_, victim)| victim.pod));
+    let shutdown = terminating.map(|pod| startup::shutdown_seconds(&pod.spec)).max().unwrap_or(0);
     // Unless the old leader releases its lease, a new pod waits a whole lease duration from when it
     // first sees it (`k8s.io/client-go/tools/leaderelection/leaderelection.go`, tryAcquireOrRenew).
-    let led = leaders.iter().filter(|it| model.candidates[it.candidate].workload == Some(workload));
-    let lease = led.map(|leader| leader.row.gap_seconds[1]).max().unwrap_or(0);
+    let own_leaders =
+        leaders.iter().filter(|it| model.candidates[it.candidate].workload == Some(workload));
+    let lease = own_leaders.map(|leader| leader.row.gap_seconds[1]).max().unwrap_or(0);
     let waits = DurationRange::new(0, shutdown.saturating_add(lease));
     let total = start + waits + if detaches { DETACH_DURATION } else { DurationRange::default() };
     Some(if loss.always_down { total } else { DurationRange::new(0, total.most) })
@@ -182,16 +187,17 @@ fn finding_harm(finding: &Finding, loss: Option<&WorkloadLoss>) -> Harm {
 
 /// Adds the duration to the findings that report an outage until a replacement is Ready.
 fn add_duration(finding: &mut Finding, loss: &WorkloadLoss) {
-    let of_workload = matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby);
-    let of_service = finding.object.kind == "Service";
+    let is_about_workload =
+        matches!(finding.code, Code::SingleReplica | Code::LeaderWithoutStandby);
+    let is_about_service = finding.object.kind == "Service";
     match (loss.downtime_seconds, loss.impact.ready_precondition) {
-        (Some(seconds), _) if of_workload || of_service => {
+        (Some(seconds), _) if is_about_workload || is_about_service => {
             finding.message.push_str(&format!(" ({})", seconds.format_long()));
         }
-        (_, Some(once)) if of_workload && loss.after.least > 0 => {
-            finding.message.push_str(&format!(", which is only once {once}"));
+        (_, Some(precondition)) if is_about_workload && loss.after.least > 0 => {
+            finding.message.push_str(&format!(", which is only once {precondition}"));
         }
-        (None, None) if of_workload && loss.recovers_by_itself() => {
+        (None, None) if is_about_workload && loss.recovers_by_itself() => {
             finding.evidence.push("the duration of the outage is unknown".to_owned());
         }
         _ => {}

@@ -44,14 +44,14 @@ pub(super) fn escalate_joint_causes(trace: &Trace<'_>, findings: &mut [Finding])
 }
 
 pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainResult {
-    let turns = traces[0].model.nodes.len();
-    let per_node: Vec<NodeResult> = (0..turns)
-        .map(|turn| {
+    let node_count = traces[0].model.nodes.len();
+    let per_node: Vec<NodeResult> = (0..node_count)
+        .map(|position| {
             let all: Vec<(DrainOutcome, Frequency)> =
-                traces.iter().map(|trace| trace.node_outcome(turn)).collect();
-            let node = traces[0].model.node_name(turn);
+                traces.iter().map(|trace| trace.node_outcome(position)).collect();
+            let node = traces[0].model.node_name(position);
             let (outcome, certainty) = common_outcome(&all);
-            let certainty = if waits_for_operators(traces, Some(turn)) {
+            let certainty = if waits_for_operators(traces, Some(position)) {
                 Certainty::Possible
             } else {
                 certainty
@@ -96,18 +96,21 @@ fn blocking_message(findings: &[Finding], node: Option<&str>) -> Option<String> 
 
 /// Returns the worst outcome across all nodes, and how often it occurs.
 fn overall_outcome(trace: &Trace<'_>) -> (DrainOutcome, Frequency) {
-    let of = |end: &FinalState<'_>| {
+    let worst_in_state = |end: &FinalState<'_>| {
         end.node_outcomes.iter().copied().max().unwrap_or(DrainOutcome::Finishes)
     };
-    let worst = trace.final_states.iter().map(of).max().unwrap_or(DrainOutcome::Unknown);
-    (worst, trace.frequency(|end| of(end) == worst))
+    let worst =
+        trace.final_states.iter().map(worst_in_state).max().unwrap_or(DrainOutcome::Unknown);
+    (worst, trace.frequency(|end| worst_in_state(end) == worst))
 }
 
 /// Returns whether an eviction has to wait for an operator to unblock it.
-fn waits_for_operators(traces: &[Trace<'_>], turn: Option<usize>) -> bool {
+fn waits_for_operators(traces: &[Trace<'_>], position: Option<usize>) -> bool {
     traces.iter().any(|trace| {
         let mut pods = trace.final_states.iter().flat_map(|end| &end.unblocked_by_operator);
-        pods.any(|pod| turn.is_none_or(|turn| trace.model.candidates[*pod].drain_position == turn))
+        pods.any(|pod| {
+            position.is_none_or(|position| trace.model.candidates[*pod].drain_position == position)
+        })
     })
 }
 
@@ -117,7 +120,7 @@ fn common_outcome(all: &[(DrainOutcome, Frequency)]) -> (DrainOutcome, Certainty
     match outcomes.iter().next() {
         Some(outcome) if outcomes.len() == 1 => (
             *outcome,
-            if all.iter().all(|(_, outcomes)| *outcomes == Frequency::Always) {
+            if all.iter().all(|(_, frequency)| *frequency == Frequency::Always) {
                 Certainty::Certain
             } else {
                 Certainty::Possible
@@ -131,28 +134,33 @@ fn common_outcome(all: &[(DrainOutcome, Frequency)]) -> (DrainOutcome, Certainty
 const LONG_GRACE_SECONDS: u64 = 600;
 
 fn describe_finished_drain(trace: &Trace<'_>) -> String {
-    let removed = || {
-        trace
-            .model
-            .candidates
-            .iter()
-            .filter(|candidate| trace.model.is_removal_requested(candidate))
-    };
+    let removed = pods_to_remove(trace);
     let grace = |candidate: &&Candidate<'_>| {
         trace.model.flags.effective_grace_period(candidate.pod).as_secs()
     };
-    match removed().max_by_key(grace).filter(|slowest| grace(slowest) > LONG_GRACE_SECONDS) {
+    match removed
+        .iter()
+        .copied()
+        .max_by_key(grace)
+        .filter(|slowest| grace(slowest) > LONG_GRACE_SECONDS)
+    {
         Some(slowest) => {
             let time =
                 i64::try_from(grace(&slowest)).map_or_else(|_| "years".to_owned(), format_duration);
             format!(
                 "{}. Pod {} may take {time} to stop",
-                describe_removals(trace, removed().count()),
+                describe_removals(trace, removed.len()),
                 pod_name(slowest)
             )
         }
-        None => describe_removals(trace, removed().count()),
+        None => describe_removals(trace, removed.len()),
     }
+}
+
+/// Returns the pods whose removal the drain requests.
+fn pods_to_remove<'t, 'a>(trace: &'t Trace<'a>) -> Vec<&'t Candidate<'a>> {
+    let model = &trace.model;
+    model.candidates.iter().filter(|candidate| model.is_removal_requested(candidate)).collect()
 }
 
 /// Describes how many pods are removed, and in how many rounds.

@@ -65,7 +65,7 @@ fn unmanaged_pod_finding(
     let gone = trace.frequency(|end| !end.fates[index].is_in_place());
     let (severity, certainty) = grade_by_frequency(gone, Severity::AtRisk, Severity::AtRisk)?;
     let (code, message, evidence) = why_not_recreated(candidate)?;
-    let item = new_finding(code, severity, certainty, pod_ref(candidate), message)
+    let finding = new_finding(code, severity, certainty, pod_ref(candidate), message)
         .on_node(trace.model.node_of(candidate))
         .with_evidence(vec![evidence]);
     let info = operators::identify_operator(context.snapshot, candidate.pod)
@@ -73,11 +73,11 @@ fn unmanaged_pod_finding(
     Some(match info {
         // The pod belongs to its node, like that of a DaemonSet, and returns with it.
         Some(info) if info.recreation() == Recreation::AfterUncordon => return None,
-        Some(info) => adjust_for_operator(context, item, &pod_name(candidate), &info),
+        Some(info) => adjust_for_operator(context, finding, &pod_name(candidate), &info),
         None if super::models::is_created_by_gpustack(candidate) => {
-            adjust_for_gpustack(context, item, candidate)
+            adjust_for_gpustack(context, finding, candidate)
         }
-        None => item.with_consequence("nothing recreates it").with_remedy(
+        None => finding.with_consequence("nothing recreates it").with_remedy(
             Remedy::new("save its manifest if you still need the pod, then drain:")
                 .with_command(get_pod_command(context, candidate, "yaml")),
         ),
@@ -118,26 +118,27 @@ fn why_not_recreated(candidate: &Candidate<'_>) -> Option<(Code, String, String)
 /// Adjusts an `unmanaged-pod` finding for a pod that an operator created.
 fn adjust_for_operator(
     context: &CheckContext<'_>,
-    mut item: Finding,
+    mut finding: Finding,
     name: &str,
     info: &OperatorInfo<'_>,
 ) -> Finding {
     if info.recreation().can_run_elsewhere() {
-        item.severity = Severity::Info;
-        item.message = format!("{name} has no controller, and needs none");
+        finding.severity = Severity::Info;
+        finding.message = format!("{name} has no controller, and needs none");
     } else if info.recreation() != Recreation::Never {
-        item.certainty = Certainty::Possible;
-        item.message = format!("pod {name} may not be recreated: it has no controller");
+        finding.certainty = Certainty::Possible;
+        finding.message = format!("pod {name} may not be recreated: it has no controller");
     }
-    item.evidence.push(info.describe_recreation());
-    item.with_consequence(info.describe_loss())
+    finding.evidence.push(info.describe_recreation());
+    finding
+        .with_consequence(info.describe_loss())
         .with_remedy(super::operators::first_step_remedy(context.kubectl, info))
 }
 
 /// Adjusts an `unmanaged-pod` finding for a pod that GPUStack created.
 fn adjust_for_gpustack(
     context: &CheckContext<'_>,
-    item: Finding,
+    finding: Finding,
     candidate: &Candidate<'_>,
 ) -> Finding {
     let node = context.trace.model.node_of(candidate);
@@ -151,7 +152,7 @@ fn adjust_for_gpustack(
     Finding {
         certainty: Certainty::Possible,
         message: format!("GPUStack may not restart pod {}", pod_name(candidate)),
-        ..item
+        ..finding
     }
     .with_evidence(vec![evidence])
     .with_consequence("it is down until GPUStack starts it on another node")
@@ -199,14 +200,14 @@ fn check_do_not_evict_marks(context: &CheckContext<'_>) -> Vec<Finding> {
 /// Reports `daemonset-pods`, which lists the DaemonSet pods that stay on each node.
 fn check_daemon_set_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found = Vec::new();
-    for turn in 0..trace.model.nodes.len() {
+    let mut findings = Vec::new();
+    for position in 0..trace.model.nodes.len() {
         let pods: Vec<String> = trace
             .model
             .candidates
             .iter()
             .filter(|candidate| {
-                candidate.drain_position == turn
+                candidate.drain_position == position
                     && candidate.filter_result == FilterResult::Keep(KeepReason::DaemonSet)
             })
             .map(pod_name)
@@ -214,8 +215,8 @@ fn check_daemon_set_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         if pods.is_empty() {
             continue;
         }
-        let node = trace.model.node_name(turn);
-        let item = new_finding(
+        let node = trace.model.node_name(position);
+        let finding = new_finding(
             Code::DaemonSetPods,
             Severity::Info,
             Certainty::Certain,
@@ -230,9 +231,9 @@ fn check_daemon_set_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         .with_evidence(pods)
         .with_consequence("they keep running, and keep their host ports")
         .with_remedy(Remedy::no_fix("nothing: a drain never evicts them"));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports pods that may take longer to terminate than `--timeout` allows.
@@ -241,26 +242,26 @@ fn check_slow_termination(context: &CheckContext<'_>) -> Vec<Finding> {
     let Some(timeout) = trace.model.flags.timeout else {
         return Vec::new();
     };
-    let mut found = Vec::new();
-    for turn in 0..trace.model.nodes.len() {
-        let mine: Vec<CandidateId> = trace.model.candidates.ids_where(|candidate| {
-            candidate.drain_position == turn && trace.model.is_removal_requested(candidate)
+    let mut findings = Vec::new();
+    for position in 0..trace.model.nodes.len() {
+        let evicted: Vec<CandidateId> = trace.model.candidates.ids_where(|candidate| {
+            candidate.drain_position == position && trace.model.is_removal_requested(candidate)
         });
-        let late = trace.frequency(|end| {
-            end.node_outcomes.get(turn) == Some(&DrainOutcome::Fails)
-                && mine.iter().all(|index| matches!(end.fates[*index], PodFate::Gone(_)))
+        let timed_out = trace.frequency(|end| {
+            end.node_outcomes.get(position) == Some(&DrainOutcome::Fails)
+                && evicted.iter().all(|index| matches!(end.fates[*index], PodFate::Gone(_)))
         });
         let grace = |index: CandidateId| {
             trace.model.flags.effective_grace_period(trace.model.candidates[index].pod)
         };
-        let slowest = mine.iter().copied().max_by_key(|index| grace(*index));
+        let slowest = evicted.iter().copied().max_by_key(|index| grace(*index));
         let (Some((severity, certainty)), Some(slowest)) =
-            (grade_by_frequency(late, Severity::AtRisk, Severity::AtRisk), slowest)
+            (grade_by_frequency(timed_out, Severity::AtRisk, Severity::AtRisk), slowest)
         else {
             continue;
         };
         let seconds = grace(slowest).as_secs();
-        let node = trace.model.node_name(turn);
+        let node = trace.model.node_name(position);
         let slow = format!("pods may take up to {seconds} s to stop");
         let (message, remedy) = match context.drained_by.is_kubectl() {
             true => (
@@ -274,7 +275,7 @@ fn check_slow_termination(context: &CheckContext<'_>) -> Vec<Finding> {
                 (slow, format!("drain {node} with kubectl first, or shorten that grace period"))
             }
         };
-        let item = new_finding(
+        let finding = new_finding(
             Code::StuckTerminating,
             severity,
             certainty,
@@ -292,7 +293,7 @@ fn check_slow_termination(context: &CheckContext<'_>) -> Vec<Finding> {
             context.drained_by.describe_blocked_node(node)
         ))
         .with_remedy(Remedy::new(remedy));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

@@ -22,9 +22,12 @@ fn preempted_pods<'b>(
     end: &'b RunState<'_>,
     workload: WorkloadId,
 ) -> impl Iterator<Item = Preempted> + 'b {
-    let by =
+    let belongs_to_workload =
         move |controller: ControllerId| trace.model.controllers[controller].workload == workload;
-    end.preempted.iter().filter(move |(controller, _)| by(*controller)).map(|(_, victim)| *victim)
+    end.preempted
+        .iter()
+        .filter(move |(controller, _)| belongs_to_workload(*controller))
+        .map(|(_, victim)| *victim)
 }
 
 fn victim_name(trace: &Trace<'_>, victim: Preempted) -> String {
@@ -63,17 +66,17 @@ pub(super) fn preemption_issue(
 ) -> Option<WorkloadIssue> {
     let trace = context.trace;
     let victims = victim_frequencies(trace, index);
-    let outcomes = trace.frequency(|end| preempted_pods(trace, end, index).next().is_some());
+    let frequency = trace.frequency(|end| preempted_pods(trace, end, index).next().is_some());
     let (first, _) = victims.first_key_value()?;
-    let sure = |outcomes: &Frequency| *outcomes == Frequency::Always;
+    let is_certain = |frequency: &Frequency| *frequency == Frequency::Always;
     let certain: Vec<String> = victims
         .iter()
-        .filter(|(_, outcomes)| sure(outcomes))
+        .filter(|(_, frequency)| is_certain(frequency))
         .map(|(victim, _)| victim_name(trace, *victim))
         .collect();
     let possible: Vec<String> = victims
         .iter()
-        .filter(|(_, outcomes)| !sure(outcomes))
+        .filter(|(_, frequency)| !is_certain(frequency))
         .map(|(victim, _)| victim_name(trace, *victim))
         .collect();
     let by = format!("preempted by the replacement of {}", entry.key.name);
@@ -85,7 +88,8 @@ pub(super) fn preemption_issue(
             format!("{} {are}, and {} may be, {by}", join_names(&certain), join_names(&possible))
         }
     };
-    let own = trace.model.controllers_of(index).map(|it| it.priority).max().unwrap_or(0);
+    let replacement_priority =
+        trace.model.controllers_of(index).map(|it| it.priority).max().unwrap_or(0);
     let command = match *first {
         Preempted::Candidate(index) => {
             let node = trace.model.node_of(&trace.model.candidates[index]);
@@ -104,10 +108,13 @@ pub(super) fn preemption_issue(
     };
     Some(WorkloadIssue {
         code: Code::ReplacementPreempts,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::AtRisk,
         message,
-        evidence: victims.keys().map(|victim| priority_evidence(trace, *victim, own)).collect(),
+        evidence: victims
+            .keys()
+            .map(|victim| priority_evidence(trace, *victim, replacement_priority))
+            .collect(),
         remedy: Remedy::new(
             "free room on another node before the drain, or raise the priority of the \
                 pods that must keep running",
@@ -116,8 +123,8 @@ pub(super) fn preemption_issue(
     })
 }
 
-/// Formats evidence that compares a victim's priority with `own`, the replacement's priority.
-fn priority_evidence(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
+/// Formats evidence that compares a victim's priority with the replacement's.
+fn priority_evidence(trace: &Trace<'_>, victim: Preempted, replacement_priority: i64) -> String {
     let (place, priority, budgets) = match victim {
         Preempted::Candidate(index) => {
             let candidate = &trace.model.candidates[index];
@@ -135,12 +142,12 @@ fn priority_evidence(trace: &Trace<'_>, victim: Preempted, own: i64) -> String {
             (String::new(), trace.model.controllers[controller].priority, Vec::new())
         }
     };
-    let kept = match budgets[..] {
+    let budget_note = match budgets[..] {
         [] => String::new(),
         _ => format!("; the scheduler may violate PDB {}", budgets.join(", ")),
     };
     format!(
-        "{}{place} has priority {priority}, the replacement {own}{kept}",
+        "{}{place} has priority {priority}, the replacement {replacement_priority}{budget_note}",
         victim_name(trace, victim)
     )
 }

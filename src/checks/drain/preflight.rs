@@ -81,13 +81,13 @@ impl DrainRequest {
 /// Simulates the request, as one drain or node by node, and returns the document.
 pub fn assess(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> DrainPreflight {
     if request.is_one_by_one() {
         return super::one_by_one::assess(snapshot, request, EvaluationOptions::default());
     }
-    evaluate_drain(&Baseline::new(snapshot), found, request, EvaluationOptions::default()).0
+    evaluate_drain(&Baseline::new(snapshot), installations, request, EvaluationOptions::default()).0
 }
 
 /// Options that control the detail and cost of an assessment.
@@ -104,42 +104,42 @@ pub struct EvaluationOptions {
 /// Simulates one drain. Returns its document, and the changes that lead to each possible cluster
 /// state after the uncordon.
 pub fn evaluate_drain(
-    before: &Baseline<'_>,
-    found: &Installations<'_>,
+    baseline: &Baseline<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
-    wanted: EvaluationOptions,
+    options: EvaluationOptions,
 ) -> (DrainPreflight, Vec<SnapshotChanges>) {
-    let effort = Effort { has_next_drain: wanted.max_successors > 0, quick: wanted.quick };
-    with_traces(before, request, effort, |traces| {
-        let snapshot = before.snapshot();
-        let judged = DrainSummary::new(traces, found, request);
+    let effort = Effort { has_next_drain: options.max_successors > 0, quick: options.quick };
+    with_traces(baseline, request, effort, |traces| {
+        let snapshot = baseline.snapshot();
+        let summary = DrainSummary::new(traces, installations, request);
         // The next drain must be checked under every assumption about unknown data.
-        let after =
-            traces.iter().flat_map(|trace| successors(trace, wanted.max_successors)).collect();
-        let context = check_context(&traces[traces.len() - 1], found, request);
+        let changes =
+            traces.iter().flat_map(|trace| successors(trace, options.max_successors)).collect();
+        let context = check_context(&traces[traces.len() - 1], installations, request);
         let unserved = serving::outage_rows(&context);
         let served = models::model_rows(&context);
         let reboot = control_plane::evaluate_reboot(
             snapshot,
-            (*before.control_plane).as_ref(),
+            (*baseline.control_plane).as_ref(),
             &request.nodes,
             &request.kubectl,
         );
         let (cordoned, schedulable) = request.partition_by_cordon(snapshot);
         let document = DrainPreflight {
             header: Header {
-                provided: judged.provided,
+                provided: summary.provided,
                 ..build_header("DrainPreflight", snapshot, context.install)
             },
             nodes: request.nodes.clone(),
             flags: request.flag_args.clone(),
-            verdict: Verdict::from_findings(&judged.findings),
-            drain: judged.drain,
-            findings: judged.findings,
-            evictions: merge_rows(traces.iter().map(|trace| rows(trace, !wanted.brief)).collect()),
-            losses: judged.losses,
+            verdict: Verdict::from_findings(&summary.findings),
+            drain: summary.drain,
+            findings: summary.findings,
+            evictions: merge_rows(traces.iter().map(|trace| rows(trace, !options.brief)).collect()),
+            losses: summary.losses,
             preempted: super::preemption::unmanaged_victims(context.trace),
-            node_loads: match wanted.brief {
+            node_loads: match options.brief {
                 true => Vec::new(),
                 false => super::loads::node_loads(context.trace),
             },
@@ -157,12 +157,12 @@ pub fn evaluate_drain(
             uncordon: request.uncordon_command(&request.nodes),
             undo_cordons: request.uncordon_command(&schedulable),
             cordoned,
-            not_assessed: judged.not_assessed,
+            not_assessed: summary.not_assessed,
             ways: Vec::new(),
             no_way_out: Vec::new(),
             other_drainers: Vec::new(),
         };
-        (document, after)
+        (document, changes)
     })
 }
 
@@ -184,33 +184,37 @@ pub struct DrainSummary {
 }
 
 /// Simulates the drain and returns only the per-pod rows.
-pub fn evictions(before: &Baseline<'_>, request: &DrainRequest) -> Vec<EvictionRow> {
-    with_traces(before, request, Effort::default(), |traces| {
+pub fn evictions(baseline: &Baseline<'_>, request: &DrainRequest) -> Vec<EvictionRow> {
+    with_traces(baseline, request, Effort::default(), |traces| {
         merge_rows(traces.iter().map(|trace| rows(trace, true)).collect())
     })
 }
 
 /// Simulates the drain and returns only the summary.
 pub fn summarize_drain(
-    before: &Baseline<'_>,
-    found: &Installations<'_>,
+    baseline: &Baseline<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> DrainSummary {
-    with_traces(before, request, Effort::default(), |traces| {
-        DrainSummary::new(traces, found, request)
+    with_traces(baseline, request, Effort::default(), |traces| {
+        DrainSummary::new(traces, installations, request)
     })
 }
 
 impl DrainSummary {
     /// Runs the checks on each trace, one per set of assumptions, and combines the results.
-    fn new(traces: &[Trace<'_>], found: &Installations<'_>, request: &DrainRequest) -> Self {
+    fn new(
+        traces: &[Trace<'_>],
+        installations: &Installations<'_>,
+        request: &DrainRequest,
+    ) -> Self {
         // The last trace assumes the worst about what is unknown.
         let last = &traces[traces.len() - 1];
-        let mut losses = losses::workload_losses(&check_context(last, found, request));
-        let parts: Vec<Vec<Finding>> = traces
+        let mut losses = losses::workload_losses(&check_context(last, installations, request));
+        let findings_per_trace: Vec<Vec<Finding>> = traces
             .iter()
             .map(|trace| {
-                let context = check_context(trace, found, request);
+                let context = check_context(trace, installations, request);
                 let mut findings: Vec<Finding> =
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 escalate_joint_causes(trace, &mut findings);
@@ -220,13 +224,14 @@ impl DrainSummary {
             })
             .collect();
         let mut gaps = collect_gaps(traces);
-        let mut findings = common_findings(&parts);
+        let mut findings = common_findings(&findings_per_trace);
         // Two traces can be equally bad for different reasons and share no finding. The result is
         // unknown in that case too.
         let verdict = Verdict::from_findings(&findings);
         let drain = |findings: &[Finding]| drain_result(traces, findings);
-        let differ = parts.iter().any(|findings| Verdict::from_findings(findings) != verdict)
-            || drain(&findings).outcome == DrainOutcome::Unknown;
+        let differ =
+            findings_per_trace.iter().any(|findings| Verdict::from_findings(findings) != verdict)
+                || drain(&findings).outcome == DrainOutcome::Unknown;
         gaps.extend(unreached_node_gap(&findings, &drain(&findings)));
         // A refused drain evicts nothing, so missing data cannot change the result.
         if drain(&findings).per_node.iter().all(|node| {
@@ -238,13 +243,13 @@ impl DrainSummary {
             // The drain is unsafe whatever the missing data contains.
             gaps = gaps.into_iter().map(|gap| Gap { decisive: false, ..gap }).collect();
         }
-        let told = GapGroup::group_by_cause(&gaps, differ);
-        let about = object_ref("Node", "", request.nodes.first().map_or("", String::as_str));
-        findings.extend(not_assessed_findings(&told, &about, &request.kubectl));
+        let gap_groups = GapGroup::group_by_cause(&gaps, differ);
+        let object = object_ref("Node", "", request.nodes.first().map_or("", String::as_str));
+        findings.extend(not_assessed_findings(&gap_groups, &object, &request.kubectl));
         if let [best, _, ..] = traces {
             include_best_case(
                 &mut losses,
-                &losses::workload_losses(&check_context(best, found, request)),
+                &losses::workload_losses(&check_context(best, installations, request)),
             );
         }
         outages::mark_lost_data(&mut losses, &findings);
@@ -253,23 +258,24 @@ impl DrainSummary {
         sort_findings(&mut findings);
         // The first trace assumes that everything unknown is harmless.
         let provided = ConditionalResult::new(
-            GapGroup::conditions(&told, &describe_evicted_workloads(last)),
-            &parts[0],
+            GapGroup::conditions(&gap_groups, &describe_evicted_workloads(last)),
+            &findings_per_trace[0],
         )
         .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown)
         .map(|provided| {
-            let DrainResult { outcome, certainty, .. } = drain_result(&traces[..1], &parts[0]);
+            let DrainResult { outcome, certainty, .. } =
+                drain_result(&traces[..1], &findings_per_trace[0]);
             ConditionalResult { outcome: Some(outcome), certainty, ..provided }
         });
-        let goes = |index: &CandidateId| {
+        let is_removed = |index: &CandidateId| {
             !last.model.candidates[*index].is_victim && worst_action(last, *index).removes_pod()
         };
         Self {
             drain: drain_result(traces, &findings),
             findings,
-            not_assessed: GapGroup::entries(&told),
+            not_assessed: GapGroup::entries(&gap_groups),
             provided,
-            removed_pods: last.model.candidates.ids().filter(goes).count(),
+            removed_pods: last.model.candidates.ids().filter(is_removed).count(),
             losses,
             pending_pods: losses::pending_pod_count(last),
         }
@@ -278,13 +284,13 @@ impl DrainSummary {
 
 fn check_context<'a>(
     trace: &'a Trace<'a>,
-    found: &'a Installations<'a>,
+    installations: &'a Installations<'a>,
     request: &'a DrainRequest,
 ) -> CheckContext<'a> {
     CheckContext {
         snapshot: trace.model.snapshot,
         trace,
-        install: match found {
+        install: match installations {
             Installations::One(install) => Some(install),
             _ => None,
         },
@@ -295,30 +301,30 @@ fn check_context<'a>(
     }
 }
 
-/// Simulates the drain under all relevant assumptions and passes the traces to `judge`. If
+/// Simulates the drain under all relevant assumptions and passes the traces to `evaluate`. If
 /// preemption is possible, simulates it again with the victims included.
 fn with_traces<T>(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     request: &DrainRequest,
     effort: Effort,
-    judge: impl FnOnce(&[Trace<'_>]) -> T,
+    evaluate: impl FnOnce(&[Trace<'_>]) -> T,
 ) -> T {
-    let plain = PodTemplates::new(before.snapshot(), &request.nodes, &BTreeSet::new())
+    let plain = PodTemplates::new(baseline.snapshot(), &request.nodes, &BTreeSet::new())
         .with_later_drains(&request.later_nodes, effort);
     let preempting;
-    let mut traces = simulate_all_assumptions(before, &plain, request);
+    let mut traces = simulate_all_assumptions(baseline, &plain, request);
     if traces.iter().any(|trace| !trace.victims.is_empty()) {
-        preempting = templates_with_victims(before, &traces, request, effort);
-        traces = simulate_all_assumptions(before, &preempting, request);
+        preempting = templates_with_victims(baseline, &traces, request, effort);
+        traces = simulate_all_assumptions(baseline, &preempting, request);
     }
-    judge(&traces)
+    evaluate(&traces)
 }
 
 /// Returns one trace per set of assumptions about unknown data.
 ///
 /// A simulation can reveal new classes of unknowns, so this repeats until it reaches a fixpoint.
 fn simulate_all_assumptions<'a>(
-    before: &Baseline<'a>,
+    baseline: &Baseline<'a>,
     pod_templates: &'a PodTemplates,
     request: &DrainRequest,
 ) -> Vec<Trace<'a>> {
@@ -327,38 +333,38 @@ fn simulate_all_assumptions<'a>(
         let traces: Vec<Trace<'_>> = Assumptions::combinations(&classes)
             .into_iter()
             .map(|assume| {
-                trace::simulate(before, pod_templates, &request.nodes, &request.flags, assume)
+                trace::simulate(baseline, pod_templates, &request.nodes, &request.flags, assume)
             })
             .collect();
-        let found: BTreeSet<_> = traces
+        let discovered: BTreeSet<_> = traces
             .iter()
             .flat_map(|trace| &trace.gaps)
             .filter_map(|gap| gap.class)
             .chain(classes.iter().copied())
             .collect();
-        if found == classes {
+        if discovered == classes {
             return traces;
         }
-        classes = found;
+        classes = discovered;
     }
 }
 
 /// Builds the pod templates including all possible preemption victims, and transitively the victims
 /// of their replacements, up to `MAX_VICTIMS`.
 fn templates_with_victims(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     traces: &[Trace<'_>],
     request: &DrainRequest,
     effort: Effort,
 ) -> PodTemplates {
-    let more = |traces: &[Trace<'_>]| -> BTreeSet<_> {
+    let victims_in = |traces: &[Trace<'_>]| -> BTreeSet<_> {
         traces.iter().flat_map(|trace| trace.victims.clone()).collect()
     };
-    let mut victims = more(traces);
+    let mut victims = victims_in(traces);
     loop {
-        let pod_templates = PodTemplates::new(before.snapshot(), &request.nodes, &victims)
+        let pod_templates = PodTemplates::new(baseline.snapshot(), &request.nodes, &victims)
             .with_later_drains(&request.later_nodes, effort);
-        let next = more(&simulate_all_assumptions(before, &pod_templates, request));
+        let next = victims_in(&simulate_all_assumptions(baseline, &pod_templates, request));
         if next.is_empty() || victims.len() + next.len() > trace::MAX_VICTIMS {
             return pod_templates;
         }
@@ -372,18 +378,19 @@ pub(in crate::checks) fn common_findings(all: &[Vec<Finding>]) -> Vec<Finding> {
     let Some((last, all)) = all.split_last() else { return Vec::new() };
     last.iter()
         .filter_map(|finding| {
-            let mut mild = finding.clone();
+            let mut mildest = finding.clone();
             for (index, others) in all.iter().enumerate() {
                 let same = others
                     .iter()
                     .find(|other| other.code == finding.code && other.object == finding.object)?;
-                let order = (same.severity, same.certainty).cmp(&(mild.severity, mild.certainty));
+                let order =
+                    (same.severity, same.certainty).cmp(&(mildest.severity, mildest.certainty));
                 let best_case = index == 0 && same.certainty == Certainty::Certain;
                 if order.is_lt() || order.is_eq() && best_case {
-                    mild = same.clone();
+                    mildest = same.clone();
                 }
             }
-            Some(mild)
+            Some(mildest)
         })
         .collect()
 }

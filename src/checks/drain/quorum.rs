@@ -81,8 +81,8 @@ fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Fin
     );
     let evicted =
         Vec::from_iter(entry.members.iter().copied().filter(|pod| context.may_be_removed(*pod)));
-    let about = object_ref(&key.kind, &key.namespace, &key.name);
-    let item = new_finding(Code::QuorumLost, severity, certainty, about, message)
+    let object = object_ref(&key.kind, &key.namespace, &key.name);
+    let finding = new_finding(Code::QuorumLost, severity, certainty, object, message)
         .on_node(model.node_of(&model.candidates[*evicted.first()?]))
         .with_fact(format!(
             "{} of {members} pods are Ready, and the drain removes {}",
@@ -94,27 +94,30 @@ fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Fin
         ))
         .with_remedy(quorum_remedy(context, entry, members, ready_after_drain(trace, id).least));
     let class = match (lowest, ready_after_drain(trace, id).least >= majority) {
-        // The finding about the workload's outage is the worse news.
+        // With no Ready pod left, the workload's own finding already reports the outage.
         (0, _) => HarmClass::Degraded,
         (_, true) => HarmClass::Outage,
         (_, false) => HarmClass::NeedsAction,
     };
-    Some(Finding { harm: Harm { class, downtime: None }, ..item })
+    Some(Finding { harm: Harm { class, downtime: None }, ..finding })
 }
 
 fn quorum_remedy(
     context: &CheckContext<'_>,
     entry: &Workload<'_>,
     members: i64,
-    after: i64,
+    ready_after: i64,
 ) -> Remedy {
     let (key, kubectl) = (&entry.key, context.kubectl);
     let name = &key.name;
     if entry.ready_before < members {
         let text = format!("get all pods of {name} Ready, then check again");
         // If the replacement is missing too, the finding that explains why has the better fix.
-        let remedy =
-            if after < entry.ready_before { Remedy::no_fix(text) } else { Remedy::repair(text) };
+        let remedy = if ready_after < entry.ready_before {
+            Remedy::no_fix(text)
+        } else {
+            Remedy::repair(text)
+        };
         return remedy.with_command(kubectl.inspect([
             "get",
             "pods",
@@ -127,10 +130,10 @@ fn quorum_remedy(
     if context.trace.model.flags.disable_eviction {
         return Remedy::new(format!("evict the pods of {name} under a PDB with maxUnavailable 1"));
     }
-    if after < members && context.trace.model.nodes.len() > 1 {
+    if ready_after < members && context.trace.model.nodes.len() > 1 {
         return context.one_by_one_remedy();
     }
-    if after < members {
+    if ready_after < members {
         return Remedy::no_fix("drain when a pause is acceptable")
             .with_alternative(format!("move a pod of {name} to another node"));
     }

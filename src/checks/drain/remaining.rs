@@ -14,11 +14,11 @@ pub fn count_running<'a>(
     workload: WorkloadId,
     ready_only: bool,
 ) -> i64 {
-    let back = end
+    let replaced = end
         .replacements_of(workload)
         .filter(|(_, replacement)| trace.is_ready_elsewhere(end, replacement));
     let idle = end.ready_in_broken_groups(&trace.model, workload, false);
-    (count_not_evicted(trace, end, workload, ready_only) + saturating_i64(back.count()) - idle)
+    (count_not_evicted(trace, end, workload, ready_only) + saturating_i64(replaced.count()) - idle)
         .max(0)
 }
 
@@ -35,11 +35,11 @@ pub(super) fn count_not_evicted(
     } else {
         saturating_i64(entry.staying.iter().filter(|pod| pod.status.phase == "Running").count())
     };
-    let here = entry.members.iter().filter(|index| {
+    let in_place = entry.members.iter().filter(|index| {
         end.fates[**index].is_in_place()
             && (trace.model.candidates[**index].pod.is_ready() || !ready_only)
     });
-    staying + saturating_i64(here.count())
+    staying + saturating_i64(in_place.count())
 }
 
 /// Returns the range of the workload's Ready pods after the drain.
@@ -60,11 +60,11 @@ fn describe_pods_left(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> Option<String> {
     let name = entry.name();
     let CountRange { least, most } = ready_after_drain(trace, index);
-    let certain = outcomes == Frequency::Always && least == most;
+    let certain = frequency == Frequency::Always && least == most;
     let word = |is: &'static str, may: &'static str| if certain { is } else { may };
     if entry.key.kind == WorkloadKind::Job || least >= entry.ready_before {
         return None;
@@ -78,7 +78,7 @@ fn describe_pods_left(
     Some(match least {
         0 => format!("{name} {} no Ready pod", word("has", "may have")),
         // The workload was already short of replicas before the drain.
-        _ if entry.desired.is_some_and(|wanted| wanted > before) => {
+        _ if entry.desired.is_some_and(|desired| desired > before) => {
             format!("{name} {} {least} instead of {before} Ready pods", word("has", "may have"))
         }
         _ => format!("{name} {} {least} of {before} replicas", word("runs", "may run")),
@@ -90,10 +90,10 @@ pub(super) fn describe_pending_loss(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
     until: &str,
 ) -> String {
-    match describe_pods_left(trace, index, entry, outcomes) {
+    match describe_pods_left(trace, index, entry, frequency) {
         // The outage is certain, but its length is not.
         Some(_)
             if is_down_in_every_run(trace, index)
@@ -104,9 +104,9 @@ pub(super) fn describe_pending_loss(
         {
             format!("{} has no Ready pod until it is replaced, at worst {until}", entry.name())
         }
-        Some(short) => format!("{short} {until}"),
+        Some(pods_left) => format!("{pods_left} {until}"),
         None => {
-            let stays = if outcomes == Frequency::Always { "stays" } else { "may stay" };
+            let stays = if frequency == Frequency::Always { "stays" } else { "may stay" };
             format!("a replacement of {} {stays} Pending {until}", entry.name())
         }
     }
@@ -117,11 +117,11 @@ pub(super) fn describe_loss(
     trace: &Trace<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
     replacement: &str,
 ) -> String {
-    match describe_pods_left(trace, index, entry, outcomes) {
-        Some(short) => format!("{short}. Its replacement {replacement}"),
+    match describe_pods_left(trace, index, entry, frequency) {
+        Some(pods_left) => format!("{pods_left}. Its replacement {replacement}"),
         None if entry.key.kind == WorkloadKind::Job => {
             format!("Job {} stops. Its replacement {replacement}", entry.key.name)
         }

@@ -31,7 +31,7 @@ pub(super) fn port_collision_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
     let trace = context.trace;
     let mut evidence = Vec::new();
@@ -72,11 +72,11 @@ pub(super) fn port_collision_issue(
     evidence.dedup();
     let list = |names: BTreeSet<String>| join_names(&names.into_iter().collect::<Vec<_>>());
     let (name, ports, nodes) = (&entry.key.name, list(taken_ports), list(nodes));
-    let crashes = if outcomes == Frequency::Always { "crash-loops" } else { "may crash-loop" };
+    let crashes = if frequency == Frequency::Always { "crash-loops" } else { "may crash-loop" };
     WorkloadIssue {
         code: Code::HostPortCollision,
-        frequency: outcomes,
-        min_severity: if outcomes == Frequency::Always {
+        frequency,
+        min_severity: if frequency == Frequency::Always {
             Severity::Unsafe
         } else {
             Severity::AtRisk
@@ -85,7 +85,7 @@ pub(super) fn port_collision_issue(
             trace,
             index,
             entry,
-            outcomes,
+            frequency,
             &match nodes.is_empty() {
                 true => format!("{crashes}, as its host port is in use"),
                 false => format!("{crashes} on {nodes}, where host port {ports} is in use"),
@@ -122,7 +122,7 @@ pub(super) fn not_running_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
     let model = &context.trace.model;
     let mut reasons: BTreeMap<&str, NodeSet> = BTreeMap::new();
@@ -146,7 +146,7 @@ pub(super) fn not_running_issue(
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
-    let runs = if outcomes == Frequency::Always { "does not run" } else { "may not run" };
+    let runs = if frequency == Frequency::Always { "does not run" } else { "may not run" };
     let where_and_why = match reasons.as_slice() {
         [(nodes, why)] => format!("{runs} on {nodes}. {}", capitalize(why)),
         _ => format!("{runs} on {all}"),
@@ -154,9 +154,9 @@ pub(super) fn not_running_issue(
 
     WorkloadIssue {
         code: Code::ReplacementNotRunning,
-        frequency: outcomes,
+        frequency,
         min_severity: Severity::AtRisk,
-        message: remaining::describe_loss(context.trace, index, entry, outcomes, &where_and_why),
+        message: remaining::describe_loss(context.trace, index, entry, frequency, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
         remedy: Remedy::new(format!(
             "fix that on {all}, or keep {} away from there. Then check again",
@@ -206,44 +206,44 @@ pub(super) fn not_created_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
     let trace = context.trace;
-    let refused = trace.final_states.iter().flat_map(|end| {
+    let not_created = trace.final_states.iter().flat_map(|end| {
         let missing = end
             .replacements_of(index)
             .filter(|(_, replacement)| replacement.progress == ReplacementStage::NotCreated);
         missing.map(move |(id, replacement)| (end, id, replacement.controller))
     });
-    let refused: Vec<_> = refused.collect();
-    let (back, _) = recovery_after_uncordon(
+    let not_created: Vec<_> = not_created.collect();
+    let (recovery, _) = recovery_after_uncordon(
         trace,
         index,
         |replacement| replacement.progress == ReplacementStage::NotCreated,
         |after| after.created,
     );
-    let for_good = back != UncordonRecovery::All;
-    let repaired = refused.iter().find_map(|(end, _, controller)| {
-        let unanswered = UnavailableWebhooks::new(
+    let is_permanent = recovery != UncordonRecovery::All;
+    let webhook_remedy = not_created.iter().find_map(|(end, _, controller)| {
+        let unavailable = UnavailableWebhooks::new(
             trace,
             end,
             &trace.model.controllers[*controller].start_requests.creation,
         );
         // A webhook that is only down because of the drain needs no repair.
-        unanswered
-            .repair_remedy(context)
-            .or_else(|| (!unanswered.hooks.is_empty()).then(|| unanswered.keep_available_remedy()))
+        unavailable.repair_remedy(context).or_else(|| {
+            (!unavailable.hooks.is_empty()).then(|| unavailable.keep_available_remedy())
+        })
     });
     let reasons = not_created_reasons(trace, index);
     let cause = reasons.first().map(|why| format!(". {}", capitalize(why))).unwrap_or_default();
-    let raised = refused
+    let quota_command = not_created
         .iter()
         .find_map(|(end, _, controller)| raise_quota_command(context, end, *controller));
     WorkloadIssue {
         code: Code::ReplacementNotCreated,
-        frequency: outcomes,
+        frequency,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
-        min_severity: if entry.ready_before == 0 || for_good {
+        min_severity: if entry.ready_before == 0 || is_permanent {
             Severity::AtRisk
         } else {
             Severity::Info
@@ -252,18 +252,18 @@ pub(super) fn not_created_issue(
             trace,
             index,
             entry,
-            outcomes,
+            frequency,
             &format!(
                 "{} created {}{cause}",
-                if outcomes == Frequency::Always { "is not" } else { "may not be" },
-                if for_good {
+                if frequency == Frequency::Always { "is not" } else { "may not be" },
+                if is_permanent {
                     "until you fix the cause".to_owned()
                 } else {
                     context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER)
                 }
             ),
         ),
-        remedy: match (repaired, raised) {
+        remedy: match (webhook_remedy, quota_command) {
             (Some(repair), _) => repair,
             (None, Some((name, command))) => {
                 Remedy::repair(format!("raise quota {name}:")).with_command(command)
@@ -344,22 +344,21 @@ fn raise_quota_command(
 ) -> Option<(String, Script)> {
     let model = &context.trace.model;
     let mut quotas = model.quotas.iter();
-    quotas.find_map(|rationed| {
+    quotas.find_map(|applied| {
         let charge = &model.controllers[controller].start_requests.quota_usage;
-        let bounds =
-            rationed.quota.limits_needed(&state.quota_usage_change(model, rationed), charge);
-        if bounds.is_empty() || !rationed.controllers.contains(&controller) {
+        let bounds = applied.quota.limits_needed(&state.quota_usage_change(model, applied), charge);
+        if bounds.is_empty() || !applied.controllers.contains(&controller) {
             return None;
         }
         let bounds: Vec<String> =
             bounds.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
-        let name = rationed.quota.name();
+        let name = applied.quota.name();
         let command = context.kubectl.call([
             "patch",
             "resourcequota",
             name,
             "-n",
-            rationed.quota.namespace(),
+            applied.quota.namespace(),
             "--type=merge",
             "-p",
             &format!(r#"{{"spec":{{"hard":{{{}}}}}}}"#, bounds.join(",")),
@@ -378,13 +377,14 @@ pub(super) fn full_quota(
     if model.quotas.is_empty() {
         return None;
     }
-    let before = RunState::new(model, false, TerminationGrace::No);
-    let its = |controller: &Controller<'_>| model.workloads[controller.workload].key == *key;
+    let initial_state = RunState::new(model, false, TerminationGrace::No);
+    let belongs_to_workload =
+        |controller: &Controller<'_>| model.workloads[controller.workload].key == *key;
     model
         .controllers
-        .ids_where(its)
+        .ids_where(belongs_to_workload)
         .into_iter()
-        .find_map(|controller| raise_quota_command(context, &before, controller))
+        .find_map(|controller| raise_quota_command(context, &initial_state, controller))
 }
 
 /// The share of a workload's missing pods that recover after the uncordon.
@@ -395,33 +395,33 @@ enum UncordonRecovery {
     All,
 }
 
-/// Returns the worst-case and best-case recovery of the replacements that match `lacks`.
+/// Returns the worst-case and best-case recovery of the replacements that match `is_missing`.
 fn recovery_after_uncordon(
     trace: &Trace<'_>,
     workload: WorkloadId,
-    lacks: impl Fn(&SimulatedPod) -> bool,
-    returned: impl Fn(PodAfterUncordon) -> bool,
+    is_missing: impl Fn(&SimulatedPod) -> bool,
+    has_recovered: impl Fn(PodAfterUncordon) -> bool,
 ) -> (UncordonRecovery, UncordonRecovery) {
-    let mut found = Vec::new();
+    let mut recoveries = Vec::new();
     for end in &trace.final_states {
-        let lacking = || end.replacements_of(workload).filter(|(_, one)| lacks(one));
-        let lost = lacking().filter(|(_, one)| one.replaces.is_some()).count();
+        let missing = || end.replacements_of(workload).filter(|(_, pod)| is_missing(pod));
+        let lost = missing().filter(|(_, pod)| pod.replaces.is_some()).count();
         if lost == 0 {
             continue;
         }
-        found.extend(trace.after_uncordon(end).iter().map(|way| {
+        recoveries.extend(trace.after_uncordon(end).iter().map(|uncordoned| {
             // A pod that was Pending before the drain may take the place of an evicted one.
-            match lacking().filter(|(id, _)| returned(way.replacements[*id])).count() {
-                back if back >= lost => UncordonRecovery::All,
+            match missing().filter(|(id, _)| has_recovered(uncordoned.replacements[*id])).count() {
+                recovered if recovered >= lost => UncordonRecovery::All,
                 0 => UncordonRecovery::No,
                 _ => UncordonRecovery::Partly,
             }
         }));
     }
-    let worst = found.iter().copied().min();
+    let worst = recoveries.iter().copied().min();
     (
         worst.unwrap_or(UncordonRecovery::All),
-        found.into_iter().max().unwrap_or(UncordonRecovery::All),
+        recoveries.into_iter().max().unwrap_or(UncordonRecovery::All),
     )
 }
 
@@ -435,7 +435,7 @@ fn drained_nodes_label(trace: &Trace<'_>) -> String {
 
 /// Explains why a replacement may stay Pending after the uncordon.
 fn why_may_stay_pending<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
-    let first = trace.after_uncordon(end).iter().flat_map(|way| &way.first);
+    let first = trace.after_uncordon(end).iter().flat_map(|uncordoned| &uncordoned.first);
     let names: Vec<String> = first.cloned().collect();
     let (verb, them) = if names.len() == 1 { ("is", "it") } else { ("are", "they") };
     match names.is_empty() {
@@ -448,13 +448,13 @@ pub(super) fn pending_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    outcomes: Frequency,
+    frequency: Frequency,
 ) -> WorkloadIssue {
     let trace = context.trace;
-    let found = trace.first_pending(index);
+    let first_pending = trace.first_pending(index);
     // The workload may be unable to become Ready only because it is down itself.
     let unready = trace.model.controllers_of(index).any(|controller| !controller.becomes_ready);
-    let (back, best) = recovery_after_uncordon(
+    let (worst, best) = recovery_after_uncordon(
         trace,
         index,
         |replacement| {
@@ -462,12 +462,12 @@ pub(super) fn pending_issue(
         },
         |after| after.ready || after.placed && unready,
     );
-    let uncordon = back == UncordonRecovery::All;
-    let flush = uncordon
-        && found.is_some_and(|(end, position)| {
+    let uncordon_helps = worst == UncordonRecovery::All;
+    let retried_periodically = uncordon_helps
+        && first_pending.is_some_and(|(end, position)| {
             end.replacements[position].retry == RetryState::Periodic
         });
-    let reasons = found.map(|(end, position)| match uncordon {
+    let reasons = first_pending.map(|(end, position)| match uncordon_helps {
         true => pending_reasons(trace, end, position),
         // The uncordon does not help, so report the reasons that the cordon would hide.
         false => context.after_uncordon.get_or_compute(trace, end, position),
@@ -477,21 +477,22 @@ pub(super) fn pending_issue(
     let drained = |node: &String| {
         trace.model.placement.node_id(node).is_some_and(|node| trace.model.nodes.contains(&node))
     };
-    if uncordon && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
+    if uncordon_helps && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
         reasons.retain(|reason| !reason.nodes.iter().all(drained));
     }
-    let refusals =
-        found.map(|(end, position)| filter_rejections(trace, end, position)).unwrap_or_default();
-    let mut lacks = refusals.iter().flat_map(|refusal| &refusal.insufficient);
-    let accelerator = lacks.any(|resource| is_accelerator(resource));
-    let pinned = !accelerator && refusals.iter().any(Rejection::is_from_volume_plugin);
+    let rejections = first_pending
+        .map(|(end, position)| filter_rejections(trace, end, position))
+        .unwrap_or_default();
+    let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
+    let accelerator = insufficient.any(|resource| is_accelerator(resource));
+    let pinned = !accelerator && rejections.iter().any(Rejection::is_from_volume_plugin);
     let nodes = drained_nodes_label(trace);
     let after = losses::ready_range_after_uncordon(trace, index).least;
     let until_back = context.drained_by.describe_wait_for_nodes(&context.drained_nodes());
-    let until = match back {
-        _ if flush => "for up to 5 minutes".to_owned(),
+    let until = match worst {
+        _ if retried_periodically => "for up to 5 minutes".to_owned(),
         // Other Pending pods may take its place.
-        _ if best == UncordonRecovery::All && back < best => {
+        _ if best == UncordonRecovery::All && worst < best => {
             format!("{until_back}, or even longer")
         }
         UncordonRecovery::All => until_back,
@@ -506,7 +507,7 @@ pub(super) fn pending_issue(
         }
     };
     let another_node = format!("add or free a node that can run {}", entry.key.name);
-    let mut applies = WorkloadIssue {
+    let mut issue = WorkloadIssue {
         code: if accelerator {
             Code::GpuCapacityShort
         } else if pinned {
@@ -514,38 +515,45 @@ pub(super) fn pending_issue(
         } else {
             Code::ReplacementPending
         },
-        frequency: outcomes,
+        frequency,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
-        min_severity: if uncordon { Severity::Info } else { Severity::AtRisk },
-        message: remaining::describe_pending_loss(trace, index, entry, outcomes, &until),
+        min_severity: if uncordon_helps { Severity::Info } else { Severity::AtRisk },
+        message: remaining::describe_pending_loss(trace, index, entry, frequency, &until),
         evidence: reasons
             .iter()
             .map(|reason| format!("{}: {}", join_names(&reason.nodes), reason.reason))
-            .chain(found.filter(|_| pinned).into_iter().flat_map(|(end, position)| {
+            .chain(first_pending.filter(|_| pinned).into_iter().flat_map(|(end, position)| {
                 let occupant = end.as_occupant(&trace.model, position);
                 occupant.map_or_else(Vec::new, |occupant| {
                     volumes::volume_evidence(context.snapshot, &occupant)
                 })
             }))
-            .chain(found.filter(|_| back < best).map(|(end, _)| why_may_stay_pending(trace, end)))
+            .chain(
+                first_pending
+                    .filter(|_| worst < best)
+                    .map(|(end, _)| why_may_stay_pending(trace, end)),
+            )
             .collect(),
         remedy: if pinned {
-            volumes::volume_remedy(context, entry, uncordon)
-        } else if !uncordon && is_rolling_out(context, index) {
+            volumes::volume_remedy(context, entry, uncordon_helps)
+        } else if !uncordon_helps && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key)
-        } else if uncordon {
+        } else if uncordon_helps {
             Remedy::new(format!("uncordon {nodes} before you drain the next node:"))
                 .with_command(context.kubectl.uncordon(context.drained_nodes()))
                 .after_drain()
-                .with_alternative((!flush).then_some(another_node))
+                .with_alternative((!retried_periodically).then_some(another_node))
         } else {
-            let now =
+            let scheduler_reason =
                 reasons.first().map(|first| format!(". The scheduler says: {}", first.reason));
-            Remedy::new(format!("{another_node}, then check again{}", now.unwrap_or_default()))
+            Remedy::new(format!(
+                "{another_node}, then check again{}",
+                scheduler_reason.unwrap_or_default()
+            ))
         },
     };
-    if refusals.iter().any(Rejection::is_existing_anti_affinity) {
-        worker_label::explain_worker_anti_affinity(context, index, entry, &mut applies);
+    if rejections.iter().any(Rejection::is_existing_anti_affinity) {
+        worker_label::explain_worker_anti_affinity(context, index, entry, &mut issue);
     }
-    applies
+    issue
 }

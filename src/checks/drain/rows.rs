@@ -23,10 +23,10 @@ use super::unschedulable;
 /// Cache of node name lists, since most replacements have the same possible nodes.
 type NodeNameCache = HashMap<NodeSet, Shared<Vec<String>>>;
 
-/// Builds one row per pod on the drained nodes. With `named`, each row lists the nodes on which the
-/// replacement may be scheduled.
-pub(super) fn rows(trace: &Trace<'_>, named: bool) -> Vec<EvictionRow> {
-    let mut names = named.then(NodeNameCache::new);
+/// Builds one row per pod on the drained nodes. With `with_node_names`, each row lists the nodes on
+/// which the replacement may be scheduled.
+pub(super) fn rows(trace: &Trace<'_>, with_node_names: bool) -> Vec<EvictionRow> {
+    let mut names = with_node_names.then(NodeNameCache::new);
     trace
         .model
         .candidates
@@ -81,12 +81,13 @@ fn may_be_left_terminating(trace: &Trace<'_>, index: CandidateId) -> bool {
 /// Returns `Certain` if the controller's pods on this node get the same actions in every final
 /// state, regardless of which pod gets which.
 fn action_certainty(trace: &Trace<'_>, index: CandidateId) -> Certainty {
-    let turn = |index: CandidateId| trace.model.candidates[index].drain_position;
-    let alike: Vec<CandidateId> =
-        sibling_candidates(trace, index).filter(|other| turn(*other) == turn(index)).collect();
+    let position = |index: CandidateId| trace.model.candidates[index].drain_position;
+    let siblings: Vec<CandidateId> = sibling_candidates(trace, index)
+        .filter(|other| position(*other) == position(index))
+        .collect();
     let mut counts = trace.final_states.iter().map(|end| {
         let mut actions: Vec<PodAction> =
-            alike.iter().map(|other| pod_action(trace, end, *other)).collect();
+            siblings.iter().map(|other| pod_action(trace, end, *other)).collect();
         actions.sort_unstable();
         actions
     });
@@ -112,15 +113,15 @@ fn pod_per_final_state<'b, 'a>(
     index: CandidateId,
 ) -> Vec<(&'b FinalState<'a>, CandidateId)> {
     let candidates = &trace.model.candidates;
-    let alike = sibling_candidates(trace, index);
-    let alike = alike.filter(|other| are_interchangeable(&candidates[*other], &candidates[index]));
-    let alike: Vec<CandidateId> = alike.collect();
-    let position = alike.iter().take_while(|other| **other != index).count();
+    let peers = sibling_candidates(trace, index);
+    let peers = peers.filter(|other| are_interchangeable(&candidates[*other], &candidates[index]));
+    let peers: Vec<CandidateId> = peers.collect();
+    let position = peers.iter().take_while(|other| **other != index).count();
     let mut fates = Vec::new();
     for end in &trace.final_states {
-        let mut alike = alike.clone();
-        alike.sort_by_key(|other| (pod_action(trace, end, *other), end.fates[*other].round()));
-        fates.push((end, alike[position]));
+        let mut peers = peers.clone();
+        peers.sort_by_key(|other| (pod_action(trace, end, *other), end.fates[*other].round()));
+        fates.push((end, peers[position]));
     }
     fates
 }
@@ -199,14 +200,14 @@ fn summarize_replacement(
         ends.iter().map(|(end, pod)| possible_replacements(trace, end, *pod)).collect();
     let worst = replacing
         .iter()
-        .map(|found| worst_outcome(found))
+        .map(|outcomes| worst_outcome(outcomes))
         .max()
         .unwrap_or(ReplacementOutcome::None);
-    let always = replacing.iter().all(|found| {
-        worst_outcome(found) == worst && found.iter().all(|(_, outcome)| *outcome == worst)
+    let always = replacing.iter().all(|outcomes| {
+        worst_outcome(outcomes) == worst && outcomes.iter().all(|(_, outcome)| *outcome == worst)
     });
-    let reasons = ends.iter().zip(&replacing).find_map(|((end, _), found)| {
-        let (worst, _) = found.iter().find(|(_, outcome)| *outcome == worst)?;
+    let reasons = ends.iter().zip(&replacing).find_map(|((end, _), outcomes)| {
+        let (worst, _) = outcomes.iter().find(|(_, outcome)| *outcome == worst)?;
         Some(not_running_reasons(trace, end, *worst))
     });
     // The set iterates in node order, which is sorted by name.
@@ -253,11 +254,12 @@ fn possible_replacements(
 ) -> Vec<(ReplacementId, ReplacementOutcome)> {
     let model = &trace.model;
     let Some(controller) = model.candidates[index].controller else { return Vec::new() };
-    let preempted = |there: &Candidate<'_>| there.is_victim && there.controller == Some(controller);
-    let stands_for = |other: CandidateId| other == index || preempted(&model.candidates[other]);
+    let preempted =
+        |candidate: &Candidate<'_>| candidate.is_victim && candidate.controller == Some(controller);
+    let is_equivalent = |other: CandidateId| other == index || preempted(&model.candidates[other]);
     let replacements = end.replacements_of(model.controllers[controller].workload);
     replacements
-        .filter(|(_, replacement)| replacement.replaces.is_some_and(stands_for))
+        .filter(|(_, replacement)| replacement.replaces.is_some_and(is_equivalent))
         .map(|(id, replacement)| (id, replacement_outcome(trace, replacement)))
         .collect()
 }
@@ -306,12 +308,12 @@ fn not_running_reasons(
 
 /// Merges the rows from all assumptions about unknown data. A replacement becomes unknown if they
 /// disagree on its outcome.
-pub(super) fn merge_rows(mut ways: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
-    let rows = ways.pop().unwrap_or_default();
+pub(super) fn merge_rows(mut tables: Vec<Vec<EvictionRow>>) -> Vec<EvictionRow> {
+    let rows = tables.pop().unwrap_or_default();
     rows.into_iter()
         .enumerate()
         .map(|(index, mut row)| {
-            for other in ways.iter().filter_map(|rows| rows.get(index)) {
+            for other in tables.iter().filter_map(|rows| rows.get(index)) {
                 if other.action != row.action {
                     row.certainty = Certainty::Possible;
                 }

@@ -50,27 +50,27 @@ impl<'a> DrainSequence<'a> {
     }
 
     /// Simulates a drain in every current state. Returns the result for the most likely state, the
-    /// results for the others, and up to `wanted.max_successors` successors.
+    /// results for the others, and up to `options.max_successors` successors.
     pub fn simulate_drain(
         &self,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &DrainRequest,
-        wanted: EvaluationOptions,
+        options: EvaluationOptions,
     ) -> (DrainPreflight, Vec<DrainPreflight>, Successors) {
         let (document, changes) =
-            preflight::evaluate_drain(&self.most_likely, found, request, wanted);
-        let (others, more): (Vec<_>, Vec<_>) = self
+            preflight::evaluate_drain(&self.most_likely, installations, request, options);
+        let (others, other_changes): (Vec<_>, Vec<_>) = self
             .others
             .iter()
-            .map(|state| preflight::evaluate_drain(state, found, request, wanted))
+            .map(|state| preflight::evaluate_drain(state, installations, request, options))
             .unzip();
-        let lists = std::iter::once(changes).chain(more).enumerate();
+        let lists = std::iter::once(changes).chain(other_changes).enumerate();
         let mut ranked = Vec::from_iter(lists.flat_map(|(state, list)| {
             list.into_iter().enumerate().map(move |(rank, changes)| (rank, state, changes))
         }));
         // Take the likeliest successor of every state before the second of any.
         ranked.sort_by_key(|(rank, state, _)| (*rank, *state));
-        let kept = ranked.into_iter().take(wanted.max_successors);
+        let kept = ranked.into_iter().take(options.max_successors);
         (document, others, Successors(kept.map(|(_, state, changes)| (state, changes)).collect()))
     }
 

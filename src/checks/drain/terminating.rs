@@ -21,25 +21,32 @@ pub(super) const CHECKS: &[DrainCheck] = &[check_terminating_pods];
 /// Reports `finalizer-holds-pod`, `node-not-responding` and `stuck-terminating`.
 fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found: Vec<Finding> = Vec::new();
-    let mut silent: BTreeMap<usize, Vec<String>> = BTreeMap::new();
+    let mut findings: Vec<Finding> = Vec::new();
+    let mut on_unreachable_nodes: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         if !trace.model.is_removal_requested(candidate) || candidate.deletion_blockers.is_empty() {
             continue;
         }
         let stays = trace.frequency(|end| stays_terminating(trace, end, index));
         let Some(graded) = grade_by_frequency(stays, Severity::Unsafe, Severity::AtRisk) else {
-            found.extend(delayed_finalizer_finding(context, index, candidate));
+            findings.extend(delayed_finalizer_finding(context, index, candidate));
             continue;
         };
         if candidate.deletion_blockers.contains(&DeletionBlocker::UnreachableNode) {
-            silent.entry(candidate.drain_position).or_default().push(pod_name(candidate));
+            on_unreachable_nodes
+                .entry(candidate.drain_position)
+                .or_default()
+                .push(pod_name(candidate));
             continue;
         }
-        found.extend(stuck_pod_finding(context, index, candidate, graded));
+        findings.extend(stuck_pod_finding(context, index, candidate, graded));
     }
-    found.extend(silent.iter().map(|(turn, pods)| unresponsive_node_finding(context, *turn, pods)));
-    found
+    findings.extend(
+        on_unreachable_nodes
+            .iter()
+            .map(|(position, pods)| unresponsive_node_finding(context, *position, pods)),
+    );
+    findings
 }
 
 fn stays_terminating<'a>(trace: &Trace<'a>, end: &FinalState<'a>, index: CandidateId) -> bool {
@@ -58,13 +65,13 @@ fn stuck_pod_finding(
     let mut deletion_blockers = candidate.deletion_blockers.iter();
     let blocker =
         deletion_blockers.find(|blocker| !end.blocker_clears(&trace.model, index, blocker))?;
-    let down = UnavailableWebhooks::new(trace, end, &candidate.removal.update);
-    let deleting = UnavailableWebhooks::new(trace, end, &candidate.removal.termination);
-    let (code, why, remedy) = explain_blocker(context, blocker, &down, &deleting)?;
-    let look = get_pod_command(context, candidate, "jsonpath={.metadata.finalizers}");
-    let command = remedy.command.clone().unwrap_or(look);
+    let update_hooks = UnavailableWebhooks::new(trace, end, &candidate.removal.update);
+    let deletion_hooks = UnavailableWebhooks::new(trace, end, &candidate.removal.termination);
+    let (code, why, remedy) = explain_blocker(context, blocker, &update_hooks, &deletion_hooks)?;
+    let inspect = get_pod_command(context, candidate, "jsonpath={.metadata.finalizers}");
+    let command = remedy.command.clone().unwrap_or(inspect);
     let code = if candidate.pod.metadata.is_terminating() { Code::StuckTerminating } else { code };
-    let mut item = new_finding(
+    let mut finding = new_finding(
         code,
         severity,
         certainty,
@@ -83,44 +90,51 @@ fn stuck_pod_finding(
     })
     .with_remedy(remedy.with_command(command));
     if !candidate.pod.metadata.finalizers.is_empty() {
-        item.evidence.push(format!("finalizers: {}", candidate.pod.metadata.finalizers.join(", ")));
+        finding
+            .evidence
+            .push(format!("finalizers: {}", candidate.pod.metadata.finalizers.join(", ")));
     }
-    let down = down.names().into_iter();
-    item.evidence
-        .extend(down.map(|webhook| format!("webhook {webhook} has no ready endpoint then")));
-    Some(item)
+    let update_hooks = update_hooks.names().into_iter();
+    finding.evidence.extend(
+        update_hooks.map(|webhook| format!("webhook {webhook} has no ready endpoint then")),
+    );
+    Some(finding)
 }
 
 /// Returns the code, explanation and remedy for a deletion blocker.
 ///
-/// `down` holds the unavailable webhooks that block updates of the pod. `deleting` holds those that
-/// keep the kubelet from reporting its termination.
+/// `update_hooks` holds the unavailable webhooks that block updates of the pod. `deletion_hooks`
+/// holds those that keep the kubelet from reporting its termination.
 fn explain_blocker(
     context: &CheckContext<'_>,
     blocker: &DeletionBlocker,
-    down: &UnavailableWebhooks<'_, '_>,
-    deleting: &UnavailableWebhooks<'_, '_>,
+    update_hooks: &UnavailableWebhooks<'_, '_>,
+    deletion_hooks: &UnavailableWebhooks<'_, '_>,
 ) -> Option<(Code, String, Remedy)> {
     let kueue = &context.trace.model.kueue;
     Some(match blocker {
-        DeletionBlocker::Deletion if !deleting.hooks.is_empty() => (
+        DeletionBlocker::Deletion if !deletion_hooks.hooks.is_empty() => (
             Code::WebhookBlocksEviction,
-            format!("the kubelet cannot delete it {}", deleting.describe_outage_period()),
-            deleting.repair_remedy(context).unwrap_or_else(|| deleting.fail_open_remedy(context)),
+            format!("the kubelet cannot delete it {}", deletion_hooks.describe_outage_period()),
+            deletion_hooks
+                .repair_remedy(context)
+                .unwrap_or_else(|| deletion_hooks.fail_open_remedy(context)),
         ),
         DeletionBlocker::JobTracking => (
             Code::FinalizerHoldsPod,
             format!(
                 "the Job controller cannot remove its finalizer {}",
-                down.describe_outage_period()
+                update_hooks.describe_outage_period()
             ),
-            down.repair_remedy(context).unwrap_or_else(|| down.keep_available_remedy()),
+            update_hooks
+                .repair_remedy(context)
+                .unwrap_or_else(|| update_hooks.keep_available_remedy()),
         ),
         DeletionBlocker::Kueue { .. }
             if kueue.others == 0
                 && kueue.candidates.is_empty()
                 && !kueue.may_be_incomplete
-                && down.hooks.is_empty() =>
+                && update_hooks.hooks.is_empty() =>
         {
             (
                 Code::FinalizerHoldsPod,
@@ -134,7 +148,7 @@ fn explain_blocker(
                 ])),
             )
         }
-        DeletionBlocker::Kueue { worker } if down.hooks.is_empty() => (
+        DeletionBlocker::Kueue { worker } if update_hooks.hooks.is_empty() => (
             Code::FinalizerHoldsPod,
             format!(
                 "no other node runs {}, which has to remove its finalizer",
@@ -144,8 +158,10 @@ fn explain_blocker(
         ),
         DeletionBlocker::Kueue { .. } => (
             Code::FinalizerHoldsPod,
-            format!("Kueue cannot remove its finalizer {}", down.describe_outage_period()),
-            down.repair_remedy(context).unwrap_or_else(|| down.keep_available_remedy()),
+            format!("Kueue cannot remove its finalizer {}", update_hooks.describe_outage_period()),
+            update_hooks
+                .repair_remedy(context)
+                .unwrap_or_else(|| update_hooks.keep_available_remedy()),
         ),
         DeletionBlocker::OrphanedFinalizer(finalizer) => (
             Code::FinalizerHoldsPod,
@@ -192,8 +208,12 @@ fn explain_blocker(
 }
 
 /// Builds the finding for a node whose unresponsive kubelet cannot stop `pods`.
-fn unresponsive_node_finding(context: &CheckContext<'_>, turn: usize, pods: &[String]) -> Finding {
-    let node = context.trace.model.node_name(turn);
+fn unresponsive_node_finding(
+    context: &CheckContext<'_>,
+    position: usize,
+    pods: &[String],
+) -> Finding {
+    let node = context.trace.model.node_name(position);
     new_finding(
         Code::NodeNotResponding,
         Severity::Unsafe,

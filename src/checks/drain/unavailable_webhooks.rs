@@ -50,7 +50,7 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
     pub(super) fn repair_remedy(&self, context: &CheckContext<'_>) -> Option<Remedy> {
         let (hook, backend) = self.first_already_down()?;
         let mut behind = backend.controllers.iter().map(|id| &self.model.controllers[*id]);
-        let behind = behind.next().map(|found| &self.model.workloads[found.workload].key.name);
+        let behind = behind.next().map(|it| &self.model.workloads[it.workload].key.name);
         let webhook = &hook.configured.webhook.name;
         let Backend { namespace, name, .. } = backend;
         let repair = match behind {

@@ -67,11 +67,15 @@ fn describe_topology(volume: &PersistentVolume) -> String {
 }
 
 /// Returns the remedy for a volume that keeps a replacement Pending.
-pub fn volume_remedy(context: &CheckContext<'_>, entry: &Workload<'_>, uncordon: bool) -> Remedy {
+pub fn volume_remedy(
+    context: &CheckContext<'_>,
+    entry: &Workload<'_>,
+    uncordon_helps: bool,
+) -> Remedy {
     let model = &context.trace.model;
     let namespace = &entry.key.namespace;
-    if uncordon {
-        let nodes = (0..model.nodes.len()).map(|turn| model.node_name(turn).to_owned());
+    if uncordon_helps {
+        let nodes = (0..model.nodes.len()).map(|position| model.node_name(position).to_owned());
         return Remedy::new(
             "uncordon the node as soon as you can, as the pod runs only where its volume is",
         )
@@ -104,13 +108,13 @@ fn read_write_once_pod_conflict<'a>(
     let members: Vec<&Pod> = entry.members.iter().map(|id| model.candidates[*id].pod).collect();
     members.iter().flat_map(|pod| claim_names(pod)).find_map(|name| {
         let claim = snapshot.claims.find(&entry.key.namespace, name)?;
-        let alone = claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod");
+        let is_exclusive = claim.spec.access_modes.iter().any(|mode| mode == "ReadWriteOncePod");
         let mut others = snapshot.pods.loaded_in_namespace(&entry.key.namespace).filter(|other| {
             !members.iter().any(|pod| pod.key() == other.key())
                 && !other.is_finished()
                 && claim_names(other).any(|other| other == name)
         });
-        let other = others.next().filter(|_| alone)?;
+        let other = others.next().filter(|_| is_exclusive)?;
         Some((claim.metadata.name.as_str(), other.metadata.name.as_str()))
     })
 }
@@ -118,7 +122,7 @@ fn read_write_once_pod_conflict<'a>(
 /// Reports volumes that must detach from the drained node before a replacement can start elsewhere.
 fn check_volume_detach(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
+    let mut findings: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         let pod = candidate.pod;
         let elsewhere = move_frequency(context, index);
@@ -129,12 +133,12 @@ fn check_volume_detach(context: &CheckContext<'_>) -> Vec<Finding> {
             continue;
         }
         for name in claim_names(pod) {
-            if let Some(item) = detach_finding(context, candidate, name, elsewhere) {
-                found.entry((pod.metadata.namespace.as_str(), name)).or_insert(item);
+            if let Some(finding) = detach_finding(context, candidate, name, elsewhere) {
+                findings.entry((pod.metadata.namespace.as_str(), name)).or_insert(finding);
             }
         }
     }
-    found.into_values().collect()
+    findings.into_values().collect()
 }
 
 /// Returns the names of the pod's PVCs.
@@ -225,7 +229,7 @@ fn pods_sharing_claim(snapshot: &Snapshot, pod: &Pod, node: &str, claim: &str) -
 /// The directory might be on a shared file system, but no API object says so.
 fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
     let (snapshot, trace) = (context.snapshot, context.trace);
-    let mut found: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
+    let mut findings: BTreeMap<(&str, &str), Finding> = BTreeMap::new();
     for (index, candidate) in trace.model.candidates.with_ids() {
         let pod = candidate.pod;
         let mut claims = claim_names(pod).peekable();
@@ -243,7 +247,7 @@ fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
             let Some(volume) = volume.filter(|volume| volume.spec.host_path.is_some()) else {
                 continue;
             };
-            let item = new_finding(
+            let finding = new_finding(
                 Code::LocalData,
                 Severity::AtRisk,
                 Certainty::Possible,
@@ -273,16 +277,16 @@ fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
                     "yaml",
                 ])),
             );
-            found.entry((namespace, name)).or_insert(item);
+            findings.entry((namespace, name)).or_insert(finding);
         }
     }
-    found.into_values().collect()
+    findings.into_values().collect()
 }
 
 /// Reports workloads that keep data directly in a hostPath volume, with one finding per workload.
 fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
     let model = &context.trace.model;
-    let mut found: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
+    let mut findings: BTreeMap<WorkloadId, Finding> = BTreeMap::new();
     for (index, candidate) in model.candidates.with_ids() {
         let pod = candidate.pod;
         let Some((path, workload)) = host_paths::data_directory(&pod.spec).zip(candidate.workload)
@@ -296,7 +300,7 @@ fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
         // Other kinds mostly use a hostPath as a cache, or to read files that every node has.
         let severity =
             if key.kind == WorkloadKind::StatefulSet { Severity::AtRisk } else { Severity::Info };
-        let item = new_finding(
+        let finding = new_finding(
             Code::LocalData,
             severity,
             Certainty::Possible,
@@ -310,9 +314,9 @@ fn check_host_path_volumes(context: &CheckContext<'_>) -> Vec<Finding> {
             "drain if all nodes share that directory, or if its data is replicated. Otherwise move the data \
                 to a volume first",
         ));
-        found.entry(workload).or_insert(item);
+        findings.entry(workload).or_insert(finding);
     }
-    found.into_values().collect()
+    findings.into_values().collect()
 }
 
 /// Returns how often the pod's replacement is scheduled on another node.

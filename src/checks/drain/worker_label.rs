@@ -21,10 +21,10 @@ pub(super) fn explain_worker_anti_affinity(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    applies: &mut WorkloadIssue,
+    issue: &mut WorkloadIssue,
 ) {
     let model = &context.trace.model;
-    let mut controllers = model.controllers.iter().filter(|found| found.workload == index);
+    let mut controllers = model.controllers.iter().filter(|it| it.workload == index);
     let labelled = controllers.any(|controller| {
         controller
             .template
@@ -44,11 +44,12 @@ pub(super) fn explain_worker_anti_affinity(
         return;
     }
     let name = &entry.key.name;
-    let taken = (0..model.nodes.len()).map(|turn| model.node_name(turn)).find(|node| {
-        let sets = context.snapshot.daemon_sets.loaded().iter();
-        sets.filter(|set| is_worker_daemon_set(set)).any(|set| selects_node(context, set, node))
-    });
-    let until = match taken {
+    let worker_node =
+        (0..model.nodes.len()).map(|position| model.node_name(position)).find(|node| {
+            let sets = context.snapshot.daemon_sets.loaded().iter();
+            sets.filter(|set| is_worker_daemon_set(set)).any(|set| selects_node(context, set, node))
+        });
+    let until = match worker_node {
         Some(node) => {
             format!(
                 "{}: GPUStack's worker takes {node} before it",
@@ -62,25 +63,25 @@ pub(super) fn explain_worker_anti_affinity(
             )
         }
     };
-    applies.message = format!("a replacement of {name} stays Pending {until}");
-    applies.evidence.push(format!(
+    issue.message = format!("a replacement of {name} stays Pending {until}");
+    issue.evidence.push(format!(
         "GPUStack's workers keep pods with the label {COMPONENT_LABEL}: worker off their nodes, in every \
             namespace"
     ));
     let deployment = context.snapshot.deployments.find(&entry.key.namespace, name);
-    let free = deployment.is_some_and(|deployment| {
+    let can_relabel = deployment.is_some_and(|deployment| {
         entry.key.kind == WorkloadKind::Deployment
             && !deployment.spec.selector.match_labels.contains_key(COMPONENT_LABEL)
     });
     let change = format!(
         r#"{{"spec":{{"template":{{"metadata":{{"labels":{{"{COMPONENT_LABEL}":"{name}"}}}}}}}}}}"#
     );
-    applies.remedy = Remedy::new(format!(
+    issue.remedy = Remedy::new(format!(
         "give the pods of {name} another value of that label. Or keep GPUStack's workers \
             off a node with worker.nodeSelector{}",
-        if free { ":" } else { ". The label is in its selector, so recreate it" }
+        if can_relabel { ":" } else { ". The label is in its selector, so recreate it" }
     ))
-    .with_command(free.then(|| {
+    .with_command(can_relabel.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
         context.kubectl.call(["patch", kind, name, "-n", namespace, "--type=merge", "-p", &change])
     }));

@@ -68,14 +68,14 @@ impl GuaranteedLoss {
     /// Like [`grade_by_frequency`], but gives a possible outcome the `certain` severity if `always`
     /// is set.
     fn grade(
-        outcomes: Frequency,
+        frequency: Frequency,
         always: bool,
         certain: Severity,
         possible: Severity,
     ) -> Option<(Severity, Certainty)> {
-        match outcomes {
+        match frequency {
             Frequency::Sometimes if always => Some((certain, Certainty::Possible)),
-            _ => grade_by_frequency(outcomes, certain, possible),
+            _ => grade_by_frequency(frequency, certain, possible),
         }
     }
 }
@@ -113,7 +113,7 @@ fn loss_severity(
     index: WorkloadId,
     entry: &Workload<'_>,
     component: Option<ComponentId>,
-    of_them: &GuaranteedLoss,
+    guaranteed: &GuaranteedLoss,
 ) -> Option<(Severity, Certainty)> {
     let trace = context.trace;
     let loss = component.map(|id| id.info().loss).filter(|loss| *loss != LossImpact::ApiRequests);
@@ -155,7 +155,7 @@ fn loss_severity(
             grade_by_frequency(gone, Severity::Info, Severity::Info),
         ]),
         None => {
-            let one = if entry.ready_before >= 2 {
+            let one_left = if entry.ready_before >= 2 {
                 trace.frequency(|end| count_running(trace, end, index, true) == 1)
             } else {
                 Frequency::Never
@@ -163,21 +163,21 @@ fn loss_severity(
             worst(&[
                 GuaranteedLoss::grade(
                     gone,
-                    of_them.no_replica_left && surely_gone != Frequency::Never,
+                    guaranteed.no_replica_left && surely_gone != Frequency::Never,
                     Severity::Unsafe,
                     Severity::AtRisk,
                 ),
                 grade_by_frequency(paused, Severity::AtRisk, Severity::Info),
                 GuaranteedLoss::grade(
-                    one,
-                    of_them.one_replica_left,
+                    one_left,
+                    guaranteed.one_replica_left,
                     Severity::AtRisk,
                     Severity::Info,
                 ),
                 Some((Severity::Info, Certainty::Certain)).filter(|_| {
                     gone != Frequency::Never
                         || paused != Frequency::Never
-                        || one != Frequency::Never
+                        || one_left != Frequency::Never
                 }),
             ])
         }
@@ -187,20 +187,23 @@ fn loss_severity(
 /// Reports the losses of all workloads.
 fn check_workload_losses(context: &CheckContext<'_>) -> Vec<Finding> {
     let leaders = leaders::drained_leaders(context);
-    let of_them = GuaranteedLoss::new(context);
+    let guaranteed = GuaranteedLoss::new(context);
     let workloads = context.trace.model.workloads.with_ids();
-    let mut found: Vec<Finding> = Vec::new();
-    for item in
-        workloads.flat_map(|(id, entry)| workload_findings(context, id, entry, &leaders, &of_them))
+    let mut findings: Vec<Finding> = Vec::new();
+    for finding in workloads
+        .flat_map(|(id, entry)| workload_findings(context, id, entry, &leaders, &guaranteed))
     {
         // The roles of one owner share an object, which gets one finding per code.
-        match found.iter_mut().find(|it| it.code == item.code && it.object == item.object) {
-            Some(known) if known.severity >= item.severity => known.evidence.push(item.message),
-            Some(known) => *known = item.with_fact(known.message.clone()),
-            None => found.push(item),
+        match findings.iter_mut().find(|it| it.code == finding.code && it.object == finding.object)
+        {
+            Some(known) if known.severity >= finding.severity => {
+                known.evidence.push(finding.message)
+            }
+            Some(known) => *known = finding.with_fact(known.message.clone()),
+            None => findings.push(finding),
         }
     }
-    found
+    findings
 }
 
 /// Builds the findings for one workload.
@@ -209,7 +212,7 @@ fn workload_findings(
     index: WorkloadId,
     entry: &Workload<'_>,
     leaders: &[DrainedLeader],
-    of_them: &GuaranteedLoss,
+    guaranteed: &GuaranteedLoss,
 ) -> Vec<Finding> {
     if !entry.fully_read || !is_affected(context.trace, entry) || is_model(context.trace, entry) {
         return Vec::new();
@@ -219,28 +222,36 @@ fn workload_findings(
         return last_operator_pod_finding(context, index, entry).into_iter().collect();
     }
     // Jobs are reported in `jobs.rs`, except when their replacements do not run.
-    let job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
+    let is_job = controllers.all(|controller| matches!(controller.owner, Owner::Job(_)));
     let component = context.component(&entry.key.kind, &entry.key.namespace, &entry.key.name);
-    let loss = loss_severity(context, index, entry, component, of_them).filter(|_| !job);
+    let loss = loss_severity(context, index, entry, component, guaranteed).filter(|_| !is_job);
     let mut carried = false;
-    let mut found = Vec::new();
-    for applies in workload_issues(context, index, entry, leaders) {
-        let Some(certainty) = applies.frequency.certainty() else { continue };
-        if job && !prevents_job_restart(applies.code) {
+    let mut findings = Vec::new();
+    for issue in workload_issues(context, index, entry, leaders) {
+        let Some(certainty) = issue.frequency.certainty() else { continue };
+        if is_job && !prevents_job_restart(issue.code) {
             continue;
         }
         // The first issue carries the loss's severity, but may be less certain than the loss
         // itself.
         let carries = loss.filter(|_| !carried);
-        carried |= carries.is_some() || applies.min_severity > Severity::Info;
-        let own = match applies.frequency {
-            Frequency::Always if job => applies.min_severity.max(Severity::AtRisk),
-            _ => applies.min_severity,
+        carried |= carries.is_some() || issue.min_severity > Severity::Info;
+        let own = match issue.frequency {
+            Frequency::Always if is_job => issue.min_severity.max(Severity::AtRisk),
+            _ => issue.min_severity,
         };
-        let (severity, of) = carries.map_or((own, certainty), |loss| loss.max((own, certainty)));
-        found.push(issue_to_finding(context, index, entry, applies, severity, certainty.min(of)));
+        let (severity, grade_certainty) =
+            carries.map_or((own, certainty), |loss| loss.max((own, certainty)));
+        findings.push(issue_to_finding(
+            context,
+            index,
+            entry,
+            issue,
+            severity,
+            certainty.min(grade_certainty),
+        ));
     }
-    found
+    findings
 }
 
 /// Returns whether the workload has a pod on a drained node, or one that may be preempted.
@@ -270,19 +281,19 @@ fn issue_to_finding(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
-    applies: WorkloadIssue,
+    issue: WorkloadIssue,
     severity: Severity,
     certainty: Certainty,
 ) -> Finding {
-    let mut item = new_finding(
-        applies.code,
+    let mut finding = new_finding(
+        issue.code,
         severity,
         certainty,
         object_ref(&entry.key.kind, &entry.key.namespace, &entry.key.name),
-        applies.message,
+        issue.message,
     )
-    .with_evidence(applies.evidence)
-    .with_consequence(match applies.code {
+    .with_evidence(issue.evidence)
+    .with_consequence(match issue.code {
         Code::ReplacementPreempts => preemption::describe_victims(context, index),
         code => format!(
             "{}{}",
@@ -290,20 +301,22 @@ fn issue_to_finding(
             describe_consequence(context, index, entry)
         ),
     })
-    .with_remedy(applies.remedy);
-    item.node = first_node(context.trace, index);
-    let pending = matches!(applies.code, Code::ReplacementPending | Code::GpuCapacityShort);
+    .with_remedy(issue.remedy);
+    finding.node = first_node(context.trace, index);
+    let pending = matches!(issue.code, Code::ReplacementPending | Code::GpuCapacityShort);
     let mut ends = context.trace.final_states.iter();
-    item.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
+    finding.stays_up = pending && ends.all(|end| end.workload_lows[index].possible > 0);
     if pending && let Some(scaler) = context.trace.model.baseline.autoscaler() {
-        item.evidence.push(format!("{scaler} may add a node, which the verdict does not assume"));
+        finding
+            .evidence
+            .push(format!("{scaler} may add a node, which the verdict does not assume"));
     }
     if let Some(part) = serving::identify_component(context.snapshot, &entry.key)
-        && applies.code == Code::SingleReplica
+        && issue.code == Code::SingleReplica
     {
-        part.describe_outage().clone_into(&mut item.consequence);
+        part.describe_outage().clone_into(&mut finding.consequence);
     }
-    item
+    finding
 }
 
 /// Reports the loss of the last Ready pod of a custom resource with an unknown controller, or of a
@@ -321,7 +334,7 @@ fn last_operator_pod_finding(
     let info = operators::workload_operator(context, index)?;
     if entry.ready_staying > 0 {
         let service = service_losing_all_endpoints(context, index)?;
-        let mut item = new_finding(
+        let mut finding = new_finding(
             Code::SingleReplica,
             Severity::AtRisk,
             Certainty::Certain,
@@ -334,10 +347,10 @@ fn last_operator_pod_finding(
         .with_evidence(vec![info.describe_recreation()])
         .with_consequence(format!("connections to {service} fail until another pod is Ready"))
         .with_remedy(operators::first_step_remedy(context.kubectl, &info));
-        item.node = first_node(context.trace, index);
-        return Some(item);
+        finding.node = first_node(context.trace, index);
+        return Some(finding);
     }
-    let mut item = new_finding(
+    let mut finding = new_finding(
         Code::SingleReplica,
         Severity::AtRisk,
         Certainty::Certain,
@@ -353,8 +366,8 @@ fn last_operator_pod_finding(
     ])
     .with_consequence(info.describe_loss())
     .with_remedy(operators::first_step_remedy(context.kubectl, &info));
-    item.node = first_node(context.trace, index);
-    Some(item)
+    finding.node = first_node(context.trace, index);
+    Some(finding)
 }
 
 /// Returns a Service backed by the workload that may have no ready endpoint at some point.
@@ -364,12 +377,14 @@ fn service_losing_all_endpoints(
 ) -> Option<String> {
     let trace = context.trace;
     let model = &trace.model;
-    let mine = |candidate: &CandidateId| model.candidates[*candidate].workload == Some(workload);
+    let belongs_to_workload =
+        |candidate: &CandidateId| model.candidates[*candidate].workload == Some(workload);
     let lost =
         |id: &BackendId| trace.final_states.iter().any(|end| end.backend_lows[*id].possible == 0);
     let services = model.plain_services.iter().copied();
-    let backend =
-        services.filter(|id| model.backends[*id].candidates.iter().any(mine)).find(lost)?;
+    let backend = services
+        .filter(|id| model.backends[*id].candidates.iter().any(belongs_to_workload))
+        .find(lost)?;
     Some(format!("{}/{}", model.backends[backend].namespace, model.backends[backend].name))
 }
 

@@ -21,17 +21,17 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
     for (index, candidate) in trace.model.candidates.with_ids() {
         for (hook, _) in &candidate.removal.eviction.webhooks {
             let backend = trace.model.webhooks[*hook].backend;
-            let backs = backend
+            let serves_webhook = backend
                 .is_some_and(|backend| trace.model.backends[backend].candidates.contains(&index));
             let lost = backend.map_or(trace.model.webhooks[*hook].url.is_none(), |backend| {
                 backend_outage(trace, backend).is_some()
             });
-            if lost && !backs {
+            if lost && !serves_webhook {
                 groups.entry(*hook).or_default().push(index);
             }
         }
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (hook, pods) in groups {
         let (failed, names) = failed_evictions(trace, &pods);
         // An eviction sent while the last backend pod is terminating may arrive too late.
@@ -39,8 +39,9 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
             .unwrap_or((Severity::AtRisk, Certainty::Possible));
         let configured = &trace.model.webhooks[hook].configured;
         let backend = trace.model.webhooks[hook].backend;
-        let before = backend.is_none_or(|backend| trace.model.backends[backend].was_already_down());
-        let item = new_finding(
+        let already_down =
+            backend.is_none_or(|backend| trace.model.backends[backend].was_already_down());
+        let finding = new_finding(
             Code::WebhookBlocksEviction,
             severity,
             certainty,
@@ -52,7 +53,7 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
             format!(
                 "webhook {} has to approve evictions, but has no ready endpoint{}",
                 configured.webhook.name,
-                if before { "" } else { " once its last pod is evicted" }
+                if already_down { "" } else { " once its last pod is evicted" }
             ),
         )
         .on_node(trace.model.node_of(&trace.model.candidates[pods[0]]))
@@ -65,9 +66,9 @@ pub(super) fn check_blocked_evictions(context: &CheckContext<'_>) -> Vec<Finding
             Some(backend) => add_endpoint_remedy(context, backend),
             None => Remedy::new("get the webhook running first"),
         });
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns how often kubectl gives up on evicting one of the pods, and the pods' names.
@@ -86,7 +87,7 @@ pub(super) fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding
             groups.entry(&candidate.pod.metadata.namespace).or_default().push(index);
         }
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (namespace, pods) in groups {
         let (failed, names) = failed_evictions(trace, &pods);
         let Some((severity, certainty)) =
@@ -94,7 +95,7 @@ pub(super) fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding
         else {
             continue;
         };
-        let item = new_finding(
+        let finding = new_finding(
             Code::WebhookBlocksEviction,
             severity,
             certainty,
@@ -114,7 +115,7 @@ pub(super) fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding
         .with_remedy(Remedy::new("read the policy:").with_command(
             context.kubectl.inspect(["get", "validatingadmissionpolicies", "-o", "yaml"]),
         ));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

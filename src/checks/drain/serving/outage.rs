@@ -44,14 +44,14 @@ pub fn backend_outage(trace: &Trace<'_>, backend: BackendId) -> Option<BackendOu
         return None;
     }
     let certain = trace.frequency(|end| gone(end)) == Frequency::Always;
-    let untils: BTreeSet<OutageEnd> = trace
+    let outage_ends: BTreeSet<OutageEnd> = trace
         .final_states
         .iter()
         .filter(|end| may_be_gone(end))
         .map(|end| outage_end(trace, end, backend))
         .collect();
     // A replacement that returns to a drained node may not stay there.
-    let lasting = match (
+    let unrecovered = match (
         trace.frequency(|end| gone(end) && end.count_endpoints(&trace.model, backend, false) == 0),
         trace.frequency(|end| gone(end) && count_certain_endpoints(trace, end, backend) == 0),
     ) {
@@ -61,11 +61,11 @@ pub fn backend_outage(trace: &Trace<'_>, backend: BackendId) -> Option<BackendOu
     };
     let deadlock = trace.final_states.iter().any(|end| is_deadlocked(trace, end, backend));
     Some(BackendOutage {
-        until: untils.last().copied().unwrap_or(OutageEnd::ReplacementReady),
+        until: outage_ends.last().copied().unwrap_or(OutageEnd::ReplacementReady),
         any_downtime: if certain { Frequency::Always } else { Frequency::Sometimes },
-        unrecovered: lasting,
+        unrecovered,
         deadlock,
-        same_end_in_all_runs: untils.len() == 1,
+        same_end_in_all_runs: outage_ends.len() == 1,
     })
 }
 
@@ -90,7 +90,7 @@ fn outage_end<'a>(trace: &Trace<'a>, end: &FinalState<'a>, backend: BackendId) -
     if is_deadlocked(trace, end, backend) {
         return OutageEnd::Never;
     }
-    let back = end
+    let recovers = end
         .replacements
         .with_ids()
         .filter(|(_, replacement)| {
@@ -104,7 +104,7 @@ fn outage_end<'a>(trace: &Trace<'a>, end: &FinalState<'a>, backend: BackendId) -
             | ReplacementStage::Nominated { .. }
             | ReplacementStage::Placed { .. } => false,
         });
-    if back { OutageEnd::Uncordon } else { OutageEnd::Never }
+    if recovers { OutageEnd::Uncordon } else { OutageEnd::Never }
 }
 
 /// Returns whether the backend's outage blocks its own replacement, directly or through another
@@ -121,7 +121,7 @@ pub(super) fn is_deadlocked(trace: &Trace<'_>, end: &RunState<'_>, backend: Back
 /// Returns the unavailable webhook backends that block the creation, binding or status update of
 /// this backend's replacements.
 fn blocking_backends(trace: &Trace<'_>, end: &RunState<'_>, backend: BackendId) -> Vec<BackendId> {
-    let mut found = Vec::new();
+    let mut blocking = Vec::new();
     for replacement in end.replacements.iter().filter(|replacement| {
         trace.model.backends[backend].controllers.contains(&replacement.controller)
     }) {
@@ -136,7 +136,8 @@ fn blocking_backends(trace: &Trace<'_>, end: &RunState<'_>, backend: BackendId) 
             }
             ReplacementStage::Gated | ReplacementStage::Placed { .. } => continue,
         };
-        found.extend(end.unavailable_webhooks(&trace.model, call).filter_map(|hook| hook.backend));
+        blocking
+            .extend(end.unavailable_webhooks(&trace.model, call).filter_map(|hook| hook.backend));
     }
-    found
+    blocking
 }

@@ -11,17 +11,20 @@ use crate::simulation::trace::Frequency;
 
 use super::outage::BackendOutage;
 
-/// Grades an outage. `briefly` marks a backend for which even a short outage is unsafe.
-pub(super) fn outage_severity(loss: &BackendOutage, briefly: bool) -> (Severity, Certainty) {
-    let certainty = loss.any_downtime.certainty().unwrap_or(Certainty::Possible);
-    if loss.until == OutageEnd::Already {
+/// Grades an outage by how often it occurs and whether the backend recovers.
+pub(super) fn outage_severity(
+    outage: &BackendOutage,
+    short_outage_is_unsafe: bool,
+) -> (Severity, Certainty) {
+    let certainty = outage.any_downtime.certainty().unwrap_or(Certainty::Possible);
+    if outage.until == OutageEnd::Already {
         return (Severity::Info, Certainty::Certain);
     }
-    if briefly {
-        return grade_by_frequency(loss.any_downtime, Severity::Unsafe, Severity::AtRisk)
+    if short_outage_is_unsafe {
+        return grade_by_frequency(outage.any_downtime, Severity::Unsafe, Severity::AtRisk)
             .unwrap_or((Severity::Info, certainty));
     }
-    match (loss.unrecovered, loss.any_downtime) {
+    match (outage.unrecovered, outage.any_downtime) {
         (Frequency::Always, _) => (Severity::Unsafe, Certainty::Certain),
         (Frequency::Sometimes, _) => (Severity::AtRisk, Certainty::Possible),
         (Frequency::Never, Frequency::Always) => (Severity::AtRisk, Certainty::Certain),
@@ -29,14 +32,14 @@ pub(super) fn outage_severity(loss: &BackendOutage, briefly: bool) -> (Severity,
     }
 }
 
-pub(super) fn describe_outage_period(context: &CheckContext<'_>, loss: &BackendOutage) -> String {
-    match loss.until {
+pub(super) fn describe_outage_period(context: &CheckContext<'_>, outage: &BackendOutage) -> String {
+    match outage.until {
         OutageEnd::Already => "before the drain either".to_owned(),
         OutageEnd::ReplacementReady => "until a replacement is Ready".to_owned(),
         OutageEnd::Uncordon => context.drained_by.describe_wait_for_nodes(NODE_PLACEHOLDER),
         // Whether a terminating backend still admits its replacement is a race.
         OutageEnd::Never
-            if loss.any_downtime == Frequency::Always && !loss.same_end_in_all_runs =>
+            if outage.any_downtime == Frequency::Always && !outage.same_end_in_all_runs =>
         {
             "until a replacement is Ready, or at worst until you fix it".to_owned()
         }
@@ -44,9 +47,9 @@ pub(super) fn describe_outage_period(context: &CheckContext<'_>, loss: &BackendO
     }
 }
 
-pub(super) fn outage_verb(loss: &BackendOutage, several: bool) -> &'static str {
-    match (loss.any_downtime, several) {
-        _ if loss.until == OutageEnd::Already => "had",
+pub(super) fn outage_verb(outage: &BackendOutage, several: bool) -> &'static str {
+    match (outage.any_downtime, several) {
+        _ if outage.until == OutageEnd::Already => "had",
         (Frequency::Always, false) => "has",
         (Frequency::Always, true) => "have",
         _ => "may have",

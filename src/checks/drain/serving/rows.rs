@@ -59,18 +59,18 @@ fn outage_row(
     backend: BackendId,
     affected: Vec<String>,
 ) -> Option<UnservedRow> {
-    let loss = backend_outage(context.trace, backend)?;
+    let outage = backend_outage(context.trace, backend)?;
     let is_service = !context.trace.model.backends[backend].namespace.is_empty();
     Some(UnservedRow {
         what,
         name: name.to_owned(),
         service: is_service.then(|| service_name(context, backend)),
-        until: loss.until,
-        deadlock: loss.deadlock,
-        certainty: loss
+        until: outage.until,
+        deadlock: outage.deadlock,
+        certainty: outage
             .any_downtime
             .certainty()
-            .filter(|_| loss.same_end_in_all_runs)
+            .filter(|_| outage.same_end_in_all_runs)
             .unwrap_or(Certainty::Possible),
         blast: affected,
         pod_creation_outage: None,

@@ -41,85 +41,85 @@ pub(super) fn check_conversion_webhooks(context: &CheckContext<'_>) -> Vec<Findi
     )
 }
 
-/// Builds one finding per unavailable Service, naming everything that it serves. `what` holds the
-/// singular and plural description of those objects.
+/// Builds one finding per unavailable Service, naming everything that it serves. `subject` holds
+/// the singular and plural description of those objects.
 fn findings_by_service(
     context: &CheckContext<'_>,
     named: impl Iterator<Item = (BackendId, String)>,
     code: Code,
-    what: [&str; 2],
+    subject: [&str; 2],
     consequence: &str,
 ) -> Vec<Finding> {
     let mut groups: BTreeMap<BackendId, Vec<String>> = BTreeMap::new();
     for (backend, name) in named {
         groups.entry(backend).or_default().push(name);
     }
-    let found = groups.iter().filter_map(|(backend, names)| {
-        let loss = backend_outage(context.trace, *backend)?;
-        Some(outage_finding(context, *backend, &loss, code, names, what, consequence))
+    let findings = groups.iter().filter_map(|(backend, names)| {
+        let outage = backend_outage(context.trace, *backend)?;
+        Some(outage_finding(context, *backend, &outage, code, names, subject, consequence))
     });
-    found.collect()
+    findings.collect()
 }
 
 fn outage_finding(
     context: &CheckContext<'_>,
     backend: BackendId,
-    loss: &BackendOutage,
+    outage: &BackendOutage,
     code: Code,
     names: &[String],
-    what: [&str; 2],
+    subject: [&str; 2],
     consequence: &str,
 ) -> Finding {
     let entry = &context.trace.model.backends[backend];
-    let (severity, certainty) = outage_severity(loss, is_gpustack_service(context, backend));
+    let (severity, certainty) = outage_severity(outage, is_gpustack_service(context, backend));
     let several = names.len() > 1;
-    let what = what[usize::from(several)];
-    let mut item = new_finding(
+    let subject = subject[usize::from(several)];
+    let mut finding = new_finding(
         code,
         severity,
         certainty,
         object_ref("Service", &entry.namespace, &entry.name),
         format!(
-            "{what} {} {} no ready endpoint {}",
+            "{subject} {} {} no ready endpoint {}",
             join_names(names),
-            outage_verb(loss, several),
-            describe_outage_period(context, loss)
+            outage_verb(outage, several),
+            describe_outage_period(context, outage)
         ),
     )
     .with_evidence(describe_endpoints(context, backend))
     .with_consequence(consequence.to_owned())
     .with_remedy(add_endpoint_remedy(context, backend));
-    item.node = first_removed_endpoint_node(context, backend);
-    item
+    finding.node = first_removed_endpoint_node(context, backend);
+    finding
 }
 
 /// Reports ordinary Services that lose their endpoints. These findings are informational.
 pub(super) fn check_services(context: &CheckContext<'_>) -> Vec<Finding> {
     let trace = context.trace;
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for backend in trace.model.plain_services.iter().copied() {
-        let Some(loss) =
-            backend_outage(trace, backend).filter(|loss| loss.until != OutageEnd::Already)
+        let Some(outage) =
+            backend_outage(trace, backend).filter(|outage| outage.until != OutageEnd::Already)
         else {
             continue;
         };
         let entry = &trace.model.backends[backend];
-        let item = new_finding(
+        let finding = new_finding(
             Code::ServiceUnserved,
             Severity::Info,
-            loss.any_downtime.certainty().unwrap_or(Certainty::Possible),
+            outage.any_downtime.certainty().unwrap_or(Certainty::Possible),
             object_ref("Service", &entry.namespace, &entry.name),
             format!(
                 "Service {} {} no ready endpoint {}",
                 entry.name,
-                outage_verb(&loss, false),
-                describe_outage_period(context, &loss)
+                outage_verb(&outage, false),
+                describe_outage_period(context, &outage)
             ),
         )
         .with_evidence(describe_endpoints(context, backend))
         .with_consequence("connections to it fail until then")
         .with_remedy(add_endpoint_remedy(context, backend));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

@@ -23,13 +23,13 @@ use super::report::{
 
 /// Reports admission webhooks that lose their endpoints.
 pub(super) fn check_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (backend, hooks) in webhooks_by_backend(context) {
-        if let Some(loss) = backend_outage(context.trace, backend) {
-            found.extend(webhook_outage_findings(context, backend, &hooks, &loss));
+        if let Some(outage) = backend_outage(context.trace, backend) {
+            findings.extend(webhook_outage_findings(context, backend, &hooks, &outage));
         }
     }
-    found
+    findings
 }
 
 /// Groups the webhooks by backend.
@@ -49,23 +49,26 @@ fn webhook_outage_findings(
     context: &CheckContext<'_>,
     backend: BackendId,
     hooks: &[WebhookId],
-    loss: &BackendOutage,
+    outage: &BackendOutage,
 ) -> Vec<Finding> {
     let trace = context.trace;
     let webhook = |hook: &WebhookId| trace.model.webhooks[*hook].configured.webhook;
     let (closed, open): (Vec<WebhookId>, Vec<WebhookId>) =
         hooks.iter().partition(|hook| admission::fails_closed(webhook(hook)));
-    let without = missed_mutations::describe_missed_mutation(context, backend, &open);
-    let own = match closed.is_empty() {
-        false => outage_severity(loss, is_short_outage_unsafe(context, backend, hooks, &closed)),
-        true => (Severity::Info, outage_severity(loss, false).1),
+    let missed_mutation = missed_mutations::describe_missed_mutation(context, backend, &open);
+    let rejection_grade = match closed.is_empty() {
+        false => outage_severity(outage, is_short_outage_unsafe(context, backend, hooks, &closed)),
+        true => (Severity::Info, outage_severity(outage, false).1),
     };
-    // The change that pods miss is only the main news if rejected requests are no worse.
-    let without = without.filter(|_| own.0 == Severity::Info);
-    let (severity, certainty) =
-        if without.is_some() { (Severity::AtRisk, Certainty::Possible) } else { own };
-    let consequence = match (closed.is_empty(), without) {
-        (_, Some(without)) => without,
+    // Report a missed mutation only if the rejected requests are merely informational.
+    let missed_mutation = missed_mutation.filter(|_| rejection_grade.0 == Severity::Info);
+    let (severity, certainty) = if missed_mutation.is_some() {
+        (Severity::AtRisk, Certainty::Possible)
+    } else {
+        rejection_grade
+    };
+    let consequence = match (closed.is_empty(), missed_mutation) {
+        (_, Some(missed_mutation)) => missed_mutation,
         (false, _) => {
             let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
             let affected = admission::affected_requests(context.snapshot, &called);
@@ -89,17 +92,17 @@ fn webhook_outage_findings(
             [one] => format!("webhook {one}"),
             _ => format!("the webhooks of {}", trace.model.backends[backend].name),
         },
-        outage_verb(loss, configurations.len() > 1),
+        outage_verb(outage, configurations.len() > 1),
     );
     let called: Vec<&Webhook> = closed.iter().map(webhook).collect();
     let no_new_pods = admission::pod_creation_outage_scope(context.snapshot, &called)
-        .filter(|_| loss.until != OutageEnd::Already);
-    let rejects = match loss.any_downtime {
+        .filter(|_| outage.until != OutageEnd::Already);
+    let rejects = match outage.any_downtime {
         Frequency::Always => "the API server rejects",
         _ => "the API server may reject",
     };
     let (first, entry) = (&trace.model.webhooks[hooks[0]], &trace.model.backends[backend]);
-    let mut item = new_finding(
+    let mut finding = new_finding(
         Code::WebhookUnserved,
         severity,
         certainty,
@@ -111,19 +114,19 @@ fn webhook_outage_findings(
             Some(place) => {
                 format!(
                     "{rejects} new pods{place} {}. {} until then",
-                    describe_outage_period(context, loss),
+                    describe_outage_period(context, outage),
                     sentence_start(&webhooks)
                 )
             }
-            None => format!("{webhooks} {}", describe_outage_period(context, loss)),
+            None => format!("{webhooks} {}", describe_outage_period(context, outage)),
         },
     )
     .with_evidence(describe_endpoints(context, backend))
     .with_consequence(consequence)
     .with_remedy(add_endpoint_remedy(context, backend));
-    item.node = first_removed_endpoint_node(context, backend);
-    let refusing = trace.frequency(|end| is_deadlocked(trace, end, backend));
-    let deadlock = grade_by_frequency(refusing, severity, severity.min(Severity::AtRisk));
+    finding.node = first_removed_endpoint_node(context, backend);
+    let deadlocked = trace.frequency(|end| is_deadlocked(trace, end, backend));
+    let deadlock = grade_by_frequency(deadlocked, severity, severity.min(Severity::AtRisk));
     let deadlock = deadlock.map(|(severity, certainty)| Finding {
         severity,
         certainty,
@@ -132,9 +135,9 @@ fn webhook_outage_findings(
             "the webhook of {} rejects its own replacement, so it stays down",
             service_name(context, backend)
         ),
-        ..item.clone()
+        ..finding.clone()
     });
-    deadlock.into_iter().chain([item]).collect()
+    deadlock.into_iter().chain([finding]).collect()
 }
 
 /// Returns whether even a short outage is unsafe. That applies to GPUStack's webhooks, and to those
