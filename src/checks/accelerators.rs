@@ -39,10 +39,11 @@ const GPU_UTILIZATION_METRIC: &str = r#"{"type":"Pods","pods":{"metric":{"name":
 /// Reports the accelerators on `nodes` (all nodes if empty) and the workloads that depend on them.
 pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> AcceleratorStatus {
     let mut gaps = BTreeSet::new();
-    let offers = |node: &Node| node.status.allocatable.keys().any(|name| is_accelerator(name));
+    let has_accelerators =
+        |node: &Node| node.status.allocatable.keys().any(|name| is_accelerator(name));
     // If no node has accelerators, no pod uses one, so an unread pod list does not matter.
     let unread = match snapshot.nodes.all() {
-        Ok(nodes) if !nodes.iter().any(offers) => None,
+        Ok(nodes) if !nodes.iter().any(has_accelerators) => None,
         Ok(_) => snapshot.pods.all().err(),
         Err(missing) => Some(missing),
     };
@@ -52,12 +53,12 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> A
         );
     }
     let placement = Placement::new(snapshot);
-    let before = Baseline::new(snapshot);
-    let wanted =
+    let baseline = Baseline::new(snapshot);
+    let is_selected =
         |node: &&NodeState<'_>| nodes.is_empty() || nodes.iter().any(|name| name == node.name());
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let mut rows = Vec::new();
-    for node in placement.nodes().filter(wanted) {
+    for node in placement.nodes().filter(is_selected) {
         let offered = node.node().status.allocatable.keys().filter(|name| is_accelerator(name));
         let resources: BTreeMap<String, AcceleratorCount> = offered
             .map(|name| {
@@ -68,9 +69,9 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> A
             .collect();
         let workloads = workloads_using_accelerators(
             snapshot,
-            &before,
+            &baseline,
             node.name(),
-            &mut found,
+            &mut findings,
             &request.kubectl,
         );
         if !resources.is_empty() || !workloads.is_empty() {
@@ -82,11 +83,11 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> A
             });
         }
     }
-    found.extend(check_autoscalers(snapshot, &request.kubectl));
+    findings.extend(check_autoscalers(snapshot, &request.kubectl));
     let about = object_ref("Namespace", "", "default");
     let rows = Accelerators { nodes: rows };
     let header = build_header("AcceleratorStatus", snapshot, None);
-    build_view(header, rows, found, &gaps, &about, request)
+    build_view(header, rows, findings, &gaps, &about, request)
 }
 
 /// Returns the pod's accelerator requests.
@@ -96,24 +97,24 @@ fn accelerator_requests(pod: &Pod) -> BTreeMap<String, i64> {
 }
 
 /// Returns the workloads that use accelerators on `node`, and whether they fit elsewhere according
-/// to a simulated drain. Adds a finding to `found` for each one that does not.
+/// to a simulated drain. Adds a finding to `findings` for each one that does not.
 fn workloads_using_accelerators(
     snapshot: &Snapshot,
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     node: &str,
-    found: &mut Vec<Finding>,
+    findings: &mut Vec<Finding>,
     kubectl: &CommandBuilder,
 ) -> Vec<AcceleratorWorkload> {
     let pods = snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished());
     let users: Vec<(&Pod, BTreeMap<String, i64>)> = pods
         .map(|pod| (pod, accelerator_requests(pod)))
         // Newer GPUStack releases assign accelerators to models without Kubernetes seeing it.
-        .filter(|(pod, asks)| !asks.is_empty() || models::parse_model_pod(pod).is_some())
+        .filter(|(pod, requested)| !requested.is_empty() || models::parse_model_pod(pod).is_some())
         .collect();
     if users.is_empty() {
         return Vec::new();
     }
-    let question = preflight::DrainRequest {
+    let drain = preflight::DrainRequest {
         nodes: vec![node.to_owned()],
         flags: DrainFlags { force: true, ..DrainFlags::default() },
         flag_args: Vec::new(),
@@ -126,40 +127,42 @@ fn workloads_using_accelerators(
         release: None,
         namespace: None,
     };
-    let fates = preflight::evictions(before, &question);
+    let evictions = preflight::evictions(baseline, &drain);
     // Why the scheduler rejects nodes that have enough free accelerators, by workload.
     let mut obstacles: BTreeMap<(String, String), String> = BTreeMap::new();
     // Each row is paired with the number of its pods that fit nowhere else.
     let mut rows: BTreeMap<(String, String, String), (AcceleratorWorkload, usize)> =
         BTreeMap::new();
-    for (pod, asks) in users {
+    for (pod, requested) in users {
         let (namespace, name) = pod.key();
         let key = workloads::workload_key(snapshot, pod);
         let (kind, owner) = key.map_or_else(
             || ("Pod".to_owned(), name.to_owned()),
             |key| (key.kind.to_string(), key.name),
         );
-        let fate = fates.iter().find(|row| row.pod == name && row.namespace == namespace);
-        let room = match fate.map(|row| row.replacement.outcome) {
+        let eviction = evictions.iter().find(|row| row.pod == name && row.namespace == namespace);
+        let room = match eviction.map(|row| row.replacement.outcome) {
             _ if models::parse_model_pod(pod).is_some() => {
-                model_fits_elsewhere(snapshot, pod, &asks)
+                model_fits_elsewhere(snapshot, pod, &requested)
             }
             Some(ReplacementOutcome::Lands) => "yes",
             Some(ReplacementOutcome::None) => "never",
             Some(ReplacementOutcome::Pending | ReplacementOutcome::NotCreated) => "no",
             _ => "perhaps",
         };
-        if let Some(why) = fate.and_then(|row| describe_other_obstacle(before, (pod, row), &asks)) {
+        if let Some(why) =
+            eviction.and_then(|row| describe_other_obstacle(baseline, (pod, row), &requested))
+        {
             obstacles.insert((namespace.to_owned(), owner.clone()), why);
         }
-        let (row, short) =
+        let (row, unplaced) =
             rows.entry((namespace.to_owned(), kind.clone(), owner.clone())).or_insert_with(|| {
                 let row = AcceleratorWorkload {
                     kind,
                     namespace: namespace.to_owned(),
                     name: owner,
                     pods: 0,
-                    asks: asks.clone(),
+                    asks: requested.clone(),
                     room_elsewhere: room,
                     ends: describe_interruption(snapshot, pod),
                     model: models::parse_model_pod(pod).map(|pod| pod.model.to_owned()),
@@ -170,32 +173,34 @@ fn workloads_using_accelerators(
                 (row, 0)
             });
         row.pods += 1;
-        *short += usize::from(room == "no");
+        *unplaced += usize::from(room == "no");
         if room != "yes" {
             row.room_elsewhere = room;
         }
     }
-    for (row, short) in rows.values().filter(|(row, _)| row.room_elsewhere == "no") {
-        let who = match *short < row.pods {
-            true => format!("{short} of {} pods of {}", row.pods, row.name),
+    for (row, unplaced) in rows.values().filter(|(row, _)| row.room_elsewhere == "no") {
+        let subject = match *unplaced < row.pods {
+            true => format!("{unplaced} of {} pods of {}", row.pods, row.name),
             false => row.name.clone(),
         };
-        let finds = if *short > 1 && *short < row.pods { "find" } else { "finds" };
-        let wants: Vec<String> =
+        let finds = if *unplaced > 1 && *unplaced < row.pods { "find" } else { "finds" };
+        let amounts: Vec<String> =
             row.asks.iter().map(|(name, count)| format!("{count} {name}")).collect();
-        let wants = wants.join(", ");
+        let amounts = amounts.join(", ");
         let (message, remedy) = match obstacles.get(&(row.namespace.clone(), row.name.clone())) {
             Some(why) => (
-                format!("without {node}, {who} {finds} no other node. {wants} is free on {why}"),
+                format!(
+                    "without {node}, {subject} {finds} no other node. {amounts} is free on {why}"
+                ),
                 "add a node that it can use, or plan for the outage",
             ),
             None => (
-                format!("without {node}, {who} {finds} no other node with {wants}"),
+                format!("without {node}, {subject} {finds} no other node with {amounts}"),
                 "keep that many free on another node, or plan for the outage",
             ),
         };
         let object = object_ref(&row.kind, &row.namespace, &row.name);
-        let item = new_finding(
+        let finding = new_finding(
             Code::GpuCapacityShort,
             Severity::AtRisk,
             Certainty::Certain,
@@ -213,20 +218,21 @@ fn workloads_using_accelerators(
             "-o",
             "wide",
         ])));
-        found.push(item);
+        findings.push(finding);
     }
     rows.into_values().map(|(row, _)| row).collect()
 }
 
 /// Names a node that has the accelerators free, with the scheduler's reason for rejecting it.
 fn describe_other_obstacle(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     (pod, row): (&Pod, &EvictionRow),
-    asks: &BTreeMap<String, i64>,
+    requested: &BTreeMap<String, i64>,
 ) -> Option<String> {
     row.replacement.reasons.iter().find_map(|reason| {
         let mut others = reason.nodes.iter().filter(|name| **name != row.node);
-        let name = others.find(|name| rejects_despite_room(&before.placement, name, pod, asks))?;
+        let name =
+            others.find(|name| rejects_despite_room(&baseline.placement, name, pod, requested))?;
         Some(format!("{name}, but the scheduler rejects it: {}", reason.reason))
     })
 }
@@ -237,13 +243,13 @@ fn rejects_despite_room(
     placement: &Placement<'_>,
     node: &str,
     pod: &Pod,
-    asks: &BTreeMap<String, i64>,
+    requested: &BTreeMap<String, i64>,
 ) -> bool {
     let Some(id) = placement.node_id(node) else { return false };
     let node = placement.node(id);
     matches!(decide_on_node(placement, &IncomingPod::from_pod(pod), id), Decision::Refused(_))
-        && !asks.is_empty()
-        && has_free_accelerators(node, asks)
+        && !requested.is_empty()
+        && has_free_accelerators(node, requested)
 }
 
 fn has_free_accelerators(node: &NodeState<'_>, requested: &BTreeMap<String, i64>) -> bool {
@@ -258,13 +264,13 @@ fn has_free_accelerators(node: &NodeState<'_>, requested: &BTreeMap<String, i64>
 fn describe_free_elsewhere(
     snapshot: &Snapshot,
     node: &str,
-    asks: &BTreeMap<String, i64>,
+    requested: &BTreeMap<String, i64>,
 ) -> Vec<String> {
     let placement = Placement::new(snapshot);
     let others = placement.nodes().filter(|other| other.name() != node);
     let mut free: Vec<(i64, String)> = others
         .flat_map(|other| {
-            asks.keys().filter_map(move |name| {
+            requested.keys().filter_map(move |name| {
                 let (used, all) = other.usage(name);
                 let free = all - used;
                 let cordoned = if other.is_cordoned() { ", but it is cordoned" } else { "" };
@@ -289,15 +295,15 @@ fn describe_free_elsewhere(
 fn model_fits_elsewhere(
     snapshot: &Snapshot,
     pod: &Pod,
-    asks: &BTreeMap<String, i64>,
+    requested: &BTreeMap<String, i64>,
 ) -> &'static str {
     let placement = Placement::new(snapshot);
     let mut others = placement.nodes().filter(|node| {
         Some(node.name()) != pod.node() && models::worker_on_node(snapshot, node.name()).is_some()
     });
     let spread = !models::instance_peers(snapshot, pod).is_empty();
-    match others.any(|node| has_free_accelerators(node, asks)) {
-        true if asks.is_empty() || spread => "perhaps",
+    match others.any(|node| has_free_accelerators(node, requested)) {
+        true if requested.is_empty() || spread => "perhaps",
         true => "yes",
         false => "no",
     }
@@ -334,8 +340,8 @@ fn describe_interruption(snapshot: &Snapshot, pod: &Pod) -> String {
 
 /// Checks every HorizontalPodAutoscaler.
 pub(super) fn check_autoscalers(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Vec<Finding> {
-    let found = snapshot.autoscalers.loaded().iter();
-    found.flat_map(|scaler| check_autoscaler(snapshot, scaler, kubectl)).collect()
+    let autoscalers = snapshot.autoscalers.loaded().iter();
+    autoscalers.flat_map(|autoscaler| check_autoscaler(snapshot, autoscaler, kubectl)).collect()
 }
 
 /// JSON patch operations that fix an autoscaler.
@@ -349,8 +355,8 @@ struct AutoscalerPatch<'a> {
 }
 
 impl<'a> AutoscalerPatch<'a> {
-    fn for_autoscaler(snapshot: &Snapshot, scaler: &'a HorizontalPodAutoscaler) -> Self {
-        let metrics = scaler.spec.metrics.iter().map(|metric| match metric.kind.as_str() {
+    fn for_autoscaler(snapshot: &Snapshot, autoscaler: &'a HorizontalPodAutoscaler) -> Self {
+        let metrics = autoscaler.spec.metrics.iter().map(|metric| match metric.kind.as_str() {
             "Resource" => metric.resource.name.as_str(),
             "ContainerResource" => metric.container_resource.name.as_str(),
             _ => "",
@@ -360,19 +366,21 @@ impl<'a> AutoscalerPatch<'a> {
             .filter(|(_, name)| !matches!(*name, "" | "cpu" | "memory"))
             .collect();
         // Patch in reverse order, so that a removal does not shift the remaining indexes.
-        let changed = unserved.iter().enumerate().rev().map(|(index, (place, _))| match index {
-            0 => format!(r#"{{"op":"replace","path":"/spec/metrics/{place}","value":{GPU_UTILIZATION_METRIC}}}"#),
-            _ => format!(r#"{{"op":"remove","path":"/spec/metrics/{place}"}}"#),
+        let changed = unserved.iter().enumerate().rev().map(|(index, (position, _))| match index {
+            0 => format!(r#"{{"op":"replace","path":"/spec/metrics/{position}","value":{GPU_UTILIZATION_METRIC}}}"#),
+            _ => format!(r#"{{"op":"remove","path":"/spec/metrics/{position}"}}"#),
         });
-        let target = &scaler.spec.scale_target_ref;
+        let target = &autoscaler.spec.scale_target_ref;
         let mut pods =
-            snapshot.pods.loaded_in_namespace(&scaler.metadata.namespace).iter().filter(|pod| {
-                let key = workloads::workload_key(snapshot, pod);
-                key.is_some_and(|key| key.kind == target.kind && key.name == target.name)
-            });
+            snapshot.pods.loaded_in_namespace(&autoscaler.metadata.namespace).iter().filter(
+                |pod| {
+                    let key = workloads::workload_key(snapshot, pod);
+                    key.is_some_and(|key| key.kind == target.kind && key.name == target.name)
+                },
+            );
         let on_accelerators = unserved.iter().any(|(_, name)| is_accelerator(name))
             || pods.next().is_some_and(|pod| !accelerator_requests(pod).is_empty());
-        let single = on_accelerators && scaler.spec.min_replicas.unwrap_or(1) < 2;
+        let single = on_accelerators && autoscaler.spec.min_replicas.unwrap_or(1) < 2;
         Self {
             unserved_metric: unserved.first().map(|(_, name)| *name),
             metrics: changed.collect(),
@@ -386,51 +394,51 @@ impl<'a> AutoscalerPatch<'a> {
 
 fn check_autoscaler(
     snapshot: &Snapshot,
-    scaler: &HorizontalPodAutoscaler,
+    autoscaler: &HorizontalPodAutoscaler,
     kubectl: &CommandBuilder,
 ) -> Vec<Finding> {
-    let (meta, target) = (&scaler.metadata, &scaler.spec.scale_target_ref);
+    let (meta, target) = (&autoscaler.metadata, &autoscaler.spec.scale_target_ref);
     let (name, namespace) = (meta.name.as_str(), meta.namespace.as_str());
-    let says =
-        scaler.status.conditions.iter().filter(|condition| {
+    let failed_conditions =
+        autoscaler.status.conditions.iter().filter(|condition| {
             *condition.status == "False" && *condition.reason != "ScalingDisabled"
         });
-    let says: Vec<String> = says
+    let failed_conditions: Vec<String> = failed_conditions
         .map(|condition| {
             format!("{}=False, {}: {}", condition.kind, condition.reason, condition.message)
         })
         .collect();
-    let mut found = Vec::new();
-    let corrections = AutoscalerPatch::for_autoscaler(snapshot, scaler);
+    let mut findings = Vec::new();
+    let corrections = AutoscalerPatch::for_autoscaler(snapshot, autoscaler);
     if let Some(metric) = corrections.unserved_metric {
-        found.push(
+        findings.push(
             autoscaler_finding(
-                scaler,
+                autoscaler,
                 Code::HpaMetricUnsupported,
                 format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
                 "it never scales on that metric",
                 "scale on an exporter's metric, such as DCGM's through prometheus-adapter:",
-                Some(patch_autoscaler_command(kubectl, scaler, &corrections.metrics, &[])),
+                Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.metrics, &[])),
             )
-            .with_evidence(says),
+            .with_evidence(failed_conditions),
         );
     }
     let applied =
         meta.annotations.get_str(LAST_APPLIED_ANNOTATION).filter(|part| *part != SETS_REPLICAS);
     if let Some(version) = applied.or(meta.managed_fields.removed_api_version()) {
-        let all = [corrections.metrics.as_slice(), &corrections.replicas].concat();
-        found.push(autoscaler_finding(
-            scaler,
+        let operations = [corrections.metrics.as_slice(), &corrections.replicas].concat();
+        findings.push(autoscaler_finding(
+            autoscaler,
             Code::HpaVersionRemoved,
             format!("HPA {name} was applied as {version}, which Kubernetes 1.26 no longer has"),
             "the next kubectl apply or helm upgrade with its manifest fails",
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
-            match all.is_empty() {
+            match operations.is_empty() {
                 true => Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
                 false => Some(patch_autoscaler_command(
                     kubectl,
-                    scaler,
-                    &all,
+                    autoscaler,
+                    &operations,
                     &["--dry-run=client", "-o", "yaml"],
                 )),
             },
@@ -450,8 +458,8 @@ fn check_autoscaler(
         _ => false,
     };
     if missing {
-        found.push(autoscaler_finding(
-            scaler,
+        findings.push(autoscaler_finding(
+            autoscaler,
             Code::HpaTargetMissing,
             format!(
                 "HPA {name} scales {}/{}, which does not exist",
@@ -475,11 +483,11 @@ fn check_autoscaler(
             ),
             None => (
                 "let it run two, if there are accelerators for them:".to_owned(),
-                Some(patch_autoscaler_command(kubectl, scaler, &corrections.replicas, &[])),
+                Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.replicas, &[])),
             ),
         };
-        found.push(autoscaler_finding(
-            scaler,
+        findings.push(autoscaler_finding(
+            autoscaler,
             Code::HpaMinOne,
             format!("HPA {name} can scale down to one replica"),
             "in quiet hours the loss of one node leaves none, until another has loaded its model",
@@ -487,18 +495,18 @@ fn check_autoscaler(
             command,
         ));
     }
-    found
+    findings
 }
 
 fn autoscaler_finding(
-    scaler: &HorizontalPodAutoscaler,
+    autoscaler: &HorizontalPodAutoscaler,
     code: Code,
     message: String,
     consequence: &str,
     advice: &str,
     command: Option<Script>,
 ) -> Finding {
-    let meta = &scaler.metadata;
+    let meta = &autoscaler.metadata;
     let object = object_ref("HorizontalPodAutoscaler", &meta.namespace, &meta.name);
     new_finding(code, Severity::AtRisk, Certainty::Certain, object, message)
         .with_consequence(consequence)
@@ -508,11 +516,12 @@ fn autoscaler_finding(
 /// Builds the command that applies JSON patch operations to an autoscaler.
 fn patch_autoscaler_command(
     kubectl: &CommandBuilder,
-    scaler: &HorizontalPodAutoscaler,
+    autoscaler: &HorizontalPodAutoscaler,
     operations: &[String],
     flags: &[&str],
 ) -> Script {
-    let (name, namespace) = (scaler.metadata.name.as_str(), scaler.metadata.namespace.as_str());
+    let (name, namespace) =
+        (autoscaler.metadata.name.as_str(), autoscaler.metadata.namespace.as_str());
     let patch = format!("[{}]", operations.join(","));
     let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", patch.as_str()];
     kubectl.call(words.iter().chain(flags))

@@ -19,14 +19,14 @@ pub fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
 
 /// Returns the entries of `--accept`, followed by those that the cluster's annotations stand for.
 pub fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
-    let mut all = flags.to_vec();
+    let mut rules = flags.to_vec();
     for namespace in snapshot.namespaces.loaded() {
         let target = Target::Namespace(namespace.metadata.name.clone());
-        all.extend(
+        rules.extend(
             codes(&namespace.metadata).map(|code| AcceptRule { code, target: target.clone() }),
         );
     }
-    let holders = annotated("Deployment", snapshot.deployments.loaded())
+    let objects = annotated("Deployment", snapshot.deployments.loaded())
         .chain(annotated("StatefulSet", snapshot.stateful_sets.loaded()))
         .chain(annotated("DaemonSet", snapshot.daemon_sets.loaded()))
         .chain(annotated("ReplicaSet", snapshot.replica_sets.loaded()))
@@ -34,14 +34,14 @@ pub fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<Accept
         .chain(annotated("Job", snapshot.jobs.loaded()))
         .chain(annotated("PodDisruptionBudget", snapshot.budgets.loaded()))
         .chain(annotated("Pod", snapshot.pods.loaded()));
-    for (kind, metadata) in holders {
+    for (kind, metadata) in objects {
         let own = object_ref(kind, &metadata.namespace, &metadata.name);
-        for covered in belongings(snapshot, kind, metadata).into_iter().chain([own]) {
+        for covered in related_objects(snapshot, kind, metadata).into_iter().chain([own]) {
             let target = Target::Object(covered);
-            all.extend(codes(metadata).map(|code| AcceptRule { code, target: target.clone() }));
+            rules.extend(codes(metadata).map(|code| AcceptRule { code, target: target.clone() }));
         }
     }
-    all
+    rules
 }
 
 fn annotated<'a, T: Object + 'a>(
@@ -65,7 +65,7 @@ fn codes(metadata: &Meta) -> impl Iterator<Item = Code> {
 
 /// Returns a workload's pods, and the Services and PDBs that select no other pods. Some findings
 /// about a workload name one of those instead.
-fn belongings(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef> {
+fn related_objects(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef> {
     if matches!(kind, "Pod" | "PodDisruptionBudget") {
         return Vec::new();
     }

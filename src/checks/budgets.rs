@@ -65,14 +65,16 @@ pub fn uncomputable_finding(
     let name = &budget.metadata.name;
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let patch = format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#);
-    let guard = operators::identify_manager(snapshot, budget)
+    let manager = operators::identify_manager(snapshot, budget)
         .filter(operators::ManagedBudget::protects_running_work);
-    let remedy =
-        match guard.zip(pod).and_then(|(guard, pod)| guard.remedy_steps(pod).into_iter().next()) {
-            Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
-            None => Remedy::new(format!("give PDB {name} an integer minAvailable:"))
-                .with_command(patch_pdb_command(kubectl, budget, &patch)),
-        };
+    let remedy = match manager
+        .zip(pod)
+        .and_then(|(manager, pod)| manager.remedy_steps(pod).into_iter().next())
+    {
+        Some(step) => super::drain::operators::remedy_from_step(kubectl, step),
+        None => Remedy::new(format!("give PDB {name} an integer minAvailable:"))
+            .with_command(patch_pdb_command(kubectl, budget, &patch)),
+    };
     budget_finding(budget, Code::PdbStatusUncomputable, severity, certainty, message)
         .with_evidence(vec![format_threshold(budget), why.to_owned()])
         .with_consequence("a drain hangs on any node that runs one of its pods")
@@ -117,15 +119,15 @@ fn keep_one_budget_remedy(
 ) -> Remedy {
     let budgets =
         Vec::from_iter(names.iter().filter_map(|name| snapshot.budgets.find(namespace, name)));
-    let (reviews, _) = pdb_analysis::analyze_all(snapshot, &budgets);
-    let best = reviews.iter().min_by_key(|review| {
-        (review.can_ever_allow() == Some(false), Reverse(review.pods().count()))
+    let (analyses, _) = pdb_analysis::analyze_all(snapshot, &budgets);
+    let best = analyses.iter().min_by_key(|analysis| {
+        (analysis.can_ever_allow() == Some(false), Reverse(analysis.pods().count()))
     });
-    let kept = best.map_or(&names[0], |review| &review.budget.metadata.name);
+    let kept = best.map_or(&names[0], |analysis| &analysis.budget.metadata.name);
     let deleted = Vec::from_iter(names.iter().filter(|name| *name != kept).map(String::as_str));
     let left = snapshot.budgets.loaded_in_namespace(namespace).iter();
     let left = left.filter(|budget| !deleted.contains(&budget.metadata.name.as_str()));
-    let pods = reviews.iter().flat_map(PdbAnalysis::pods);
+    let pods = analyses.iter().flat_map(PdbAnalysis::pods);
     let exposed = pods.filter(|pod| !left.clone().any(|budget| eviction::selects(budget, pod)));
     let cost = match BTreeSet::from_iter(exposed.map(Pod::key)).len() {
         0 => String::new(),
@@ -141,11 +143,11 @@ pub fn stale_finding(
     budget: &PodDisruptionBudget,
     certainty: Certainty,
 ) -> Finding {
-    let (meta, seen) = (&budget.metadata, budget.status.observed_generation);
+    let (meta, observed) = (&budget.metadata, budget.status.observed_generation);
     let message =
         format!("evictions wait for PDB {}, whose status is older than its spec", meta.name);
     budget_finding(budget, Code::PdbStale, Severity::AtRisk, certainty, message)
-        .with_fact(format!("generation {}, observedGeneration {seen}", meta.generation))
+        .with_fact(format!("generation {}, observedGeneration {observed}", meta.generation))
         .with_consequence(
             "evictions get 429 until the disruption controller has updated the status",
         )

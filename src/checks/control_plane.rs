@@ -29,11 +29,11 @@ const PRINT_JOIN_COMMAND: &str = r#"kubeadm token create --print-join-command --
 /// Reports the control plane, the effect of rebooting each of its nodes, and the effect of
 /// rebooting `nodes` together.
 pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> ControlPlaneStatus {
-    let found = ControlPlane::find(snapshot);
+    let detected = ControlPlane::find(snapshot);
     let kubectl = &request.kubectl;
     let mut gaps = BTreeSet::new();
     let mut findings = Vec::new();
-    match &found {
+    match &detected {
         Err(missing) => {
             gaps.insert(Gap::unread("where etcd and the API servers run", missing).decisive());
         }
@@ -58,12 +58,12 @@ pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> C
     }
     let about = object_ref("Namespace", "", "kube-system");
     let rows = ControlPlaneMembers {
-        store: store_info(found.as_ref().ok()),
-        nodes: found
+        store: store_info(detected.as_ref().ok()),
+        nodes: detected
             .as_ref()
             .map_or_else(|_| Vec::new(), |plane| node_rows(snapshot, plane, kubectl)),
         reboot: (!nodes.is_empty())
-            .then(|| evaluate_reboot(snapshot, found.as_ref(), nodes, kubectl)),
+            .then(|| evaluate_reboot(snapshot, detected.as_ref(), nodes, kubectl)),
     };
     let header = build_header("ControlPlane", snapshot, None);
     build_view(header, rows, findings, &gaps, &about, request)
@@ -76,8 +76,8 @@ pub(super) fn store_info(plane: Option<&ControlPlane<'_>>) -> StoreInfo {
         Some(Datastore::External(hosts)) => {
             ("external", format!("etcd runs outside of this cluster, at {}", join_names(hosts)))
         }
-        Some(Datastore::Other(what)) => {
-            ("other", format!("objects are kept in {what}, not in etcd"))
+        Some(Datastore::Other(backend)) => {
+            ("other", format!("objects are kept in {backend}, not in etcd"))
         }
         Some(Datastore::Provider) => (
             "provider",
@@ -153,7 +153,7 @@ fn node_at_address<'a>(snapshot: &'a Snapshot, address: &str) -> Option<&'a Node
 
 /// Returns the control plane problems that exist before any node is rebooted.
 pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     let (voters, up, quorum) = (plane.voters.len(), plane.healthy_voters(), plane.quorum());
     let etcd = || object_ref("Etcd", "kube-system", "etcd");
     let names: Vec<String> =
@@ -173,7 +173,7 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
                 join_names(&down)
             )),
         };
-        found.push(
+        findings.push(
             new_finding(
                 Code::EtcdQuorumAtEdge,
                 Severity::AtRisk,
@@ -189,7 +189,7 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
         );
     }
     if voters > 0 && voters % 2 == 0 {
-        found.push(
+        findings.push(
             new_finding(
                 Code::EtcdEvenMembers,
                 Severity::Info,
@@ -206,11 +206,11 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
         );
     }
     if voters == 1 && plane.store == Datastore::Etcd {
-        let alone = snapshot.nodes.loaded().len() == 1;
-        found.push(
+        let is_single_node = snapshot.nodes.loaded().len() == 1;
+        findings.push(
             new_finding(
                 Code::EtcdSingleMember,
-                if alone { Severity::Info } else { Severity::AtRisk },
+                if is_single_node { Severity::Info } else { Severity::AtRisk },
                 Certainty::Certain,
                 etcd(),
                 format!("etcd has one member, on {}", join_names(&names)),
@@ -224,16 +224,16 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
         );
     }
     if plane.servers.len() > 1 {
-        for (who, node) in api_endpoint_nodes(snapshot) {
+        for (source, node) in api_endpoint_nodes(snapshot) {
             let name = &node.metadata.name;
-            found.push(
+            findings.push(
                 new_finding(
                     Code::EndpointNotLoadBalanced,
                     Severity::AtRisk,
                     Certainty::Certain,
                     object_ref("Node", "", name),
                     format!(
-                        "{who} names {name}, though there are {} API servers",
+                        "{source} names {name}, though there are {} API servers",
                         plane.servers.len()
                     ),
                 )
@@ -246,7 +246,7 @@ pub(super) fn existing_problems(snapshot: &Snapshot, plane: &ControlPlane<'_>) -
             );
         }
     }
-    found
+    findings
 }
 
 /// Suggests how to grow etcd to three members.
@@ -272,14 +272,14 @@ fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
 /// Evaluates the effect on the control plane of rebooting all of `nodes` at once.
 pub fn evaluate_reboot(
     snapshot: &Snapshot,
-    found: Result<&ControlPlane<'_>, &NotRead>,
+    detected: Result<&ControlPlane<'_>, &NotRead>,
     nodes: &[String],
     kubectl: &CommandBuilder,
 ) -> Reboot {
     const REBOOT_CHECK_NAME: &str = "what the reboot takes from the control plane";
     let may_belong =
         || nodes.iter().any(|node| control_plane::looks_like_control_plane(snapshot, node));
-    let mut findings = match found {
+    let mut findings = match detected {
         Ok(plane) if plane.servers.is_empty() && plane.voters.is_empty() && may_belong() => {
             let gap = Gap::undecided(REBOOT_CHECK_NAME, "what was read shows no API server");
             reboot_gap_findings(gap, nodes, kubectl)
@@ -295,8 +295,8 @@ pub fn evaluate_reboot(
 }
 
 fn reboot_gap_findings(gap: Gap, nodes: &[String], kubectl: &CommandBuilder) -> Vec<Finding> {
-    let told = GapGroup::group_by_cause(&BTreeSet::from([gap.decisive()]), false);
-    not_assessed_findings(&told, &object_ref("Node", "", &nodes[0]), kubectl)
+    let groups = GapGroup::group_by_cause(&BTreeSet::from([gap.decisive()]), false);
+    not_assessed_findings(&groups, &object_ref("Node", "", &nodes[0]), kubectl)
 }
 
 fn reboot_findings(
@@ -304,13 +304,14 @@ fn reboot_findings(
     plane: &ControlPlane<'_>,
     nodes: &[String],
 ) -> Vec<Finding> {
-    let goes = |node: &Node| nodes.contains(&node.metadata.name);
-    let mut found: Vec<Finding> = Vec::new();
+    let is_rebooted = |node: &Node| nodes.contains(&node.metadata.name);
+    let mut findings: Vec<Finding> = Vec::new();
     let servers = plane.servers.iter().filter(|server| server.healthy);
-    let (lost, left): (Vec<_>, Vec<_>) = servers.partition(|server| server.node.is_some_and(goes));
+    let (lost, left): (Vec<_>, Vec<_>) =
+        servers.partition(|server| server.node.is_some_and(is_rebooted));
     if let (Some(node), []) = (lost.iter().find_map(|server| server.node), left.as_slice()) {
         push_reboot_finding(
-            &mut found,
+            &mut findings,
             Code::LastControlPlaneNode,
             Severity::Unsafe,
             &node.metadata.name,
@@ -319,16 +320,19 @@ fn reboot_findings(
             "reboot it when an outage of the API is acceptable, or add control-plane nodes first",
         );
     }
-    let (going, staying): (Vec<_>, Vec<_>) =
-        plane.voters.iter().filter(|voter| voter.healthy).partition(|voter| goes(voter.node));
+    let (rebooted, staying): (Vec<_>, Vec<_>) = plane
+        .voters
+        .iter()
+        .filter(|voter| voter.healthy)
+        .partition(|voter| is_rebooted(voter.node));
     let quorum = plane.quorum();
-    if let Some(first) = going.first()
-        && going.len() + staying.len() >= quorum
+    if let Some(first) = rebooted.first()
+        && rebooted.len() + staying.len() >= quorum
     {
         let (node, left, voters) = (&first.node.metadata.name, staying.len(), plane.voters.len());
         if left < quorum {
             push_reboot_finding(
-                &mut found,
+                &mut findings,
                 Code::EtcdQuorumLost,
                 Severity::Unsafe,
                 node,
@@ -350,7 +354,7 @@ fn reboot_findings(
             );
         } else if left == quorum {
             push_reboot_finding(
-                &mut found,
+                &mut findings,
                 Code::EtcdQuorumAtEdge,
                 Severity::Info,
                 node,
@@ -362,23 +366,25 @@ fn reboot_findings(
             );
         }
     }
-    for (who, node) in api_endpoint_nodes(snapshot).into_iter().filter(|(_, node)| goes(node)) {
+    for (source, node) in
+        api_endpoint_nodes(snapshot).into_iter().filter(|(_, node)| is_rebooted(node))
+    {
         let name = &node.metadata.name;
         push_reboot_finding(
-            &mut found,
+            &mut findings,
             Code::ApiEndpointOnNode,
             Severity::AtRisk,
             name,
-            format!("{who} points to {name}, which reboots"),
+            format!("{source} points to {name}, which reboots"),
             "that address reaches no API server, though the cluster works",
             "use the address of another API server until then: --server https://NODE:6443",
         );
     }
     // Without a quorum, no other node can acquire the lease for the address.
-    if found.iter().all(|known| known.severity < Severity::AtRisk) {
-        found.extend(super::failure::control_plane::virtual_ip_finding(snapshot, nodes));
+    if findings.iter().all(|finding| finding.severity < Severity::AtRisk) {
+        findings.extend(super::failure::control_plane::virtual_ip_finding(snapshot, nodes));
     }
-    found
+    findings
 }
 
 /// Adds a finding about the reboot of `node`. Only the first problem keeps its severity. Later ones

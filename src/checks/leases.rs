@@ -42,19 +42,19 @@ pub fn assess_with_other_checks(
     build_document(snapshot, install, request, false)
 }
 
-/// Builds the document. `every` is whether the user asked for all Leases.
+/// Builds the document. `requires_all_leases` is whether the user asked for all Leases.
 fn build_document(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
-    every: bool,
+    requires_all_leases: bool,
 ) -> LeaseStatus {
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, false)
         .within(request.only.as_deref());
     let about = object_ref("Namespace", "", install.map_or("default", |install| install.namespace));
-    let mut found = standing::run_checks(Topic::Leases, &facts);
+    let mut findings = standing::run_checks(Topic::Leases, &facts);
     if request.whole_cluster {
-        found.extend(check_former_holders(&facts));
+        findings.extend(check_former_holders(&facts));
     }
     let mut rows = Vec::new();
     let mut missing = Vec::new();
@@ -74,7 +74,7 @@ fn build_document(
     }
     let known: BTreeSet<(String, String)> =
         rows.iter().map(|row| (row.namespace.clone(), row.name.clone())).collect();
-    let wanted = |namespace: &str| {
+    let is_shown = |namespace: &str| {
         request.whole_cluster && request.shows(namespace)
             || install.is_some_and(|install| install.uses_namespace(namespace))
     };
@@ -85,7 +85,7 @@ fn build_document(
             .iter()
             .filter(|lease| {
                 let meta = &lease.metadata;
-                wanted(&meta.namespace)
+                is_shown(&meta.namespace)
                     && meta.name != INSTALL_LOCK_LEASE
                     && !leases::is_heartbeat(lease)
                     && !known.contains(&(meta.namespace.to_string(), meta.name.clone()))
@@ -109,8 +109,8 @@ fn build_document(
     build_view(
         header,
         rows,
-        found,
-        &collect_gaps(&facts, install, request.whole_cluster, every),
+        findings,
+        &collect_gaps(&facts, install, request.whole_cluster, requires_all_leases),
         &about,
         request,
     )
@@ -122,19 +122,19 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let leases = snapshot.leases.loaded().iter().filter(|lease| {
         let meta = &lease.metadata;
         let mut elections = facts.workloads.iter().flat_map(|workload| &workload.elections);
-        let told = elections.any(|election| {
+        let is_component_lease = elections.any(|election| {
             election.rule.lease == meta.name && election.rule.namespace == *meta.namespace
         });
-        !told && meta.name != INSTALL_LOCK_LEASE && !leases::is_heartbeat(lease)
+        !is_component_lease && meta.name != INSTALL_LOCK_LEASE && !leases::is_heartbeat(lease)
     });
     leases
         .filter_map(|lease| {
             let key = leases::former_holder(snapshot, lease)?;
             let (meta, holder) = (&lease.metadata, &lease.spec.holder_identity);
-            let waited = leases::is_expired(snapshot, lease) == Some(false);
-            let mut item = new_finding(
+            let is_unexpired = leases::is_expired(snapshot, lease) == Some(false);
+            let mut finding = new_finding(
                 Code::LeaseHolderGone,
-                if waited { Severity::Info } else { Severity::AtRisk },
+                if is_unexpired { Severity::Info } else { Severity::AtRisk },
                 Certainty::Possible,
                 object_ref("Lease", &meta.namespace, &meta.name),
                 format!("lease {} is held by a pod that no longer exists", meta.name),
@@ -146,14 +146,14 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ))
             .with_remedy(Remedy::new("read the logs of its pods:"));
             let reference = key.kubectl_ref();
-            item.remedy.command = Some(facts.kubectl.inspect([
+            finding.remedy.command = Some(facts.kubectl.inspect([
                 "logs",
                 &reference,
                 "-n",
                 &key.namespace,
                 "--tail=50",
             ]));
-            Some(item)
+            Some(finding)
         })
         .collect()
 }
@@ -164,11 +164,11 @@ fn lease_row<'a>(
     election: Option<(&WorkloadFacts<'a>, &ResolvedElection<'a>)>,
 ) -> LeaseRow {
     let snapshot = facts.snapshot;
-    let found = match election.and_then(|(_, election)| election.holder.clone()) {
+    let resolved = match election.and_then(|(_, election)| election.holder.clone()) {
         Some(holder) => holder,
         None => leases::holder_in_any_namespace(snapshot, lease),
     };
-    let holder = match &found {
+    let holder = match &resolved {
         Holder::Pod(pod) => Some(LeaseHolder {
             pod: Some(pod.metadata.name.clone()),
             node: pod.node().map(str::to_owned),
@@ -179,7 +179,7 @@ fn lease_row<'a>(
         }),
         Holder::Released | Holder::Unmatched(_) | Holder::Unknown(_) => None,
     };
-    let holder_unknown = match &found {
+    let holder_unknown = match &resolved {
         Holder::Unmatched(why) => Some(why.clone()),
         Holder::Unknown(missing) => Some(missing.to_string()),
         Holder::Node(node, None) if election.is_some() => {
@@ -193,13 +193,13 @@ fn lease_row<'a>(
         _ => None,
     };
     let (successors, others) = match election {
-        Some((workload, _)) => partition_standbys(facts, workload, &found),
+        Some((workload, _)) => partition_standbys(facts, workload, &resolved),
         None => (Vec::new(), Vec::new()),
     };
     let seconds = election.filter(|_| !successors.is_empty()).map(|(_, election)| {
-        let waited = failover_seconds(election, lease);
+        let after_expiry = failover_seconds(election, lease);
         let released = [0, election.rule.retry_seconds];
-        (if election.rule.released_on_exit { released } else { waited }, waited)
+        (if election.rule.released_on_exit { released } else { after_expiry }, after_expiry)
     });
     LeaseRow {
         name: lease.metadata.name.clone(),
@@ -285,8 +285,8 @@ fn why_cannot_take_over(
 fn collect_gaps(
     facts: &ClusterFacts<'_>,
     install: Option<&Install<'_>>,
-    all: bool,
-    every: bool,
+    whole_cluster: bool,
+    requires_all_leases: bool,
 ) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
     let mut gaps =
@@ -325,10 +325,10 @@ fn collect_gaps(
     if let Some(namespace) = &facts.only {
         let unread = snapshot.leases.in_namespace(namespace).err();
         gaps.extend(unread.map(|missing| Gap::unread("who leads", &missing).decisive()));
-    } else if all && let Err(missing) = snapshot.leases.all() {
+    } else if whole_cluster && let Err(missing) = snapshot.leases.all() {
         let gap = Gap::unread("the leases of all namespaces", &missing);
-        let decides = every || missing.reason != NotReadReason::IncompleteCapture;
-        gaps.insert(if decides { gap.decisive() } else { gap });
+        let is_decisive = requires_all_leases || missing.reason != NotReadReason::IncompleteCapture;
+        gaps.insert(if is_decisive { gap.decisive() } else { gap });
     }
     gaps
 }

@@ -28,16 +28,16 @@ pub fn assess(
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster)
         .within(request.only.as_deref());
     let budgets = facts.budgets();
-    let reviews = &budgets.analyses;
+    let analyses = &budgets.analyses;
     let mut gaps: BTreeSet<Gap> = budgets
         .missing
         .iter()
         .map(|missing| Gap::unread("which PDBs there are, and what they count", missing).decisive())
         .collect();
     gaps.extend(install_lookup_gap(snapshot, install).filter(|_| request.only.is_none()));
-    for review in reviews {
-        if let BestCase::Unknown(missing) = &review.best_case {
-            let meta = &review.budget.metadata;
+    for analysis in analyses {
+        if let BestCase::Unknown(missing) = &analysis.best_case {
+            let meta = &analysis.budget.metadata;
             gaps.insert(
                 Gap::unread(
                     format!(
@@ -50,8 +50,9 @@ pub fn assess(
             );
         }
     }
-    for review in reviews.iter().filter(|review| !review.covered.is_empty()) {
-        if let Err(missing) = snapshot.autoscalers.in_namespace(&review.budget.metadata.namespace) {
+    for analysis in analyses.iter().filter(|analysis| !analysis.covered.is_empty()) {
+        if let Err(missing) = snapshot.autoscalers.in_namespace(&analysis.budget.metadata.namespace)
+        {
             gaps.insert(Gap::unread(
                 "whether autoscalers change how many replicas a PDB counts",
                 &missing,
@@ -62,16 +63,16 @@ pub fn assess(
         || object_ref("Namespace", "", "default"),
         |install| object_ref("Namespace", "", install.namespace),
     );
-    let mut over: BTreeMap<(&str, &str), PodBudgets> = BTreeMap::new();
-    for review in reviews {
-        for pod in review.pods() {
-            let entry = over.entry(pod.key()).or_insert_with(|| PodBudgets {
+    let mut by_pod: BTreeMap<(&str, &str), PodBudgets> = BTreeMap::new();
+    for analysis in analyses {
+        for pod in analysis.pods() {
+            let entry = by_pod.entry(pod.key()).or_insert_with(|| PodBudgets {
                 pod: pod.metadata.name.clone(),
                 namespace: pod.metadata.namespace.to_string(),
                 healthy: budgets::counts_as_healthy(pod),
                 budgets: Vec::new(),
             });
-            entry.budgets.push(review.budget.metadata.name.clone());
+            entry.budgets.push(analysis.budget.metadata.name.clone());
         }
     }
     let rows = BudgetRows {
@@ -85,7 +86,7 @@ pub fn assess(
                 replicas: workload.desired,
                 budgets: budgets
                     .protecting(workload)
-                    .map(|review| review.budget)
+                    .map(|analysis| analysis.budget)
                     .chain(
                         budgets
                             .unevaluated
@@ -97,14 +98,14 @@ pub fn assess(
                     .collect(),
             })
             .collect(),
-        budgets: reviews.iter().map(budget_row).collect(),
+        budgets: analyses.iter().map(budget_row).collect(),
         elsewhere: snapshot
             .budgets
             .loaded()
             .len()
-            .saturating_sub(reviews.len() + budgets.unevaluated.len()),
+            .saturating_sub(analyses.len() + budgets.unevaluated.len()),
         unevaluated: budgets.unevaluated.len(),
-        pods: over.into_values().collect(),
+        pods: by_pod.into_values().collect(),
     };
     let header = build_header("BudgetStatus", snapshot, install);
     build_view(header, rows, standing::run_checks(Topic::Budgets, &facts), &gaps, &about, request)
@@ -137,48 +138,51 @@ pub fn keep_named(document: &mut BudgetView, name: &str) {
 
 fn is_about(finding: &Finding, rows: &BudgetRows) -> bool {
     let object = &finding.object;
-    let is = |namespace: &String, name: &String| {
+    let is_object = |namespace: &String, name: &String| {
         object.namespace.as_ref() == Some(namespace) && object.name == *name
     };
     match finding.code {
         Code::NotAssessed => true,
         // An overlap is reported once, for one of the PDBs that share a pod.
         Code::PdbOverlap => {
-            rows.pods.iter().any(|pod| pod.budgets.iter().any(|it| is(&pod.namespace, it)))
+            rows.pods.iter().any(|pod| pod.budgets.iter().any(|it| is_object(&pod.namespace, it)))
         }
         _ if object.kind == "PodDisruptionBudget" => {
-            rows.budgets.iter().any(|it| is(&it.namespace, &it.name))
+            rows.budgets.iter().any(|it| is_object(&it.namespace, &it.name))
         }
-        _ => rows.components.iter().any(|it| it.kind == object.kind && is(&it.namespace, &it.name)),
+        _ => rows
+            .components
+            .iter()
+            .any(|it| it.kind == object.kind && is_object(&it.namespace, &it.name)),
     }
 }
 
-fn budget_row(review: &PdbAnalysis<'_>) -> BudgetRow {
-    let meta = &review.budget.metadata;
-    let status = &review.budget.status;
+fn budget_row(analysis: &PdbAnalysis<'_>) -> BudgetRow {
+    let meta = &analysis.budget.metadata;
+    let status = &analysis.budget.status;
     BudgetRow {
         name: meta.name.clone(),
         namespace: meta.namespace.to_string(),
-        wants: format_threshold(review.budget),
-        unhealthy_pod_eviction_policy: review
+        wants: format_threshold(analysis.budget),
+        unhealthy_pod_eviction_policy: analysis
             .budget
             .spec
             .unhealthy_pod_eviction_policy
             .clone()
             .unwrap_or_else(|| "IfHealthyBudget".to_owned()),
         release: meta.annotations.get_str("meta.helm.sh/release-name").map(str::to_owned),
-        guards: review
+        guards: analysis
             .covered
             .iter()
-            .filter_map(|guarded| guarded.key.as_ref())
+            .filter_map(|covered| covered.key.as_ref())
             .map(|key| key.kubectl_ref())
             .collect(),
-        selects: review.pods().map(|pod| pod.metadata.name.clone()).collect(),
+        selects: analysis.pods().map(|pod| pod.metadata.name.clone()).collect(),
         desired: status.desired_healthy,
         healthy: status.current_healthy,
         expected: status.expected_pods,
-        allowed_now: review.allowed_now,
-        can_ever_allow: review.can_ever_allow(),
-        why: budgets::explain_allowance(review),
+        allowed_now: analysis.allowed_now,
+        can_ever_allow: analysis.can_ever_allow(),
+        why: budgets::explain_allowance(analysis),
     }
 }

@@ -100,9 +100,9 @@ fn component_placement<'a>(
         unserved: extensions_without_endpoints(facts, workload, &|_| false),
         loss_of_node: on_nodes
             .into_iter()
-            .map(|(node, there)| LossOfNode {
+            .map(|(node, ready_there)| LossOfNode {
                 node: node.to_owned(),
-                left: saturating_i64(ready - there),
+                left: saturating_i64(ready - ready_there),
                 outage: None,
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     pod.node() == Some(node)
@@ -111,9 +111,9 @@ fn component_placement<'a>(
             .collect(),
         loss_of_zone: in_zones
             .into_iter()
-            .map(|(lost, there)| LossOfZone {
+            .map(|(lost, ready_there)| LossOfZone {
                 zone: lost.to_owned(),
-                left: saturating_i64(ready - there),
+                left: saturating_i64(ready - ready_there),
                 unserved: extensions_without_endpoints(facts, workload, &|pod| {
                     zone_of(pod) == Some(lost)
                 }),
@@ -223,21 +223,21 @@ fn extensions_without_endpoints(
     workload: &WorkloadFacts<'_>,
     lost: &dyn Fn(&Pod) -> bool,
 ) -> Vec<String> {
-    extension_names(facts, workload, &|called| {
-        let pods = facts.backend_pods(called);
+    extension_names(facts, workload, &|index| {
+        let pods = facts.backend_pods(index);
         pods.is_some_and(|pods| pods.iter().all(|pod| lost(pod)))
     })
 }
 
-/// Returns the names of the workload's webhooks and APIs whose index `meant` accepts.
+/// Returns the names of the workload's webhooks and APIs whose index `includes` accepts.
 fn extension_names(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
-    meant: &dyn Fn(usize) -> bool,
+    includes: &dyn Fn(usize) -> bool,
 ) -> Vec<String> {
-    let indexes = workload.extensions.iter().filter(|called| meant(**called));
+    let indexes = workload.extensions.iter().filter(|index| includes(**index));
     let mut names: Vec<String> =
-        indexes.map(|called| extension_name(&facts.extensions[*called].0)).collect();
+        indexes.map(|index| extension_name(&facts.extensions[*index].0)).collect();
     names.sort();
     names.dedup();
     names
@@ -245,7 +245,7 @@ fn extension_names(
 
 /// Returns the gaps caused by unread objects. A gap that only hides details of a loss does not
 /// affect the verdict.
-fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
+fn collect_gaps(facts: &ClusterFacts<'_>, all_namespaces: bool) -> BTreeSet<Gap> {
     let snapshot = facts.snapshot;
     let mut gaps = BTreeSet::new();
     if let Err(missing) = snapshot.nodes.all() {
@@ -281,8 +281,8 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
         if let Err(missing) = snapshot.budgets.in_namespace(&workload.key.namespace) {
             let served = workload.id.is_some_and(|id| id.info().loss == LossImpact::ApiRequests);
             let gap = Gap::unread("which PDBs cover the components", &missing);
-            let decides = served && workload.desired.is_some_and(|wanted| wanted > 1);
-            gaps.insert(if decides { gap.decisive() } else { gap });
+            let is_decisive = served && workload.desired.is_some_and(|desired| desired > 1);
+            gaps.insert(if is_decisive { gap.decisive() } else { gap });
         }
     }
     for (key, rollout) in facts.rollouts() {
@@ -306,13 +306,13 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
             forbidden.map(|it| Gap::unread("whether quotas and volumes let rollouts finish", it)),
         );
     }
-    let ours = |namespace: &str| {
+    let is_checked = |namespace: &str| {
         facts.workloads.iter().any(|workload| workload.key.namespace == namespace)
     };
-    for (called, answering) in &facts.extensions {
-        if let ExtensionBackends::Unknown(missing) = answering
-            && called.fails_closed
-            && (all || ours(called.service.0))
+    for (extension, backends) in &facts.extensions {
+        if let ExtensionBackends::Unknown(missing) = backends
+            && extension.fails_closed
+            && (all_namespaces || is_checked(extension.service.0))
         {
             gaps.insert(Gap::unread("who answers what the API server calls", missing).decisive());
         }
@@ -326,7 +326,7 @@ fn collect_gaps(facts: &ClusterFacts<'_>, all: bool) -> BTreeSet<Gap> {
         ];
         gaps.extend(unread.iter().flatten().map(|it| Gap::unread("some workloads", it).decisive()));
     }
-    if all {
+    if all_namespaces {
         for missing in [
             snapshot.pods.all().err(),
             snapshot.deployments.all().err(),
@@ -353,13 +353,13 @@ fn daemon_set_count(set: &DaemonSet) -> DaemonSetCount {
 
 /// Returns the state of each node that runs a replica.
 fn node_states(facts: &ClusterFacts<'_>) -> Vec<ReplicaNode> {
-    let mut holding: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    let mut by_node: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for workload in &facts.workloads {
         for node in workload.pods.iter().filter_map(|pod| pod.node()) {
-            holding.entry(node).or_default().insert(&workload.key.name);
+            by_node.entry(node).or_default().insert(&workload.key.name);
         }
     }
-    holding
+    by_node
         .into_iter()
         .map(|(name, components)| {
             let node = facts.snapshot.nodes.find("", name);

@@ -78,10 +78,10 @@ pub struct GapGroup {
 }
 
 impl GapGroup {
-    /// Groups gaps by the list that was not read, or else by reason. Setting `all` marks every
-    /// group as affecting the verdict, for when optimistic and pessimistic assumptions give
+    /// Groups gaps by the list that was not read, or else by reason. Setting `all_decisive` marks
+    /// every group as affecting the verdict, for when optimistic and pessimistic assumptions give
     /// different verdicts.
-    pub fn group_by_cause(gaps: &BTreeSet<Gap>, all: bool) -> Vec<Self> {
+    pub fn group_by_cause(gaps: &BTreeSet<Gap>, all_decisive: bool) -> Vec<Self> {
         let mut groups: Vec<Vec<&Gap>> = Vec::new();
         for gap in gaps {
             match groups
@@ -92,13 +92,13 @@ impl GapGroup {
                 None => groups.push(vec![gap]),
             }
         }
-        let mut told: Vec<Self> =
-            groups.into_iter().filter_map(|group| Self::from_group(&group, all)).collect();
-        told.sort_by(|a, b| a.entry.cmp(&b.entry));
-        told
+        let mut merged: Vec<Self> =
+            groups.into_iter().filter_map(|group| Self::from_group(&group, all_decisive)).collect();
+        merged.sort_by(|a, b| a.entry.cmp(&b.entry));
+        merged
     }
 
-    fn from_group(group: &[&Gap], all: bool) -> Option<Self> {
+    fn from_group(group: &[&Gap], all_decisive: bool) -> Option<Self> {
         let mut gap = (*group.first()?).clone();
         let same = |other: &&Gap| other.missing == gap.missing;
         if !group.iter().all(same)
@@ -116,7 +116,7 @@ impl GapGroup {
         let entry = NotAssessed {
             what: abbreviated_list(&what, MAX_LISTED_NAMES),
             why,
-            affects_verdict: all || group.iter().any(|gap| gap.decisive),
+            affects_verdict: all_decisive || group.iter().any(|gap| gap.decisive),
             missing_right: gap.missing.as_ref().and_then(missing_permission),
         };
         Some(Self { gap, entry })
@@ -127,20 +127,20 @@ impl GapGroup {
     }
 
     /// Returns the document entries of these groups.
-    pub fn entries(told: &[Self]) -> Vec<NotAssessed> {
-        told.iter().map(|told| told.entry.clone()).collect()
+    pub fn entries(groups: &[Self]) -> Vec<NotAssessed> {
+        groups.iter().map(|group| group.entry.clone()).collect()
     }
 
     /// Returns the conditions under which none of the gaps changes the verdict.
-    pub fn conditions(told: &[Self], evicted: &str) -> Vec<String> {
-        let mut what: Vec<String> = Vec::new();
-        for told in told.iter().filter(|told| told.entry.affects_verdict) {
-            let condition = told.gap.harmless_condition(evicted);
-            if !what.contains(&condition) {
-                what.push(condition);
+    pub fn conditions(groups: &[Self], evicted: &str) -> Vec<String> {
+        let mut conditions: Vec<String> = Vec::new();
+        for group in groups.iter().filter(|group| group.entry.affects_verdict) {
+            let condition = group.gap.harmless_condition(evicted);
+            if !conditions.contains(&condition) {
+                conditions.push(condition);
             }
         }
-        what
+        conditions
     }
 }
 
@@ -170,15 +170,15 @@ pub fn finalize_findings(
     about: &ObjectRef,
     request: &ViewOptions,
 ) -> (Vec<Finding>, Vec<NotAssessed>, Option<ConditionalResult>) {
-    let told = GapGroup::group_by_cause(gaps, false);
-    findings.extend(not_assessed_findings(&told, about, &request.kubectl));
+    let groups = GapGroup::group_by_cause(gaps, false);
+    findings.extend(not_assessed_findings(&groups, about, &request.kubectl));
     for finding in &mut findings {
         finding.accepted = request.accept.iter().any(|accepted| accepted.matches(finding));
     }
     sort_findings(&mut findings);
-    let provided = ConditionalResult::new(GapGroup::conditions(&told, "a workload"), &findings)
+    let provided = ConditionalResult::new(GapGroup::conditions(&groups, "a workload"), &findings)
         .filter(|_| Verdict::from_findings(&findings) == Verdict::Unknown);
-    (findings, GapGroup::entries(&told), provided)
+    (findings, GapGroup::entries(&groups), provided)
 }
 
 /// Assembles a view's document from its rows, findings and gaps.
@@ -276,17 +276,17 @@ pub fn missing_permission(missing: &NotRead) -> Option<MissingPermission> {
 
 /// Builds the `not-assessed` findings for the gaps that affect the verdict.
 pub fn not_assessed_findings(
-    told: &[GapGroup],
+    groups: &[GapGroup],
     about: &ObjectRef,
     kubectl: &CommandBuilder,
 ) -> Vec<Finding> {
-    let matters = told.iter().filter(|told| told.entry.affects_verdict);
+    let decisive = groups.iter().filter(|group| group.entry.affects_verdict);
     let (absent, others): (Vec<&GapGroup>, Vec<&GapGroup>) =
-        matters.partition(|told| told.is_about_files());
+        decisive.partition(|group| group.is_about_files());
 
     let captured =
         (!absent.is_empty()).then(|| incomplete_capture_finding(&absent, about, kubectl));
-    let others = others.into_iter().map(|told| gap_finding(told, about, kubectl));
+    let others = others.into_iter().map(|group| gap_finding(group, about, kubectl));
     captured.into_iter().chain(others).collect()
 }
 
@@ -297,12 +297,12 @@ fn incomplete_capture_finding(
     about: &ObjectRef,
     kubectl: &CommandBuilder,
 ) -> Finding {
-    let absent: Vec<&NotAssessed> = groups.iter().map(|told| &told.entry).collect();
+    let absent: Vec<&NotAssessed> = groups.iter().map(|group| &group.entry).collect();
     // One check can lack several lists, so name each check only once.
     let mut seen = BTreeSet::new();
     let what =
         Vec::from_iter(absent.iter().map(|it| &it.what).filter(|it| seen.insert(*it)).cloned());
-    let mut item = new_finding(
+    let mut finding = new_finding(
         Code::NotAssessed,
         Severity::Unknown,
         Certainty::Possible,
@@ -313,20 +313,20 @@ fn incomplete_capture_finding(
     .with_consequence("what is missing could change the verdict");
 
     let capture = "capture the missing objects, then check again:";
-    item.remedy.text = match kinds_that_may_not_exist(groups) {
+    finding.remedy.text = match kinds_that_may_not_exist(groups) {
         Some(kinds) => {
             format!("if the cluster has no {kinds}, add --complete. Otherwise {capture}")
         }
         None => capture.to_owned(),
     };
-    item.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_on_snapshot())));
-    item
+    finding.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_on_snapshot())));
+    finding
 }
 
 /// Names the missing kinds if `--complete` would count all of them as empty.
 fn kinds_that_may_not_exist(groups: &[&GapGroup]) -> Option<String> {
     let mut kinds = BTreeSet::new();
-    for missing in groups.iter().filter_map(|told| told.gap.missing.as_ref()) {
+    for missing in groups.iter().filter_map(|group| group.gap.missing.as_ref()) {
         // Without nodes or pods there is nothing to ask about.
         if missing.reason != NotReadReason::NotInFiles
             || matches!(missing.kind, Kind::Node | Kind::Pod)
@@ -343,9 +343,9 @@ fn kinds_that_may_not_exist(groups: &[&GapGroup]) -> Option<String> {
 }
 
 /// Builds the finding for a gap that is not caused by incomplete input files.
-fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> Finding {
-    let GapGroup { gap, entry } = told;
-    let mut item = new_finding(
+fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> Finding {
+    let GapGroup { gap, entry } = group;
+    let mut finding = new_finding(
         Code::NotAssessed,
         Severity::Unknown,
         Certainty::Possible,
@@ -354,7 +354,7 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
     )
     .with_evidence(vec![entry.why.clone()])
     .with_consequence("what was not checked could change the verdict");
-    item.remedy.text = match &entry.missing_right {
+    finding.remedy.text = match &entry.missing_right {
         Some(right) => format!(
             "ask for permission to {} {}{}{}, or pass the objects with -f",
             right.verb,
@@ -371,11 +371,11 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {
-        item.remedy.command =
+        finding.remedy.command =
             Some(kubectl.script(PlanAction::Shell(kubectl.repeat_with_dry_run(&about.name))));
-        return item;
+        return finding;
     }
-    item.remedy.command = entry.missing_right.as_ref().map(|right| {
+    finding.remedy.command = entry.missing_right.as_ref().map(|right| {
         let resource = if right.group.is_empty() {
             right.resource.clone()
         } else {
@@ -389,11 +389,11 @@ fn gap_finding(told: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) -> 
         kubectl.inspect(words)
     });
     if let Some((namespace, name)) = &gap.pod {
-        item.remedy.text = format!("check again when pod {name} is scheduled or deleted");
-        item.remedy.command =
+        finding.remedy.text = format!("check again when pod {name} is scheduled or deleted");
+        finding.remedy.command =
             Some(kubectl.inspect(["get", "pod", name, "-n", namespace, "-o", "wide"]));
     }
-    item
+    finding
 }
 
 #[cfg(test)]
@@ -404,15 +404,16 @@ mod tests {
     fn missing_objects_are_captured_with_a_snapshot_that_overwrites_no_file() {
         let missing =
             NotRead { kind: Kind::Pod, scope: Scope::Cluster, reason: NotReadReason::NotInFiles };
-        let told = GapGroup::group_by_cause(
+        let groups = GapGroup::group_by_cause(
             &BTreeSet::from([Gap::unread("something", &missing).decisive()]),
             false,
         );
         let kubectl = CommandBuilder::new(vec!["--context=prod".to_owned()])
             .with_invocation(["pdb".to_owned()]);
-        let found = not_assessed_findings(&told, &object_ref("Namespace", "", "default"), &kubectl);
+        let findings =
+            not_assessed_findings(&groups, &object_ref("Namespace", "", "default"), &kubectl);
         assert_eq!(
-            found[0].remedy.command.as_deref(),
+            findings[0].remedy.command.as_deref(),
             Some("kubectl gpustack-ha snapshot --context=prod | kubectl gpustack-ha pdb -f -")
         );
     }

@@ -25,7 +25,7 @@ pub enum Target {
 }
 
 impl AcceptRule {
-    /// Returns whether it takes the finding out of the verdict.
+    /// Returns whether the rule accepts the finding.
     pub fn matches(&self, finding: &Finding) -> bool {
         let object = &finding.object;
         let is_in = |namespace: &str| object.namespace.as_deref() == Some(namespace);

@@ -85,20 +85,24 @@ pub struct ResultDiff {
 impl ResultDiff {
     /// Returns the problems that appeared or were resolved between `before` and `now`.
     pub fn between(before: &ComparableResult, now: &ComparableResult) -> Self {
-        let open =
-            |known: &&ComparableFinding| !known.accepted && known.severity != Severity::Unknown;
-        let came = now.counted_findings().filter(open).filter(|known| !before.has_at_least(known));
-        let went = before.counted_findings().filter(|known| {
-            known.severity != Severity::Unknown
-                && !now.has_same_cause(known)
-                && now.proves_resolved(known)
+        let is_actionable = |finding: &&ComparableFinding| {
+            !finding.accepted && finding.severity != Severity::Unknown
+        };
+        let appeared = now
+            .counted_findings()
+            .filter(is_actionable)
+            .filter(|finding| !before.has_at_least(finding));
+        let resolved = before.counted_findings().filter(|finding| {
+            finding.severity != Severity::Unknown
+                && !now.has_same_cause(finding)
+                && now.proves_resolved(finding)
         });
         Self {
             since: before.observed_at.clone(),
-            new: group_by_cause(came, |node| {
+            new: group_by_cause(appeared, |node| {
                 before.drain_finishes(node) && now.drain_is_blocked(node)
             }),
-            gone: group_by_cause(went, |node| {
+            gone: group_by_cause(resolved, |node| {
                 before.drain_is_blocked(node) && now.drain_finishes(node)
             }),
         }
@@ -107,37 +111,39 @@ impl ResultDiff {
 
 impl ComparableResult {
     fn counted_findings(&self) -> impl Iterator<Item = &ComparableFinding> {
-        self.findings.iter().filter(|known| known.severity > Severity::Info)
+        self.findings.iter().filter(|finding| finding.severity > Severity::Info)
     }
 
     /// Returns whether any finding has the severity `unknown`.
     pub fn has_unknowns(&self) -> bool {
-        self.counted_findings().any(|known| known.severity == Severity::Unknown)
+        self.counted_findings().any(|finding| finding.severity == Severity::Unknown)
     }
 
     fn has_same_cause(&self, other: &ComparableFinding) -> bool {
-        self.counted_findings().any(|known| known.cause_key() == other.cause_key())
+        self.counted_findings().any(|finding| finding.cause_key() == other.cause_key())
     }
 
     /// Returns whether this result has a finding with the same cause and at least the same
     /// severity.
     fn has_at_least(&self, other: &ComparableFinding) -> bool {
-        let as_bad = |known: &ComparableFinding| {
-            known.severity >= other.severity && known.severity != Severity::Unknown
+        let as_bad = |finding: &ComparableFinding| {
+            finding.severity >= other.severity && finding.severity != Severity::Unknown
         };
-        self.counted_findings().any(|known| known.cause_key() == other.cause_key() && as_bad(known))
+        self.counted_findings()
+            .any(|finding| finding.cause_key() == other.cause_key() && as_bad(finding))
     }
 
-    /// Returns whether the absence of `known` from this result proves that it is resolved. That
+    /// Returns whether the absence of `earlier` from this result proves that it is resolved. That
     /// requires that its node was checked and that no `unknown` finding applies to the node.
-    fn proves_resolved(&self, known: &ComparableFinding) -> bool {
-        let asked = match &known.node {
+    fn proves_resolved(&self, earlier: &ComparableFinding) -> bool {
+        let was_checked = match &earlier.node {
             Some(name) if !self.nodes.is_empty() => self.nodes.iter().any(|row| row.node == *name),
             _ => true,
         };
-        let mut open =
+        let mut unknowns =
             self.counted_findings().filter(|finding| finding.severity == Severity::Unknown);
-        asked && !open.any(|finding| finding.node.is_none() || finding.node == known.node)
+        was_checked
+            && !unknowns.any(|finding| finding.node.is_none() || finding.node == earlier.node)
     }
 
     fn certain_row(&self, node: &str) -> Option<&ComparableNode> {
@@ -182,14 +188,14 @@ fn generated_suffix_start(name: &str, length: std::ops::RangeInclusive<usize>) -
 
 /// Groups findings by cause, worst first. Each entry lists all nodes that show the problem.
 fn group_by_cause<'a>(
-    known: impl Iterator<Item = &'a ComparableFinding>,
+    findings: impl Iterator<Item = &'a ComparableFinding>,
     turned: impl Fn(&str) -> bool,
 ) -> Vec<FindingChange> {
     let mut groups: Vec<Vec<&ComparableFinding>> = Vec::new();
-    for known in known {
-        match groups.iter_mut().find(|group| group[0].cause_key() == known.cause_key()) {
-            Some(group) => group.push(known),
-            None => groups.push(vec![known]),
+    for finding in findings {
+        match groups.iter_mut().find(|group| group[0].cause_key() == finding.cause_key()) {
+            Some(group) => group.push(finding),
+            None => groups.push(vec![finding]),
         }
     }
     let mut changes: Vec<FindingChange> =
@@ -206,8 +212,8 @@ fn merge_group(
     let worst = group
         .iter()
         .copied()
-        .reduce(|worst, known| if known.severity > worst.severity { known } else { worst })?;
-    let nodes: BTreeSet<String> = group.iter().filter_map(|known| known.node.clone()).collect();
+        .reduce(|worst, finding| if finding.severity > worst.severity { finding } else { worst })?;
+    let nodes: BTreeSet<String> = group.iter().filter_map(|finding| finding.node.clone()).collect();
     Some(FindingChange {
         code: worst.code.clone(),
         severity: worst.severity,

@@ -54,13 +54,13 @@ impl ConditionalResult {
     /// Merges several results into the worst of them, under the conditions of all.
     pub fn combine<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
         each.cloned().reduce(|one, other| {
-            let (worst, mild) =
+            let (worst, milder) =
                 if other.verdict > one.verdict { (other, one) } else { (one, other) };
             let &Self { outcome, certainty, .. } =
-                std::cmp::max_by_key(&worst, &mild, |one| one.rank());
+                std::cmp::max_by_key(&worst, &milder, |one| one.rank());
             let mut what = worst.what;
             what.extend(
-                mild.what.into_iter().filter(|more| !what.contains(more)).collect::<Vec<_>>(),
+                milder.what.into_iter().filter(|more| !what.contains(more)).collect::<Vec<_>>(),
             );
             Self { what, outcome, certainty, ..worst }
         })

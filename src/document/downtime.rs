@@ -97,29 +97,22 @@ pub struct Downtime {
 }
 
 impl Downtime {
-    /// Builds a downtime whose harm follows from its fate and its length.
+    /// Builds a downtime whose harm follows from its kind and its length.
     pub fn new(
-        what: String,
+        subject: String,
         name: String,
-        fate: OutageKind,
+        kind: OutageKind,
         length: OutageLength,
         until: String,
     ) -> Self {
-        let class = match (fate, length) {
+        let class = match (kind, length) {
             (OutageKind::Lost | OutageKind::MayBeLost, _) => HarmClass::DataLoss,
             (OutageKind::StaysTerminating | OutageKind::StayTerminating, _) => HarmClass::Degraded,
             (_, OutageLength::UntilUncordoned | OutageLength::Permanent) => HarmClass::NeedsAction,
             (OutageKind::RequestsFail | OutageKind::NoEndpoint, _) => HarmClass::Dependency,
             _ => HarmClass::Outage,
         };
-        Self {
-            length,
-            subject: what,
-            name,
-            kind: fate,
-            until,
-            harm: Harm { class, downtime: None },
-        }
+        Self { length, subject, name, kind, until, harm: Harm { class, downtime: None } }
     }
 
     /// Returns whether it is the outage of this workload.
@@ -205,17 +198,17 @@ impl Downtime {
     }
 
     /// Builds the outage of a pod that is not, or may not be, recreated.
-    pub fn lost_pod((namespace, name): (&str, &str), fate: OutageKind) -> Self {
-        let (what, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
-        Self::new(what, name, fate, OutageLength::Permanent, String::new())
+    pub fn lost_pod((namespace, name): (&str, &str), kind: OutageKind) -> Self {
+        let (subject, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
+        Self::new(subject, name, kind, OutageLength::Permanent, String::new())
     }
 
-    /// Pods that kubectl leaves Terminating.
-    pub fn left_terminating(what: String, pods: usize) -> Self {
-        let fate =
+    /// Builds the outage of pods that kubectl leaves Terminating.
+    pub fn left_terminating(subject: String, pods: usize) -> Self {
+        let kind =
             if pods == 1 { OutageKind::StaysTerminating } else { OutageKind::StayTerminating };
         let (name, until) = (pluralize(pods, "pod"), String::new());
-        Self::new(what, name, fate, OutageLength::UntilUncordoned, until)
+        Self::new(subject, name, kind, OutageLength::UntilUncordoned, until)
     }
 
     /// Returns whether this outage is a consequence of a workload's outage.
@@ -288,13 +281,13 @@ pub fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<S
         }
     }
     let (shown, rest) = groups.split_at(groups.len().min(MAX_LISTED_NAMES));
-    let mut before = "";
+    let mut previous_until = "";
     let mut clauses = Vec::new();
     for group in shown {
-        let Downtime { kind: fate, until, length, .. } = group[0];
+        let Downtime { kind, until, length, .. } = group[0];
         let duration = common_duration(group);
         let names = unique_names(group, duration.is_none());
-        let who = match fate {
+        let subjects = match kind {
             OutageKind::NoEndpoint if names.len() > 1 => {
                 format!("{} webhooks or APIs", names.len())
             }
@@ -302,14 +295,18 @@ pub fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<S
         };
         let when = match duration {
             Some(duration) => format!("for {duration}"),
-            None if until == before && *length != OutageLength::Permanent && !until.is_empty() => {
+            None if until == previous_until
+                && *length != OutageLength::Permanent
+                && !until.is_empty() =>
+            {
                 "until then".to_owned()
             }
             None => until.clone(),
         };
-        clauses
-            .push(format!("{who} {} {when}", fate.verb_phrase(names.len())).trim_end().to_owned());
-        before = until;
+        clauses.push(
+            format!("{subjects} {} {when}", kind.verb_phrase(names.len())).trim_end().to_owned(),
+        );
+        previous_until = until;
     }
     clauses
         .extend((!rest.is_empty()).then(|| format!("-o wide shows {} more", rest.concat().len())));
@@ -358,11 +355,11 @@ pub fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<St
         false => "may go",
     };
     let more = format!("{} {go} down", pluralize(distinct.len(), "more workload"));
-    let mut said = describe_groups([*worst]);
+    let mut clauses = describe_groups([*worst]);
     if worst.harm.class == HarmClass::DataLoss {
-        said.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
+        clauses.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
     }
-    said.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
+    clauses.into_iter().chain((!distinct.is_empty()).then_some(more)).collect()
 }
 
 fn is_certainly_down(outages: &[&Downtime], subject: &str) -> bool {
@@ -373,9 +370,9 @@ fn is_certainly_down(outages: &[&Downtime], subject: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn outage(name: &str, fate: OutageKind, length: OutageLength, until: &str) -> Downtime {
-        let (what, name) = (format!("thing {name}"), name.to_owned());
-        Downtime::new(what, name, fate, length, until.to_owned())
+    fn outage(name: &str, kind: OutageKind, length: OutageLength, until: &str) -> Downtime {
+        let (subject, name) = (format!("thing {name}"), name.to_owned());
+        Downtime::new(subject, name, kind, length, until.to_owned())
     }
 
     fn outage_lasting(name: &str, seconds: Option<u32>) -> Downtime {
@@ -434,7 +431,7 @@ mod tests {
             "until the uncordon",
         );
         let tool = outage("tool", OutageKind::Lost, OutageLength::Permanent, "");
-        for (all, said) in [
+        for (all, expected) in [
             (vec![], ""),
             (vec![&web, &db], "web and db have no Ready pod until the uncordon"),
             (
@@ -451,7 +448,7 @@ mod tests {
                     web has no Ready pod until then|-o wide shows 1 more",
             ),
         ] {
-            assert_eq!(describe_groups(all).join("|"), said);
+            assert_eq!(describe_groups(all).join("|"), expected);
         }
     }
 }

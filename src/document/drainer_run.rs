@@ -207,7 +207,7 @@ impl DrainerRun {
 
     /// Returns one sentence that says how the run ends and why.
     pub fn summary(&self) -> String {
-        let who = self.by.subject.clone();
+        let subject = self.by.subject.clone();
         let why = self.drain.why.trim_end_matches('.');
         let may = self.drain.certainty == Certainty::Possible;
         let verb = |certain: &str, possible: &str| {
@@ -237,10 +237,10 @@ impl DrainerRun {
                 (DrainOutcome::Finishes, _) => "finishes",
                 _ => "does not finish",
             };
-            return format!("{who} {verb}, {}", provided.describe());
+            return format!("{subject} {verb}, {}", provided.describe());
         }
         match self.drain.outcome {
-            DrainOutcome::Refused => format!("{who} does not begin: {why}"),
+            DrainOutcome::Refused => format!("{subject} does not begin: {why}"),
             DrainOutcome::Fails if self.by.end == "skips" => {
                 let stops = self
                     .drain
@@ -253,45 +253,45 @@ impl DrainerRun {
                 let first = same.first().filter(|_| !others.is_empty());
                 let on = first.map(|node| format!("on {}, ", node.node)).unwrap_or_default();
                 format!(
-                    "{who} {} {}{after}: {on}{why}",
+                    "{subject} {} {}{after}: {on}{why}",
                     verb("leaves out", "leave out"),
                     abbreviated_list(&nodes, MAX_LISTED_NAMES)
                 )
             }
-            DrainOutcome::Fails => format!("{who} {}{after}: {why}", verb("fails", "fail")),
-            DrainOutcome::Hangs if self.wait_expires => format!("{who} waits: {why}"),
+            DrainOutcome::Fails => format!("{subject} {}{after}: {why}", verb("fails", "fail")),
+            DrainOutcome::Hangs if self.wait_expires => format!("{subject} waits: {why}"),
             DrainOutcome::Finishes if self.steps.is_empty() => {
-                format!("{who} evicts nothing: {why}")
+                format!("{subject} evicts nothing: {why}")
             }
-            DrainOutcome::Hangs => format!("{who} {}: {why}", verb("never ends", "never end")),
+            DrainOutcome::Hangs => format!("{subject} {}: {why}", verb("never ends", "never end")),
             _ if !self.forced.is_empty() => {
                 let mut pods: Vec<String> = self.forced.iter().map(|pod| pod.pod.clone()).collect();
                 pods.dedup();
                 let all = abbreviated_list(&pods, MAX_LISTED_NAMES);
                 // Pods without a PDB are protected by an annotation instead.
                 let budgets = self.forced.iter().all(|pod| !pod.budgets.is_empty());
-                let how = match pods.len() {
+                let despite = match pods.len() {
                     _ if !budgets => "anyway",
                     1 => "despite its PDB",
                     _ => "despite their PDBs",
                 };
-                format!("{who} {finishes}, but deletes {all} {how}{after}")
+                format!("{subject} {finishes}, but deletes {all} {despite}{after}")
             }
             _ if self.verdict == Verdict::Safe => {
                 // An outage that is accepted, or short and only possible, leaves the verdict safe.
                 if let Some(down) = describe_groups(&self.downtime()).first() {
-                    return format!("{who} {finishes}, but {down}");
+                    return format!("{subject} {finishes}, but {down}");
                 }
                 let kept = "no workload loses its last Ready pod";
                 match self.extra_nodes {
-                    0 => format!("{who} {finishes}, and {kept}"),
+                    0 => format!("{subject} {finishes}, and {kept}"),
                     _ => format!(
-                        "{who} {finishes}, and {kept}. Each new node is Ready before an old \
+                        "{subject} {finishes}, and {kept}. Each new node is Ready before an old \
                             one is drained"
                     ),
                 }
             }
-            _ => format!("{who} {finishes}, but {why}"),
+            _ => format!("{subject} {finishes}, but {why}"),
         }
     }
 }

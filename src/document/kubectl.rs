@@ -16,8 +16,8 @@ impl CommandBuilder {
     }
 
     /// Records the current subcommand and its arguments.
-    pub fn with_invocation(self, question: impl IntoIterator<Item = String>) -> Self {
-        Self { invocation: question.into_iter().collect(), ..self }
+    pub fn with_invocation(self, words: impl IntoIterator<Item = String>) -> Self {
+        Self { invocation: words.into_iter().collect(), ..self }
     }
 
     /// Returns a command line that takes a snapshot and repeats the current command on it.
@@ -25,9 +25,9 @@ impl CommandBuilder {
     /// Unlike `kubectl get`, `snapshot` records what it could not read, so a `Forbidden` error
     /// cannot turn into `safe`. The pipe overwrites no file.
     pub fn repeat_on_snapshot(&self) -> String {
-        let question =
+        let arguments =
             Vec::from_iter(self.invocation.iter().map(|word| shell_quote(word))).join(" ");
-        format!("{} | kubectl gpustack-ha {question} -f -", self.snapshot())
+        format!("{} | kubectl gpustack-ha {arguments} -f -", self.snapshot())
     }
 
     /// Returns the command line that writes a snapshot of the cluster to standard output.

@@ -126,7 +126,7 @@ pub fn sentence_start(clause: &str) -> String {
     }
 }
 
-/// Clauses as sentences, the first as it is: it stands behind a label.
+/// Joins clauses into sentences. The first is not capitalized, because it follows a label.
 pub fn join_sentences(clauses: &[String]) -> String {
     let Some((first, rest)) = clauses.split_first() else { return String::new() };
     rest.iter().fold(with_period(first), |text, next| {

@@ -46,7 +46,7 @@ pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
 fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
     match (finding.code, finding.object.kind.as_str()) {
         (Code::ReplicaNeverReady, "Pod") => {
-            finding.affects_verdict() && !is_told_as_outage(doc, finding)
+            finding.affects_verdict() && !is_reported_as_outage(doc, finding)
         }
         (Code::JobInterrupted | Code::LocalData, _) | (_, "Job") => finding.affects_verdict(),
         _ => false,
@@ -54,13 +54,13 @@ fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Describes what the plan's commands do.
-pub fn describe_steps(way: &Plan) -> String {
-    let commands = match way.command_count() {
+pub fn describe_steps(plan: &Plan) -> String {
+    let commands = match plan.command_count() {
         1 => "command below".to_owned(),
         count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
         count => format!("{count} commands below"),
     };
-    match way.steps.as_slice() {
+    match plan.steps.as_slice() {
         [] => format!("run the {commands}"),
         [drain] => format!("{drain} ({commands})"),
         [before @ .., drain] if before.len() > 2 => {
@@ -201,7 +201,7 @@ pub struct Plan {
 }
 
 /// Returns whether the outage of a pod's workload already says what its replacement waits for.
-fn is_told_as_outage(doc: &DrainPreflight, finding: &Finding) -> bool {
+fn is_reported_as_outage(doc: &DrainPreflight, finding: &Finding) -> bool {
     let pod = &finding.object;
     let row = doc
         .evictions

@@ -324,7 +324,7 @@ impl CountRange {
     }
 }
 
-/// `3`, or `1 to 4`.
+/// Formats the range as `3` or `1 to 4`.
 impl std::fmt::Display for CountRange {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Self { least, most } = self;

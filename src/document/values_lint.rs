@@ -57,22 +57,24 @@ impl ValuesLint {
     /// Adds the summary.
     pub fn summarize(mut self, checked: LintCoverage) -> Self {
         let open = || self.findings.iter().filter(|finding| !finding.accepted);
-        let worse = open()
+        let problems = open()
             .filter(|finding| finding.severity > crate::document::finding::Severity::Info)
             .count();
         let files = self.files.join(", ");
-        let todo = match (self.fixable, worse) {
+        let todo = match (self.fixable, problems) {
             (_, 0) => None,
             (0, _) => Some("see each fix below".to_owned()),
-            (fixable, worse) if fixable >= worse => Some("--fix corrects all of it".to_owned()),
-            (fixable, worse) => {
-                Some(format!("--fix corrects {fixable} of these {worse}; for the others see below"))
+            (fixable, problems) if fixable >= problems => {
+                Some("--fix corrects all of it".to_owned())
             }
+            (fixable, problems) => Some(format!(
+                "--fix corrects {fixable} of these {problems}; for the others see below"
+            )),
         };
         let text = match (
             Finding::most_severe(&self.findings)
                 .or_else(|| accepted_findings(&self.findings).next()),
-            worse,
+            problems,
         ) {
             (None, _) if checked == LintCoverage::PartOfGpustack => format!(
                 "{files} is read as values of GPUStack's own chart. No problem was found in what \
@@ -89,7 +91,9 @@ impl ValuesLint {
                 format!("Every setting of {files} has its effect, and no PDB of it stops a drain")
             }
             (Some(finding), 0 | 1) => format!("{files}: {}", finding.message),
-            (Some(finding), worse) => format!("{files}, the worst of {worse}: {}", finding.message),
+            (Some(finding), problems) => {
+                format!("{files}, the worst of {problems}: {}", finding.message)
+            }
         };
         self.headline =
             LintSummary { text: with_period(&text), todo: todo.map(|todo| with_period(&todo)) };

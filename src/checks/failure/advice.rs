@@ -1,5 +1,5 @@
 //! Suggests what to change before a failure. The command simulates each suggested command, and
-//! falls back to the words alone if it does not help.
+//! falls back to the text alone if it does not help.
 
 use crate::catalog::operators::replicas_reverted_by;
 use crate::checks::raise_min_replicas_remedy;
@@ -22,7 +22,7 @@ pub(super) fn remedies(
     key: &WorkloadKey,
     row: &WorkloadRecovery,
 ) -> (Remedy, Vec<Remedy>) {
-    let in_words = Remedy::new(describe_fix(context, row));
+    let text_only = Remedy::new(describe_fix(context, row));
     let command = match row.cause {
         // The rollout that a patch of the constraint starts may end with the replicas on one node.
         Cause::Spread => None,
@@ -30,8 +30,8 @@ pub(super) fn remedies(
         _ => extra_replica_remedy(context, key, row),
     };
     match command {
-        Some(command) => (command, vec![in_words]),
-        None => (in_words, Vec::new()),
+        Some(command) => (command, vec![text_only]),
+        None => (text_only, Vec::new()),
     }
 }
 

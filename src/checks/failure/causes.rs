@@ -16,7 +16,7 @@ use crate::simulation::state::{ReplacementStage, RunState};
 
 use super::FailureContext;
 
-/// A cause, and the same in words.
+/// A cause with its description.
 type ExplainedCause = (Cause, String);
 
 fn explain(cause: Cause, why: impl Into<String>) -> ExplainedCause {
@@ -67,7 +67,7 @@ pub(super) fn explain_waiting<'a>(
         return explain(Cause::ControlPlane, "the control plane is down");
     }
     let model = context.model;
-    let mut found: Vec<ExplainedCause> = Vec::new();
+    let mut causes: Vec<ExplainedCause> = Vec::new();
     for pod in model.workloads[id].members.iter().copied() {
         let candidate = &model.candidates[pod];
         if !replica_set::is_active(candidate.pod)
@@ -77,28 +77,30 @@ pub(super) fn explain_waiting<'a>(
         }
         match state.replacements.find(|replacement| replacement.replaces == Some(pod)) {
             Some(new) if state.is_ready(model, &state.replacements[new]) => {}
-            Some(new) => found.push(explain_replacement(context, state, new)),
+            Some(new) => causes.push(explain_replacement(context, state, new)),
             None if state.fates[pod].is_in_place() => {
-                found.push(of_undeleted_pod(context, state, pod))
+                causes.push(explain_undeleted_pod(context, state, pod))
             }
-            None => found.extend(
-                model.controller_of(pod).map(|it| of_missing_replacement(it, candidate.pod, state)),
+            None => causes.extend(
+                model
+                    .controller_of(pod)
+                    .map(|it| explain_missing_replacement(it, candidate.pod, state)),
             ),
         }
     }
     // A higher ordinal that waits for a lower one says nothing about the cause.
-    let first = found.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating);
+    let first = causes.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating);
     first.unwrap_or_else(|| explain(Cause::NotRunning, "its replacement does not become Ready"))
 }
 
-fn of_undeleted_pod<'a>(
+fn explain_undeleted_pod<'a>(
     context: &FailureContext<'a>,
     state: &RunState<'a>,
     pod: CandidateId,
 ) -> ExplainedCause {
     let candidate = &context.model.candidates[pod];
     if let Some(rejected) =
-        of_rejected_request(context, state, &candidate.removal.termination, "its deletion")
+        explain_rejected_request(context, state, &candidate.removal.termination, "its deletion")
     {
         return rejected;
     }
@@ -119,7 +121,7 @@ fn of_undeleted_pod<'a>(
     }
 }
 
-fn of_missing_replacement(
+fn explain_missing_replacement(
     controller: &Controller<'_>,
     pod: &Pod,
     state: &RunState<'_>,
@@ -127,9 +129,9 @@ fn of_missing_replacement(
     if let Owner::Job(owner) = controller.owner {
         let lost =
             controller.members.iter().filter(|pod| !state.fates[**pod].is_in_place()).count();
-        let (judgement, _) = job::failure_effects(owner, true);
-        if job::loss_fails_job(owner, judgement, saturating_i64(lost))
-            || job::loss_fails_index(owner, pod, judgement)
+        let (effect, _) = job::failure_effects(owner, true);
+        if job::loss_fails_job(owner, effect, saturating_i64(lost))
+            || job::loss_fails_index(owner, pod, effect)
         {
             return explain(Cause::JobFails, "the Job fails");
         }
@@ -157,7 +159,7 @@ fn explain_replacement<'a>(
             let deadlock = explain_deadlock(context, state, replacement.controller);
             let quota = state.quota_rejection(model, replacement.controller);
             deadlock
-                .or_else(|| of_rejected_request(context, state, creation, "its replacement"))
+                .or_else(|| explain_rejected_request(context, state, creation, "its replacement"))
                 .or(quota.map(|why| (Cause::Quota, why)))
                 .unwrap_or_else(|| {
                     explain(Cause::Terminating, "a pod with a lower ordinal is not Ready")
@@ -166,12 +168,15 @@ fn explain_replacement<'a>(
         ReplacementStage::Gated => {
             explain(Cause::Operator, "a scheduling gate holds its replacement")
         }
-        ReplacementStage::Pending | ReplacementStage::Nominated { .. } => {
-            of_rejected_request(context, state, &controller.start_requests.binding, "its binding")
-                .unwrap_or_else(|| of_pending_pod(context, state, id))
-        }
+        ReplacementStage::Pending | ReplacementStage::Nominated { .. } => explain_rejected_request(
+            context,
+            state,
+            &controller.start_requests.binding,
+            "its binding",
+        )
+        .unwrap_or_else(|| explain_pending_pod(context, state, id)),
         ReplacementStage::Placed { node, crashes } => {
-            of_scheduled_pod(context, controller, node, crashes)
+            explain_scheduled_pod(context, controller, node, crashes)
         }
     }
 }
@@ -210,11 +215,11 @@ fn explain_deadlock<'a>(
     }
 }
 
-fn of_rejected_request<'a>(
+fn explain_rejected_request<'a>(
     context: &FailureContext<'a>,
     state: &RunState<'a>,
     request: &ApiCall,
-    what: &str,
+    subject: &str,
 ) -> Option<ExplainedCause> {
     if state.admits(context.model, request) {
         return None;
@@ -222,14 +227,14 @@ fn of_rejected_request<'a>(
     Some(match (state.unavailable_webhooks(context.model, request).next(), &request.rejection) {
         (Some(hook), _) => {
             let name = &hook.configured.webhook.name;
-            explain(Cause::Webhook, format!("webhook {name} is down and rejects {what}"))
+            explain(Cause::Webhook, format!("webhook {name} is down and rejects {subject}"))
         }
         (None, Some(why)) => explain(Cause::Rejected, why),
-        (None, None) => explain(Cause::Rejected, format!("the API server may reject {what}")),
+        (None, None) => explain(Cause::Rejected, format!("the API server may reject {subject}")),
     })
 }
 
-fn of_scheduled_pod(
+fn explain_scheduled_pod(
     context: &FailureContext<'_>,
     controller: &Controller<'_>,
     node: NodeId,
@@ -257,7 +262,7 @@ fn of_scheduled_pod(
 }
 
 /// Explains a Pending replacement by the nodes that come closest to fitting it.
-fn of_pending_pod<'a>(
+fn explain_pending_pod<'a>(
     context: &FailureContext<'a>,
     state: &RunState<'a>,
     id: ReplacementId,

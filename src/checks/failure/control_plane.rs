@@ -61,32 +61,32 @@ pub(super) fn redundancy_advice(context: &FailureContext<'_>) -> &'static str {
     }
 }
 
-fn reword_for_failure(mut item: Finding, advice: &str) -> Finding {
-    let node = &item.object.name;
-    if item.severity == Severity::Unsafe {
-        item.harm.class = HarmClass::NeedsAction;
+fn reword_for_failure(mut finding: Finding, advice: &str) -> Finding {
+    let node = &finding.object.name;
+    if finding.severity == Severity::Unsafe {
+        finding.harm.class = HarmClass::NeedsAction;
     }
-    match item.code {
+    match finding.code {
         Code::LastControlPlaneNode => {
-            item.message = "no API server is left".to_owned();
-            item.remedy = Remedy::new(advice);
+            finding.message = "no API server is left".to_owned();
+            finding.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumLost => {
-            item.consequence = "running pods continue, but no lost pod is replaced".to_owned();
-            item.remedy = Remedy::new(advice);
+            finding.consequence = "running pods continue, but no lost pod is replaced".to_owned();
+            finding.remedy = Remedy::new(advice);
         }
         Code::EtcdQuorumAtEdge => {
-            item.consequence = "one more failed member stops the API".to_owned();
-            item.remedy = Remedy::no_fix("repair or replace the failed member soon");
+            finding.consequence = "one more failed member stops the API".to_owned();
+            finding.remedy = Remedy::no_fix("repair or replace the failed member soon");
         }
         Code::ApiEndpointOnNode => {
-            item.message = format!("the API's address belongs to {node}, and stops working");
-            item.remedy =
+            finding.message = format!("the API's address belongs to {node}, and stops working");
+            finding.remedy =
                 Remedy::new("put a load balancer or a virtual IP in front of the API servers");
         }
         _ => {}
     }
-    item
+    finding
 }
 
 /// Returns a gap if a failed node belongs to a control plane whose members are unknown.
@@ -118,7 +118,7 @@ pub fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Findi
         Err(_) => (*stopped.first()?, Certainty::Possible),
     };
     let about = object_ref("Node", "", node);
-    let item = if left.is_empty() {
+    let finding = if left.is_empty() {
         let message = format!("no other kube-vip takes over the API's virtual IP from {node}");
         new_finding(Code::ApiEndpointOnNode, Severity::AtRisk, certainty, about, message)
             .with_consequence("that address reaches no API server")
@@ -132,7 +132,7 @@ pub fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Findi
             )
             .with_remedy(Remedy::no_fix("nothing, if the clients reconnect"))
     };
-    Some(item.on_node(node).with_fact(format!("kube-vip runs on {node}")))
+    Some(finding.on_node(node).with_fact(format!("kube-vip runs on {node}")))
 }
 
 fn is_kube_vip(pod: &Pod) -> bool {

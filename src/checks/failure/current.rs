@@ -26,13 +26,13 @@ pub fn has_failed(node: &Node) -> bool {
 /// Returns the pods of a failed node that are still to be replaced, with the steps that release
 /// them. Returns `None` if there are none.
 pub fn failed_node(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     node: &str,
     kubectl: &CommandBuilder,
 ) -> Option<FailedNode> {
     let nodes = [node.to_owned()];
-    let templates = PodTemplates::new(before.snapshot(), &nodes, &Default::default());
-    let (model, failure) = Model::for_failure(before, &templates, &nodes, Assumptions::default());
+    let templates = PodTemplates::new(baseline.snapshot(), &nodes, &Default::default());
+    let (model, failure) = Model::for_failure(baseline, &templates, &nodes, Assumptions::default());
     let waiting = waiting_pods(&model, &failure, *model.nodes.first()?);
     (!waiting.is_empty()).then(|| FailedNode {
         node: node.to_owned(),
@@ -122,7 +122,7 @@ pub fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Findin
         pluralize(facts.len(), "pod"),
         singular_or_plural(facts.len(), "is", "are")
     );
-    let item = new_finding(
+    let finding = new_finding(
         Code::NodeNotResponding,
         Severity::Unsafe,
         Certainty::Certain,
@@ -135,5 +135,5 @@ pub fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Findin
     .with_remedy(Remedy::new(
         "restart it, or make sure that it is off and taint it out-of-service",
     ));
-    Some(item).filter(|item| !item.evidence.is_empty())
+    Some(finding).filter(|finding| !finding.evidence.is_empty())
 }

@@ -104,11 +104,11 @@ impl<'a> FailureContext<'a> {
 
 /// Predicts what happens if `nodes` fail at the same moment.
 pub fn assess(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     nodes: &[String],
     request: &FailureOptions<'_>,
 ) -> NodeFailure {
-    simulate(before, nodes, request.effort, |others, worst| {
+    simulate(baseline, nodes, request.effort, |others, worst| {
         let (mut results, mut gaps) = (Vec::new(), BTreeSet::new());
         for simulated in others.iter().chain([worst]) {
             results.push(FailureContext::new(simulated, nodes, request).evaluate(request));

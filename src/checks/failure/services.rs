@@ -41,10 +41,11 @@ struct Caller {
 pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
     // A configuration can have many webhooks, of which the worst is reported.
     let mut worst: BTreeMap<(Code, ObjectRef), Finding> = BTreeMap::new();
-    for item in callers(context).iter().filter_map(|caller| caller_finding(context, caller)) {
-        let known = worst.entry((item.code, item.object.clone())).or_insert_with(|| item.clone());
-        if item.severity > known.severity {
-            *known = item;
+    for finding in callers(context).iter().filter_map(|caller| caller_finding(context, caller)) {
+        let known =
+            worst.entry((finding.code, finding.object.clone())).or_insert_with(|| finding.clone());
+        if finding.severity > known.severity {
+            *known = finding;
         }
     }
     let services =
@@ -164,7 +165,7 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
         Criticality::Critical => (Severity::Unsafe, Certainty::Certain),
     };
     let message = describe_outage(&caller.title, lasting, downtime);
-    let item = new_finding(caller.code, severity, certainty, caller.object.clone(), message)
+    let finding = new_finding(caller.code, severity, certainty, caller.object.clone(), message)
         .with_fact(format!("all endpoints of {service} fail"))
         .with_consequence(match caller.criticality {
             Criticality::Optional => "the API server skips it until then",
@@ -175,7 +176,7 @@ fn caller_finding(context: &FailureContext<'_>, caller: &Caller) -> Option<Findi
         .with_remedy(Remedy::new(format!(
             "run the pods behind {service} on more nodes, if they support that"
         )));
-    Some(item)
+    Some(finding)
 }
 
 /// Reports a Service that stays without an endpoint although its workload keeps Ready pods, such as
@@ -193,14 +194,14 @@ fn service_finding(context: &FailureContext<'_>, id: BackendId) -> Option<Findin
     let object = object_ref("Service", &backend.namespace, &backend.name);
     let lasting = if lasting == Frequency::Never { lasting } else { Frequency::Sometimes };
     let message = describe_outage(&title, lasting, downtime);
-    let item =
+    let finding =
         new_finding(Code::ServiceUnserved, Severity::AtRisk, Certainty::Possible, object, message)
             .with_fact(
                 "it selects only pods on the failed nodes, although their workload has others",
             )
             .with_consequence("connections to it fail, unless an operator points it to another pod")
             .with_remedy(Remedy::new("check that the application fails over by itself"));
-    Some(item)
+    Some(finding)
 }
 
 /// Reports a Lease whose holder fails while another replica runs. Without such a replica, the
@@ -215,12 +216,13 @@ fn lease_finding<'a>(context: &FailureContext<'a>, lease: &'a Lease) -> Option<F
     });
     let known =
         elections.find(|(election, _)| election.lease == *name && election.namespace == namespace);
-    let form = known.as_ref().map_or(HolderFormat::Unknown, |(election, _)| election.holder);
+    let holder_format =
+        known.as_ref().map_or(HolderFormat::Unknown, |(election, _)| election.holder);
     let takes_part = |pod: &Pod| match &known {
         Some((_, key)) => workloads::workload_key(context.snapshot, pod).as_ref() == Some(key),
         None => pod.metadata.namespace == namespace,
     };
-    let pod = leases::resolve_holder(context.snapshot, lease, form, &takes_part).pod()?;
+    let pod = leases::resolve_holder(context.snapshot, lease, holder_format, &takes_part).pod()?;
     let holder = &context.model.candidates[context.model.candidate_of(pod)?];
     let mut others = context.model.workloads[holder.workload?].staying.iter();
     let successor =
@@ -228,7 +230,7 @@ fn lease_finding<'a>(context: &FailureContext<'a>, lease: &'a Lease) -> Option<F
     let retry = known.as_ref().map_or(2, |(election, _)| election.retry_seconds);
     let seconds = lease.spec.lease_duration_seconds.saturating_add(retry);
     let message = format!("leader election {name} moves to another replica within {seconds} s");
-    let item = new_finding(
+    let finding = new_finding(
         Code::LeaderMoves,
         Severity::Info,
         Certainty::Certain,
@@ -241,5 +243,5 @@ fn lease_finding<'a>(context: &FailureContext<'a>, lease: &'a Lease) -> Option<F
     ))
     .with_consequence("its controllers pause until the lease expires")
     .with_remedy(Remedy::no_fix("nothing"));
-    Some(item)
+    Some(finding)
 }

@@ -228,19 +228,19 @@ fn to_finding(
     let counts =
         format!("Ready pods: {before} before, {lowest} at the worst moment, {after} in the end");
     let part = serving::identify_component(context.snapshot, &key).filter(|_| *lowest == 0);
-    let mut item =
+    let mut finding =
         new_finding(code, severity, certainty, object_ref(kind, namespace, name), message)
             .with_fact(why)
             .with_consequence(part.map_or(counts, |part| part.describe_outage().to_owned()));
-    item.stays_up = *lowest > 0;
-    item.harm = row.recovery.harm();
+    finding.stays_up = *lowest > 0;
+    finding.harm = row.recovery.harm();
     if code == Code::QuorumLost {
         // The finding about the workload's loss has the other advice.
         let text = format!("spread the pods of {name} so that no majority of them fails together");
-        return item
+        return finding
             .with_consequence("if it needs a majority, it accepts no writes")
             .with_remedy(Remedy::new(text));
     }
-    (item.remedy, item.fallback_remedies) = advice::remedies(context, &key, &row.recovery);
-    item
+    (finding.remedy, finding.fallback_remedies) = advice::remedies(context, &key, &row.recovery);
+    finding
 }

@@ -51,7 +51,7 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     }
     for (key, lost) in daemon_sets {
         let pods = context.model.baseline.workload_pods(&key);
-        let ready = pods.iter().flat_map(|made| &made.pods).filter(|pod| pod.ready);
+        let ready = pods.iter().flat_map(|workload| &workload.pods).filter(|pod| pod.ready);
         let before = saturating_i64(ready.count()).max(lost);
         rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));
     }

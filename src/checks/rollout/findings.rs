@@ -149,13 +149,13 @@ impl Assessment<'_> {
         let (severity, certainty) =
             grade_by_frequency(predicted.stalls, Severity::Unsafe, Severity::AtRisk)?;
         let (key, stall) = (rollout.key(), predicted.worst.stall.as_ref()?);
-        let what = if rollout.replaces_pods { "rollout" } else { "scale-up" };
+        let operation = if rollout.replaces_pods { "rollout" } else { "scale-up" };
         let message = format!(
-            "the {what} of {} {}: {stall}",
+            "the {operation} of {} {}: {stall}",
             key.name,
             verb(certainty, "stalls", "may stall")
         );
-        let mut item = new_finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
+        let mut finding = new_finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
                 "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",
@@ -165,9 +165,10 @@ impl Assessment<'_> {
         if matches!(predicted.strategy, Strategy::Rolling { unavailable: 0, .. })
             && predicted.before > 0
         {
-            item = item.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+            finding =
+                finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        Some(item.with_remedy(
+        Some(finding.with_remedy(
             fix.map_or_else(|| Remedy::new(manual_remedy(stall)), |fix| self.remedy(rollout, fix)),
         ))
     }
@@ -192,13 +193,15 @@ impl Assessment<'_> {
             _ => format!("is down {}", duration(self.downtime(rollout), false)),
         };
         let key = rollout.key();
-        let values_key = self.component(&key).and_then(|(home, id)| match patch {
-            Patch::SpreadByRevision => {
-                values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))
-            }
+        let values_key = self.component(&key).and_then(|(location, id)| match patch {
+            Patch::SpreadByRevision => values::spread_constraints(
+                location,
+                id,
+                &fixes::spread_by_revision(&rollout.workload),
+            ),
             // The charts set only the type of the strategy.
-            Patch::Recreate => values::strategy_advice(home, id, "Recreate"),
-            Patch::SurgeFirst => values::strategy_advice(home, id, "RollingUpdate"),
+            Patch::Recreate => values::strategy_advice(location, id, "Recreate"),
+            Patch::SurgeFirst => values::strategy_advice(location, id, "RollingUpdate"),
             Patch::Resume | Patch::StopFirst(_) => None,
         });
         let command = PlanCommand::new(&self.options.request.kubectl, action.clone());
@@ -271,7 +274,7 @@ impl Assessment<'_> {
                 let action = Patch::SpreadByRevision.action(&rollout.workload);
                 Remedy::new("add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:")
                     .with_command(self.options.request.kubectl.script(action))
-                    .with_values_key(self.component(&key).and_then(|(home, id)| values::spread_constraints(home, id, &fixes::spread_by_revision(&rollout.workload))))
+                    .with_values_key(self.component(&key).and_then(|(location, id)| values::spread_constraints(location, id, &fixes::spread_by_revision(&rollout.workload))))
             }
             false => Remedy::new(
                 "check the placement afterwards, and delete a pod where there are too many",
@@ -314,7 +317,7 @@ impl Assessment<'_> {
         let blocks_pods = webhooks.iter().any(|it| admission::blocks_all_pods(self.snapshot, it));
         let when = duration(self.downtime(rollout), outage.lasts != Frequency::Never);
         let key = rollout.key();
-        let mut found = Vec::new();
+        let mut findings = Vec::new();
         for (kind, code, object_kind, noun) in [
             (
                 ExtensionKind::Webhook,
@@ -357,7 +360,7 @@ impl Assessment<'_> {
                 verb(certainty, "are", "may be")
             );
             let names = Vec::from_iter(callers.iter().map(|it| it.name.to_owned()));
-            let mut item = new_finding(code, severity, certainty, object_ref(object_kind, "", name), message)
+            let mut finding = new_finding(code, severity, certainty, object_ref(object_kind, "", name), message)
                 .with_fact(format!("Service {namespace}/{service} serves {}", join_names(&names)))
                 .with_consequence(match closed {
                     true => "the API server rejects the requests that need them, including those of the upgrade itself",
@@ -366,10 +369,12 @@ impl Assessment<'_> {
                 .with_remedy(self.outage_remedy(&key, code));
             if is_webhook {
                 let affected = admission::affected_requests(self.snapshot, &webhooks);
-                item.evidence.extend(affected.iter().map(|request| format!("rejected: {request}")));
+                finding
+                    .evidence
+                    .extend(affected.iter().map(|request| format!("rejected: {request}")));
             }
-            found.push(item);
+            findings.push(finding);
         }
-        found
+        findings
     }
 }

@@ -185,17 +185,17 @@ impl Assessment<'_> {
             }
             let fix = fixes.get(&index);
             self.rows.push(self.row(rollout, predicted, fix));
-            let found = [
+            let new_findings = [
                 self.stall(rollout, predicted, fix),
                 self.outage(rollout, predicted),
                 self.broken_spread(&rollouts, index, predicted),
                 findings::preemption(rollout, predicted),
             ];
-            self.findings.extend(found.into_iter().flatten());
+            self.findings.extend(new_findings.into_iter().flatten());
         }
         for outage in &prediction.outages {
-            let found = self.unserved(&rollouts, outage);
-            self.findings.extend(found);
+            let new_findings = self.unserved(&rollouts, outage);
+            self.findings.extend(new_findings);
         }
         self.gaps.extend(prediction.gaps);
     }
@@ -239,7 +239,8 @@ impl Assessment<'_> {
         }
     }
 
-    /// Counts a workload's Ready pods before the change, which may have scaled it down since.
+    /// Returns the node of each of a workload's Ready pods before the change, which may have scaled
+    /// it down since.
     fn ready_before(&self, key: &WorkloadKey) -> Vec<String> {
         let pods = self.original.pods.loaded_in_namespace(&key.namespace);
         let ready = pods.filter(|pod| pod.is_ready() && self.original.is_pod_running(pod));
@@ -257,7 +258,7 @@ impl Assessment<'_> {
         let point =
             |it: &Step| TimelinePoint { seconds: it.seconds, ready: it.ready, updated: it.updated };
         RolloutRow {
-            strategy: strategy_in_words(rollout, predicted.strategy),
+            strategy: describe_strategy(rollout, predicted.strategy),
             outcome: match predicted.stalls {
                 Frequency::Never => RolloutOutcome::Finishes,
                 Frequency::Sometimes | Frequency::Always => RolloutOutcome::Stalls,
@@ -382,7 +383,7 @@ fn count_range(range: &RangeInclusive<usize>) -> CountRange {
     CountRange { least: *range.start(), most: *range.end() }
 }
 
-fn strategy_in_words(rollout: &Rollout, strategy: Strategy) -> String {
+fn describe_strategy(rollout: &Rollout, strategy: Strategy) -> String {
     match strategy {
         _ if rollout.previous.is_none() => "new".to_owned(),
         Strategy::Rolling { surge, unavailable: 0 } => format!("surge {surge}"),

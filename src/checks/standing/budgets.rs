@@ -31,7 +31,7 @@ pub struct BudgetAnalyses<'a> {
     pub analyses: Vec<PdbAnalysis<'a>>,
     /// Lists that the evaluation needs but that were not read.
     pub missing: Vec<NotRead>,
-    /// The PDBs in scope that have no review, because their pods were not read.
+    /// The PDBs in scope that were not analyzed, because their pods were not read.
     pub unevaluated: Vec<&'a PodDisruptionBudget>,
     /// Indexes into `analyses` of the PDBs that protect each workload.
     by_workload: HashMap<WorkloadKey, Vec<usize>>,
@@ -42,34 +42,34 @@ impl<'a> BudgetAnalyses<'a> {
     pub fn new(facts: &ClusterFacts<'a>) -> Self {
         let listing = &facts.snapshot.budgets;
         let mut missing = Vec::new();
-        let mut found = Vec::new();
+        let mut in_scope = Vec::new();
         if let Some(namespace) = &facts.only {
             missing.extend(listing.in_namespace(namespace).err());
-            found.extend(listing.loaded_in_namespace(namespace));
+            in_scope.extend(listing.loaded_in_namespace(namespace));
         } else if facts.whole_cluster {
             missing.extend(listing.all().err());
-            found.extend(listing.loaded());
+            in_scope.extend(listing.loaded());
         } else {
             for namespace in facts.namespaces() {
                 match listing.in_namespace(namespace) {
-                    Ok(budgets) => found.extend(budgets),
+                    Ok(budgets) => in_scope.extend(budgets),
                     Err(unread) => missing.push(unread),
                 }
             }
         }
-        let (reviews, unread) = pdb_analysis::analyze_all(facts.snapshot, &found);
+        let (analyses, unread) = pdb_analysis::analyze_all(facts.snapshot, &in_scope);
         missing.extend(unread);
         missing.sort();
         missing.dedup();
-        let mut over: HashMap<WorkloadKey, Vec<usize>> = HashMap::new();
-        for (place, review) in reviews.iter().enumerate() {
-            for key in review.covered.iter().filter_map(|guarded| guarded.key.clone()) {
-                over.entry(key).or_default().push(place);
+        let mut by_workload: HashMap<WorkloadKey, Vec<usize>> = HashMap::new();
+        for (index, analysis) in analyses.iter().enumerate() {
+            for key in analysis.covered.iter().filter_map(|covered| covered.key.clone()) {
+                by_workload.entry(key).or_default().push(index);
             }
         }
-        found
+        in_scope
             .retain(|budget| facts.snapshot.pods.in_namespace(&budget.metadata.namespace).is_err());
-        Self { analyses: reviews, missing, unevaluated: found, by_workload: over }
+        Self { analyses, missing, unevaluated: in_scope, by_workload }
     }
 
     /// Returns the PDBs that protect the workload.
@@ -77,36 +77,36 @@ impl<'a> BudgetAnalyses<'a> {
         &self,
         workload: &WorkloadFacts<'_>,
     ) -> impl Iterator<Item = &PdbAnalysis<'a>> {
-        let places = self.by_workload.get(&workload.key).into_iter().flatten();
-        places.map(|place| &self.analyses[*place])
+        let indexes = self.by_workload.get(&workload.key).into_iter().flatten();
+        indexes.map(|index| &self.analyses[*index])
     }
 }
 
 /// Maps each pod that several PDBs select to the names of those PDBs.
 pub fn overlapping_budgets_by_pod<'a>(
-    reviews: &[PdbAnalysis<'a>],
+    analyses: &[PdbAnalysis<'a>],
 ) -> BTreeMap<(&'a str, &'a str), Vec<&'a str>> {
-    let mut over: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
-    for review in reviews {
-        for pod in review.pods() {
-            over.entry(pod.key()).or_default().push(&review.budget.metadata.name);
+    let mut by_pod: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
+    for analysis in analyses {
+        for pod in analysis.pods() {
+            by_pod.entry(pod.key()).or_default().push(&analysis.budget.metadata.name);
         }
     }
-    over.retain(|_, budgets| budgets.len() > 1);
-    over
+    by_pod.retain(|_, budgets| budgets.len() > 1);
+    by_pod
 }
 
 /// Explains how a percentage resolves to a pod count, for example `minAvailable 50% of 3 is 1.5,
 /// rounded up to 2`.
-pub fn explain_rounding(review: &PdbAnalysis<'_>) -> Option<String> {
-    let spec = &review.budget.spec;
+pub fn explain_rounding(analysis: &PdbAnalysis<'_>) -> Option<String> {
+    let spec = &analysis.budget.spec;
     let IntOrPercent::Text(share) =
         spec.max_unavailable.as_ref().or(spec.min_available.as_ref())?
     else {
         return None;
     };
     let percent: i64 = share.strip_suffix('%')?.parse().ok()?;
-    let Some(BudgetStatus::Computed { expected, .. }) = &review.best_case_status else {
+    let Some(BudgetStatus::Computed { expected, .. }) = &analysis.best_case_status else {
         return None;
     };
     let hundredths = i128::from(percent) * i128::from(*expected);
@@ -117,31 +117,31 @@ pub fn explain_rounding(review: &PdbAnalysis<'_>) -> Option<String> {
                 + &format!(", rounded up to {}", (hundredths + 99).div_euclid(100))
         }
     };
-    Some(format!("{} of {expected} is {exact}", format_threshold(review.budget)))
+    Some(format!("{} of {expected} is {exact}", format_threshold(analysis.budget)))
 }
 
 /// Explains how many evictions the PDB allows, now and at best.
-pub fn explain_allowance(review: &PdbAnalysis<'_>) -> String {
-    let mut parts = Vec::from_iter(explain_rounding(review));
-    let status = &review.budget.status;
-    let generation = review.budget.metadata.generation;
-    let guards_something = !matches!(review.best_case, BestCase::SelectsNothing);
-    if review.stale {
+pub fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
+    let mut parts = Vec::from_iter(explain_rounding(analysis));
+    let status = &analysis.budget.status;
+    let generation = analysis.budget.metadata.generation;
+    let guards_something = !matches!(analysis.best_case, BestCase::SelectsNothing);
+    if analysis.stale {
         parts.push(format!(
             "its status is of generation {}, its spec of generation {generation}: until it is \
                 computed, every eviction gets 429",
             status.observed_generation
         ));
-    } else if guards_something && !matches!(review.best_case, BestCase::Never) {
+    } else if guards_something && !matches!(analysis.best_case, BestCase::Never) {
         let numbers =
             format!("{} healthy, {} required", status.current_healthy, status.desired_healthy);
-        parts.push(match review.allowed_now {
-            1.. => format!("{numbers}: allows {} now", review.allowed_now),
+        parts.push(match analysis.allowed_now {
+            1.. => format!("{numbers}: allows {} now", analysis.allowed_now),
             _ => format!("{numbers}: allows none now"),
         });
     }
-    if let Ok(BudgetStatus::Computed { healthy, .. }) = &review.computed
-        && !review.stale
+    if let Ok(BudgetStatus::Computed { healthy, .. }) = &analysis.computed
+        && !analysis.stale
         && guards_something
         && *healthy != status.current_healthy
     {
@@ -153,24 +153,24 @@ pub fn explain_allowance(review: &PdbAnalysis<'_>) -> String {
             join_names(&status.disrupted_pods.keys().cloned().collect::<Vec<_>>())
         ));
     }
-    parts.extend(match &review.best_case {
-        BestCase::Allows(most) if review.allowed_now == 0 => {
+    parts.extend(match &analysis.best_case {
+        BestCase::Allows(most) if analysis.allowed_now == 0 => {
             Some(format!("{most} when all pods are Ready"))
         }
         BestCase::Allows(_) => None,
         BestCase::AboveMinReplicas(_) => Some(format!(
             "none at the fewest replicas that {} may choose",
-            autoscaler_names(review)
+            autoscaler_names(analysis)
         )),
-        BestCase::Never => Some(match &review.best_case_status {
+        BestCase::Never => Some(match &analysis.best_case_status {
             Some(BudgetStatus::Computed { healthy, desired, expected }) if *expected > 0 => {
                 format!(
                     "allows none, even with all pods Ready: {healthy} healthy, {desired} \
                     required"
                 )
             }
-            _ if review.budget.spec.max_unavailable.is_none()
-                && review.budget.spec.min_available.is_none() =>
+            _ if analysis.budget.spec.max_unavailable.is_none()
+                && analysis.budget.spec.min_available.is_none() =>
             {
                 "allows none: it has neither minAvailable nor maxUnavailable".to_owned()
             }
@@ -178,10 +178,10 @@ pub fn explain_allowance(review: &PdbAnalysis<'_>) -> String {
                 have none"
                 .to_owned(),
         }),
-        BestCase::SelectsNothing => Some(if review.covered.is_empty() {
-            explain_empty_selection(review).to_owned()
+        BestCase::SelectsNothing => Some(if analysis.covered.is_empty() {
+            explain_empty_selection(analysis).to_owned()
         } else {
-            format!("selects no pod now: {} has 0 replicas", workload_names(review).join(", "))
+            format!("selects no pod now: {} has 0 replicas", workload_names(analysis).join(", "))
         }),
         BestCase::Uncomputable(why) => Some(format!("its status cannot be computed: {why}")),
         BestCase::Unknown(missing) => Some(format!("unknown: {missing}")),
@@ -189,8 +189,8 @@ pub fn explain_allowance(review: &PdbAnalysis<'_>) -> String {
     parts.join("; ")
 }
 
-fn explain_empty_selection(review: &PdbAnalysis<'_>) -> &'static str {
-    match &review.budget.spec.selector {
+fn explain_empty_selection(analysis: &PdbAnalysis<'_>) -> &'static str {
+    match &analysis.budget.spec.selector {
         None => "selects no pod: it has no selector",
         Some(_) => {
             "selects no pod: no pod and no workload's template has the labels of its selector"
@@ -199,19 +199,19 @@ fn explain_empty_selection(review: &PdbAnalysis<'_>) -> &'static str {
 }
 
 /// Returns the protected workloads as `kind/name`, with `pods without a controller` for bare pods.
-pub fn workload_names(review: &PdbAnalysis<'_>) -> Vec<String> {
-    review
+pub fn workload_names(analysis: &PdbAnalysis<'_>) -> Vec<String> {
+    analysis
         .covered
         .iter()
-        .map(|guarded| match &guarded.key {
+        .map(|covered| match &covered.key {
             Some(key) => key.kubectl_ref(),
             None => "pods without a controller".to_owned(),
         })
         .collect()
 }
 
-fn autoscaler_names(review: &PdbAnalysis<'_>) -> String {
-    let scalers = review.covered.iter().filter_map(|guarded| guarded.autoscaler);
+fn autoscaler_names(analysis: &PdbAnalysis<'_>) -> String {
+    let scalers = analysis.covered.iter().filter_map(|covered| covered.autoscaler);
     let names: BTreeSet<String> = scalers
         .map(|scaler| {
             format!(
@@ -228,21 +228,22 @@ const CERTAINLY_UNSAFE: budgets::SeverityAndCertainty = (Severity::Unsafe, Certa
 
 /// Builds a finding about the PDB, noting its Helm release if it has one.
 fn budget_finding(
-    review: &PdbAnalysis<'_>,
+    analysis: &PdbAnalysis<'_>,
     code: Code,
     severity: Severity,
     message: String,
 ) -> Finding {
-    let item = budgets::budget_finding(review.budget, code, severity, Certainty::Certain, message);
-    with_release_note(review, item.with_fact(format_threshold(review.budget)))
+    let finding =
+        budgets::budget_finding(analysis.budget, code, severity, Certainty::Certain, message);
+    with_release_note(analysis, finding.with_fact(format_threshold(analysis.budget)))
 }
 
-fn with_release_note(review: &PdbAnalysis<'_>, item: Finding) -> Finding {
-    match review.budget.metadata.annotations.get("meta.helm.sh/release-name") {
-        Some(release) => item.with_fact(format!(
+fn with_release_note(analysis: &PdbAnalysis<'_>, finding: Finding) -> Finding {
+    match analysis.budget.metadata.annotations.get("meta.helm.sh/release-name") {
+        Some(release) => finding.with_fact(format!(
             "the next upgrade of Helm release {release} undoes changes by hand"
         )),
-        None => item,
+        None => finding,
     }
 }
 
@@ -259,12 +260,12 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     if !budgets.missing.is_empty() {
         return Vec::new();
     }
-    let alone = facts
+    let unprotected = facts
         .workloads
         .iter()
         .filter(|workload| needs_budget(workload))
         .filter(|workload| budgets.protecting(workload).next().is_none());
-    alone
+    unprotected
         .map(|workload| {
             let replicas = workload.desired.unwrap_or_default();
             let severity = match workload.id {
@@ -273,7 +274,7 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 }
                 _ => Severity::Info,
             };
-            let item = workload_finding(
+            let finding = workload_finding(
                 workload,
                 Code::PdbMissing,
                 severity,
@@ -288,13 +289,13 @@ pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 replacements are Ready",
             );
             let keep = u32::try_from(replicas - 1).unwrap_or(1);
-            let values_key =
-                workload.values_key(facts, |home, id, _| values::budget_advice(home, id, keep));
+            let values_key = workload
+                .values_key(facts, |location, id, _| values::budget_advice(location, id, keep));
             let command = workload.deployment.and_then(|deployment| {
                 let (key, labels) = (&workload.key, &deployment.spec.selector.match_labels);
                 create_pdb_command(facts.kubectl, &key.namespace, &key.name, labels)
             });
-            item.with_remedy(new_remedy(
+            finding.with_remedy(new_remedy(
                 "allow one eviction at a time",
                 command.filter(|_| values_key.is_none()),
                 values_key,
@@ -311,110 +312,112 @@ fn needs_budget(workload: &WorkloadFacts<'_>) -> bool {
 
 /// Reports PDBs that protect no pod or workload.
 pub fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
-        if !review.covered.is_empty() {
+    check_each_budget(facts, |analysis| {
+        if !analysis.covered.is_empty() {
             return None;
         }
-        let meta = &review.budget.metadata;
-        let item = budget_finding(
-            review,
+        let meta = &analysis.budget.metadata;
+        let finding = budget_finding(
+            analysis,
             Code::PdbSelectsNothing,
             Severity::AtRisk,
             format!("PDB {} selects no pod", meta.name),
         )
-        .with_fact(explain_empty_selection(review).to_owned())
+        .with_fact(explain_empty_selection(analysis).to_owned())
         .with_consequence("the pods that it was written for are not protected")
         .with_remedy(new_remedy(
             "give it the labels of the pods that it should protect, or delete it",
             Some(facts.kubectl.inspect(["get", "pods", "-n", &meta.namespace, "--show-labels"])),
             None,
         ));
-        Some(item)
+        Some(finding)
     })
 }
 
 /// Reports PDBs that count the pods of several workloads together.
 pub fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
-        if review.covered.len() < 2 {
+    check_each_budget(facts, |analysis| {
+        if analysis.covered.len() < 2 {
             return None;
         }
-        let meta = &review.budget.metadata;
-        let all = review
+        let meta = &analysis.budget.metadata;
+        let selects_all = analysis
             .budget
             .spec
             .selector
             .as_ref()
             .is_some_and(crate::kubernetes::selectors::is_empty);
-        let mut item = budget_finding(
-            review,
+        let mut finding = budget_finding(
+            analysis,
             Code::PdbSelectsOthers,
             Severity::AtRisk,
-            format!("PDB {} counts {} workloads together", meta.name, review.covered.len()),
+            format!("PDB {} counts {} workloads together", meta.name, analysis.covered.len()),
         )
-        .with_fact(format!("guards {}", join_names(&workload_names(review))));
-        if all {
-            item.evidence.push(format!(
+        .with_fact(format!("guards {}", join_names(&workload_names(analysis))));
+        if selects_all {
+            finding.evidence.push(format!(
                 "its selector is empty ({{}}): every pod of namespace {}",
                 meta.namespace
             ));
         }
         Some(
-            item.with_consequence(
-                "a replica of one workload allows the eviction of another's last one. One \
+            finding
+                .with_consequence(
+                    "a replica of one workload allows the eviction of another's last one. One \
             pod that is not Ready blocks all of them",
-            )
-            .with_remedy(new_remedy(
-                "write one PDB for each workload, with the labels of its selector",
-                Some(facts.kubectl.inspect([
-                    "get",
-                    "poddisruptionbudget",
-                    &meta.name,
-                    "-n",
-                    &meta.namespace,
-                    "-o",
-                    "yaml",
-                ])),
-                None,
-            )),
+                )
+                .with_remedy(new_remedy(
+                    "write one PDB for each workload, with the labels of its selector",
+                    Some(facts.kubectl.inspect([
+                        "get",
+                        "poddisruptionbudget",
+                        &meta.name,
+                        "-n",
+                        &meta.namespace,
+                        "-o",
+                        "yaml",
+                    ])),
+                    None,
+                )),
         )
     })
 }
 
 /// Reports PDBs that allow no eviction even when all their pods are Ready.
 pub fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
-        if !matches!(review.best_case, BestCase::Never) {
+    check_each_budget(facts, |analysis| {
+        if !matches!(analysis.best_case, BestCase::Never) {
             return None;
         }
-        let meta = &review.budget.metadata;
-        let mut item = budget_finding(
-            review,
+        let meta = &analysis.budget.metadata;
+        let mut finding = budget_finding(
+            analysis,
             Code::PdbNeverAllows,
             Severity::Unsafe,
             format!(
                 "PDB {} ({}) never allows an eviction",
                 meta.name,
-                format_threshold(review.budget)
+                format_threshold(analysis.budget)
             ),
         )
-        .with_fact(explain_allowance(review))
-        .with_fact(format!("guards {}", join_names(&workload_names(review))))
+        .with_fact(explain_allowance(analysis))
+        .with_fact(format!("guards {}", join_names(&workload_names(analysis))))
         .with_consequence("a drain hangs on any node that runs one of its pods")
-        .with_remedy(allow_eviction_remedy(facts, review));
-        item.fallback_remedies = vec![relax_threshold_remedy(facts, review)];
-        Some(item)
+        .with_remedy(allow_eviction_remedy(facts, analysis));
+        finding.fallback_remedies = vec![relax_threshold_remedy(facts, analysis)];
+        Some(finding)
     })
 }
 
 /// Suggests how to make the PDB allow an eviction: add a replica if possible, or else relax the
 /// PDB.
-fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> Remedy {
-    let meta = &review.budget.metadata;
-    if let Some(pod) = review.pods().next() {
-        let guard = identify_manager(facts.snapshot, review.budget)
-            .filter(|guard| guard.reverts_manual_changes());
-        if let Some(step) = guard.and_then(|guard| guard.remedy_steps(pod).into_iter().next()) {
+fn allow_eviction_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Remedy {
+    let meta = &analysis.budget.metadata;
+    if let Some(pod) = analysis.pods().next() {
+        let manager = identify_manager(facts.snapshot, analysis.budget)
+            .filter(|manager| manager.reverts_manual_changes());
+        if let Some(step) = manager.and_then(|manager| manager.remedy_steps(pod).into_iter().next())
+        {
             return operators::remedy_from_step(facts.kubectl, step);
         }
         let info = identify_operator(facts.snapshot, pod);
@@ -424,15 +427,15 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
             return remedy;
         }
     }
-    let spec = &review.budget.spec;
+    let spec = &analysis.budget.spec;
     if let (
         None,
-        Some(IntOrPercent::Int(wanted)),
+        Some(IntOrPercent::Int(count)),
         [CoveredWorkload { key: Some(key), autoscaler, .. }],
-    ) = (&spec.max_unavailable, &spec.min_available, review.covered.as_slice())
+    ) = (&spec.max_unavailable, &spec.min_available, analysis.covered.as_slice())
         && can_add_pod(facts.snapshot, key, ExtraPodMethod::Scale).is_ok()
     {
-        let replicas = wanted.saturating_add(1);
+        let replicas = count.saturating_add(1);
         if let Some(scaler) = autoscaler {
             return raise_min_replicas_remedy(facts.kubectl, scaler, replicas);
         }
@@ -444,16 +447,17 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
             && saturating_i64(nodes.len()) < replicas
         {
             // There are too few nodes, so another replica would stay Pending.
-            let keep = workload.desired.map_or(0, |wanted| (wanted - 1).max(0));
-            let budget =
-                |home, id, _: &_| values::budget_advice(home, id, u32::try_from(keep).ok()?);
+            let keep = workload.desired.map_or(0, |count| (count - 1).max(0));
+            let budget = |location, id, _: &_| {
+                values::budget_advice(location, id, u32::try_from(keep).ok()?)
+            };
             if let Some(key) = workload.values_key(facts, budget) {
                 return new_remedy("allow one eviction at a time", None, Some(key));
             }
         }
         let values_key = component.and_then(|workload| {
-            workload.values_key(facts, |home, id, _| {
-                values::replicas_advice(home, id, u32::try_from(replicas).ok()?)
+            workload.values_key(facts, |location, id, _| {
+                values::replicas_advice(location, id, u32::try_from(replicas).ok()?)
             })
         });
         return new_remedy(
@@ -468,17 +472,17 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> 
             values_key,
         );
     }
-    relax_threshold_remedy(facts, review)
+    relax_threshold_remedy(facts, analysis)
 }
 
 /// Suggests patching the PDB so that it allows one eviction without adding replicas.
-fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) -> Remedy {
+fn relax_threshold_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -> Remedy {
     let has_scale =
         |key: &WorkloadKey| key.kind != WorkloadKind::Job && key.kind != WorkloadKind::DaemonSet;
-    let bare = !review.covered.iter().any(|guarded| guarded.key.as_ref().is_some_and(has_scale));
+    let bare = !analysis.covered.iter().any(|covered| covered.key.as_ref().is_some_and(has_scale));
     let (text, patch) = if bare {
         // A percentage or `maxUnavailable` needs an owner with a scale subresource.
-        let keep = largest_useful_min_available(review);
+        let keep = largest_useful_min_available(analysis);
         (
             "set minAvailable to a number that allows one eviction:",
             format!(r#"{{"spec":{{"maxUnavailable":null,"minAvailable":{keep}}}}}"#),
@@ -489,20 +493,20 @@ fn relax_threshold_remedy(facts: &ClusterFacts<'_>, review: &PdbAnalysis<'_>) ->
             r#"{"spec":{"minAvailable":null,"maxUnavailable":1}}"#.to_owned(),
         )
     };
-    new_remedy(text, Some(patch_pdb_command(facts.kubectl, review.budget, &patch)), None)
+    new_remedy(text, Some(patch_pdb_command(facts.kubectl, analysis.budget, &patch)), None)
 }
 
 /// Reports PDBs whose status the disruption controller cannot compute.
 pub fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
-        let BestCase::Uncomputable(why) = &review.best_case else { return None };
-        let keep = largest_useful_min_available(review);
+    check_each_budget(facts, |analysis| {
+        let BestCase::Uncomputable(why) = &analysis.best_case else { return None };
+        let keep = largest_useful_min_available(analysis);
         Some(with_release_note(
-            review,
+            analysis,
             budgets::uncomputable_finding(
                 facts.snapshot,
                 facts.kubectl,
-                (review.budget, review.pods().next()),
+                (analysis.budget, analysis.pods().next()),
                 CERTAINLY_UNSAFE,
                 why,
                 keep,
@@ -536,31 +540,34 @@ pub fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
 /// Reports PDBs whose status is older than their spec.
 pub fn check_stale(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
+    check_each_budget(facts, |analysis| {
         // A failed sync leaves `observedGeneration` behind, and `check_uncomputable` reports that.
-        let stale = review.stale && !matches!(review.best_case, BestCase::Uncomputable(_));
-        stale.then(|| budgets::stale_finding(facts.kubectl, review.budget, Certainty::Certain))
+        let stale = analysis.stale && !matches!(analysis.best_case, BestCase::Uncomputable(_));
+        stale.then(|| budgets::stale_finding(facts.kubectl, analysis.budget, Certainty::Certain))
     })
 }
 
 /// Reports PDBs that allow no eviction once an autoscaler has scaled down to its minimum.
 pub fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    check_each_budget(facts, |review| {
-        if !matches!(review.best_case, BestCase::AboveMinReplicas(_)) {
+    check_each_budget(facts, |analysis| {
+        if !matches!(analysis.best_case, BestCase::AboveMinReplicas(_)) {
             return None;
         }
-        let meta = &review.budget.metadata;
-        let mut item = budget_finding(
-            review,
+        let meta = &analysis.budget.metadata;
+        let mut finding = budget_finding(
+            analysis,
             Code::HpaBudget,
             Severity::AtRisk,
             format!("PDB {} allows no eviction when its HPA has scaled down", meta.name),
         )
-        .with_fact(format!("with its fewest replicas it allows none: {}", autoscaler_names(review)))
+        .with_fact(format!(
+            "with its fewest replicas it allows none: {}",
+            autoscaler_names(analysis)
+        ))
         .with_consequence("a drain at a quiet hour hangs")
-        .with_remedy(allow_eviction_remedy(facts, review));
-        item.fallback_remedies = vec![relax_threshold_remedy(facts, review)];
-        Some(item)
+        .with_remedy(allow_eviction_remedy(facts, analysis));
+        finding.fallback_remedies = vec![relax_threshold_remedy(facts, analysis)];
+        Some(finding)
     })
 }
 
@@ -571,6 +578,6 @@ pub fn counts_as_healthy(pod: &Pod) -> bool {
 
 /// Returns the highest `minAvailable` that allows an eviction. Finished pods are never healthy, so
 /// they do not count.
-fn largest_useful_min_available(review: &PdbAnalysis<'_>) -> i64 {
-    (saturating_i64(review.pods().filter(|pod| !pod.is_finished()).count()) - 1).max(0)
+fn largest_useful_min_available(analysis: &PdbAnalysis<'_>) -> i64 {
+    (saturating_i64(analysis.pods().filter(|pod| !pod.is_finished()).count()) - 1).max(0)
 }

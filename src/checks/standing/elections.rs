@@ -14,9 +14,9 @@ use super::{at_risk_finding, new_remedy};
 
 /// Reports components that run several replicas without leader election.
 pub fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
-        let Some(id) = workload.id.filter(|_| workload.desired.is_some_and(|wanted| wanted > 1))
+        let Some(id) = workload.id.filter(|_| workload.desired.is_some_and(|desired| desired > 1))
         else {
             continue;
         };
@@ -44,7 +44,7 @@ pub fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if without.is_empty() {
             continue;
         }
-        let item = at_risk_finding(
+        let finding = at_risk_finding(
             workload,
             Code::LeaderElectionDisabled,
             format!("the replicas of {} elect no leader, so all of them act", workload.key.name),
@@ -65,16 +65,16 @@ pub fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             None,
             None,
         ));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns each election with its workload, skipping workloads that are scaled to zero.
 fn active_elections<'f, 'a>(
     facts: &'f ClusterFacts<'a>,
 ) -> impl Iterator<Item = (&'f WorkloadFacts<'a>, &'f ResolvedElection<'a>)> {
-    let runs = |workload: &&WorkloadFacts<'_>| workload.desired.is_none_or(|wanted| wanted > 0);
+    let runs = |workload: &&WorkloadFacts<'_>| workload.desired.is_none_or(|desired| desired > 0);
     facts
         .workloads
         .iter()
@@ -105,7 +105,7 @@ fn view_logs_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> R
 
 /// Reports elections that have no Lease although a replica is Ready.
 pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         if !matches!(election.lease, Ok(None))
             || !workload.pods.iter().any(|pod| facts.is_ready(pod))
@@ -113,7 +113,7 @@ pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let name = &workload.key.name;
-        let mut item = lease_finding(
+        let mut finding = lease_finding(
             election,
             Code::LeaseMissing,
             Severity::AtRisk,
@@ -131,13 +131,13 @@ pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             "no lease {} in namespace {}",
             election.rule.lease, election.rule.namespace
         )]);
-        (item.consequence, item.remedy) = match election.rule.lock {
+        (finding.consequence, finding.remedy) = match election.rule.lock {
             "Lease" => (
                 "it probably has no leader, so its controllers are idle".to_owned(),
                 view_logs_remedy(facts, workload),
             ),
             lock => {
-                item.evidence.push(format!("its arguments choose {lock} as the lock"));
+                finding.evidence.push(format!("its arguments choose {lock} as the lock"));
                 (
                     "the time without a leader after a node fails is unknown".to_owned(),
                     new_remedy(
@@ -148,14 +148,14 @@ pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 )
             }
         };
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports Leases that expired without being renewed or released.
 pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         let Ok(Some(lease)) = election.lease else { continue };
         if leases::is_expired(facts.snapshot, lease) != Some(true)
@@ -164,7 +164,7 @@ pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let age = leases::age_seconds(facts.snapshot, lease).unwrap_or_default();
-        let mut item = lease_finding(
+        let mut finding = lease_finding(
             election,
             Code::LeaseStale,
             Severity::AtRisk,
@@ -182,7 +182,7 @@ pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             .filter(|pod| facts.snapshot.is_pod_running(pod))
             .map(|pod| pod.metadata.name.clone())
             .collect();
-        item.consequence = if running.is_empty() {
+        finding.consequence = if running.is_empty() {
             format!("{} has no leader, and no replica can take over", workload.key.name)
         } else {
             format!(
@@ -192,25 +192,25 @@ pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 election.rule.retry_seconds
             )
         };
-        item.remedy = view_logs_remedy(facts, workload);
-        found.push(item);
+        finding.remedy = view_logs_remedy(facts, workload);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports Leases whose holder is no longer running.
 pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         let (Ok(Some(lease)), Some(holder)) = (&election.lease, &election.holder) else {
             continue;
         };
         let Some(why) = why_holder_is_gone(facts, workload, holder) else { continue };
-        let waited = leases::is_expired(facts.snapshot, lease) == Some(false);
-        let item = lease_finding(
+        let is_unexpired = leases::is_expired(facts.snapshot, lease) == Some(false);
+        let finding = lease_finding(
             election,
             Code::LeaseHolderGone,
-            if waited { Severity::Info } else { Severity::AtRisk },
+            if is_unexpired { Severity::Info } else { Severity::AtRisk },
             format!("lease {} is held by a pod that no longer runs", election.rule.lease),
         )
         .with_evidence(vec![format!("holder {:?}", lease.spec.holder_identity), why])
@@ -231,9 +231,9 @@ pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ])),
             None,
         ));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Explains why the holder is not running. Returns `None` if it is running or its state is unknown.

@@ -85,50 +85,51 @@ pub struct ResolvedElection<'a> {
 }
 
 impl<'a> ClusterFacts<'a> {
-    /// Collects the facts for the install's components or, with `all`, for every workload except
-    /// DaemonSets and Jobs.
+    /// Collects the facts for the install's components or, with `whole_cluster`, for every workload
+    /// except DaemonSets and Jobs.
     pub fn new(
         snapshot: &'a Snapshot,
         install: Option<&'a Install<'a>>,
         kubectl: &'a CommandBuilder,
-        all: bool,
+        whole_cluster: bool,
     ) -> Self {
-        let called: Vec<_> = api_extensions::all_extensions(snapshot)
+        let extensions: Vec<_> = api_extensions::all_extensions(snapshot)
             .into_iter()
-            .map(|called| {
-                let answering = api_extensions::resolve_backends(snapshot, &called);
-                (called, answering)
+            .map(|extension| {
+                let backends = api_extensions::resolve_backends(snapshot, &extension);
+                (extension, backends)
             })
             .collect();
         let components = install.map(|install| install.components.as_slice()).unwrap_or_default();
-        let mut places = namespaces_in_scope(components, all, snapshot);
-        places.extend(install.map(|install| install.namespace));
-        let mut owned = pods_by_owner(snapshot, &places);
+        let mut namespaces = namespaces_in_scope(components, whole_cluster, snapshot);
+        namespaces.extend(install.map(|install| install.namespace));
+        let mut owned = pods_by_owner(snapshot, &namespaces);
         let mut workloads: Vec<WorkloadFacts<'a>> = components
             .iter()
             .map(|(id, deployment)| component_facts(snapshot, Some(*id), deployment, &mut owned))
             .collect();
-        if all || install.is_some() {
+        if whole_cluster || install.is_some() {
             let taken: BTreeSet<WorkloadKey> =
                 workloads.iter().map(|workload| workload.key.clone()).collect();
-            let of_gpustack = |workload: &WorkloadFacts<'_>| {
+            let is_gpustack_workload = |workload: &WorkloadFacts<'_>| {
                 install.is_some_and(|install| install.namespace == workload.key.namespace)
                     && serving::identify_component(snapshot, &workload.key).is_some()
             };
             let others = other_workloads(snapshot, &taken, &mut owned).into_iter();
-            workloads.extend(others.filter(|workload| all || of_gpustack(workload)));
+            workloads
+                .extend(others.filter(|workload| whole_cluster || is_gpustack_workload(workload)));
         }
         for workload in &mut workloads {
-            workload.extensions = served_extensions(workload, &called);
+            workload.extensions = served_extensions(workload, &extensions);
         }
         Self {
             snapshot,
             install,
             kubectl,
             workloads,
-            whole_cluster: all,
+            whole_cluster,
             only: None,
-            extensions: called,
+            extensions,
             placement: OnceCell::new(),
             rollouts: OnceCell::new(),
             budgets: OnceCell::new(),
@@ -159,12 +160,12 @@ impl<'a> ClusterFacts<'a> {
 
     /// Returns the install's DaemonSets, or all DaemonSets if the whole cluster is checked.
     pub fn daemon_sets(&self) -> impl Iterator<Item = &'a DaemonSet> {
-        let ours = |set: &&DaemonSet| {
+        let is_in_scope = |set: &&DaemonSet| {
             self.whole_cluster
                 || self.install.is_some_and(|install| belongs_to_install(install, set))
         };
         let shown = |set: &&DaemonSet| self.only.iter().all(|only| set.metadata.namespace == *only);
-        self.snapshot.daemon_sets.loaded().iter().filter(ours).filter(shown)
+        self.snapshot.daemon_sets.loaded().iter().filter(is_in_scope).filter(shown)
     }
 
     /// Returns the namespaces of the install and its components.
@@ -250,12 +251,12 @@ impl<'a> ClusterFacts<'a> {
         let Some((_, spec)) = workload.template else {
             return Ok(nodes.iter().collect());
         };
-        let choice = NodeConstraints::from_spec(spec);
+        let constraints = NodeConstraints::from_spec(spec);
         let suits = |node: &&Node| {
-            scheduling::could_ever_run(self.snapshot, node, &choice) == Decision::Fits
+            scheduling::could_ever_run(self.snapshot, node, &constraints) == Decision::Fits
         };
-        let mut known = self.suitable_nodes.borrow_mut();
-        let suitable = known.entry(choice.clone());
+        let mut cache = self.suitable_nodes.borrow_mut();
+        let suitable = cache.entry(constraints.clone());
         Ok(suitable.or_insert_with(|| nodes.iter().filter(suits).collect()).clone())
     }
 
@@ -264,10 +265,10 @@ impl<'a> ClusterFacts<'a> {
         self.snapshot.nodes.find("", pod.node()?)
     }
 
-    /// Returns the pods that serve the webhook or API at index `called`, or `None` if they are
+    /// Returns the pods that serve the webhook or API at `index`, or `None` if they are
     /// unknown or it is not served by pods.
-    pub fn backend_pods(&self, called: usize) -> Option<&[&'a Pod]> {
-        match &self.extensions.get(called)?.1 {
+    pub fn backend_pods(&self, index: usize) -> Option<&[&'a Pod]> {
+        match &self.extensions.get(index)?.1 {
             ExtensionBackends::Pods(_, pods) => Some(pods),
             ExtensionBackends::NotPods | ExtensionBackends::Unknown(_) => None,
         }
@@ -312,25 +313,25 @@ fn first_label_value<'n>(node: &'n Node, keys: [&str; 2]) -> Option<&'n str> {
 }
 
 /// Formats a webhook or API as `webhook/NAME`, `apiservice/NAME` or `conversion/NAME`.
-pub fn extension_name(called: &Extension<'_>) -> String {
-    let kind = match called.kind {
+pub fn extension_name(extension: &Extension<'_>) -> String {
+    let kind = match extension.kind {
         ExtensionKind::Webhook => "webhook",
         ExtensionKind::ApiService => "apiservice",
         ExtensionKind::Conversion => "conversion",
     };
-    format!("{kind}/{}", called.name)
+    format!("{kind}/{}", extension.name)
 }
 
 fn belongs_to_install(install: &Install<'_>, set: &DaemonSet) -> bool {
     let labels = [&set.metadata.labels, &set.spec.template.metadata.labels];
-    let is = |key: &str, wanted: &dyn Fn(&str) -> bool| {
-        labels.iter().any(|labels| labels.get_str(key).is_some_and(wanted))
+    let has_label = |key: &str, accepts: &dyn Fn(&str) -> bool| {
+        labels.iter().any(|labels| labels.get_str(key).is_some_and(accepts))
     };
     install.uses_namespace(&set.metadata.namespace)
-        && (is(INSTANCE_LABEL, &|release| release == install.release)
-            || is(PART_OF_LABEL, &|whole| whole == "gpustack-operator")
-            || is(NAME_LABEL, &|name| name == "node-feature-discovery")
-            || is("app", &|app| matches!(app, "csi-nfs-node" | "csi-s3-node")))
+        && (has_label(INSTANCE_LABEL, &|release| release == install.release)
+            || has_label(PART_OF_LABEL, &|whole| whole == "gpustack-operator")
+            || has_label(NAME_LABEL, &|name| name == "node-feature-discovery")
+            || has_label("app", &|app| matches!(app, "csi-nfs-node" | "csi-s3-node")))
 }
 
 /// Explains why the pod is not scheduled, based on its `PodScheduled` condition.
@@ -362,10 +363,10 @@ fn describe_waiting_container(pod: &Pod, matches_reason: impl Fn(&str) -> bool) 
 
 fn namespaces_in_scope<'a>(
     components: &[(ComponentId, &'a Deployment)],
-    all: bool,
+    whole_cluster: bool,
     snapshot: &'a Snapshot,
 ) -> BTreeSet<&'a str> {
-    if all {
+    if whole_cluster {
         return snapshot.pods.loaded().iter().map(|pod| pod.metadata.namespace.as_str()).collect();
     }
     components.iter().map(|(_, deployment)| deployment.metadata.namespace.as_str()).collect()
@@ -493,15 +494,15 @@ fn non_deployment_facts<'a>(
 /// Returns the indexes of the webhooks and APIs whose Service selects the workload's pod template.
 fn served_extensions(
     workload: &WorkloadFacts<'_>,
-    called: &[(Extension<'_>, ExtensionBackends<'_>)],
+    extensions: &[(Extension<'_>, ExtensionBackends<'_>)],
 ) -> Vec<usize> {
     let Some((labels, spec)) = workload.template else {
         return Vec::new();
     };
-    called
+    extensions
         .iter()
         .enumerate()
-        .filter(|(_, (_, answering))| match answering {
+        .filter(|(_, (_, backends))| match backends {
             ExtensionBackends::Pods(route, _) => {
                 route.selects(&workload.key.namespace, labels, spec)
             }

@@ -74,7 +74,7 @@ pub fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let checks = CHECKS.iter().filter(|(raised_by, _)| raised_by.contains(&topic));
     let mut findings: Vec<Finding> = checks.flat_map(|(_, check)| check(facts)).collect();
     if facts.install.is_some_and(|install| install.is_registered_remotely(facts.snapshot)) {
-        for finding in findings.iter_mut().filter(|item| item.remedy.values_key.is_some()) {
+        for finding in findings.iter_mut().filter(|finding| finding.remedy.values_key.is_some()) {
             finding.evidence.push(
                 "GPUStack applies this release: set values in the cluster's Chart Values there, \
                     as it undoes `helm upgrade --set`"

@@ -9,7 +9,7 @@ use super::{new_remedy, workload_finding};
 
 /// Reports components that have no readiness probe.
 pub fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let (Some(id), Some((_, spec))) = (workload.id, workload.template) else {
             continue;
@@ -24,7 +24,7 @@ pub fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         {
             continue;
         }
-        let item = workload_finding(
+        let finding = workload_finding(
             workload,
             Code::ProbeMissing,
             Severity::Info,
@@ -47,7 +47,7 @@ pub fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         } else {
             new_remedy("the chart has one for it: find out who took it away", None, None)
         });
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

@@ -15,20 +15,20 @@ use super::{
 
 /// Reports workloads with fewer Ready replicas than desired.
 pub fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.unread.is_none()) {
         let ready = saturating_i64(workload.pods.iter().filter(|pod| facts.is_ready(pod)).count());
-        let Some(wanted) = workload.desired.filter(|wanted| ready < *wanted) else {
+        let Some(desired) = workload.desired.filter(|desired| ready < *desired) else {
             continue;
         };
         if ready > 0 && is_cache_leader(workload) {
             continue;
         }
         let name = &workload.key.name;
-        let mut item = at_risk_finding(
+        let mut finding = at_risk_finding(
             workload,
             Code::ReplicasNotReady,
-            format!("{name} is {ready}/{wanted} Ready"),
+            format!("{name} is {ready}/{desired} Ready"),
         );
         for pod in &workload.pods {
             let (state, why) = facts.replica_state(pod);
@@ -36,18 +36,18 @@ pub fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 let place = pod.node().map(|node| format!(" on {node}")).unwrap_or_default();
                 let why =
                     why.map(|why| format!(": {}", why.trim_end_matches('.'))).unwrap_or_default();
-                item.evidence.push(format!(
+                finding.evidence.push(format!(
                     "{}{place} {}{why}",
                     pod.metadata.name,
                     state.verb_phrase()
                 ));
             }
         }
-        let missing = wanted - saturating_i64(workload.pods.len());
+        let missing = desired - saturating_i64(workload.pods.len());
         if missing > 0 {
-            item.evidence.push(format!("{missing} not created"));
+            finding.evidence.push(format!("{missing} not created"));
         }
-        item.consequence = match ready {
+        finding.consequence = match ready {
             0 if workload.extensions.is_empty() => "nothing of it works".to_owned(),
             0 => "its webhooks and APIs have no ready endpoint".to_owned(),
             _ => format!(
@@ -55,12 +55,12 @@ pub fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 if ready == 1 { "is" } else { "are" }
             ),
         };
-        item.remedy = unready_replica_remedy(facts, workload);
-        item.fallback_remedies =
+        finding.remedy = unready_replica_remedy(facts, workload);
+        finding.fallback_remedies =
             vec![new_remedy("add a node for it, or run fewer replicas", None, None)];
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns whether the workload is a cache's leader Deployment, in which only the elected replica
@@ -140,7 +140,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
 
 /// Reports components that run a single replica.
 pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let Some(id) = workload
             .id
@@ -152,7 +152,7 @@ pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let info = id.info();
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::BelowHaReplicas,
             redundancy_severity(facts, workload),
@@ -180,10 +180,10 @@ pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             }
             LossImpact::Housekeeping => "little is missed".to_owned(),
         });
-        (item.remedy, item.fallback_remedies) = add_standbys_remedy(facts, workload);
-        found.push(item);
+        (finding.remedy, finding.fallback_remedies) = add_standbys_remedy(facts, workload);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Suggests scaling up a single-replica workload across nodes. Also returns fallbacks for when that
@@ -194,18 +194,20 @@ pub(super) fn add_standbys_remedy(
 ) -> (Remedy, Vec<Remedy>) {
     let info = workload.id.map(ComponentId::info);
     let nodes = facts.suitable_nodes(workload).map_or(usize::MAX, |nodes| nodes.len());
-    let three = info.as_ref().is_some_and(|info| info.loss != LossImpact::Storage) && nodes > 2;
-    let binds = info.as_ref().is_some_and(|info| info.health_port_key.is_some());
+    let suggests_three =
+        info.as_ref().is_some_and(|info| info.loss != LossImpact::Storage) && nodes > 2;
+    let binds_host_port = info.as_ref().is_some_and(|info| info.health_port_key.is_some());
     // Replicas that bind the same host port must be kept on different nodes before scaling up.
-    let collide = binds && !spread::is_spread_enforced(facts.snapshot, workload);
+    let may_collide = binds_host_port && !spread::is_spread_enforced(facts.snapshot, workload);
     // Where `kubectl scale` is not enough, as for the NFD master, only the Helm value is advised.
     let can_scale = can_add_pod(facts.snapshot, &workload.key, ExtraPodMethod::Scale).is_ok();
-    let apart = if binds { ", on different nodes because of their host port" } else { "" };
-    let run = |replicas: u32| {
-        let key = workload.values_key(facts, |home, id, deployment| {
-            values::standbys_advice(home, id, deployment, replicas, nodes)
+    let spread_note =
+        if binds_host_port { ", on different nodes because of their host port" } else { "" };
+    let remedy_for_replicas = |replicas: u32| {
+        let key = workload.values_key(facts, |location, id, deployment| {
+            values::standbys_advice(location, id, deployment, replicas, nodes)
         });
-        let command = (!collide && can_scale).then(|| scale_command(facts, workload, replicas));
+        let command = (!may_collide && can_scale).then(|| scale_command(facts, workload, replicas));
         let end = if command.is_some() || key.is_some() {
             ":"
         } else if can_scale {
@@ -214,13 +216,17 @@ pub(super) fn add_standbys_remedy(
             ", if it supports that"
         };
         new_remedy(
-            format!("run {replicas} replicas of {}{apart}{end}", workload.key.name),
+            format!("run {replicas} replicas of {}{spread_note}{end}", workload.key.name),
             command,
             key,
         )
     };
     // The fallback does not know why the scale-up failed, so it must not blame capacity.
-    let none = new_remedy("add a node that can run a second replica, then scale it up", None, None);
-    let fewer = three.then(|| run(2));
-    (run(if three { 3 } else { 2 }), fewer.into_iter().chain([none]).collect())
+    let add_node =
+        new_remedy("add a node that can run a second replica, then scale it up", None, None);
+    let fewer = suggests_three.then(|| remedy_for_replicas(2));
+    (
+        remedy_for_replicas(if suggests_three { 3 } else { 2 }),
+        fewer.into_iter().chain([add_node]).collect(),
+    )
 }

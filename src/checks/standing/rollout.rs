@@ -109,22 +109,22 @@ fn predict_one(
 
 /// Returns whether a rollout may stop every replica before a new one is Ready.
 pub fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
-    let Some(wanted) = workload.desired else { return false };
+    let Some(desired) = workload.desired else { return false };
     let Some(deployment) = workload.deployment else {
-        return workload.key.kind == WorkloadKind::StatefulSet && wanted == 1;
+        return workload.key.kind == WorkloadKind::StatefulSet && desired == 1;
     };
     deployment.spec.strategy.kind == "Recreate"
-        || surge::fenceposts(deployment).is_some_and(|(_, unavailable)| unavailable >= wanted)
+        || surge::fenceposts(deployment).is_some_and(|(_, unavailable)| unavailable >= desired)
 }
 
 /// Reports Deployments with several replicas that use the `Recreate` strategy.
 pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
-        let (Some(deployment), Some(wanted)) = (workload.deployment, workload.desired) else {
+        let (Some(deployment), Some(desired)) = (workload.deployment, workload.desired) else {
             continue;
         };
-        if deployment.spec.strategy.kind != "Recreate" || wanted < 2 {
+        if deployment.spec.strategy.kind != "Recreate" || desired < 2 {
             continue;
         }
         let (id, info) = (workload.id, workload.id.map(ComponentId::info));
@@ -134,7 +134,7 @@ pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             || spread::allows_one_replica_per_node(workload))
             && facts
                 .suitable_nodes(workload)
-                .is_ok_and(|nodes| saturating_i64(nodes.len()) <= wanted);
+                .is_ok_and(|nodes| saturating_i64(nodes.len()) <= desired);
         if needs_room {
             continue;
         }
@@ -144,12 +144,12 @@ pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             None | Some(ComponentId::Worker) => Severity::Info,
             _ => Severity::AtRisk,
         };
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::StrategyRecreate,
             severity,
             format!(
-                "a rollout of {} stops all {wanted} replicas before the first new one starts",
+                "a rollout of {} stops all {desired} replicas before the first new one starts",
                 workload.key.name
             ),
         )
@@ -163,9 +163,11 @@ pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         });
         // With RollingUpdate, two worker versions would take turns registering the same API.
         let key = workload
-            .values_key(facts, |home, id, _| values::strategy_advice(home, id, "RollingUpdate"))
+            .values_key(facts, |location, id, _| {
+                values::strategy_advice(location, id, "RollingUpdate")
+            })
             .filter(|_| id != Some(ComponentId::Worker));
-        item.remedy = new_remedy(
+        finding.remedy = new_remedy(
             if id == Some(ComponentId::Worker) {
                 "upgrade when an outage is acceptable. The chart uses Recreate because two \
                     versions of its API conflict"
@@ -178,22 +180,24 @@ pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             None,
             key,
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports rollouts whose new pods would find their host port in use.
 pub fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let sets = running_daemon_sets(facts).filter(|set| conflicts_with_itself(set));
-    let mut found: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
+    let mut findings: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
     for (key, next) in facts.rollouts() {
         let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
         let values_key = workload.and_then(|it| {
-            it.values_key(facts, |home, id, _| values::strategy_advice(home, id, "Recreate"))
+            it.values_key(facts, |location, id, _| {
+                values::strategy_advice(location, id, "Recreate")
+            })
         });
-        found.push(
+        findings.push(
             stall_finding(Code::SurgePortCollision, key, next, stall)
                 .with_consequence(
                     "the rollout, and with it the upgrade, does not finish on its own",
@@ -201,7 +205,7 @@ pub fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 .with_remedy(stall_remedy(facts, next).with_values_key(values_key)),
         );
     }
-    found
+    findings
 }
 
 fn running_daemon_sets<'a>(facts: &ClusterFacts<'a>) -> impl Iterator<Item = &'a DaemonSet> {
@@ -265,10 +269,10 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
 /// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old
 /// pod stops until the new one is Ready.
 pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (key, next) in facts.rollouts() {
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
-        let mut item = match &next.stall {
+        let mut finding = match &next.stall {
             // Already reported as `surge-port-collision`.
             Some(Stall::HostPort { .. }) => continue,
             Some(stall) => stall_finding(Code::RolloutStalls, key, next, stall)
@@ -288,16 +292,17 @@ pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             }
         };
         if matches!(next.predicted.strategy, rollout::Strategy::Rolling { unavailable: 0, .. }) {
-            item = item.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
+            finding =
+                finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        found.push(item.with_consequence("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
+        findings.push(finding.with_consequence("the new pod does not start. The old ones keep running, and the upgrade does not finish on its own"));
     }
-    found
+    findings
 }
 
 /// Reports hard spread constraints that the next rollout can break.
 pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let next = facts.rollouts().get(&workload.key).filter(|it| it.needs_label_keys);
         let Some((next, (_, counts))) =
@@ -309,7 +314,7 @@ pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             crowding(&workload.key.name, next.predicted.replicas, counts, Certainty::Possible);
         let message = format!("without matchLabelKeys, {crowding} after a rollout");
         let action = Patch::SpreadByRevision.action(&next.rollout.workload);
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::RolloutBreaksSpread,
             Severity::Info,
@@ -325,18 +330,18 @@ pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .with_remedy(new_remedy(
             "add matchLabelKeys: [pod-template-hash] to its spread. The command starts a rollout:",
             Some(facts.kubectl.script(action)),
-            workload.values_key(facts, |home, id, _| {
+            workload.values_key(facts, |location, id, _| {
                 values::spread_constraints(
-                    home,
+                    location,
                     id,
                     &fixes::spread_by_revision(&next.rollout.workload),
                 )
             }),
         ));
-        item.certainty = Certainty::Possible;
-        found.push(item);
+        finding.certainty = Certainty::Possible;
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns the scheduler's message for an unscheduled surge pod of a rollout that is in progress

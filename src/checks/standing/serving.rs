@@ -15,29 +15,31 @@ use super::{new_remedy, redundancy_severity, replicas};
 
 /// Reports fail-closed webhooks that are served by a single pod.
 pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = check_external_worker(facts);
+    let mut findings = check_external_worker(facts);
     for workload in &facts.workloads {
         let mut services: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();
         for index in &workload.extensions {
-            let (called, answering) = &facts.extensions[*index];
-            if matches!(answering, ExtensionBackends::Pods(_, pods) if pods.len() == 1) {
-                services.entry(called.service).or_default().push(*index);
+            let (extension, backends) = &facts.extensions[*index];
+            if matches!(backends, ExtensionBackends::Pods(_, pods) if pods.len() == 1) {
+                services.entry(extension.service).or_default().push(*index);
             }
         }
         for ((namespace, name), indexes) in services {
-            let refusing = |index: &&usize| {
-                let called = &facts.extensions[**index].0;
-                called.fails_closed && called.kind != ExtensionKind::ApiService
+            let fails_closed = |index: &&usize| {
+                let extension = &facts.extensions[**index].0;
+                extension.fails_closed && extension.kind != ExtensionKind::ApiService
             };
-            let Some(pod) =
-                indexes.iter().find(refusing).and_then(|index| facts.backend_pods(*index)?.first())
+            let Some(pod) = indexes
+                .iter()
+                .find(fails_closed)
+                .and_then(|index| facts.backend_pods(*index)?.first())
             else {
                 continue;
             };
             let names: Vec<String> =
                 indexes.iter().map(|index| extension_name(&facts.extensions[*index].0)).collect();
             let node = pod.node().unwrap_or_default();
-            let mut item = new_finding(
+            let mut finding = new_finding(
                 Code::WebhookSingleEndpoint,
                 redundancy_severity(facts, workload),
                 Certainty::Certain,
@@ -50,7 +52,7 @@ pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 format!("called there: {}", join_names(&names)),
             ]);
             let affected = describe_affected_requests(facts, (namespace, name));
-            item.consequence = if affected.is_empty() {
+            finding.consequence = if affected.is_empty() {
                 format!(
                     "if it fails, the API server rejects the requests that {name} has to approve"
                 )
@@ -61,7 +63,7 @@ pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 )
             };
             if workload.desired.is_some_and(|wanted| wanted > 1) {
-                item.remedy = new_remedy(
+                finding.remedy = new_remedy(
                     "get its other replicas Ready:",
                     Some(facts.kubectl.inspect([
                         "describe",
@@ -72,13 +74,13 @@ pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     None,
                 );
             } else {
-                (item.remedy, item.fallback_remedies) =
+                (finding.remedy, finding.fallback_remedies) =
                     replicas::add_standbys_remedy(facts, workload);
             }
-            found.push(item);
+            findings.push(finding);
         }
     }
-    found
+    findings
 }
 
 /// Reports the webhooks of a worker that runs outside the cluster. They are called at one URL,
@@ -91,17 +93,17 @@ fn check_external_worker(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         ("MutatingWebhookConfiguration", &facts.snapshot.mutating_webhooks),
         ("ValidatingWebhookConfiguration", &facts.snapshot.validating_webhooks),
     ];
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for (kind, listing) in kinds {
         for configuration in
-            listing.loaded().iter().filter(|found| is_worker_configuration(&found.metadata.name))
+            listing.loaded().iter().filter(|it| is_worker_configuration(&it.metadata.name))
         {
             let address = configuration.webhooks.iter().find_map(|webhook| {
                 webhook.client_config.url.as_ref().filter(|_| admission::fails_closed(webhook))
             });
             let Some(address) = address else { continue };
             let name = &configuration.metadata.name;
-            let item = new_finding(
+            let finding = new_finding(
                 Code::WebhookSingleEndpoint,
                 Severity::AtRisk,
                 Certainty::Certain,
@@ -119,10 +121,10 @@ fn check_external_worker(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 None,
                 None,
             ));
-            found.push(item);
+            findings.push(finding);
         }
     }
-    found
+    findings
 }
 
 /// Describes the requests that the API server rejects while the Service has no endpoints.
@@ -136,9 +138,9 @@ fn describe_affected_requests(facts: &ClusterFacts<'_>, service: (&str, &str)) -
         .flat_map(|configuration| &configuration.webhooks)
         .filter(|webhook| admission::fails_closed(webhook))
         .filter(|webhook| {
-            let called = webhook.client_config.service.as_ref();
-            called
-                .is_some_and(|called| (called.namespace.as_str(), called.name.as_str()) == service)
+            let target = webhook.client_config.service.as_ref();
+            target
+                .is_some_and(|target| (target.namespace.as_str(), target.name.as_str()) == service)
         })
         .collect();
     admission::affected_requests(snapshot, &webhooks)

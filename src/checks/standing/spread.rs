@@ -49,7 +49,7 @@ fn are_interchangeable(workload: &WorkloadFacts<'_>) -> bool {
 
 /// Reports replicas that share a node when they could be spread more widely.
 pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let nodes = pods_by_node(workload);
         let replicas: usize = nodes.values().map(Vec::len).sum();
@@ -66,7 +66,7 @@ pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         };
         let name = &workload.key.name;
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::ReplicasShareNode,
             severity,
@@ -81,27 +81,30 @@ pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             nodes.iter().map(|(node, pods)| format!("{node}: {}", pods.len())).collect(),
         );
         if suitable != usize::MAX {
-            item.evidence.push(format!("{suitable} nodes could hold them, where they have room"));
+            finding
+                .evidence
+                .push(format!("{suitable} nodes could hold them, where they have room"));
         }
-        item.consequence = if pods.len() == replicas {
+        finding.consequence = if pods.len() == replicas {
             format!("all of them fail with {node}")
         } else {
             format!("{} of them fail with {node}", pods.len())
         };
-        item.remedy = if severity == Severity::Info {
+        finding.remedy = if severity == Severity::Info {
             new_remedy("give the cluster another node that takes them", None, None)
         } else {
-            item.fallback_remedies = Vec::from_iter(add_spread_remedy(facts, workload));
+            finding.fallback_remedies = Vec::from_iter(add_spread_remedy(facts, workload));
             let moved = delete_one_pod_remedy(facts, workload, pods);
             let uncordon = uncordon_remedy(facts, workload)
                 .map(|uncordon| append_pod_deletion(uncordon, &moved));
-            item.fallback_remedies
+            finding
+                .fallback_remedies
                 .push(uncordon.unwrap_or_else(|| manual_move_remedy(facts, workload, node)));
             moved
         };
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Appends the pod deletion to an uncordon, because an uncordon alone moves no running pod.
@@ -187,7 +190,7 @@ fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> 
 
 /// Reports replicas that are all in one zone although nodes in another zone could run them.
 pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let placed: Vec<&&Pod> = workload.pods.iter().filter(|pod| facts.is_ready(pod)).collect();
         let used: BTreeSet<Option<&str>> =
@@ -201,7 +204,7 @@ pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if possible.len() < 2 {
             continue;
         }
-        let item = workload_finding(
+        let finding = workload_finding(
             workload,
             Code::ReplicasShareZone,
             Severity::Info,
@@ -218,58 +221,56 @@ pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             None,
             None,
         ));
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports components that have more replicas than suitable nodes.
 pub fn check_too_few_nodes(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
-        let (Ok(suitable), Some(wanted), Some((_, spec))) =
+        let (Ok(suitable), Some(desired), Some((_, spec))) =
             (facts.suitable_nodes(workload), workload.desired, workload.template)
         else {
             continue;
         };
-        if wanted < 2 || saturating_i64(suitable.len()) >= wanted {
+        if desired < 2 || saturating_i64(suitable.len()) >= desired {
             continue;
         }
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::TooFewNodes,
             Severity::Info,
             format!(
-                "{} can run a replica, and {wanted} are desired",
+                "{} can run a replica, and {desired} are desired",
                 crate::document::phrasing::pluralize(suitable.len(), "node")
             ),
         );
-        let choice = NodeConstraints::from_spec(spec);
+        let constraints = NodeConstraints::from_spec(spec);
         let mut refused: BTreeMap<String, usize> = BTreeMap::new();
         for node in facts.snapshot.nodes.loaded() {
-            match scheduling::could_ever_run(facts.snapshot, node, &choice) {
+            match scheduling::could_ever_run(facts.snapshot, node, &constraints) {
                 Decision::Fits => {}
-                Decision::Refused(Rejection { message: words, .. })
-                | Decision::Unknown(Undecided { why: words, .. }) => {
-                    *refused.entry(words).or_default() += 1
-                }
+                Decision::Refused(Rejection { message: why, .. })
+                | Decision::Unknown(Undecided { why, .. }) => *refused.entry(why).or_default() += 1,
             }
         }
-        item.evidence = refused
+        finding.evidence = refused
             .into_iter()
             .map(|(why, nodes)| {
                 format!("{nodes} of {}: {why}", facts.snapshot.nodes.loaded().len())
             })
             .collect();
-        item.consequence = if is_spread_enforced(facts.snapshot, workload) {
+        finding.consequence = if is_spread_enforced(facts.snapshot, workload) {
             "the surplus stays Pending".to_owned()
         } else {
             "some of them share a node".to_owned()
         };
-        item.remedy = new_remedy("add nodes that can run it, or run fewer replicas", None, None);
-        found.push(item);
+        finding.remedy = new_remedy("add nodes that can run it, or run fewer replicas", None, None);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Returns whether a spread constraint's selector matches no pod.
@@ -321,11 +322,11 @@ pub(super) fn allows_one_replica_per_node(workload: &WorkloadFacts<'_>) -> bool 
 
 /// Reports spread constraints that have no effect because their selector is missing or empty.
 pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let constraints =
             workload.template.map(|(_, spec)| spec.topology_spread_constraints.as_slice());
-        let idle: Vec<String> = constraints
+        let ineffective: Vec<String> = constraints
             .unwrap_or_default()
             .iter()
             .filter(|constraint| selects_no_pod(facts.snapshot, constraint))
@@ -337,10 +338,10 @@ pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 )
             })
             .collect();
-        if idle.is_empty() {
+        if ineffective.is_empty() {
             continue;
         }
-        let mut item = at_risk_finding(
+        let mut finding = at_risk_finding(
             workload,
             Code::SpreadWithoutSelector,
             format!(
@@ -348,10 +349,10 @@ pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 workload.key.name
             ),
         )
-        .with_evidence(idle)
+        .with_evidence(ineffective)
         .with_consequence("replicas may share a node, whatever the constraint says");
         let key = workload.values_key(facts, values::spread_advice);
-        item.remedy = if key.is_some() {
+        finding.remedy = if key.is_some() {
             new_remedy("give the constraint the selector of its own pods", None, key)
         } else {
             new_remedy(
@@ -365,22 +366,22 @@ pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 None,
             )
         };
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports components whose replicas are not required to run on different nodes.
 pub fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in &facts.workloads {
         let matters = workload.id.is_some_and(|id| id.info().loss != LossImpact::Housekeeping);
-        let held =
+        let is_enforced =
             is_spread_enforced(facts.snapshot, workload) || has_best_available_preference(workload);
-        if !matters || workload.desired.is_none_or(|wanted| wanted < 2) || held {
+        if !matters || workload.desired.is_none_or(|desired| desired < 2) || is_enforced {
             continue;
         }
-        let mut item = workload_finding(
+        let mut finding = workload_finding(
             workload,
             Code::SpreadNotEnforced,
             Severity::Info,
@@ -393,15 +394,15 @@ pub fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         ])
         .with_consequence("after drains and restarts they may share a node");
         let key = workload.values_key(facts, values::spread_advice);
-        item.remedy = new_remedy(
+        finding.remedy = new_remedy(
             "add a topology spread constraint with DoNotSchedule, and run no more replicas \
                 than nodes",
             None,
             key,
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports hard spread constraints that the current placement violates.
@@ -414,7 +415,7 @@ pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     {
         return Vec::new();
     }
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(constrained) {
         let Some((labels, spec)) = workload.template.filter(|_| workload.unread.is_none()) else {
             continue;
@@ -434,7 +435,7 @@ pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             || format!("{} domains are too few", counts.domains.len()),
             |(domain, pods)| format!("{pods} {}", describe_domain(&counts.topology_key, domain)),
         );
-        let mut item = at_risk_finding(
+        let mut finding = at_risk_finding(
             workload,
             Code::SpreadSkewed,
             format!(
@@ -455,7 +456,7 @@ pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             "the scheduler moves no running pod, and the {most} {} fail together",
             describe_domain(&counts.topology_key, domain)
         ));
-        let there: Vec<&Pod> = workload
+        let in_domain: Vec<&Pod> = workload
             .pods
             .iter()
             .copied()
@@ -466,10 +467,10 @@ pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                         == Some(domain)
             })
             .collect();
-        item.remedy = delete_one_pod_remedy(facts, workload, &there);
-        found.push(item);
+        finding.remedy = delete_one_pod_remedy(facts, workload, &in_domain);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Names a topology domain with its kind, such as `in zone a`. A node's name needs none.

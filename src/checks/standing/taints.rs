@@ -14,7 +14,7 @@ use super::{at_risk_finding, new_remedy};
 
 /// Reports components that tolerate every taint.
 pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };
         let blanket = spec.tolerations.iter().find(|toleration| {
@@ -24,7 +24,7 @@ pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         });
         let Some(blanket) = blanket else { continue };
         let effect = if blanket.effect.is_empty() { "every effect" } else { &blanket.effect };
-        let mut item = at_risk_finding(
+        let mut finding = at_risk_finding(
             workload,
             Code::ToleratesEverything,
             format!("{} tolerates every taint, that of a cordon too", workload.key.name),
@@ -34,36 +34,38 @@ pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             "evicted pods may be scheduled on the drained node again, and \
             pods on a dead node are never replaced",
         );
-        let key = workload.values_key(facts, |home, id, _| values::tolerations_advice(home, id));
-        item.remedy = new_remedy(
+        let key =
+            workload.values_key(facts, |location, id, _| values::tolerations_advice(location, id));
+        finding.remedy = new_remedy(
             "tolerate control-plane nodes alone, and upgrade with --reset-then-reuse-values, as \
                 --reuse-values keeps the old list",
             None,
             key,
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }
 
 /// Reports components that do not tolerate a taint on one of their nodes, or on any node while a
 /// replica is Pending.
 pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };
-        let waits = workload
+        let has_pending = workload
             .pods
             .iter()
             .any(|pod| pod.node().is_none() && facts.replica_state(pod).0 == ReplicaState::Pending);
-        let choice = NodeConstraints::from_spec(spec);
+        let constraints = NodeConstraints::from_spec(spec);
         let mut taints: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for node in facts.snapshot.nodes.loaded() {
-            let holds = workload.pods.iter().any(|pod| pod.node() == Some(&node.metadata.name));
-            if !holds && !waits {
+            let runs_replica =
+                workload.pods.iter().any(|pod| pod.node() == Some(&node.metadata.name));
+            if !runs_replica && !has_pending {
                 continue;
             }
-            if let Some(taint) = scheduling::blocking_taint(facts.snapshot, node, &choice) {
+            if let Some(taint) = scheduling::blocking_taint(facts.snapshot, node, &constraints) {
                 let nodes = taints.entry(DisplayTaint(&taint).to_string()).or_default();
                 nodes.push(node.metadata.name.clone());
             }
@@ -72,7 +74,7 @@ pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             continue;
         }
         let names: Vec<String> = taints.keys().cloned().collect();
-        let mut item = at_risk_finding(
+        let mut finding = at_risk_finding(
             workload,
             Code::TaintNotTolerated,
             format!("{} does not tolerate {}", workload.key.name, join_names(&names)),
@@ -83,14 +85,15 @@ pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 .map(|(taint, nodes)| format!("{taint} on {}", join_names(nodes)))
                 .collect(),
         )
-        .with_consequence(if waits {
+        .with_consequence(if has_pending {
             "a Pending replica does not fit on these nodes".to_owned()
         } else {
             "a replica that leaves these nodes cannot return".to_owned()
         });
-        let key = workload
-            .values_key(facts, |home, id, _| Some(home.full_key(id.info().tolerations_key)));
-        item.remedy = new_remedy(
+        let key = workload.values_key(facts, |location, id, _| {
+            Some(location.full_key(id.info().tolerations_key))
+        });
+        finding.remedy = new_remedy(
             match key {
                 Some(key) => format!("add the taint to {key}, or remove it from the nodes"),
                 None => "tolerate the taint, or remove it from the nodes".to_owned(),
@@ -98,7 +101,7 @@ pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             None,
             None,
         );
-        found.push(item);
+        findings.push(finding);
     }
-    found
+    findings
 }

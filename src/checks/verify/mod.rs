@@ -99,8 +99,8 @@ impl Views {
         let placement = placement::assess(snapshot, install, request);
         let budgets = pdb::assess(snapshot, install, request);
         let leases = leases::assess_with_other_checks(snapshot, install, request);
-        let of_cluster = cluster_findings(facts, request);
-        let all = [&placement.findings, &budgets.findings, &leases.findings, &of_cluster];
+        let cluster_wide = cluster_findings(facts, request);
+        let all = [&placement.findings, &budgets.findings, &leases.findings, &cluster_wide];
         let mut seen = BTreeSet::new();
         let distinct = all.into_iter().flatten().filter(|it| seen.insert((it.code, &it.object)));
         let mut findings = Vec::from_iter(distinct.cloned());
@@ -137,7 +137,7 @@ pub fn assess(
     outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
     let gaps = [&placement.not_assessed, &budgets.not_assessed, &leases.not_assessed];
     let not_assessed: BTreeSet<_> = gaps.into_iter().flatten().cloned().collect();
-    let known = !not_assessed.iter().any(|gap| gap.affects_verdict);
+    let is_fully_read = !not_assessed.iter().any(|gap| gap.affects_verdict);
     let workloads = facts.workloads.iter().filter(|workload| workload.desired != Some(0));
     let mut by_object: BTreeMap<&ObjectRef, Vec<usize>> = BTreeMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -150,7 +150,7 @@ pub fn assess(
             BTreeSet::from_iter(objects.iter().filter_map(|it| by_object.get(it)).flatten());
         let related = Vec::from_iter(indexes.into_iter().map(|index| &findings[*index]));
         checks.extend(CHECKS.iter().filter_map(|(what, codes)| {
-            evaluate_check(&facts, workload, what, codes, &related, known)
+            evaluate_check(&facts, workload, what, codes, &related, is_fully_read)
         }));
     }
     if request.whole_cluster {
@@ -158,8 +158,8 @@ pub fn assess(
     }
     checks.extend(cluster_checks(snapshot, &findings));
     let (survives_any_node, survives) = match request.whole_cluster {
-        true => (None, survival::summarize_workloads(&placement, known)),
-        false => survival::summarize_install(&facts, &placement, known),
+        true => (None, survival::summarize_workloads(&placement, is_fully_read)),
+        false => survival::summarize_install(&facts, &placement, is_fully_read),
     };
     let parts = [&placement.header, &budgets.header, &leases.header];
     let open =
@@ -189,8 +189,8 @@ fn cluster_findings(facts: &ClusterFacts<'_>, request: &ViewOptions) -> Vec<Find
             .into_iter()
             .filter(|finding| is_in_checked_namespace(facts, finding)),
     );
-    let nothing = facts.install.is_none() && !serving::is_gpustack_present(facts.snapshot);
-    if nothing && facts.snapshot.deployments.all().is_ok() {
+    let is_absent = facts.install.is_none() && !serving::is_gpustack_present(facts.snapshot);
+    if is_absent && facts.snapshot.deployments.all().is_ok() {
         findings.push(install_not_found());
     }
     finalize_findings(findings, &BTreeSet::new(), &object_ref("Namespace", "", "default"), request)
@@ -238,24 +238,24 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<VerifyCheck>
     checks
 }
 
-/// Builds a checklist row from the worst matching finding. Without one, `shown` supplies either the
-/// evidence that the check passes or the reason why its result is unknown.
+/// Builds a checklist row from the worst matching finding. Without one, `fallback` supplies either
+/// the evidence that the check passes or the reason why its result is unknown.
 fn check_row<'f>(
     component: String,
     (what, codes): (&'static str, &[Code]),
-    shown: Result<String, String>,
+    fallback: Result<String, String>,
     findings: impl Iterator<Item = &'f Finding>,
 ) -> VerifyCheck {
-    let against = findings
+    let worst = findings
         .filter(|finding| codes.contains(&finding.code))
         .max_by_key(|finding| (finding.affects_verdict(), finding.severity));
-    let (state, evidence) = match (against, shown) {
+    let (state, evidence) = match (worst, fallback) {
         (Some(finding), Err(why)) if finding.accepted => ("unknown", why),
         (Some(finding), _) => (status_label(finding), finding.message.clone()),
-        (None, Ok(shown)) => ("ok", shown),
+        (None, Ok(evidence)) => ("ok", evidence),
         (None, Err(why)) => ("unknown", why),
     };
-    VerifyCheck { component, what, state, evidence, code: against.map(|finding| finding.code) }
+    VerifyCheck { component, what, state, evidence, code: worst.map(|finding| finding.code) }
 }
 
 fn status_label(finding: &Finding) -> &'static str {
@@ -265,34 +265,34 @@ fn status_label(finding: &Finding) -> &'static str {
 /// Condenses the checklist for many workloads: keeps each failure, and collapses the passed and
 /// unknown rows of each check into counts.
 fn condense_checks(checks: Vec<VerifyCheck>) -> Vec<VerifyCheck> {
-    let (mut short, others): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
+    let (mut condensed, others): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
         checks.into_iter().partition(|check| check.state == "fail");
-    let (good, open): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
+    let (ok, unknown): (Vec<VerifyCheck>, Vec<VerifyCheck>) =
         others.into_iter().partition(|check| check.state == "ok");
     for (what, _) in CHECKS {
-        let mut open = open.iter().filter(|check| check.what == *what);
-        if let Some(first) = open.next() {
-            short.push(VerifyCheck {
-                component: pluralize(open.count() + 1, "workload"),
+        let mut unknown = unknown.iter().filter(|check| check.what == *what);
+        if let Some(first) = unknown.next() {
+            condensed.push(VerifyCheck {
+                component: pluralize(unknown.count() + 1, "workload"),
                 ..first.clone()
             });
         }
     }
     for (what, _) in CHECKS {
         let (passed, noted): (Vec<&VerifyCheck>, Vec<&VerifyCheck>) =
-            good.iter().filter(|check| check.what == *what).partition(|check| check.passed());
+            ok.iter().filter(|check| check.what == *what).partition(|check| check.passed());
         for alike in [noted, passed] {
             let Some(first) = alike.first() else { continue };
             let evidence =
                 if first.passed() { "no problem found" } else { &first.evidence }.to_owned();
-            short.push(VerifyCheck {
+            condensed.push(VerifyCheck {
                 component: pluralize(alike.len(), "workload"),
                 evidence,
                 ..(*first).clone()
             });
         }
     }
-    short
+    condensed
 }
 
 /// Evaluates one check for a workload. Returns `None` if the check does not apply.
@@ -302,7 +302,7 @@ fn evaluate_check(
     what: &'static str,
     codes: &[Code],
     findings: &[&Finding],
-    known: bool,
+    is_fully_read: bool,
 ) -> Option<VerifyCheck> {
     let several = workload.desired.map_or(workload.pods.len() > 1, |desired| desired != 1);
     let applies = match codes[0] {
@@ -329,7 +329,7 @@ fn evaluate_check(
         true => format!("{}/{}", workload.key.namespace, workload.key.name),
         false => workload.key.name.clone(),
     };
-    let shown = match known {
+    let fallback = match is_fully_read {
         // A check with nothing to inspect is unknown, not passed.
         true if codes[0] == Code::ReplicasShareNode
             && !workload.pods.iter().any(|pod| facts.is_ready(pod)) =>
@@ -345,7 +345,7 @@ fn evaluate_check(
         false => Err("not all of it was read".to_owned()),
     };
     let check =
-        applies.then(|| check_row(component, (what, codes), shown, findings.iter().copied()));
+        applies.then(|| check_row(component, (what, codes), fallback, findings.iter().copied()));
     check.filter(|check| !check.passed() || !is_waived(facts, workload, codes[0]))
 }
 
@@ -354,8 +354,8 @@ fn evaluate_check(
 fn is_waived(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code) -> bool {
     match code {
         Code::StrategyRecreate => rollout::may_stop_all_replicas(workload),
-        Code::PdbMissing => facts.budgets().protecting(workload).any(|review| {
-            matches!(review.best_case, BestCase::Allows(most) if most > 1 && Some(most) >= workload.desired)
+        Code::PdbMissing => facts.budgets().protecting(workload).any(|analysis| {
+            matches!(analysis.best_case, BestCase::Allows(most) if most > 1 && Some(most) >= workload.desired)
         }),
         _ => false,
     }
@@ -364,9 +364,10 @@ fn is_waived(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code)
 /// Returns the workload, and its PDBs, Leases and Services.
 fn related_objects(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Vec<ObjectRef> {
     let key = &workload.key;
-    let budgets = facts.budgets().protecting(workload).map(|review| &review.budget.metadata.name);
+    let budgets =
+        facts.budgets().protecting(workload).map(|analysis| &analysis.budget.metadata.name);
     let leases = workload.elections.iter().map(|election| &election.rule);
-    let services = workload.extensions.iter().map(|called| facts.extensions[*called].0.service);
+    let services = workload.extensions.iter().map(|index| facts.extensions[*index].0.service);
     std::iter::once(object_ref(&key.kind, &key.namespace, &key.name))
         .chain(budgets.map(|name| object_ref("PodDisruptionBudget", &key.namespace, name)))
         .chain(leases.map(|rule| object_ref("Lease", &rule.namespace, &rule.lease)))
@@ -388,7 +389,7 @@ fn passing_evidence(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code
             let budgets: Vec<String> = facts
                 .budgets()
                 .protecting(workload)
-                .map(|review| review.budget.metadata.name.clone())
+                .map(|analysis| analysis.budget.metadata.name.clone())
                 .collect();
             match budgets.is_empty() {
                 true => "one replica needs none".to_owned(),

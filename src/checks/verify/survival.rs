@@ -7,28 +7,30 @@ use crate::document::placement::{ComponentPlacement, LossOfNode, PlacementStatus
 use crate::gpustack::components::ComponentId;
 
 /// Summarizes which workloads fail with a single node, when the whole cluster is checked.
-pub(super) fn summarize_workloads(placement: &PlacementStatus, known: bool) -> String {
-    if !known {
+pub(super) fn summarize_workloads(placement: &PlacementStatus, is_fully_read: bool) -> String {
+    if !is_fully_read {
         return "Cannot tell which workloads fail with a node".to_owned();
     }
-    let none = placement.components.iter().filter(|component| component.ready == 0).count();
+    let without_ready =
+        placement.components.iter().filter(|component| component.ready == 0).count();
     if placement.components.is_empty() {
         return "No Deployment or StatefulSet was found".to_owned();
     }
-    if none == placement.components.len() {
+    if without_ready == placement.components.len() {
         return "No workload has a Ready replica".to_owned();
     }
-    let ends =
+    let fails_with_one_node =
         |component: &&ComponentPlacement| component.loss_of_node.iter().any(|loss| loss.left == 0);
-    let alone: Vec<&ComponentPlacement> = placement.components.iter().filter(ends).collect();
-    let names: Vec<String> = alone
+    let on_one_node: Vec<&ComponentPlacement> =
+        placement.components.iter().filter(fails_with_one_node).collect();
+    let names: Vec<String> = on_one_node
         .iter()
         .map(|component| format!("{}/{}", component.namespace, component.name))
         .collect();
     let all = pluralize(placement.components.len(), "workload");
-    let single = alone.iter().all(|component| component.desired == Some(1));
-    let summary = match alone.len() {
-        0 if none > 0 => {
+    let single = on_one_node.iter().all(|component| component.desired == Some(1));
+    let summary = match on_one_node.len() {
+        0 if without_ready > 0 => {
             "Each workload with a Ready replica keeps one when any one node fails".to_owned()
         }
         0 => "Every workload keeps a Ready replica when any one node fails".to_owned(),
@@ -42,8 +44,12 @@ pub(super) fn summarize_workloads(placement: &PlacementStatus, known: bool) -> S
             )
         }
     };
-    let outages = alone.iter().filter_map(|component| component.fatal_loss()?.outage);
-    match (alone.len(), outages.clone().next(), outages.filter(|outage| outage.lasts()).count()) {
+    let outages = on_one_node.iter().filter_map(|component| component.fatal_loss()?.outage);
+    match (
+        on_one_node.len(),
+        outages.clone().next(),
+        outages.filter(|outage| outage.lasts()).count(),
+    ) {
         (1, Some(outage), _) => format!("{summary}. It would be down {}", outage.describe()),
         (.., 0) => summary,
         (.., lasting) => format!("{summary}. At least {lasting} of them may stay down"),
@@ -55,9 +61,9 @@ pub(super) fn summarize_workloads(placement: &PlacementStatus, known: bool) -> S
 pub(super) fn summarize_install(
     facts: &ClusterFacts<'_>,
     placement: &PlacementStatus,
-    known: bool,
+    is_fully_read: bool,
 ) -> (Option<bool>, String) {
-    if !known {
+    if !is_fully_read {
         return (
             None,
             "Cannot tell whether this installation survives the loss of a node".to_owned(),
