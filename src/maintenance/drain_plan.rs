@@ -49,81 +49,83 @@ use crate::checks::drain::sequence::{DrainSequence, FindingCollector, Successors
 /// Maximum number of nodes for which `minimize_moves` refines the order.
 const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
-/// Plans the drains, taking at most `most` nodes out of service at a time. `advice` limits the
-/// search for restarts and extra replicas that avoid a step's outages.
+/// Plans the drains, taking at most `max_nodes` nodes out of service at a time. `step_planner`
+/// limits the search for restarts and extra replicas that avoid a step's outages.
 pub fn assess(
     snapshot: &Snapshot,
     request: &DrainRequest,
-    most: usize,
-    mut advice: StepPlanner,
+    max_nodes: usize,
+    mut step_planner: StepPlanner,
 ) -> DrainPlan {
     let clusters = Arena::new();
-    let now = Baseline::new(snapshot);
+    let baseline = Baseline::new(snapshot);
     let mut planner = Planner {
         request: DrainRequest { nodes: Vec::new(), ..request.clone() },
         installations: find_installations(snapshot, request),
         // With one or two members, losing any of them breaks etcd quorum, whatever the order.
-        etcd_tolerates_loss: now
+        etcd_tolerates_loss: baseline
             .control_plane
             .as_ref()
             .as_ref()
             .is_ok_and(|plane| plane.voters.len() > 2),
-        sequence: DrainSequence::new(now, &clusters),
+        sequence: DrainSequence::new(baseline, &clusters),
         conflicts: BTreeSet::new(),
     };
-    let mut left = planning_order(snapshot, request);
-    let members: Vec<String> = left
+    let mut remaining = planning_order(snapshot, request);
+    let control_plane_nodes: Vec<String> = remaining
         .iter()
         .filter(|node| control_plane::looks_like_control_plane(snapshot, node))
         .cloned()
         .collect();
-    if members.len() > 1 {
+    if control_plane_nodes.len() > 1 {
         planner.conflicts.insert(NodeConflict {
-            nodes: members,
+            nodes: control_plane_nodes,
             why: "they run the control plane (API server and etcd)".to_owned(),
         });
     }
     let mut steps: Vec<PlanStep> = Vec::new();
-    let mut tally = FindingCollector::default();
+    let mut collector = FindingCollector::default();
     let mut blocked: Vec<(String, DrainPreflight)> = Vec::new();
     loop {
         // Each pass retries the nodes that were blocked in the previous one.
-        let mut tried: Vec<(String, DrainPreflight)> = Vec::new();
-        let before = steps.len();
-        while !left.is_empty() {
-            let node = left.remove(0);
-            let (alone, after) = planner.evaluate_with_successors(std::slice::from_ref(&node));
-            if !can_drain(&alone) {
-                tried.push((node, alone));
+        let mut deferred: Vec<(String, DrainPreflight)> = Vec::new();
+        let steps_before = steps.len();
+        while !remaining.is_empty() {
+            let node = remaining.remove(0);
+            let (single, successors) =
+                planner.evaluate_with_successors(std::slice::from_ref(&node));
+            if !can_drain(&single) {
+                deferred.push((node, single));
                 continue;
             }
-            let (nodes, together, after) = planner.grow_batch(node, alone, after, &mut left, most);
-            record_findings(&mut tally, &together);
-            let plan = advice.find_plan(
-                &together,
+            let (nodes, combined, successors) =
+                planner.grow_batch(node, single, successors, &mut remaining, max_nodes);
+            record_findings(&mut collector, &combined);
+            let plan = step_planner.find_plan(
+                &combined,
                 planner.sequence.current_state().snapshot(),
                 &planner.installations,
                 request,
             );
-            steps.push(planner.build_step(steps.len() + 1, nodes, &together, plan));
-            planner.sequence = planner.sequence.advance(after);
+            steps.push(planner.build_step(steps.len() + 1, nodes, &combined, plan));
+            planner.sequence = planner.sequence.advance(successors);
         }
-        if tried.is_empty() || steps.len() == before {
-            blocked.extend(tried);
+        if deferred.is_empty() || steps.len() == steps_before {
+            blocked.extend(deferred);
             break;
         }
-        left = tried.into_iter().map(|(node, _)| node).collect();
+        remaining = deferred.into_iter().map(|(node, _)| node).collect();
     }
     planner.sequence = DrainSequence::new(Baseline::new(snapshot), &clusters);
     planner.record_conflicts(&steps);
-    blocked.iter().for_each(|(_, document)| record_findings(&mut tally, document));
-    let turns: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
-    let worst = steps
+    blocked.iter().for_each(|(_, document)| record_findings(&mut collector, document));
+    let step_nodes: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
+    let verdicts = steps
         .iter()
         .map(|step| step.verdict)
         .chain(blocked.iter().map(|(_, document)| document.verdict));
-    let verdict = worst.max().unwrap_or(Verdict::Safe);
-    let provided = tally.conditional_result(verdict);
+    let verdict = verdicts.max().unwrap_or(Verdict::Safe);
+    let provided = collector.conditional_result(verdict);
     DrainPlan {
         header: Header {
             provided,
@@ -132,8 +134,10 @@ pub fn assess(
         verdict,
         flags: request.flag_args.clone(),
         kubectl: request.kubectl.prefix(),
-        leader_moves: UpperBound { at_most: leader_moves(&all_election_nodes(snapshot), &turns) },
-        pod_moves: pod_moves(snapshot, request, &turns),
+        leader_moves: UpperBound {
+            at_most: leader_moves(&all_election_nodes(snapshot), &step_nodes),
+        },
+        pod_moves: pod_moves(snapshot, request, &step_nodes),
         baseline: node_baselines(snapshot, &request.nodes),
         never_together: planner.conflicts.into_iter().collect(),
         blocked: blocked
@@ -142,15 +146,16 @@ pub fn assess(
             .collect(),
         estimate: window::total(steps.iter().map(|step| step.estimate)),
         steps,
-        findings: tally.take_findings(),
-        not_assessed: tally.not_assessed(),
+        findings: collector.take_findings(),
+        not_assessed: collector.not_assessed(),
         other_drainers: Vec::new(),
     }
 }
 
-fn record_findings(tally: &mut FindingCollector, document: &DrainPreflight) {
-    tally.add_findings(document.findings.iter().filter(|it| it.severity > Severity::Info).cloned());
-    tally.add_unknowns(document);
+fn record_findings(collector: &mut FindingCollector, document: &DrainPreflight) {
+    collector
+        .add_findings(document.findings.iter().filter(|it| it.severity > Severity::Info).cloned());
+    collector.add_unknowns(document);
 }
 
 /// Maximum number of nodes for which all pairs are checked for conflicts, including pairs that the
@@ -180,11 +185,11 @@ impl Planner<'_> {
         self.evaluate(nodes, 0).0
     }
 
-    fn evaluate(&self, nodes: &[String], futures: usize) -> (DrainPreflight, Successors) {
+    fn evaluate(&self, nodes: &[String], max_successors: usize) -> (DrainPreflight, Successors) {
         let request = DrainRequest { nodes: nodes.to_vec(), ..self.request.clone() };
-        let wanted = EvaluationOptions { max_successors: futures, brief: true, quick: false };
-        let (mut document, _, after) =
-            self.sequence.simulate_drain(&self.installations, &request, wanted);
+        let options = EvaluationOptions { max_successors, brief: true, quick: false };
+        let (mut document, _, successors) =
+            self.sequence.simulate_drain(&self.installations, &request, options);
         drop_commands_for_moved_pods(&mut document, self.sequence.current_state().snapshot());
         // A drained node is usually rebooted, so count a quorum loss that the reboot would cause.
         let lost =
@@ -204,7 +209,7 @@ impl Planner<'_> {
             document.findings.extend(models);
             document.verdict = Verdict::from_findings(&document.findings);
         }
-        (document, after)
+        (document, successors)
     }
 
     fn build_step(
@@ -215,17 +220,17 @@ impl Planner<'_> {
         plan: Option<Plan>,
     ) -> PlanStep {
         let kubectl = &self.request.kubectl;
-        let back =
+        let recovering =
             document.losses.iter().filter(|loss| loss.after.least < loss.after_uncordon.most);
-        let wait_for = back.map(|loss| AwaitedWorkload {
+        let wait_for = recovering.map(|loss| AwaitedWorkload {
             object: object_ref(&loss.kind, &loss.namespace, &loss.name),
             ready: loss.after_uncordon.most,
         });
         let uncordon = kubectl
             .command_line(std::iter::once("uncordon").chain(nodes.iter().map(String::as_str)));
-        let ends_api = [Code::EtcdQuorumLost, Code::LastControlPlaneNode];
+        let api_outage_codes = [Code::EtcdQuorumLost, Code::LastControlPlaneNode];
         let mut reboot = document.reboot.findings.iter();
-        let ended = |row: &EvictionRow| {
+        let is_finished = |row: &EvictionRow| {
             row.find_pod(self.sequence.current_state().snapshot()).is_some_and(Pod::is_finished)
         };
         PlanStep {
@@ -235,7 +240,7 @@ impl Planner<'_> {
             may_block: document.drain.outcome.may_block(document.drain.certainty),
             estimate: window::step(document, self.sequence.current_state()),
             evictions: document.possibly_removed_pods().count(),
-            moves: document.possibly_removed_pods().filter(|row| !ended(row)).count(),
+            moves: document.possibly_removed_pods().filter(|row| !is_finished(row)).count(),
             pending_pods: document.after.pending_pods,
             leaders: document.leaders.iter().map(|leader| leader.lease.clone()).collect(),
             down: document
@@ -247,7 +252,7 @@ impl Planner<'_> {
             wait_for: wait_for.collect(),
             models: document.models.iter().map(|row| row.model.clone()).collect(),
             model_loads: document.models.iter().map(|row| row.loads).sum(),
-            api_away: reboot.any(|finding| ends_api.contains(&finding.code)),
+            api_away: reboot.any(|finding| api_outage_codes.contains(&finding.code)),
             checks_etcd_members: self.etcd_tolerates_loss
                 && nodes.iter().any(|node| self.is_control_plane(node)),
             commands: vec![document.drain_command.clone(), uncordon],
@@ -273,7 +278,7 @@ impl Planner<'_> {
         if nodes.len() > MAX_NODES_FOR_ALL_PAIRS {
             return;
         }
-        let alone: Vec<DrainPreflight> =
+        let singles: Vec<DrainPreflight> =
             nodes.iter().map(|node| self.preflight(std::slice::from_ref(*node))).collect();
         for (second, node) in nodes.iter().enumerate() {
             for first in 0..second {
@@ -281,15 +286,16 @@ impl Planner<'_> {
                 let known = self
                     .conflicts
                     .iter()
-                    .any(|apart| pair.iter().all(|node| apart.nodes.contains(node)));
-                let one_step =
+                    .any(|conflict| pair.iter().all(|node| conflict.nodes.contains(node)));
+                let same_step =
                     steps.iter().any(|step| pair.iter().all(|node| step.nodes.contains(node)));
-                if known || one_step || !can_drain(&alone[first]) || !can_drain(&alone[second]) {
+                if known || same_step || !can_drain(&singles[first]) || !can_drain(&singles[second])
+                {
                     continue;
                 }
-                let together = self.preflight(&pair);
+                let combined = self.preflight(&pair);
                 if let Some(why) =
-                    combined_drain_problem(&together, &[&alone[first], &alone[second]])
+                    combined_drain_problem(&combined, &[&singles[first], &singles[second]])
                 {
                     self.conflicts.insert(NodeConflict { nodes: pair, why });
                 }
@@ -297,39 +303,39 @@ impl Planner<'_> {
         }
     }
 
-    /// Builds a step that starts with `first`. Moves nodes from `left` into the step if draining
-    /// them together is no worse than draining them separately.
+    /// Builds a step that starts with `first`. Moves nodes from `remaining` into the step if
+    /// draining them together is no worse than draining them separately.
     fn grow_batch(
         &mut self,
         first: String,
         mut document: DrainPreflight,
-        mut after: Successors,
-        left: &mut Vec<String>,
-        most: usize,
+        mut successors: Successors,
+        remaining: &mut Vec<String>,
+        max_nodes: usize,
     ) -> (Vec<String>, DrainPreflight, Successors) {
         let mut step = vec![first];
-        let mut place = 0;
-        while step.len() < most && place < left.len() {
-            let node = left[place].clone();
-            place += 1;
+        let mut index = 0;
+        while step.len() < max_nodes && index < remaining.len() {
+            let node = remaining[index].clone();
+            index += 1;
             if self.is_control_plane(&node) && step.iter().any(|it| self.is_control_plane(it)) {
                 continue;
             }
-            let alone = self.preflight(std::slice::from_ref(&node));
-            if !can_drain(&alone) {
+            let single = self.preflight(std::slice::from_ref(&node));
+            if !can_drain(&single) {
                 continue;
             }
             let nodes = [step.as_slice(), std::slice::from_ref(&node)].concat();
-            let (together, next) = self.evaluate_with_successors(&nodes);
-            if let Some(why) = combined_drain_problem(&together, &[&document, &alone]) {
+            let (combined, next) = self.evaluate_with_successors(&nodes);
+            if let Some(why) = combined_drain_problem(&combined, &[&document, &single]) {
                 self.conflicts.insert(NodeConflict { nodes, why });
                 continue;
             }
-            place -= 1;
-            left.remove(place);
-            (step, document, after) = (nodes, together, next);
+            index -= 1;
+            remaining.remove(index);
+            (step, document, successors) = (nodes, combined, next);
         }
-        (step, document, after)
+        (step, document, successors)
     }
 
     fn is_control_plane(&self, node: &str) -> bool {
@@ -352,19 +358,22 @@ fn can_drain(document: &DrainPreflight) -> bool {
 }
 
 /// Describes a problem that the combined drain causes and none of the separate drains does.
-fn combined_drain_problem(together: &DrainPreflight, alone: &[&DrainPreflight]) -> Option<String> {
-    let known = |finding: &Finding| alone.iter().any(|document| has_finding(document, finding));
-    let mut findings = together.findings.iter();
-    if let Some(more) =
+fn combined_drain_problem(
+    combined: &DrainPreflight,
+    separate: &[&DrainPreflight],
+) -> Option<String> {
+    let known = |finding: &Finding| separate.iter().any(|document| has_finding(document, finding));
+    let mut findings = combined.findings.iter();
+    if let Some(new_finding) =
         findings.find(|finding| finding.severity > Severity::Info && !known(finding))
     {
-        return Some(more.message.clone());
+        return Some(new_finding.message.clone());
     }
     // This outage may last only seconds, or as long as a model takes to load.
     let emptied = |loss: &&WorkloadLoss| {
-        loss.lowest == 0 && !alone.iter().any(|document| leaves_no_ready_pod(document, loss))
+        loss.lowest == 0 && !separate.iter().any(|document| leaves_no_ready_pod(document, loss))
     };
-    let loss = together.losses.iter().find(emptied)?;
+    let loss = combined.losses.iter().find(emptied)?;
     Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
 }
 
@@ -386,15 +395,15 @@ fn leaves_no_ready_pod(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
 
 /// Returns the nodes in the order in which the planner tries them.
 fn planning_order(snapshot: &Snapshot, request: &DrainRequest) -> Vec<String> {
-    let mut leading: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut leaders_per_node: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, holder) in lease_holders(snapshot) {
-        *leading.entry(holder.node().unwrap_or_default()).or_default() += 1;
+        *leaders_per_node.entry(holder.node().unwrap_or_default()).or_default() += 1;
     }
     let mut nodes = request.nodes.clone();
     nodes.sort_by_cached_key(|name| {
         let pods = count_removed_pods(snapshot, request, name);
-        let led = leading.get(name.as_str()).copied().unwrap_or(0);
-        (node_rank(snapshot, name), led, pods, name.clone())
+        let leaders = leaders_per_node.get(name.as_str()).copied().unwrap_or(0);
+        (node_rank(snapshot, name), leaders, pods, name.clone())
     });
     match nodes.len() <= MAX_NODES_TO_OPTIMIZE {
         true => minimize_moves(snapshot, request, nodes),
@@ -457,11 +466,11 @@ fn node_rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
 
 /// Counts the unfinished pods that a drain of the node removes.
 fn count_removed_pods(snapshot: &Snapshot, request: &DrainRequest, node: &str) -> usize {
-    let goes = |pod: &&Pod| {
+    let is_removed = |pod: &&Pod| {
         drain::filter_pod(snapshot, pod, &request.flags, snapshot.observed_at)
             == FilterResult::Remove
     };
-    snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()).filter(goes).count()
+    snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()).filter(is_removed).count()
 }
 
 /// Returns the name and holder of each Lease that is held by a pod.
@@ -473,8 +482,8 @@ fn lease_holders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
         .filter(|lease| lease.metadata.namespace != "kube-node-lease");
     leases
         .filter_map(|lease| {
-            let same = |pod: &Pod| may_hold_lease(lease, pod);
-            let holder = leases::resolve_holder(snapshot, lease, HolderFormat::Unknown, &same);
+            let may_hold = |pod: &Pod| may_hold_lease(lease, pod);
+            let holder = leases::resolve_holder(snapshot, lease, HolderFormat::Unknown, &may_hold);
             Some((lease.metadata.name.as_str(), holder.pod()?))
         })
         .collect()
@@ -509,17 +518,18 @@ fn election_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
 /// time it lands on a node that is drained later.
 fn leader_moves(elections: &[ElectionNodes], steps: &[&[String]]) -> usize {
     let steps = steps.iter().enumerate();
-    let turns: HashMap<&String, usize> =
-        steps.flat_map(|(turn, nodes)| nodes.iter().map(move |node| (node, turn))).collect();
-    elections.iter().filter_map(|election| moves_of_leader(election, &turns)).sum()
+    let step_of_node: HashMap<&String, usize> =
+        steps.flat_map(|(step, nodes)| nodes.iter().map(move |node| (node, step))).collect();
+    elections.iter().filter_map(|election| moves_of_leader(election, &step_of_node)).sum()
 }
 
 fn moves_of_leader(
     (leader, candidates): &ElectionNodes,
-    turns: &HashMap<&String, usize>,
+    step_of_node: &HashMap<&String, usize>,
 ) -> Option<usize> {
-    let first = turns.get(leader)?;
-    let later = candidates.iter().filter_map(|node| turns.get(node)).filter(|turn| *turn >= first);
+    let first = step_of_node.get(leader)?;
+    let later =
+        candidates.iter().filter_map(|node| step_of_node.get(node)).filter(|step| *step >= first);
     Some(later.collect::<BTreeSet<_>>().len())
 }
 
@@ -536,8 +546,8 @@ fn pod_moves(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -
 }
 
 fn node_baselines(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
-    let found = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
-    found
+    let existing = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
+    existing
         .map(|node| NodeBaseline {
             node: node.metadata.name.clone(),
             boot_id: node.status.node_info.boot_id.clone(),
@@ -550,12 +560,12 @@ fn node_baselines(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
 }
 
 /// Removes the commands that name a simulated replacement, because the real one gets another name.
-fn drop_commands_for_moved_pods(document: &mut DrainPreflight, now: &Snapshot) {
+fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapshot) {
     for finding in &mut document.findings {
         let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
         let actions = remedy.command.iter().flat_map(Script::actions);
         let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
-        if arguments.iter().any(|argument| is_replacement(now, namespace, argument)) {
+        if arguments.iter().any(|argument| is_replacement(snapshot, namespace, argument)) {
             remedy.command = None;
             remedy.text = remedy.standalone_text().to_owned();
         }
@@ -575,22 +585,23 @@ fn is_replacement(snapshot: &Snapshot, namespace: Option<&str>, argument: &str) 
 }
 
 fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
-    let ends = |finding: &&Finding| {
+    let is_unsafe = |finding: &&Finding| {
         finding.severity == Severity::Unsafe && finding.code != Code::NotAssessed
     };
     let mut findings = document.findings.iter();
-    let told = findings.clone().find(|finding| finding.message == document.drain.why);
-    let cause = told.or_else(|| findings.find(ends)).or(document.deciding_finding());
+    let reported = findings.clone().find(|finding| finding.message == document.drain.why);
+    let cause = reported.or_else(|| findings.find(is_unsafe)).or(document.deciding_finding());
     // If the drain itself finishes, the node is blocked by the state it leaves the cluster in.
     let why = match (document.drain.outcome, cause) {
         (DrainOutcome::Finishes, Some(cause)) => cause.message.clone(),
         _ => document.drain.why.clone(),
     };
-    let stops = document
+    let blockers = document
         .findings
         .iter()
-        .filter(|finding| ends(finding) && BLOCKING_CODES.contains(&finding.code));
-    let others = stops.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
+        .filter(|finding| is_unsafe(finding) && BLOCKING_CODES.contains(&finding.code));
+    let others =
+        blockers.filter(|finding| cause.is_none_or(|cause| cause.object != finding.object));
     BlockedNode {
         node,
         other_blockers: others

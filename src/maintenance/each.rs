@@ -18,18 +18,18 @@ use crate::checks::drain::preflight::{self, DrainRequest};
 /// Evaluates the drain of each node on its own. Each row agrees with `drain-preflight NODE`.
 pub fn assess(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> PerNodePreflights {
-    let install = found.single();
+    let install = installations.single();
     // The drains are independent, so split the nodes across the available CPUs.
     let processors = thread::available_parallelism().map_or(1, usize::from);
-    let part = request.nodes.len().div_ceil(processors).max(1);
+    let chunk_size = request.nodes.len().div_ceil(processors).max(1);
     let documents = thread::scope(|scope| {
         let workers: Vec<_> = request
             .nodes
-            .chunks(part)
-            .map(|names| scope.spawn(|| evaluate_nodes(snapshot, found, request, names)))
+            .chunks(chunk_size)
+            .map(|names| scope.spawn(|| evaluate_nodes(snapshot, installations, request, names)))
             .collect();
         let parts = workers
             .into_iter()
@@ -37,20 +37,20 @@ pub fn assess(
         parts.flatten().collect::<Vec<_>>()
     });
     let (mut nodes, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
-    for (node, of_node, gaps) in documents {
+    for (node, node_findings, gaps) in documents {
         nodes.push(node);
-        findings.extend(of_node);
+        findings.extend(node_findings);
         not_assessed.extend(gaps);
     }
-    let lost = |row: &NodePreflight| {
+    let impact = |row: &NodePreflight| {
         (row.harm, row.gone.len(), row.pending_pods.most, row.away, row.evicted)
     };
     nodes.sort_by(|a, b| {
-        (b.verdict, b.outcome, b.certainty, lost(b), &a.node).cmp(&(
+        (b.verdict, b.outcome, b.certainty, impact(b), &a.node).cmp(&(
             a.verdict,
             a.outcome,
             a.certainty,
-            lost(a),
+            impact(a),
             &b.node,
         ))
     });
@@ -76,27 +76,27 @@ pub fn assess(
 /// Returns each node's summary row, its findings and the checks that were not assessed.
 fn evaluate_nodes(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
     names: &[String],
 ) -> Vec<(NodePreflight, Vec<Finding>, Vec<NotAssessed>)> {
-    let before = Baseline::new(snapshot);
-    let mut alone = request.clone();
+    let baseline = Baseline::new(snapshot);
+    let mut node_request = request.clone();
     let documents = names.iter().map(|node| {
-        alone.nodes = vec![node.clone()];
-        let judged = preflight::summarize_drain(&before, found, &alone);
+        node_request.nodes = vec![node.clone()];
+        let summary = preflight::summarize_drain(&baseline, installations, &node_request);
         let row = NodePreflight::new(
             node,
-            &judged.findings,
-            &judged.drain,
-            judged.removed_pods,
-            &judged.losses,
-            judged.pending_pods,
+            &summary.findings,
+            &summary.drain,
+            summary.removed_pods,
+            &summary.losses,
+            summary.pending_pods,
         );
         (
-            NodePreflight { provided: judged.provided, ..row },
-            findings_for_summary(node, judged.findings).collect::<Vec<_>>(),
-            judged.not_assessed,
+            NodePreflight { provided: summary.provided, ..row },
+            findings_for_summary(node, summary.findings).collect::<Vec<_>>(),
+            summary.not_assessed,
         )
     });
     documents.collect::<Vec<_>>()

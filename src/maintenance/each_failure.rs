@@ -110,9 +110,9 @@ fn assess_chunk(
     domains: &[FailureDomain],
     request: &FailureOptions<'_>,
 ) -> Vec<NodeFailure> {
-    let before = Baseline::new(snapshot);
+    let baseline = Baseline::new(snapshot);
     let documents = domains.iter().map(|domain| {
-        let mut document = failure::assess(&before, &domain.nodes, request);
+        let mut document = failure::assess(&baseline, &domain.nodes, request);
         document.workloads.retain(|row| {
             row.goes_down()
                 || row.recovery != Recovery::Automatic && row.cause != RecoveryCause::DaemonSet

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 
 use crate::catalog::drainers::{self, Drainer, NodeHold, TimeoutAction};
 use crate::checks::failure::current;
-use crate::checks::results::{ViewOptions as Asked, build_header, sort_findings};
+use crate::checks::results::{ViewOptions, build_header, sort_findings};
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::{Node, Pod};
 use crate::cluster::snapshot::Snapshot;
@@ -51,13 +51,13 @@ pub fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Reports the pods left on each node from `held_nodes`, and why they cannot be evicted. The `ways`
-/// callback adds remediation plans to the result of a stuck drain.
+/// Reports the pods left on each node from `held_nodes`, and why they cannot be evicted. The
+/// `attach_plans` callback adds remediation plans to the result of a stuck drain.
 pub fn assess(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
-    asked: &Asked,
-    ways: impl Fn(&mut DrainPreflight, &DrainRequest),
+    installations: &Installations<'_>,
+    options: &ViewOptions,
+    attach_plans: impl Fn(&mut DrainPreflight, &DrainRequest),
 ) -> StuckNodes {
     let mut nodes = Vec::new();
     let mut assumed = Vec::new();
@@ -66,10 +66,11 @@ pub fn assess(
     let mut provided: Vec<ConditionalResult> = Vec::new();
     for node in snapshot.nodes.loaded() {
         let Some(hold) = drainers::current_hold(snapshot, node) else { continue };
-        let request = drain_request(snapshot, node, &hold, asked);
-        let mut drain = preflight::assess(snapshot, found, &request);
+        let request = drain_request(snapshot, node, &hold, options);
+        let mut drain = preflight::assess(snapshot, installations, &request);
         let state = held_state(snapshot, node, &hold, &drain);
-        let known = nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
+        let stuck_count =
+            nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
         let drainer = hold.drainer_name.and_then(drainers::find_by_name);
         assumed.extend(drainer.and_then(|by| {
             drainers::with_configured_timeout(by, snapshot, &request.nodes).assumed()
@@ -78,10 +79,10 @@ pub fn assess(
         if let Some(by) = refusing.filter(|_| drain.drain.outcome == DrainOutcome::Refused) {
             // The search would add flags of kubectl, which this drainer does not take.
             drain.findings.iter_mut().for_each(|finding| by.advise_on_refusal(finding));
-        } else if state == HeldState::Stuck && known < MAX_SEARCHED_NODES {
-            ways(&mut drain, &request);
-            drain.ways.extend(delete_awaited_plan(snapshot, found, &request, &drain));
-            strip_cordons(&mut drain, &hold, asked);
+        } else if state == HeldState::Stuck && stuck_count < MAX_SEARCHED_NODES {
+            attach_plans(&mut drain, &request);
+            drain.ways.extend(delete_awaited_plan(snapshot, installations, &request, &drain));
+            strip_cordons(&mut drain, &hold, options);
         }
         if drain.drain.outcome == DrainOutcome::Unknown {
             not_assessed.extend(drain.not_assessed.iter().cloned());
@@ -92,16 +93,16 @@ pub fn assess(
         }
         findings.extend(blocking_findings(&drain).cloned());
         findings.extend(
-            (state == HeldState::Forgotten).then(|| forgotten_node_finding(node, &hold, asked)),
+            (state == HeldState::Forgotten).then(|| forgotten_node_finding(node, &hold, options)),
         );
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
-    let failed_nodes = failed_nodes(snapshot, &nodes, asked);
+    let failed_nodes = failed_nodes(snapshot, &nodes, options);
     findings.extend(
         failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
     );
     for finding in &mut findings {
-        finding.accepted = asked.accept.iter().any(|accepted| accepted.matches(finding));
+        finding.accepted = options.accept.iter().any(|accepted| accepted.matches(finding));
     }
     sort_findings(&mut findings);
     findings.dedup();
@@ -109,7 +110,7 @@ pub fn assess(
     let verdict = Verdict::from_findings(&findings);
     let provided =
         ConditionalResult::combine(provided.iter()).filter(|_| verdict == Verdict::Unknown);
-    let mut header = build_header("StuckNodes", snapshot, found.single());
+    let mut header = build_header("StuckNodes", snapshot, installations.single());
     assumed.sort_by(|one, other| one.what.cmp(&other.what));
     assumed.dedup();
     header.assumed.extend(assumed);
@@ -125,28 +126,32 @@ pub fn assess(
 
 /// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,
 /// the plans for that drain apply instead.
-fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], asked: &Asked) -> Vec<FailedNode> {
-    let before = LazyCell::new(|| Baseline::new(snapshot));
+fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], options: &ViewOptions) -> Vec<FailedNode> {
+    let baseline = LazyCell::new(|| Baseline::new(snapshot));
     let failed = snapshot.nodes.loaded().iter().filter(|node| current::has_failed(node));
     let names = failed.map(|node| &node.metadata.name);
     let names = names
         .filter(|name| held.iter().all(|it| it.node != **name || it.state != HeldState::Stuck));
-    names.filter_map(|name| current::failed_node(&before, name, &asked.kubectl)).collect()
+    names.filter_map(|name| current::failed_node(&baseline, name, &options.kubectl)).collect()
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.
-fn drain_request(snapshot: &Snapshot, node: &Node, hold: &NodeHold, asked: &Asked) -> DrainRequest {
+fn drain_request(
+    snapshot: &Snapshot,
+    node: &Node,
+    hold: &NodeHold,
+    options: &ViewOptions,
+) -> DrainRequest {
     let drainer = hold
         .drainer_name
         .and_then(drainers::find_by_name)
         .filter(|drainer| drainer.name != "kubectl");
-    let mut flag_words =
-        vec!["--ignore-daemonsets".to_owned(), "--delete-emptydir-data".to_owned()];
-    flag_words.extend(drainer.map(|_| "--force".to_owned()));
+    let mut flag_args = vec!["--ignore-daemonsets".to_owned(), "--delete-emptydir-data".to_owned()];
+    flag_args.extend(drainer.map(|_| "--force".to_owned()));
     DrainRequest {
         nodes: vec![node.metadata.name.clone()],
         flags: drainer.map_or_else(DrainFlags::default, |by| drainers::drain_flags(by, snapshot)),
-        flag_args: flag_words,
+        flag_args,
         one_by_one: false,
         later_nodes: Vec::new(),
         drained_by: drainer
@@ -154,9 +159,9 @@ fn drain_request(snapshot: &Snapshot, node: &Node, hold: &NodeHold, asked: &Aske
             .map_or(DrainedBy::KUBECTL, Drainer::to_drained_by),
         accept: Vec::new(),
         max_downtime: None,
-        kubectl: asked.kubectl.clone(),
+        kubectl: options.kubectl.clone(),
         release: None,
-        namespace: asked.namespace.clone(),
+        namespace: options.namespace.clone(),
     }
 }
 
@@ -164,14 +169,15 @@ fn drain_request(snapshot: &Snapshot, node: &Node, hold: &NodeHold, asked: &Aske
 /// blocks the drain.
 pub fn delete_awaited_plan(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
     drain: &DrainPreflight,
 ) -> Option<Plan> {
     let awaited = || blocking_findings(drain).filter(|finding| finding.code == Code::PodAwaited);
     awaited().next()?;
     let flags = DrainFlags { drainer_rule: None, ..request.flags.clone() };
-    let evicted = preflight::assess(snapshot, found, &DrainRequest { flags, ..request.clone() });
+    let evicted =
+        preflight::assess(snapshot, installations, &DrainRequest { flags, ..request.clone() });
     let (outcome, certainty) = (evicted.drain.outcome, evicted.drain.certainty);
     let down = evicted.losses.iter().filter(|loss| loss.is_down());
     let down =
@@ -204,15 +210,15 @@ fn belongs_to_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss
 
 /// Removes the cordon from each plan, because the node is already closed to new pods. Also removes
 /// the uncordon if a controller is draining the node, because that is the controller's job.
-fn strip_cordons(drain: &mut DrainPreflight, hold: &NodeHold, asked: &Asked) {
+fn strip_cordons(drain: &mut DrainPreflight, hold: &NodeHold, options: &ViewOptions) {
     let cordon = action::PlanAction::Cordon(drain.nodes.clone());
     let uncordon =
-        PlanCommand::new(&asked.kubectl, action::PlanAction::Uncordon(drain.nodes.clone()))
+        PlanCommand::new(&options.kubectl, action::PlanAction::Uncordon(drain.nodes.clone()))
             .to_string();
-    let by_hand = hold.drainer_name.is_none_or(|name| name == "kubectl");
-    for way in &mut drain.ways {
-        way.before.retain(|command| command.action != cordon);
-        way.after.retain(|command| by_hand || command.to_string() != uncordon);
+    let is_manual_drain = hold.drainer_name.is_none_or(|name| name == "kubectl");
+    for plan in &mut drain.ways {
+        plan.before.retain(|command| command.action != cordon);
+        plan.after.retain(|command| is_manual_drain || command.to_string() != uncordon);
     }
 }
 
@@ -223,21 +229,25 @@ fn held_state(
     drain: &DrainPreflight,
 ) -> HeldState {
     let terminating = |pod: &Pod| pod.metadata.is_terminating();
-    let ends = |row: &EvictionRow| row.find_pod(snapshot).is_some_and(terminating);
+    let is_row_terminating = |row: &EvictionRow| row.find_pod(snapshot).is_some_and(terminating);
     match drain.drain.outcome {
         DrainOutcome::Unknown => return HeldState::Unknown,
         DrainOutcome::Finishes if drain.drain.certainty == Certainty::Certain => {}
         _ => return HeldState::Stuck,
     }
-    let mut left = drain.removed_pods().peekable();
-    if left.peek().is_some() {
-        return if left.any(ends) { HeldState::Draining } else { HeldState::BrokenOff };
+    let mut remaining = drain.removed_pods().peekable();
+    if remaining.peek().is_some() {
+        return if remaining.any(is_row_terminating) {
+            HeldState::Draining
+        } else {
+            HeldState::BrokenOff
+        };
     }
-    let others = hold.drainer_name.is_some_and(|name| name != "kubectl");
-    let minutes_ago = hold.since.zip(snapshot.observed_at).is_some_and(|(since, now)| {
+    let by_controller = hold.drainer_name.is_some_and(|name| name != "kubectl");
+    let within_grace = hold.since.zip(snapshot.observed_at).is_some_and(|(since, now)| {
         now.as_second() - since.as_second() < MAINTENANCE_GRACE_SECONDS
     });
-    match others || minutes_ago || !node.is_ready() || node.metadata.is_terminating() {
+    match by_controller || within_grace || !node.is_ready() || node.metadata.is_terminating() {
         true => HeldState::Drained,
         false => HeldState::Forgotten,
     }
@@ -249,7 +259,7 @@ fn blocking_findings(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
     causes.filter(|finding| finding.severity > Severity::Info)
 }
 
-fn forgotten_node_finding(node: &Node, hold: &NodeHold, asked: &Asked) -> Finding {
+fn forgotten_node_finding(node: &Node, hold: &NodeHold, options: &ViewOptions) -> Finding {
     let name = &node.metadata.name;
     new_finding(
         Code::NodeForgotten,
@@ -263,7 +273,7 @@ fn forgotten_node_finding(node: &Node, hold: &NodeHold, asked: &Asked) -> Findin
     .with_consequence("no pod is scheduled there")
     .with_remedy(
         Remedy::new("if the work on it is over, uncordon it:")
-            .with_command(asked.kubectl.uncordon([name])),
+            .with_command(options.kubectl.uncordon([name])),
     )
 }
 
@@ -309,8 +319,8 @@ fn drainer_timeout(snapshot: &Snapshot, node: &Node, hold: &NodeHold) -> Option<
     let name = node.metadata.name.clone();
     let drainer = drainers::with_configured_timeout(drainer, snapshot, &[name]);
     // If the drainer cordons all nodes up front, the cordon time is not the start of this drain.
-    let patience = drainer.timeout_minutes.filter(|_| !drainer.cordons_all)?;
-    let seconds = i64::try_from(60 * patience).ok()?;
+    let minutes = drainer.timeout_minutes.filter(|_| !drainer.cordons_all)?;
+    let seconds = i64::try_from(60 * minutes).ok()?;
     let at = Timestamp::from_second(hold.since?.as_second() + seconds).ok()?;
     let then = match drainer.on_timeout {
         TimeoutAction::ForcesDeletion => "deletes-pods",

@@ -21,7 +21,7 @@ const RETRY: DurationRange = DurationRange::new(0, 5);
 /// Estimates one step. Returns `None` if it replaces pods, and none of them shows its start time.
 pub fn step(document: &DrainPreflight, cluster: &Baseline<'_>) -> Option<TimeEstimate> {
     let snapshot = cluster.snapshot();
-    let mut starts = Starts { cluster, of_controllers: HashMap::new() };
+    let mut starts = StartTimes { cluster, by_controller: HashMap::new() };
     let mut drains: HashMap<&str, DurationRange> = HashMap::new();
     let (mut last_start, mut unknown_pods) = (None, 0);
     for row in document.possibly_removed_pods() {
@@ -45,18 +45,18 @@ pub fn step(document: &DrainPreflight, cluster: &Baseline<'_>) -> Option<TimeEst
 }
 
 /// Estimates of start times, with a cache for the pods that are no evidence themselves.
-struct Starts<'a, 'c> {
+struct StartTimes<'a, 'c> {
     cluster: &'c Baseline<'a>,
-    of_controllers: HashMap<(&'a str, &'a OwnerReference), Option<DurationRange>>,
+    by_controller: HashMap<(&'a str, &'a OwnerReference), Option<DurationRange>>,
 }
 
-impl<'a> Starts<'a, '_> {
+impl<'a> StartTimes<'a, '_> {
     fn estimate(&mut self, pod: &'a Pod) -> Option<DurationRange> {
         if let Some(own) = startup::estimate([pod]) {
             return Some(own.into());
         }
         let (namespace, controller) = (pod.metadata.namespace.as_str(), pod.metadata.controller()?);
-        *self.of_controllers.entry((namespace, controller)).or_insert_with(|| {
+        *self.by_controller.entry((namespace, controller)).or_insert_with(|| {
             let sets =
                 self.cluster.workload_pods(&workloads::workload_key(self.cluster.snapshot(), pod)?);
             let pods = sets.iter().flat_map(|set| &set.pods).map(|it| self.cluster.pod(it.index));

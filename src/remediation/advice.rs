@@ -34,14 +34,15 @@ pub fn verify_remedies(
     assess: impl Fn(&Snapshot, Option<&Install<'_>>) -> Vec<Finding>,
 ) {
     // Only commands whose effect can be simulated are verified.
-    let change = |remedy: &Remedy| {
+    let simulatable_command = |remedy: &Remedy| {
         remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
     let pods = snapshot.pods.loaded().len();
-    let mut standing = finding_keys(findings);
+    let mut current_keys = finding_keys(findings);
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
     let open = findings.iter().filter(|finding| finding.affects_verdict());
-    let fixes = open.filter_map(|finding| Some((change(&finding.remedy)?, finding_key(finding))));
+    let fixes = open
+        .filter_map(|finding| Some((simulatable_command(&finding.remedy)?, finding_key(finding))));
     let (advised, changeable): (Vec<Script>, FindingKeys) =
         fixes.take(MAX_SIMULATED_PODS / pods.max(1) + 1).unzip();
     // Usually one simulation of all commands shows that they work. Each command still costs a pass
@@ -49,7 +50,7 @@ pub fn verify_remedies(
     if advised.is_empty()
         || advised.len() * pods <= MAX_SIMULATED_PODS
             && simulate_scripts(snapshot, &advised, install, &assess).is_some_and(|(_, left)| {
-                left.is_disjoint(&changeable) && adds_no_problem(&left, &standing)
+                left.is_disjoint(&changeable) && adds_no_problem(&left, &current_keys)
             })
     {
         return;
@@ -58,7 +59,7 @@ pub fn verify_remedies(
     let mut solved_by: BTreeMap<(Code, ObjectRef), Remedy> = BTreeMap::new();
     let mut left = MAX_SIMULATED_PODS / pods.max(MIN_CHARGE);
     let open = findings.iter_mut().filter(|finding| finding.affects_verdict());
-    for finding in open.filter(|finding| change(&finding.remedy).is_some()) {
+    for finding in open.filter(|finding| simulatable_command(&finding.remedy).is_some()) {
         let problem = finding_key(finding);
         if let Some(remedy) = solved_by.get(&problem) {
             // The remedy for an earlier finding fixes this one too.
@@ -68,7 +69,7 @@ pub fn verify_remedies(
         let options =
             std::iter::once(finding.remedy.clone()).chain(finding.fallback_remedies.clone());
         for option in options {
-            let Some(command) = change(&option) else {
+            let Some(command) = simulatable_command(&option) else {
                 finding.remedy = option;
                 break;
             };
@@ -81,10 +82,10 @@ pub fn verify_remedies(
             else {
                 continue;
             };
-            if !problems.contains(&problem) && adds_no_problem(&problems, &standing) {
-                let solved = standing.difference(&problems).cloned();
+            if !problems.contains(&problem) && adds_no_problem(&problems, &current_keys) {
+                let solved = current_keys.difference(&problems).cloned();
                 solved_by.extend(solved.map(|solved| (solved, option.clone())));
-                (cluster, standing) = (changed, problems);
+                (cluster, current_keys) = (changed, problems);
                 finding.remedy = option;
                 break;
             }
@@ -106,9 +107,10 @@ fn simulate_scripts(
     if count_pending(&changed) > count_pending(cluster) {
         return None;
     }
-    let found = install
+    let installations = install
         .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
-    let problems = finding_keys(&assess(&changed, found.as_ref().and_then(Installations::single)));
+    let problems =
+        finding_keys(&assess(&changed, installations.as_ref().and_then(Installations::single)));
     Some((changed, problems))
 }
 

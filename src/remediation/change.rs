@@ -59,15 +59,15 @@ impl Change {
 
     /// Returns how disruptive the change is. Among equally effective plans, the cheapest wins.
     pub fn cost(&self) -> usize {
-        let many = |count: &i64| usize::try_from(*count).unwrap_or(0);
+        let to_usize = |count: &i64| usize::try_from(*count).unwrap_or(0);
         match self {
             Self::AddFlag(_) | Self::SkipModels | Self::NoTimeout => 1,
             Self::Restart(_) => 2,
             Self::EvictUnready(_) | Self::CreatePacingBudget(_) => 3,
-            Self::Scale(_, more) => 4 + many(more),
+            Self::Scale(_, more) => 4 + to_usize(more),
             Self::EvictLast(_) => 5,
             Self::OneByOne => 7,
-            Self::RelaxBudget(_, pods) => 7 + many(pods),
+            Self::RelaxBudget(_, pods) => 7 + to_usize(pods),
             // Someone has to clean up the remaining pods later.
             Self::SkipTerminating => 10,
             // Someone may be repairing the cordoned node.

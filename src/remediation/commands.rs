@@ -51,10 +51,10 @@ pub fn build_actions(
     request: &DrainRequest,
     snapshot: &Snapshot,
     changes: &[Change],
-    judged: &Evaluation,
+    evaluation: &Evaluation,
 ) -> Actions {
     let nodes = &request.nodes;
-    let builder = ActionBuilder { snapshot, evaluation: judged };
+    let builder = ActionBuilder { snapshot, evaluation };
     let mut actions = Actions::default();
     if !cordoned_together(request, changes).is_empty() {
         // Without the cordon, a new pod could start on a node that is about to be drained.
@@ -100,7 +100,7 @@ pub fn build_actions(
         changes.iter().filter_map(Change::restarted_workload),
     ));
     actions.before.extend(budgets.before);
-    actions.before.extend(judged.first_drain.clone().map(PlanAction::Drain));
+    actions.before.extend(evaluation.first_drain.clone().map(PlanAction::Drain));
     actions
 }
 
@@ -173,8 +173,8 @@ impl ActionBuilder<'_> {
     fn toleration_actions(&self, changes: &[Change], actions: &mut Actions) {
         for change in changes {
             let Change::DropCordonToleration(workload) = change else { continue };
-            let before = Baseline::new(self.snapshot);
-            let Some((old, new)) = tolerations::narrowed_tolerations(&before, workload) else {
+            let baseline = Baseline::new(self.snapshot);
+            let Some((old, new)) = tolerations::narrowed_tolerations(&baseline, workload) else {
                 continue;
             };
             let name = (workload.namespace.clone(), workload.name.clone());
@@ -231,8 +231,8 @@ impl ActionBuilder<'_> {
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
-            let (new, back) = self.budget_patches(change, budget, old);
-            actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, back));
+            let (new, undo) = self.budget_patches(change, budget, old);
+            actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, undo));
         }
         for budget in self.budgets_needing_resync(changes) {
             actions.push(resync_action(&budget, Some("")), resync_action(&budget, None));
@@ -247,7 +247,7 @@ impl ActionBuilder<'_> {
         (namespace, name): &NamespacedName,
         old: &PodDisruptionBudget,
     ) -> (Value, Value) {
-        let (new, back) = match change {
+        let (new, undo) = match change {
             Change::EvictUnready(_) => (
                 json!({"unhealthyPodEvictionPolicy": "AlwaysAllow"}),
                 json!({"unhealthyPodEvictionPolicy": old.spec.unhealthy_pod_eviction_policy}),
@@ -257,19 +257,19 @@ impl ActionBuilder<'_> {
                 json!({"selector": {"matchLabels": {UNMATCHED_LABEL: null}}}),
             ),
             _ => {
-                let is_it = |new: &&PodDisruptionBudget| {
+                let is_same_budget = |new: &&PodDisruptionBudget| {
                     *new.metadata.namespace == **namespace && new.metadata.name == *name
                 };
-                let new = self.evaluation.budgets.iter().find(is_it).map(|new| &new.spec);
-                let least = new.and_then(|new| new.min_available.clone());
+                let new = self.evaluation.budgets.iter().find(is_same_budget).map(|new| &new.spec);
+                let min_available = new.and_then(|new| new.min_available.clone());
                 (
-                    json!({"minAvailable": least, "maxUnavailable": null}),
+                    json!({"minAvailable": min_available, "maxUnavailable": null}),
                     json!({"minAvailable": old.spec.min_available,
                         "maxUnavailable": old.spec.max_unavailable}),
                 )
             }
         };
-        (json!({"spec": new}), json!({"spec": back}))
+        (json!({"spec": new}), json!({"spec": undo}))
     }
 
     /// Returns the PDBs that share pods with a deselected PDB and therefore need a forced resync.
@@ -278,20 +278,20 @@ impl ActionBuilder<'_> {
     fn budgets_needing_resync(&self, changes: &[Change]) -> BTreeSet<NamespacedName> {
         let changed: BTreeSet<&NamespacedName> =
             changes.iter().filter_map(Change::budget).collect();
-        let mut neglected = BTreeSet::new();
+        let mut stale = BTreeSet::new();
         for change in changes {
             let Change::DisableBudget((namespace, name)) = change else { continue };
-            let Some(off) = self.snapshot.budgets.find(namespace, name) else { continue };
+            let Some(disabled) = self.snapshot.budgets.find(namespace, name) else { continue };
             for other in self.snapshot.budgets.loaded_in_namespace(namespace) {
                 let other_name = (namespace.clone(), other.metadata.name.clone());
-                let both = |pod| eviction::selects(off, pod) && eviction::selects(other, pod);
+                let both = |pod| eviction::selects(disabled, pod) && eviction::selects(other, pod);
                 if !changed.contains(&other_name)
                     && self.snapshot.pods.loaded_in_namespace(namespace).any(both)
                 {
-                    neglected.insert(other_name);
+                    stale.insert(other_name);
                 }
             }
         }
-        neglected
+        stale
     }
 }

@@ -15,19 +15,21 @@ const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
 /// Returns the settings that keep the added replicas and the changed tolerations.
 pub fn permanent_settings(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     changes: &[Change],
 ) -> Vec<String> {
     let settings = changes.iter().filter_map(|change| match change {
-        Change::Scale(workload, more) => permanent_setting(snapshot, found, workload, *more),
+        Change::Scale(workload, more) => {
+            permanent_setting(snapshot, installations, workload, *more)
+        }
         Change::Restart(workload)
             if can_add_pod(snapshot, workload, ExtraPodMethod::Scale)
                 == Ok(ExtraPodEvidence::Catalog) =>
         {
-            permanent_setting(snapshot, found, workload, 1)
+            permanent_setting(snapshot, installations, workload, 1)
         }
         Change::DropCordonToleration(workload) => {
-            let install = found.single()?;
+            let install = installations.single()?;
             let id = install.component_of(&workload.namespace, &workload.name)?;
             values::tolerations_advice(install.values_location()?, id)
         }
@@ -38,14 +40,14 @@ pub fn permanent_settings(
 
 fn permanent_setting(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     workload: &WorkloadKey,
     more: i64,
 ) -> Option<String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
     let replicas = u32::try_from(workloads::desired_replicas(snapshot, workload)? + more).ok()?;
     let deployment = snapshot.deployments.find(namespace, name)?;
-    let component = found.single().and_then(|install| {
+    let component = installations.single().and_then(|install| {
         let id = install.component_of(namespace, name)?;
         let nodes = snapshot.nodes.loaded().len();
         values::standbys_advice(install.values_location()?, id, deployment, replicas, nodes)

@@ -74,26 +74,26 @@ pub fn drain_downtime(
 pub fn attach_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
-    add_plans(document, snapshot, found, request, true)
+    add_plans(document, snapshot, installations, request, true)
 }
 
 /// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.
 pub fn attach_plans_for_run(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) {
-    add_plans(document, snapshot, found, request, false);
+    add_plans(document, snapshot, installations, request, false);
 }
 
 fn add_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
     may_restart: bool,
 ) -> Option<DrainRequest> {
@@ -101,9 +101,9 @@ fn add_plans(
     if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
         return None;
     }
-    let now = problem::collect(document, snapshot, request);
-    if now.is_solved() {
-        document.ways.extend(unchanged_plan(document, request, now));
+    let problems = problem::collect(document, snapshot, request);
+    if problems.is_solved() {
+        document.ways.extend(unchanged_plan(document, request, problems));
         if document.ways.is_empty() {
             // None of the supported changes addresses the remaining findings.
             let worst = Finding::most_severe(&document.findings);
@@ -112,43 +112,45 @@ fn add_plans(
         }
         return None;
     }
-    let mut search = Search::new(snapshot, found, request);
+    let mut search = Search::new(snapshot, installations, request);
     search.may_restart = may_restart;
     search.seed_cache(document);
-    let mut ways = search_plans(document, search, found, &now);
-    if ways.is_empty() && now.unfinished > 0 && webhooks_may_refuse(document) {
-        let agreed = assume_webhooks_allow(snapshot, request);
-        let mut search = Search::new(&agreed, found, request);
+    let mut plans = search_plans(document, search, installations, &problems);
+    if plans.is_empty() && problems.unfinished > 0 && webhooks_may_refuse(document) {
+        let permissive = assume_webhooks_allow(snapshot, request);
+        let mut search = Search::new(&permissive, installations, request);
         search.may_restart = may_restart;
-        ways = search_plans(document, search, found, &now);
-        if ways.is_empty() {
-            ways.extend(fallback_plan(&agreed, found, request));
+        plans = search_plans(document, search, installations, &problems);
+        if plans.is_empty() {
+            plans.extend(fallback_plan(&permissive, installations, request));
         }
-        ways.iter_mut().for_each(|(way, drain)| add_server_dry_run(way, drain));
+        plans.iter_mut().for_each(|(plan, drain)| add_server_dry_run(plan, drain));
     }
-    if ways.is_empty()
-        && now.unfinished > 0
-        && let Some(way) = operator::operator_plan(document, snapshot, found, request)
+    if plans.is_empty()
+        && problems.unfinished > 0
+        && let Some(plan) = operator::operator_plan(document, snapshot, installations, request)
     {
         document.no_way_out.clear();
-        ways.push((way, request.clone()));
+        plans.push((plan, request.clone()));
     }
-    ways.sort_by_key(|(way, _)| way.downtime.len());
+    plans.sort_by_key(|(plan, _)| plan.downtime.len());
     // The second plan has at least as much downtime, so keep it only if it has fewer commands.
-    if let [(first, _), (second, _)] = ways.as_slice()
+    if let [(first, _), (second, _)] = plans.as_slice()
         && second.before.len() >= first.before.len()
     {
-        ways.truncate(1);
+        plans.truncate(1);
     }
-    if ways.iter().any(|(way, _)| way.downtime.is_empty()) {
+    if plans.iter().any(|(plan, _)| plan.downtime.is_empty()) {
         document.no_way_out.clear();
     }
-    if ways.is_empty() && document.drain.outcome == DrainOutcome::Finishes {
+    if plans.is_empty() && document.drain.outcome == DrainOutcome::Finishes {
         retract_extra_pod_advice(&mut document.findings);
-        ways.extend(unchanged_plan(document, request, now).map(|way| (way, request.clone())));
+        plans.extend(
+            unchanged_plan(document, request, problems).map(|plan| (plan, request.clone())),
+        );
     }
-    let drain = ways.first().map(|(_, request)| request.clone());
-    document.ways = ways.into_iter().map(|(way, _)| way).collect();
+    let drain = plans.first().map(|(_, request)| request.clone());
+    document.ways = plans.into_iter().map(|(plan, _)| plan).collect();
     drain
 }
 
@@ -157,53 +159,55 @@ fn add_plans(
 fn search_plans(
     document: &mut DrainPreflight,
     mut search: Search<'_>,
-    found: &Installations<'_>,
-    now: &Problems,
+    installations: &Installations<'_>,
+    problems: &Problems,
 ) -> Vec<(Plan, DrainRequest)> {
-    let mut ways: Vec<(Plan, DrainRequest)> = Vec::new();
+    let mut plans: Vec<(Plan, DrainRequest)> = Vec::new();
     let mut chosen = Vec::new();
     let mut goals = vec![Goal::LeastDowntime];
-    goals.extend((now.unfinished > 0).then_some(Goal::FewestChanges));
+    goals.extend((problems.unfinished > 0).then_some(Goal::FewestChanges));
     for goal in goals {
         let changes = search.solve(goal);
-        let Some(judged) = search.evaluate(&changes) else { continue };
+        let Some(evaluation) = search.evaluate(&changes) else { continue };
         // Report the reasons for the best plan, which is the first.
-        if ways.is_empty()
-            && (judged.problems.unfinished > 0 || !judged.problems.downtime.is_empty())
+        if plans.is_empty()
+            && (evaluation.problems.unfinished > 0 || !evaluation.problems.downtime.is_empty())
         {
-            document.no_way_out = reasons::no_fix_reasons(&search, &judged);
+            document.no_way_out = reasons::no_fix_reasons(&search, &evaluation);
         }
         // Reject a scale-up that leaves pods of other workloads without a node.
-        let crowds = now.unfinished == 0 && crowds_out_others(document, &judged, &changes);
-        if crowds {
+        let crowds_out =
+            problems.unfinished == 0 && crowds_out_others(document, &evaluation, &changes);
+        if crowds_out {
             let why = "Additional replicas would use the capacity that other evicted pods need";
             document.no_way_out = vec![why.to_owned().into()];
         }
-        let mut down = judged.problems.downtime.iter();
-        let breaks = down.any(Downtime::breaks_api_permanently);
-        if judged.problems.unfinished == 0 && !changes.is_empty() && !crowds && !breaks {
-            let way = build_plan(&search, found, &changes, &judged);
+        let mut down = evaluation.problems.downtime.iter();
+        let breaks_api = down.any(Downtime::breaks_api_permanently);
+        if evaluation.problems.unfinished == 0 && !changes.is_empty() && !crowds_out && !breaks_api
+        {
+            let plan = build_plan(&search, installations, &changes, &evaluation);
             chosen.extend(changes.iter().cloned());
-            if !ways.iter().any(|(known, _)| known.before == way.before) {
-                ways.push((way, search.request_with(&changes)));
+            if !plans.iter().any(|(known, _)| known.before == plan.before) {
+                plans.push((plan, search.request_with(&changes)));
             }
         }
     }
-    let without = match now.unfinished {
+    let fallback = match problems.unfinished {
         0 => "drain when the outage is acceptable",
         _ => "add or free a node that can run another replica",
     };
-    retract_impossible_advice(&mut document.findings, &search, &chosen, without);
-    ways
+    retract_impossible_advice(&mut document.findings, &search, &chosen, fallback);
+    plans
 }
 
 /// Returns a plan that runs the drain unchanged, if it finishes and no preparation would help.
 fn unchanged_plan(
     document: &DrainPreflight,
     request: &DrainRequest,
-    now: Problems,
+    problems: Problems,
 ) -> Option<Plan> {
-    if now.unfinished > 0 || document.findings.iter().any(recommends_preparation) {
+    if problems.unfinished > 0 || document.findings.iter().any(recommends_preparation) {
         return None;
     }
     let plain = plan::unchanged_drain_plan(document);
@@ -222,7 +226,7 @@ fn unchanged_plan(
         }
     }
     Some(Plan {
-        downtime: now.downtime,
+        downtime: problems.downtime,
         fewer_replicas: summary::degraded_workloads(document, &[]),
         steps: vec!["accept this, and drain".to_owned()],
         side_effects: plan::side_effects(document),
@@ -243,13 +247,17 @@ fn recommends_preparation(finding: &Finding) -> bool {
 }
 
 /// Returns whether the changes leave pods Pending in workloads that were not scaled up.
-fn crowds_out_others(document: &DrainPreflight, judged: &Evaluation, changes: &[Change]) -> bool {
+fn crowds_out_others(
+    document: &DrainPreflight,
+    evaluation: &Evaluation,
+    changes: &[Change],
+) -> bool {
     let scaled = changes.iter().filter_map(|change| match change {
         Change::Scale(workload, _) => Some(workload.to_string()),
         _ => None,
     });
     let scaled: Vec<String> = scaled.collect();
-    let mut pending = judged.document.after.pending.iter();
+    let mut pending = evaluation.document.after.pending.iter();
     pending.any(|key| !document.after.pending.contains(key) && !scaled.contains(key))
 }
 
@@ -266,31 +274,31 @@ fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
 /// Returns a plan that runs the drain unchanged, for use after the search found no helpful change.
 fn fallback_plan(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<(Plan, DrainRequest)> {
-    let mut document = preflight::assess(snapshot, found, request);
+    let mut document = preflight::assess(snapshot, installations, request);
     retract_extra_pod_advice(&mut document.findings);
-    let now = problem::collect(&document, snapshot, request);
-    unchanged_plan(&document, request, now).map(|way| (way, request.clone()))
+    let problems = problem::collect(&document, snapshot, request);
+    unchanged_plan(&document, request, problems).map(|plan| (plan, request.clone()))
 }
 
 /// Adds a server-side dry run before the drain. It calls the webhooks but evicts nothing.
-fn add_server_dry_run(way: &mut Plan, drain: &DrainRequest) {
-    way.certainty = Certainty::Possible;
+fn add_server_dry_run(plan: &mut Plan, drain: &DrainRequest) {
+    plan.certainty = Certainty::Possible;
     // Consecutive drains would each need their own dry run.
-    if way.is_split_drain || drain.is_one_by_one() {
+    if plan.is_split_drain || drain.is_one_by_one() {
         return;
     }
-    (way.dry_run, way.is_unchanged_drain) = (true, false);
-    if let Some(last) = way.steps.last_mut() {
-        *last = match way.before.is_empty() {
+    (plan.dry_run, plan.is_unchanged_drain) = (true, false);
+    if let Some(last) = plan.steps.last_mut() {
+        *last = match plan.before.is_empty() {
             true => "drain if the dry run passes".to_owned(),
             false => format!("{last} if the dry run passes"),
         };
     }
-    let dry_run = format!("{} --dry-run=server --timeout=20s", way.drain_command);
-    way.before.push(PlanCommand::new(&drain.kubectl, PlanAction::Drain(dry_run)));
+    let dry_run = format!("{} --dry-run=server --timeout=20s", plan.drain_command);
+    plan.before.push(PlanCommand::new(&drain.kubectl, PlanAction::Drain(dry_run)));
 }
 
 /// Returns a snapshot in which webhooks allow every eviction that has no recorded response.
@@ -310,13 +318,13 @@ const MAX_SEARCHED_CAUSES: usize = 3;
 /// Adds remediation plans to the blocked nodes of a `DrainPlan`. Nodes that are blocked for the
 /// same cause share one search.
 pub fn attach_to_drain_plan(
-    plan: &mut DrainPlan,
+    drain_plan: &mut DrainPlan,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) {
     let mut solved: Vec<BlockedNode> = Vec::new();
-    for blocked in &mut plan.blocked {
+    for blocked in &mut drain_plan.blocked {
         if let Some(same) = solved.iter().find(|known| known.has_same_blockers(blocked)) {
             blocked.remedy = Remedy::new(format!("the same as for {}", same.node));
             continue;
@@ -324,16 +332,16 @@ pub fn attach_to_drain_plan(
         if solved.len() == MAX_SEARCHED_CAUSES {
             continue;
         }
-        let alone = DrainRequest {
+        let node_request = DrainRequest {
             nodes: vec![blocked.node.clone()],
             one_by_one: false,
             ..request.clone()
         };
-        let mut document = preflight::assess(snapshot, found, &alone);
-        attach_plans(&mut document, snapshot, found, &alone);
+        let mut document = preflight::assess(snapshot, installations, &node_request);
+        attach_plans(&mut document, snapshot, installations, &node_request);
         let node = &blocked.node;
         let text = match document.ways.first() {
-            Some(way) => format!("for {node}, {}", plan::describe_steps(way)),
+            Some(plan) => format!("for {node}, {}", plan::describe_steps(plan)),
             None => continue,
         };
         blocked.remedy = Remedy { text, ..Remedy::default() };
@@ -354,22 +362,22 @@ fn advised_node_deletion(document: &DrainPreflight, nodes: &[String]) -> Option<
 
 fn build_plan(
     search: &Search<'_>,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     changes: &[Change],
-    judged: &Evaluation,
+    evaluation: &Evaluation,
 ) -> Plan {
     let kubectl = &search.request.kubectl;
     let snapshot = search.clusters.base;
     let nodes = &search.request.nodes;
-    let actions = commands::build_actions(search.request, snapshot, changes, judged);
+    let actions = commands::build_actions(search.request, snapshot, changes, evaluation);
     let moves = changes.iter().any(Change::moves_pods);
-    let holds =
-        !moves || (1..VERIFICATION_SEEDS).all(|draw| search.holds_for_seed(changes, judged, draw));
-    let document = &judged.document;
-    let mut downtime = judged.problems.downtime.clone();
+    let holds = !moves
+        || (1..VERIFICATION_SEEDS).all(|seed| search.holds_for_seed(changes, evaluation, seed));
+    let document = &evaluation.document;
+    let mut downtime = evaluation.problems.downtime.clone();
     if changes.contains(&Change::SkipModels) {
-        let alone = document.models.iter().filter(|model| model.is_only_replica());
-        downtime.extend(alone.map(|model| {
+        let only_replicas = document.models.iter().filter(|model| model.is_only_replica());
+        downtime.extend(only_replicas.map(|model| {
             let until = "from the reboot until it is loaded again".to_owned();
             problem::model_downtime(&model.model, until)
         }));
@@ -382,10 +390,10 @@ fn build_plan(
     let quorums =
         Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
-    let mut remarks = plan::side_effects(document);
+    let mut side_effects = plan::side_effects(document);
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
-        remarks.push(format!("This holds provided that {}", provided.describe_conditions()));
+        side_effects.push(format!("This holds provided that {}", provided.describe_conditions()));
         for down in downtime.iter_mut().filter(|down| down.kind == OutageKind::NoReadyPod) {
             down.kind = OutageKind::MayHaveNoReadyPod;
         }
@@ -398,9 +406,9 @@ fn build_plan(
         downtime,
         fewer_replicas,
         steps: summary::describe_steps(changes, snapshot, nodes),
-        side_effects: remarks,
+        side_effects,
 
-        is_split_drain: judged.first_drain.is_some(),
+        is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
         remaining_findings: Finding::verdict_keys(&document.findings),
         delete_node: advised_node_deletion(document, nodes),
@@ -411,7 +419,7 @@ fn build_plan(
             .filter_map(Change::restarted_workload)
             .map(|key| key.name.clone())
             .collect(),
-        lasting: helm_values::permanent_settings(snapshot, found, changes),
+        lasting: helm_values::permanent_settings(snapshot, installations, changes),
         ..Plan::unchanged(drain_command, document.drain.outcome, certainty, document.verdict)
     }
 }

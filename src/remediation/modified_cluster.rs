@@ -231,11 +231,11 @@ pub fn cordoned_together<'r>(request: &'r DrainRequest, changes: &[Change]) -> &
 }
 
 /// Explains why a new pod does not become Ready while the `drained` nodes are cordoned.
-fn why_not_ready(before: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
+fn why_not_ready(baseline: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
     if pod.is_ready() {
         return None;
     }
-    let nodes = before.snapshot().nodes.loaded().iter();
+    let nodes = baseline.snapshot().nodes.loaded().iter();
     let others: Vec<&Node> = nodes.filter(|node| !drained.contains(&node.metadata.name)).collect();
     let name = |node: &&Node| node.metadata.name.clone();
     if others.is_empty() {
@@ -251,13 +251,14 @@ fn why_not_ready(before: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option
         });
     }
     if let Some(node) = pod.node() {
-        let silent = others.iter().any(|other| other.metadata.name == node && !other.is_ready());
-        return Some(match silent {
+        let node_not_ready =
+            others.iter().any(|other| other.metadata.name == node && !other.is_ready());
+        return Some(match node_not_ready {
             true => format!("another replica would run on {node}, which is not Ready"),
             false => format!("another replica would not become Ready on {node}"),
         });
     }
-    let decisions = scheduling::decide_all(&before.placement, &IncomingPod::from_pod(pod));
+    let decisions = scheduling::decide_all(&baseline.placement, &IncomingPod::from_pod(pod));
     if let Some(why) = decisions.keys().find_map(|decision| match decision {
         Decision::Unknown(why) => Some(why),
         _ => None,
@@ -266,7 +267,7 @@ fn why_not_ready(before: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option
     }
     let refusals = decisions.into_iter().filter_map(|(decision, nodes)| {
         let Decision::Refused(refusal) = decision else { return None };
-        let names = nodes.iter().map(|node| before.placement.node(node).name().to_owned());
+        let names = nodes.iter().map(|node| baseline.placement.node(node).name().to_owned());
         let names: Vec<String> = names.filter(|name| !drained.contains(name)).collect();
         (!names.is_empty())
             .then(|| format!("{}: {}", abbreviated_list(&names, MAX_LISTED_NAMES), refusal.message))
@@ -297,16 +298,16 @@ fn apply_budget_changes(
     for budget in
         namespaces.iter().flat_map(|namespace| snapshot.budgets.loaded_in_namespace(namespace))
     {
-        let counted = with_recomputed_status(snapshot, budget.clone());
-        let mut changed = counted.clone();
-        let about = changes.iter().filter(|change| {
+        let recomputed = with_recomputed_status(snapshot, budget.clone());
+        let mut changed = recomputed.clone();
+        let budget_changes = changes.iter().filter(|change| {
             change.budget().is_some_and(|(namespace, name)| {
                 *budget.metadata.namespace == **namespace && budget.metadata.name == *name
             })
         });
-        for change in about {
-            let guard = operators::identify_manager(snapshot, budget);
-            if let Some(why) = guard.and_then(|guard| guard.why_change_is_forbidden()) {
+        for change in budget_changes {
+            let manager = operators::identify_manager(snapshot, budget);
+            if let Some(why) = manager.and_then(|manager| manager.why_change_is_forbidden()) {
                 return Err(vec![(change.clone(), why)]);
             }
             if let Some(program) = operators::budget_reverted_by(budget) {
@@ -315,8 +316,8 @@ fn apply_budget_changes(
             }
             change_budget(&mut changed, change);
         }
-        budgets.push(if changed == counted {
-            counted
+        budgets.push(if changed == recomputed {
+            recomputed
         } else {
             with_recomputed_status(snapshot, changed)
         });

@@ -21,7 +21,7 @@ use super::{problem, summary};
 pub fn operator_plan(
     document: &DrainPreflight,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
+    installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<Plan> {
     let steps = operator_steps(document, snapshot)?;
@@ -29,15 +29,15 @@ pub fn operator_plan(
     for (namespace, name) in steps.keys() {
         moved.objects.budgets.remove(namespace, name);
     }
-    let after = preflight::assess(&moved, found, request);
+    let after = preflight::assess(&moved, installations, request);
     let problems = problem::collect(&after, &moved, request);
     if problems.unfinished > 0 {
         return None;
     }
     let kubectl = &request.kubectl;
-    let mut back =
+    let mut undo =
         vec![PlanCommand::new(kubectl, action::PlanAction::Uncordon(request.nodes.clone()))];
-    back.extend(plan_commands(
+    undo.extend(plan_commands(
         kubectl,
         steps.values().filter_map(|step| undo_command(&step.command)),
     ));
@@ -48,7 +48,7 @@ pub fn operator_plan(
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
         side_effects: plan::side_effects(&after),
         before: plan_commands(kubectl, steps.into_values().map(|step| step.command)),
-        after: back,
+        after: undo,
         ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
     })
 }
@@ -71,15 +71,16 @@ fn operator_steps(
     document: &DrainPreflight,
     snapshot: &Snapshot,
 ) -> Option<BTreeMap<BudgetKey, operators::RemedyStep>> {
-    let stays = |action| matches!(action, PodAction::Stuck | PodAction::Fail | PodAction::Refuse);
+    let is_blocked =
+        |action| matches!(action, PodAction::Stuck | PodAction::Fail | PodAction::Refuse);
     let mut steps = BTreeMap::new();
-    for row in document.evictions.iter().filter(|row| stays(row.action)) {
+    for row in document.evictions.iter().filter(|row| is_blocked(row.action)) {
         let [name] = row.budgets.as_slice() else { return None };
         let budget = snapshot.budgets.find(&row.namespace, name)?;
         let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
-        let guard = operators::identify_manager(snapshot, budget)
+        let manager = operators::identify_manager(snapshot, budget)
             .filter(operators::ManagedBudget::reverts_manual_changes)?;
-        let step = guard.remedy_steps(pod).into_iter().find(|step| is_mutating(&step.command))?;
+        let step = manager.remedy_steps(pod).into_iter().find(|step| is_mutating(&step.command))?;
         steps.insert((row.namespace.clone(), name.clone()), step);
     }
     (!steps.is_empty()).then_some(steps)

@@ -104,17 +104,17 @@ impl Problems {
 /// Collects the problems from the result of a drain of `snapshot`.
 pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRequest) -> Problems {
     let mut problems = Problems::default();
-    let mut stay = 0;
-    let mut left = Vec::new();
+    let mut blocked_pods = 0;
+    let mut terminating = Vec::new();
     for row in &document.evictions {
         match row.action {
             PodAction::Keep => {}
             PodAction::Stuck if row.left_terminating => match lost_pod_downtime(row, snapshot) {
                 Some(lost) => problems.downtime.push(lost),
-                None => left.push(row),
+                None => terminating.push(row),
             },
             PodAction::Refuse | PodAction::Stuck | PodAction::Fail => {
-                stay += 1;
+                blocked_pods += 1;
                 problems.list.extend(pod_problem(row, snapshot, request));
             }
             PodAction::Evict | PodAction::Delete => {
@@ -122,8 +122,8 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
             }
         }
     }
-    let ended = document.models.iter().filter(|model| model.fate != ModelFate::Stays);
-    for model in ended {
+    let stopped = document.models.iter().filter(|model| model.fate != ModelFate::Stays);
+    for model in stopped {
         problems.list.push(Problem::Model);
         if model.is_only_replica() {
             problems
@@ -134,10 +134,11 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
     for loss in &document.losses {
         if loss.lowest == 0 || loss.after.least == 0 {
             let mut down = Downtime::from_drainer_loss(request.drained_by, loss);
-            if let Some(row) = left.iter().find(|row| blocks_replacement_name(row, snapshot, loss))
+            if let Some(row) =
+                terminating.iter().find(|row| blocks_replacement_name(row, snapshot, loss))
             {
                 down.until = format!("while {} stays Terminating", row.pod);
-                left.retain(|row| !blocks_replacement_name(row, snapshot, loss));
+                terminating.retain(|row| !blocks_replacement_name(row, snapshot, loss));
             }
             let (kind, namespace, name) =
                 (loss.kind.clone(), loss.namespace.clone(), loss.name.clone());
@@ -149,7 +150,7 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
             problems.downtime.push(down);
         }
     }
-    problems.downtime.extend(terminating_downtime(&left));
+    problems.downtime.extend(terminating_downtime(&terminating));
     let quorums = document
         .losses
         .iter()
@@ -183,7 +184,7 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
     }
     problems.list.sort();
     problems.list.dedup();
-    problems.unfinished = if finishes { 0 } else { 1 + stay };
+    problems.unfinished = if finishes { 0 } else { 1 + blocked_pods };
     problems.pending = usize::try_from(document.after.pending_pods.most).unwrap_or(0);
     problems
 }
@@ -232,11 +233,11 @@ fn blocks_replacement_name(row: &EvictionRow, snapshot: &Snapshot, loss: &Worklo
         && workload.is_some_and(|workload| loss.matches_workload(&workload))
 }
 
-fn terminating_downtime(left: &[&EvictionRow]) -> Option<Downtime> {
-    match left {
+fn terminating_downtime(rows: &[&EvictionRow]) -> Option<Downtime> {
+    match rows {
         [] => None,
         [row] => Some(Downtime::left_terminating(row.pod.clone(), 1)),
-        _ => Some(Downtime::left_terminating(pluralize(left.len(), "pod"), left.len())),
+        _ => Some(Downtime::left_terminating(pluralize(rows.len(), "pod"), rows.len())),
     }
 }
 
@@ -286,7 +287,7 @@ fn endpoint_downtime(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         OutageEnd::Never => (OutageLength::Permanent, "until you fix it".to_owned()),
     };
     let webhook = format!("{kind} {}", row.name);
-    let (what, name, fate) = match &row.pod_creation_outage {
+    let (subject, name, outage_kind) = match &row.pod_creation_outage {
         Some(place) => (
             format!("pod creation{place} ({webhook})"),
             format!("pod creation{place}"),
@@ -294,7 +295,7 @@ fn endpoint_downtime(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
         ),
         None => (webhook.clone(), webhook, OutageKind::NoEndpoint),
     };
-    Some(Downtime::new(what, name, fate, length, until))
+    Some(Downtime::new(subject, name, outage_kind, length, until))
 }
 
 /// Returns the workloads whose outage does not count against the verdict.

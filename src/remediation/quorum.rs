@@ -20,8 +20,8 @@ pub fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Downtime> {
         false => (OutageLength::UntilUncordoned, by.describe_wait_for_nodes(NODE_PLACEHOLDER)),
     };
     let until = format!("({} of {} pods Ready) {until}", loss.lowest, loss.desired);
-    let Downtime { subject: what, name, .. } = Downtime::from_loss(loss);
-    Some(Downtime::new(what, name, OutageKind::MayLoseQuorum, length, until))
+    let Downtime { subject, name, .. } = Downtime::from_loss(loss);
+    Some(Downtime::new(subject, name, OutageKind::MayLoseQuorum, length, until))
 }
 
 /// Returns the change that makes the drain evict one pod of the workload at a time. There is none

@@ -8,17 +8,19 @@ use crate::document::finding::{Finding, Severity};
 use crate::document::no_fix_reason::NoFixReason;
 
 /// Returns a one-sentence reason for each remaining problem, without duplicates.
-pub fn no_fix_reasons(search: &Search<'_>, judged: &Evaluation) -> Vec<NoFixReason> {
+pub fn no_fix_reasons(search: &Search<'_>, evaluation: &Evaluation) -> Vec<NoFixReason> {
     let mut reasons: Vec<NoFixReason> = Vec::new();
-    let by_none = |problem: &Problem| matches!(problem, Problem::NotRemoved { budgets, .. } if budgets.is_empty());
-    if judged.problems.list.iter().any(by_none) {
-        reasons.push(judged.document.drain.why.clone().into());
+    let has_no_budget = |problem: &Problem| matches!(problem, Problem::NotRemoved { budgets, .. } if budgets.is_empty());
+    if evaluation.problems.list.iter().any(has_no_budget) {
+        reasons.push(evaluation.document.drain.why.clone().into());
     }
-    for problem in &judged.problems.list {
-        reasons.extend(no_fix_reason(search, judged, problem).filter(|new| !reasons.contains(new)));
+    for problem in &evaluation.problems.list {
+        reasons.extend(
+            no_fix_reason(search, evaluation, problem).filter(|new| !reasons.contains(new)),
+        );
     }
     if reasons.is_empty() {
-        let worst = Finding::most_severe(&judged.document.findings);
+        let worst = Finding::most_severe(&evaluation.document.findings);
         reasons.extend(worst.map(|finding| finding.message.clone().into()));
     }
     reasons
@@ -26,7 +28,7 @@ pub fn no_fix_reasons(search: &Search<'_>, judged: &Evaluation) -> Vec<NoFixReas
 
 fn no_fix_reason(
     search: &Search<'_>,
-    judged: &Evaluation,
+    evaluation: &Evaluation,
     problem: &Problem,
 ) -> Option<NoFixReason> {
     let why = match problem {
@@ -42,12 +44,12 @@ fn no_fix_reason(
             if let Some(why) = why_cannot_scale(search, workload) {
                 return Some(NoFixReason { workloads: vec![workload.name.clone()], why });
             }
-            finding_about(judged, &workload.name)?.message.clone()
+            finding_about(evaluation, &workload.name)?.message.clone()
         }
         Problem::NotRemoved { budgets, .. } => {
-            budgets.iter().find_map(|budget| finding_about(judged, budget))?.message.clone()
+            budgets.iter().find_map(|budget| finding_about(evaluation, budget))?.message.clone()
         }
-        Problem::Quorum(workload) => finding_about(judged, &workload.name)?.message.clone(),
+        Problem::Quorum(workload) => finding_about(evaluation, &workload.name)?.message.clone(),
         Problem::ReturnsToNode(_) => return None,
     };
     Some(why.into())
@@ -61,8 +63,8 @@ fn protected_work_reason(
 ) -> Option<String> {
     let snapshot = search.clusters.base;
     let budgets = budgets.iter().filter_map(|name| snapshot.budgets.find(namespace, name));
-    let mut guards = budgets.filter_map(|budget| operators::identify_manager(snapshot, budget));
-    guards.find(operators::ManagedBudget::protects_running_work)?.why_change_is_forbidden()
+    let mut managers = budgets.filter_map(|budget| operators::identify_manager(snapshot, budget));
+    managers.find(operators::ManagedBudget::protects_running_work)?.why_change_is_forbidden()
 }
 
 fn why_cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<String> {
@@ -73,8 +75,8 @@ fn why_cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<Strin
         .map(|(_, why)| why.clone())
 }
 
-fn finding_about<'a>(judged: &'a Evaluation, name: &str) -> Option<&'a Finding> {
-    let findings = judged.document.findings.iter();
+fn finding_about<'a>(evaluation: &'a Evaluation, name: &str) -> Option<&'a Finding> {
+    let findings = evaluation.document.findings.iter();
     findings
         .filter(|finding| finding.severity > Severity::Info)
         .find(|finding| finding.object.name == name)

@@ -56,12 +56,12 @@ pub fn added_pods(
 /// # Errors
 /// Names what rejects the pods, or binds them to the same node.
 pub fn check_pods_admitted(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     key: &WorkloadKey,
     model: &Pod,
     count: usize,
 ) -> Result<(), String> {
-    let snapshot = before.snapshot();
+    let snapshot = baseline.snapshot();
     if workloads::pod_template(snapshot, key)
         .is_some_and(|template| template.spec.node_name.is_some())
     {
@@ -71,9 +71,9 @@ pub fn check_pods_admitted(
     if owner.is_terminating() {
         return Err("it is being deleted".to_owned());
     }
-    for member in before.workload_pods(key).iter().flat_map(|set| &set.pods) {
+    for member in baseline.workload_pods(key).iter().flat_map(|set| &set.pods) {
         if let Some(CreationResult::Denied(denied)) =
-            snapshot.dry_runs.replacement(before.pod(member.index))
+            snapshot.dry_runs.replacement(baseline.pod(member.index))
         {
             return Err(admission::rejection_message(&denied.message));
         }
@@ -123,14 +123,15 @@ pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKe
         .find(&key.namespace, &key.name)
         .filter(|_| key.kind == WorkloadKind::ReplicaSet);
     let Some(owner) = set.and_then(|set| set.metadata.controller()) else { return Ok(key.clone()) };
-    let above = WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
+    let owner_key =
+        WorkloadKey { kind: owner.kind.clone(), name: owner.name.clone(), ..key.clone() };
     let sets = snapshot.replica_sets.loaded_in_namespace(&key.namespace).iter();
     let running =
         sets.filter(|set| set.metadata.controller() == Some(owner) && set.spec.replicas != Some(0));
-    let passes_on = (owner.group(), owner.kind.as_str()) == ("argoproj.io", "Rollout")
+    let owner_is_scalable = (owner.group(), owner.kind.as_str()) == ("argoproj.io", "Rollout")
         && running.count() == 1
-        && find_autoscaler(snapshot, &above).is_none();
-    passes_on
-        .then_some(above)
+        && find_autoscaler(snapshot, &owner_key).is_none();
+    owner_is_scalable
+        .then_some(owner_key)
         .ok_or_else(|| format!("{} {} sets its replicas", owner.kind, owner.name))
 }

@@ -29,25 +29,30 @@ pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 ///
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
-pub fn check(before: &Baseline<'_>, key: &WorkloadKey, cordoned: &[String]) -> Result<(), String> {
-    let snapshot = before.snapshot();
+pub fn check(
+    baseline: &Baseline<'_>,
+    key: &WorkloadKey,
+    cordoned: &[String],
+) -> Result<(), String> {
+    let snapshot = baseline.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
-    let sets = before.workload_pods(key);
+    let sets = baseline.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
     let [member] = members.as_slice() else {
         return Err("its rollout has not finished".to_owned());
     };
-    let old = before.pod(member.index);
+    let old = baseline.pod(member.index);
     if !old.node().is_some_and(|node| cordoned.iter().any(|name| name == node)) {
         return Err("its pod is not on a cordoned node".to_owned());
     }
     if !member.ready {
         return Err("its pod is not Ready, so a rollout may not finish".to_owned());
     }
-    if before.placement.first_matching_toleration(&old.spec.tolerations, &CORDON_TAINT).is_some() {
+    if baseline.placement.first_matching_toleration(&old.spec.tolerations, &CORDON_TAINT).is_some()
+    {
         return Err("it tolerates a cordon, so a new pod may start on the same node".to_owned());
     }
-    replicas::check_pods_admitted(before, key, old, 1)?;
+    replicas::check_pods_admitted(baseline, key, old, 1)?;
     if let Some(deployment) = snapshot.deployments.find(&key.namespace, &key.name) {
         admission::check_update(snapshot, ("apps", "deployments"), &deployment.metadata)?;
     }

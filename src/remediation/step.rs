@@ -36,7 +36,7 @@ impl StepPlanner {
         &mut self,
         document: &DrainPreflight,
         snapshot: &Snapshot,
-        found: &Installations<'_>,
+        installations: &Installations<'_>,
         request: &DrainRequest,
     ) -> Option<Plan> {
         let harmful = matches!(document.verdict, Verdict::AtRisk | Verdict::Unsafe);
@@ -46,14 +46,14 @@ impl StepPlanner {
 
         let request =
             DrainRequest { nodes: document.nodes.clone(), one_by_one: false, ..request.clone() };
-        let mut search = Search::new(snapshot, found, &request);
+        let mut search = Search::new(snapshot, installations, &request);
         search.seed_cache(document);
         let changes = search.extra_pod_changes();
         let charge = (search.simulation_count() + super::VERIFICATION_SEEDS)
             * snapshot.pods.loaded().len().max(MIN_CHARGE);
         self.budget = self.budget.saturating_sub(charge);
         let result = search.evaluate(&changes).filter(|_| !changes.is_empty())?;
-        let plan = super::build_plan(&search, found, &changes, &result);
+        let plan = super::build_plan(&search, installations, &changes, &result);
         (result.problems.unfinished == 0 && plan.certainty == Certainty::Certain).then_some(plan)
     }
 }

@@ -33,18 +33,19 @@ pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String])
         several => steps.push(format!("restart {} workloads on other nodes", several.len())),
     }
     steps.extend(describe_scale_ups(changes, snapshot));
-    let allowing =
+    let relaxed_count =
         changes.iter().filter(|change| matches!(change, Change::RelaxBudget(..))).count();
-    let off: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
-    let others = changes.iter().filter(|change| !shares_a_step(change, allowing, off.len()));
+    let disabled: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
+    let others =
+        changes.iter().filter(|change| !shares_a_step(change, relaxed_count, disabled.len()));
     steps.extend(others.filter_map(|change| describe_preparation(change, nodes)));
-    if allowing > 1 {
-        steps.push(format!("let {allowing} PDBs allow more evictions"));
+    if relaxed_count > 1 {
+        steps.push(format!("let {relaxed_count} PDBs allow more evictions"));
     }
-    if off.len() > 1 {
+    if disabled.len() > 1 {
         steps.push(format!(
             "switch off PDBs {}",
-            phrasing::abbreviated_sentence_list(&off, phrasing::MAX_LISTED_NAMES)
+            phrasing::abbreviated_sentence_list(&disabled, phrasing::MAX_LISTED_NAMES)
         ));
     }
     let flags = changes.iter().filter_map(|change| match change {
@@ -53,10 +54,11 @@ pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String])
     });
     let flags = Vec::from_iter(flags).join(" ");
     let flags = (!flags.is_empty()).then(|| format!("with {flags}"));
-    let how: Vec<String> = changes.iter().filter_map(describe_drain_change).chain(flags).collect();
-    steps.push(match how.is_empty() {
+    let modifiers: Vec<String> =
+        changes.iter().filter_map(describe_drain_change).chain(flags).collect();
+    steps.push(match modifiers.is_empty() {
         true => "drain".to_owned(),
-        false => format!("drain {}", how.join(", ")),
+        false => format!("drain {}", modifiers.join(", ")),
     });
     steps
 }
@@ -132,11 +134,11 @@ fn describe_drain_change(change: &Change) -> Option<String> {
 /// permanently. Smaller temporary losses are normal in a drain. Also includes workloads whose pods
 /// may be rescheduled onto the drained node.
 pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<FewerReplicas> {
-    let said = document.losses.iter().filter_map(|loss| {
+    let degraded = document.losses.iter().filter_map(|loss| {
         let (name, least, before) =
             (&loss.name, loss.after.least, loss.before - added_replicas(changes, loss));
-        let for_good = loss.after_uncordon.most < before;
-        if least == 0 || least >= before || 2 * least > before && !for_good {
+        let is_permanent = loss.after_uncordon.most < before;
+        if least == 0 || least >= before || 2 * least > before && !is_permanent {
             return None;
         }
         let (until, then) = match loss.after_uncordon.most {
@@ -148,21 +150,21 @@ pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<
         let known = document.header.provided.is_none();
         let has = if known && loss.after.most <= least { "has" } else { "may have" };
         let pods = format!("{least} instead of {before} Ready pods");
-        let said = format!("{name} {has} {pods} {until} you uncordon the node{then}");
+        let description = format!("{name} {has} {pods} {until} you uncordon the node{then}");
         Some(FewerReplicas {
             name: name.clone(),
-            description: said,
+            description,
             certain: known && loss.after.most < before,
         })
     });
-    let mut fewer: Vec<FewerReplicas> = said.collect();
+    let mut fewer: Vec<FewerReplicas> = degraded.collect();
     let down =
         |name: &str| document.losses.iter().any(|loss| loss.name == name && loss.after.least == 0);
     for ObjectRef { name, .. } in returning_workloads(document) {
         if !fewer.iter().any(|known| known.name == *name) && !down(name) {
-            let said =
+            let description =
                 format!("a pod of {name} may start on the node again, and stop with the machine");
-            fewer.push(FewerReplicas { name: name.clone(), description: said, certain: false });
+            fewer.push(FewerReplicas { name: name.clone(), description, certain: false });
         }
     }
     fewer

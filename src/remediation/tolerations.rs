@@ -25,21 +25,21 @@ const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
 /// Returns a Deployment's current tolerations, and new ones that exclude cordoned nodes but still
 /// cover the custom taints tolerated today. Returns `None` if it does not tolerate a cordon.
 pub fn narrowed_tolerations(
-    before: &Baseline<'_>,
+    baseline: &Baseline<'_>,
     workload: &WorkloadKey,
 ) -> Option<(Vec<Toleration>, Vec<Toleration>)> {
-    let all = &find_deployment(before.snapshot(), workload)?.spec.template.spec.tolerations;
+    let all = &find_deployment(baseline.snapshot(), workload)?.spec.template.spec.tolerations;
     let tolerate = |tolerations: &[Toleration], taint| {
-        before.placement.first_matching_toleration(tolerations, taint).is_some()
+        baseline.placement.first_matching_toleration(tolerations, taint).is_some()
     };
-    let (of_cordon, mut kept): (Vec<Toleration>, Vec<Toleration>) =
+    let (for_cordon, mut kept): (Vec<Toleration>, Vec<Toleration>) =
         all.iter().cloned().partition(|one| tolerate(slice::from_ref(one), &CORDON_TAINT));
-    if of_cordon.is_empty() {
+    if for_cordon.is_empty() {
         return None;
     }
-    let taints = before.snapshot().nodes.loaded().iter().flat_map(|node| node.spec.taints.iter());
+    let taints = baseline.snapshot().nodes.loaded().iter().flat_map(|node| node.spec.taints.iter());
     for taint in taints.filter(|taint| !taint.key.starts_with(NODE_TAINT_PREFIX)) {
-        if tolerate(&of_cordon, taint) && !tolerate(&kept, taint) {
+        if tolerate(&for_cordon, taint) && !tolerate(&kept, taint) {
             kept.push(Toleration {
                 key: taint.key.clone(),
                 operator: "Exists".to_owned(),
@@ -53,20 +53,20 @@ pub fn narrowed_tolerations(
 
 /// Builds the body for `kubectl patch --type=merge` that sets the pod template's tolerations.
 pub fn tolerations_patch(tolerations: &[Toleration]) -> Value {
-    let written = tolerations.iter().map(|toleration| {
-        let words = [
+    let objects = tolerations.iter().map(|toleration| {
+        let fields = [
             ("key", &toleration.key),
             ("operator", &toleration.operator),
             ("value", &toleration.value),
             ("effect", &toleration.effect),
         ];
-        let words = words.into_iter().filter(|(_, word)| !word.is_empty());
-        let words = words.map(|(field, word)| (field.to_owned(), json!(word)));
+        let fields = fields.into_iter().filter(|(_, value)| !value.is_empty());
+        let fields = fields.map(|(field, value)| (field.to_owned(), json!(value)));
         let seconds = toleration.toleration_seconds.map(|seconds| json!(seconds));
-        words.chain(seconds.map(|seconds| ("tolerationSeconds".to_owned(), seconds))).collect()
+        fields.chain(seconds.map(|seconds| ("tolerationSeconds".to_owned(), seconds))).collect()
     });
-    let written: Vec<serde_json::Map<String, Value>> = written.collect();
-    json!({"spec": {"template": {"spec": {"tolerations": written}}}})
+    let objects: Vec<serde_json::Map<String, Value>> = objects.collect();
+    json!({"spec": {"template": {"spec": {"tolerations": objects}}}})
 }
 
 /// Returns the cluster after a rollout that removes a Deployment's toleration of the cordon taint.
@@ -81,9 +81,9 @@ pub fn cluster_after_rollout(
     replicas::check_spec_not_owned(&snapshot, workload)?;
     extra_pod::can_add_pod(&snapshot, workload, ExtraPodMethod::Rollout)?;
     let edit = {
-        let before = Baseline::new(&snapshot);
+        let baseline = Baseline::new(&snapshot);
         let (_, kept) =
-            narrowed_tolerations(&before, workload).ok_or("its template was not read")?;
+            narrowed_tolerations(&baseline, workload).ok_or("its template was not read")?;
         ObjectEdit::from_merge_patch(
             &snapshot,
             Kind::Deployment,
@@ -95,6 +95,6 @@ pub fn cluster_after_rollout(
 }
 
 fn find_deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
-    let found = snapshot.deployments.find(&workload.namespace, &workload.name);
-    found.filter(|_| workload.kind == WorkloadKind::Deployment)
+    let deployment = snapshot.deployments.find(&workload.namespace, &workload.name);
+    deployment.filter(|_| workload.kind == WorkloadKind::Deployment)
 }

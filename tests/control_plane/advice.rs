@@ -85,12 +85,12 @@ fn run_isolated_trial(file: &Path) -> Result<(), Failed> {
 
 /// Asks, does what is advised, and returns what is wrong.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
-    Harness::run(file, components, |scene| {
-        let Harness { cluster, api, .. } = scene;
-        let drain = scene.run_steps();
+    Harness::run(file, components, |harness| {
+        let Harness { cluster, api, .. } = harness;
+        let drain = harness.run_steps();
         let mut problems = Vec::new();
-        let said = AdviceTrial { cluster, components, api, drain }.follow_advice(&mut problems);
-        println!("ADVICE: {said}");
+        let summary = AdviceTrial { cluster, components, api, drain }.follow_advice(&mut problems);
+        println!("ADVICE: {summary}");
         problems
     })
 }
@@ -107,37 +107,37 @@ impl AdviceTrial<'_> {
         let document = self.preflight();
         let verdict = str_at(&document, "/verdict").to_owned();
         let outcome = str_at(&document, "/drain/outcome").to_owned();
-        let as_it_is = format!("{verdict}, {outcome}");
-        let Some(way) = document["ways"].get(0) else {
+        let prediction = format!("{verdict}, {outcome}");
+        let Some(plan) = document["ways"].get(0) else {
             let reasons = document["noWayOut"].as_array().into_iter().flatten();
             let reasons: Vec<&str> = reasons.filter_map(Value::as_str).collect();
             if verdict == "unsafe" && reasons.is_empty() {
                 problems.push(format!("neither a way out nor a reason: {}", document["drain"]));
             }
-            return format!("{as_it_is}; no way out: {reasons:?}");
+            return format!("{prediction}; no way out: {reasons:?}");
         };
-        println!("{}", serde_json::to_string_pretty(way).expect("JSON"));
+        println!("{}", serde_json::to_string_pretty(plan).expect("JSON"));
         let specs = self.mutable_specs();
-        let over = AtomicBool::new(false);
+        let done = AtomicBool::new(false);
         let limits = pod_limits(self.api);
-        let (ran, back, (down, doubled)) = std::thread::scope(|scope| {
+        let (drain_result, undo_result, (down, over_limit)) = std::thread::scope(|scope| {
             let kubeconfig = self.cluster.kubeconfig.as_path();
-            let watch = scope.spawn(|| watch_until(&Api::new(kubeconfig), &limits, &over));
-            let ran =
-                self.run_commands(strings(&way["before"]).chain([str_at(way, "/drainCommand")]));
-            let back = self.run_commands(strings(&way["after"]));
+            let watch = scope.spawn(|| watch_until(&Api::new(kubeconfig), &limits, &done));
+            let drain_result =
+                self.run_commands(strings(&plan["before"]).chain([str_at(plan, "/drainCommand")]));
+            let undo_result = self.run_commands(strings(&plan["after"]));
             // What is scaled down ends a moment later.
             std::thread::sleep(Duration::from_secs(5));
-            over.store(true, Ordering::Relaxed);
-            (ran, back, watch.join().expect("the watch"))
+            done.store(true, Ordering::Relaxed);
+            (drain_result, undo_result, watch.join().expect("the watch"))
         });
         // A dry run is there to fail where a webhook rejects the eviction.
-        if let Err(why) = &ran
+        if let Err(why) = &drain_result
             && !why.contains("--dry-run=server")
         {
             problems.push(format!("the way out: {why}"));
         }
-        let named: Vec<&str> = strings(&way["downtime"]).collect();
+        let named: Vec<&str> = strings(&plan["downtime"]).collect();
         for workload in &down {
             let (kind, name) = workload.split_once('/').expect("kind/namespace/name");
             let name = name.rsplit('/').next().expect("a name");
@@ -147,21 +147,24 @@ impl AdviceTrial<'_> {
                 problems.push(format!("{workload} went down, which was not named: {named:?}"));
             }
         }
-        for workload in doubled {
+        for workload in over_limit {
             problems.push(format!("{workload} got an extra pod without evidence"));
         }
-        if let Err(why) = back {
+        if let Err(why) = undo_result {
             problems.push(format!("putting back: {why}"));
         }
         self.check_specs_restored(&specs, "putting back", problems);
-        self.check_drain_restore(way, &specs, problems);
-        format!("{as_it_is}; the way out {}", if ran.is_ok() { "finishes" } else { "fails" })
+        self.check_drain_restore(plan, &specs, problems);
+        format!(
+            "{prediction}; the way out {}",
+            if drain_result.is_ok() { "finishes" } else { "fails" }
+        )
     }
 
     fn check_specs_restored(
         &self,
         specs: &BTreeMap<String, String>,
-        what: &str,
+        phase: &str,
         problems: &mut Vec<String>,
     ) {
         // The drained nodes take pods again, whoever cordoned them.
@@ -173,7 +176,7 @@ impl AdviceTrial<'_> {
             self.mutable_specs().into_iter().filter(|(object, _)| !drained(object))
         {
             if specs.get(&object).is_some_and(|before| *before != spec) {
-                problems.push(format!("{what}: {object} is not as before: {spec}"));
+                problems.push(format!("{phase}: {object} is not as before: {spec}"));
             }
         }
     }
@@ -181,31 +184,31 @@ impl AdviceTrial<'_> {
     /// `drain --restore` goes the same way, and leaves nothing but the cordon.
     fn check_drain_restore(
         &self,
-        way: &Value,
+        plan: &Value,
         specs: &BTreeMap<String, String>,
         problems: &mut Vec<String>,
     ) {
-        let by_hand =
-            strings(&way["before"]).any(|line| line.starts_with('#') || line.contains(" drain "));
-        let as_now = self.preflight();
-        let certain = as_now["ways"][0]["certainty"] == "certain";
+        let is_manual =
+            strings(&plan["before"]).any(|line| line.starts_with('#') || line.contains(" drain "));
+        let document = self.preflight();
+        let certain = document["ways"][0]["certainty"] == "certain";
         // Without a question nothing is done that leaves something down.
-        let harm = as_now["ways"][0]["verdict"] == "unsafe";
-        let command = str_at(&as_now, "/ways/0/drainCommand");
+        let is_unsafe = document["ways"][0]["verdict"] == "unsafe";
+        let command = str_at(&document, "/ways/0/drainCommand");
         let uncordons =
-            strings(&as_now["ways"][0]["before"]).any(|line| line.contains(" uncordon "));
-        let by_hand = by_hand || uncordons || command.contains("--skip-wait");
-        if by_hand || !certain || harm || str_at(way, "/drainCommand").contains("&&") {
+            strings(&document["ways"][0]["before"]).any(|line| line.contains(" uncordon "));
+        let is_manual = is_manual || uncordons || command.contains("--skip-wait");
+        if is_manual || !certain || is_unsafe || str_at(plan, "/drainCommand").contains("&&") {
             return;
         }
         let output = self.run_plugin("drain", &["--yes", "--restore", "--stuck-after=60s"]);
-        let said = String::from_utf8_lossy(&output.stderr);
-        println!("{said}\n{}", String::from_utf8_lossy(&output.stdout));
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        println!("{stderr}\n{}", String::from_utf8_lossy(&output.stdout));
         if output.status.code() != Some(0) {
-            problems.push(format!("drain --restore: {}: {said}", output.status));
+            problems.push(format!("drain --restore: {}: {stderr}", output.status));
         }
         if let Err(why) =
-            self.run_commands(strings(&way["after"]).filter(|line| line.contains(" uncordon ")))
+            self.run_commands(strings(&plan["after"]).filter(|line| line.contains(" uncordon ")))
         {
             problems.push(format!("uncordon: {why}"));
         }
@@ -247,11 +250,11 @@ impl AdviceTrial<'_> {
             let mut shell = Command::new("timeout");
             let shell = shell.args(words).env("PATH", &path).stdin(Stdio::null());
             let output = shell.output().expect("timeout");
-            let said = [output.stdout, output.stderr].concat();
-            let said = String::from_utf8_lossy(&said).into_owned();
-            println!("$ {command}\n{said}");
+            let text = [output.stdout, output.stderr].concat();
+            let text = String::from_utf8_lossy(&text).into_owned();
+            println!("$ {command}\n{text}");
             if !output.status.success() {
-                let last = said.lines().last().unwrap_or_default();
+                let last = text.lines().last().unwrap_or_default();
                 return Err(format!("{command}: {}: {last}", output.status));
             }
         }
@@ -337,21 +340,21 @@ fn pod_counts(api: &Api) -> BTreeMap<String, usize> {
     counts
 }
 
-/// Watches the cluster until `over` is set. Returns the workloads that lost their last Ready pod,
+/// Watches the cluster until `done` is set. Returns the workloads that lost their last Ready pod,
 /// and those that exceeded their limit of pods.
 fn watch_until(
     api: &Api,
     limits: &BTreeMap<String, usize>,
-    over: &AtomicBool,
+    done: &AtomicBool,
 ) -> (BTreeSet<String>, BTreeSet<String>) {
-    let mut doubled = BTreeSet::new();
+    let mut over_limit = BTreeSet::new();
     let before = ready_workloads(api);
     let mut down = BTreeSet::new();
     let mut missing: BTreeMap<String, Instant> = BTreeMap::new();
-    while !over.load(Ordering::Relaxed) {
+    while !done.load(Ordering::Relaxed) {
         std::thread::sleep(Duration::from_millis(200));
         let exceeds = |(key, pods): &(String, usize)| limits.get(key).is_some_and(|it| pods > it);
-        doubled.extend(pod_counts(api).into_iter().filter(exceeds).map(|(key, _)| key));
+        over_limit.extend(pod_counts(api).into_iter().filter(exceeds).map(|(key, _)| key));
         let now = ready_workloads(api);
         for workload in before.difference(&now) {
             missing.entry(workload.clone()).or_insert_with(Instant::now);
@@ -361,7 +364,7 @@ fn watch_until(
         let gone = missing.iter().filter(|(_, since)| since.elapsed().as_millis() > 500);
         down.extend(gone.map(|(workload, _)| workload.clone()));
     }
-    (down, doubled)
+    (down, over_limit)
 }
 
 /// Returns the workloads with a Ready pod, apart from bare pods.

@@ -37,15 +37,15 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
     }
     let (mut findings, mut gaps) = (Vec::new(), Vec::new());
     for (row, name) in rows.iter().zip(&names) {
-        let alone = complete(name)?;
-        let alone = alone.require_document()?;
+        let single = complete(name)?;
+        let single = single.require_document()?;
         let count = |field: &str, values: &[&str]| {
-            let evictions = alone["evictions"].as_array().into_iter().flatten();
+            let evictions = single["evictions"].as_array().into_iter().flatten();
             evictions.filter(|row| values.iter().any(|value| row[field] == *value)).count()
         };
         let mut codes: Vec<Value> = Vec::new();
         let mut worst: Option<&Value> = None;
-        for finding in alone["findings"].as_array().into_iter().flatten() {
+        for finding in single["findings"].as_array().into_iter().flatten() {
             if !codes.contains(&finding["code"]) {
                 codes.push(finding["code"].clone());
             }
@@ -65,16 +65,16 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
                 finding["node"] = json!(name);
                 // A suggested snapshot command ends with the original command line.
                 if let Some(command) = finding["remedy"]["command"].as_str() {
-                    let asked = command
+                    let with_each = command
                         .replace(&format!("drain-preflight {name} "), "drain-preflight --each ");
-                    finding["remedy"]["command"] = json!(asked);
+                    finding["remedy"]["command"] = json!(with_each);
                 }
                 findings.push(finding);
             }
         }
-        gaps.extend(alone["notAssessed"].as_array().into_iter().flatten().cloned());
-        let drain = &alone["drain"];
-        let losses = || alone["losses"].as_array().into_iter().flatten();
+        gaps.extend(single["notAssessed"].as_array().into_iter().flatten().cloned());
+        let drain = &single["drain"];
+        let losses = || single["losses"].as_array().into_iter().flatten();
         let least = |loss: &Value| loss["after"]["least"].as_i64();
         let key = |loss: &Value| {
             let text = |field: &str| loss[field].as_str().unwrap_or_default().to_owned();
@@ -85,13 +85,13 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
         let moving = |finding: &&Value| {
             ["leader-moves", "leader-without-standby"].iter().any(|code| finding["code"] == *code)
         };
-        let leaders = alone["findings"].as_array().into_iter().flatten().filter(moving);
+        let leaders = single["findings"].as_array().into_iter().flatten().filter(moving);
         let mut expected = json!({
-            "node": name, "verdict": alone["verdict"], "accepted": alone["accepted"] != json!([]), "outcome": drain["outcome"], "certainty": drain["certainty"], "why": drain["why"],
+            "node": name, "verdict": single["verdict"], "accepted": single["accepted"] != json!([]), "outcome": drain["outcome"], "certainty": drain["certainty"], "why": drain["why"],
             "evicted": count("action", &["evict", "delete"]), "codes": codes, "worst": worst.map(|finding| &finding["message"]),
-            "pendingPods": alone["after"]["pendingPods"], "gone": gone, "away": away.count(), "leaders": leaders.count(),
+            "pendingPods": single["after"]["pendingPods"], "gone": gone, "away": away.count(), "leaders": leaders.count(),
         });
-        if let Some(provided) = alone.get("provided") {
+        if let Some(provided) = single.get("provided") {
             expected["provided"] = provided.clone();
         }
         if *row != expected {
@@ -99,8 +99,8 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
         }
     }
     // Only a single-node preflight searches for fixes, so remedies are not compared.
-    let told = document["findings"].as_array().expect("findings");
-    if sorted_texts(&without_remedies(told)) != sorted_texts(&without_remedies(&findings)) {
+    let reported = document["findings"].as_array().expect("findings");
+    if sorted_texts(&without_remedies(reported)) != sorted_texts(&without_remedies(&findings)) {
         problems.push("the findings are others".to_owned());
     }
     let mut gaps = sorted_texts(&gaps);

@@ -115,19 +115,19 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
             }
             continue;
         }
-        let found = answer.verdict();
-        if answer.exit != default_exit_code(found) {
-            problem(format!("exit {} with {found}: {}", answer.exit, answer.errors));
+        let verdict = answer.verdict();
+        if answer.exit != default_exit_code(verdict) {
+            problem(format!("exit {} with {verdict}: {}", answer.exit, answer.errors));
         }
-        if found == "unknown" && full != "unknown" {
+        if verdict == "unknown" && full != "unknown" {
             if !kinds.iter().any(|kind| reports_missing_kind(&answer, *kind)) {
                 problem("unknown, and not said that it is missing".to_owned());
             }
             if kinds.iter().all(|kind| IRRELEVANT_KINDS.contains(kind)) {
                 problem(format!("unknown instead of {full}, though nothing hangs on it"));
             }
-        } else if found != full && !kinds.iter().any(|kind| reports_assumption(&answer, *kind)) {
-            problem(format!("{found} instead of {full}"));
+        } else if verdict != full && !kinds.iter().any(|kind| reports_assumption(&answer, *kind)) {
+            problem(format!("{verdict} instead of {full}"));
         }
     }
     fail_on_problems(problems)
@@ -155,12 +155,12 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
         let full = complete.verdict();
         for (kind, input) in &partial {
             let answer = input.run_in_process(&arguments, Formats::Json)?;
-            let found = answer.verdict();
+            let verdict = answer.verdict();
             let name = kind.info().plural;
             let mut problem =
                 |text: String| problems.push(format!("{view}, all: {all}, without {name}: {text}"));
             let named = |text: &str| text.contains(name);
-            match found {
+            match verdict {
                 // No install can be looked for.
                 "none" if answer.exit == 3 && named(&answer.errors) => {}
                 "unknown" if full != "unknown" => {
@@ -168,10 +168,10 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
                         problem(format!("exit {}, and not said that it is missing", answer.exit));
                     }
                 }
-                _ if found == full && answer.exit == complete.exit => {}
+                _ if verdict == full && answer.exit == complete.exit => {}
                 _ if reports_assumption(&answer, **kind) => {}
                 _ => problem(format!(
-                    "{found} instead of {full}, exit {}: {}",
+                    "{verdict} instead of {full}, exit {}: {}",
                     answer.exit, answer.errors
                 )),
             }

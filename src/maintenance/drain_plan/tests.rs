@@ -13,23 +13,23 @@ use crate::simulation::successor::SnapshotChanges;
 use super::*;
 
 /// Generates a random cluster in which some workloads use leader election.
-fn random_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
-    let nodes: Vec<String> = (0..chance.usize(2..=6)).map(|index| format!("n{index}")).collect();
-    let members = [0, 0, 1, 3][chance.usize(..4)];
+fn random_cluster(rng: &mut Rng) -> (Snapshot, Vec<String>) {
+    let nodes: Vec<String> = (0..rng.usize(2..=6)).map(|index| format!("n{index}")).collect();
+    let members = [0, 0, 1, 3][rng.usize(..4)];
     let mut objects: Vec<String> = Vec::new();
     for (index, node) in nodes.iter().enumerate() {
         let label = if index < members { "node-role.kubernetes.io/control-plane: ''" } else { "" };
-        let cordoned = chance.usize(..8) == 0;
+        let cordoned = rng.usize(..8) == 0;
         objects.push(format!(
             "{{apiVersion: v1, kind: Node, metadata: {{name: {node}, labels: {{{label}}}}}, spec: \
                 {{unschedulable: {cordoned}}}, status: {{conditions: [{{type: Ready, status: \
                 'True'}}]}}}}"
         ));
     }
-    for workload in 0..chance.usize(1..8) {
-        let replicas = chance.usize(1..=3).min(nodes.len());
+    for workload in 0..rng.usize(1..8) {
+        let replicas = rng.usize(1..=3).min(nodes.len());
         let mut places = nodes.clone();
-        chance.shuffle(&mut places);
+        rng.shuffle(&mut places);
         objects.push(format!(
             "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: w{workload}, namespace: \
                 d}}, spec: {{replicas: {replicas}}}}}"
@@ -42,7 +42,7 @@ fn random_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
                     {{phase: Running, conditions: [{{type: Ready, status: 'True'}}]}}}}"
             ));
         }
-        if chance.bool() {
+        if rng.bool() {
             objects.push(format!(
                 "{{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: \
                 {{name: w{workload}, namespace: d}}, spec: {{holderIdentity: w{workload}-0_x}}}}"
@@ -98,43 +98,43 @@ fn count_moves(
 
 #[test]
 fn planned_order_is_nearly_optimal() {
-    let mut chance = Rng::with_seed(1);
+    let mut rng = Rng::with_seed(1);
     let clusters = 200;
-    let mut best = 0;
+    let mut optimal = 0;
     for _ in 0..clusters {
-        let (read, nodes) = random_cluster(&mut chance);
+        let (cluster, nodes) = random_cluster(&mut rng);
         let request = request(&nodes);
-        let elections = all_election_nodes(&read);
+        let elections = all_election_nodes(&cluster);
         let pods: BTreeMap<&String, usize> =
-            nodes.iter().map(|node| (node, count_removed_pods(&read, &request, node))).collect();
+            nodes.iter().map(|node| (node, count_removed_pods(&cluster, &request, node))).collect();
         let moves = |order: &[String]| count_moves(order, &elections, &pods);
-        let class = |node: &String| node_rank(&read, node);
-        let allowed = |order: &&Vec<String>| order.is_sorted_by_key(class);
+        let rank = |node: &String| node_rank(&cluster, node);
+        let allowed = |order: &&Vec<String>| order.is_sorted_by_key(rank);
         let least = permutations(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
-        best += usize::from(Some(moves(&planning_order(&read, &request))) == least);
+        optimal += usize::from(Some(moves(&planning_order(&cluster, &request))) == least);
     }
-    assert!(best * 100 >= clusters * 95, "{best} of {clusters}");
+    assert!(optimal * 100 >= clusters * 95, "{optimal} of {clusters}");
 }
 
 /// Generates a random cluster with CPU requests, PDBs and Services. Some pods are Pending, are not
 /// Ready or have anti-affinity.
-fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
+fn random_crowded_cluster(rng: &mut Rng) -> (Snapshot, Vec<String>) {
     let nodes: Vec<String> = (0..4).map(|index| format!("n{index}")).collect();
     let ready = "conditions: [{type: Ready, status: 'True'}]";
     let mut objects: Vec<String> = Vec::new();
     for node in &nodes {
-        let cordoned = chance.usize(..10) == 0;
+        let cordoned = rng.usize(..10) == 0;
         objects.push(format!(
             "{{apiVersion: v1, kind: Node, metadata: {{name: {node}, labels: \
                 {{kubernetes.io/hostname: {node}}}}}, spec: {{unschedulable: {cordoned}}}, \
                 status: {{{ready}, allocatable: {{cpu: 6, pods: 9}}}}}}"
         ));
     }
-    for index in 0..chance.usize(2..7) {
-        let (name, namespace) = (format!("w{index}"), ["a", "b"][chance.usize(..2)]);
-        let kind = ["ReplicaSet", "StatefulSet"][chance.usize(..2)];
-        let replicas = chance.usize(1..4);
-        let has_anti_affinity = match chance.usize(..3) {
+    for index in 0..rng.usize(2..7) {
+        let (name, namespace) = (format!("w{index}"), ["a", "b"][rng.usize(..2)]);
+        let kind = ["ReplicaSet", "StatefulSet"][rng.usize(..2)];
+        let replicas = rng.usize(1..4);
+        let anti_affinity = match rng.usize(..3) {
             0 => format!(
                 "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: \
                     [{{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: \
@@ -143,9 +143,9 @@ fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
             _ => String::new(),
         };
         let spec = format!(
-            "{has_anti_affinity}containers: [{{name: c, ports: [{{name: http, containerPort: 80}}], \
+            "{anti_affinity}containers: [{{name: c, ports: [{{name: http, containerPort: 80}}], \
                 resources: {{requests: {{cpu: {}}}}}}}]",
-            chance.usize(..4)
+            rng.usize(..4)
         );
         let selector = format!("selector: {{matchLabels: {{app: {name}}}}}");
         objects.push(format!(
@@ -154,14 +154,13 @@ fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
                 {{labels: {{app: {name}}}}}, spec: {{{spec}}}}}}}}}"
         ));
         for replica in 0..replicas {
-            let (node, status) = match chance.usize(..8) {
+            let (node, status) = match rng.usize(..8) {
                 0 => (String::new(), "phase: Pending".to_owned()),
-                1 => (
-                    format!("nodeName: {}, ", nodes[chance.usize(..4)]),
-                    "phase: Running".to_owned(),
-                ),
+                1 => {
+                    (format!("nodeName: {}, ", nodes[rng.usize(..4)]), "phase: Running".to_owned())
+                }
                 _ => (
-                    format!("nodeName: {}, ", nodes[chance.usize(..4)]),
+                    format!("nodeName: {}, ", nodes[rng.usize(..4)]),
                     format!("phase: Running, {ready}"),
                 ),
             };
@@ -172,14 +171,14 @@ fn random_crowded_cluster(chance: &mut Rng) -> (Snapshot, Vec<String>) {
                     {{{node}{spec}}}, status: {{{status}}}}}"
             ));
         }
-        if chance.bool() {
+        if rng.bool() {
             objects.push(format!(
                 "{{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {{name: {name}, \
                     namespace: {namespace}}}, spec: {{maxUnavailable: 1, {selector}}}, status: \
                     {{disruptionsAllowed: 1, currentHealthy: {replicas}}}}}"
             ));
         }
-        if chance.bool() {
+        if rng.bool() {
             objects.push(format!(
                 "{{apiVersion: v1, kind: Service, metadata: {{name: {name}, namespace: \
                     {namespace}}}, spec: {{selector: {{app: {name}}}, ports: [{{port: 80, \
@@ -200,24 +199,24 @@ fn evaluate_with_successor(
 
 #[test]
 fn incremental_baseline_matches_a_fresh_one() {
-    let mut chance = Rng::with_seed(1);
-    let mut followed = 0;
+    let mut rng = Rng::with_seed(1);
+    let mut advanced = 0;
     for _ in 0..60 {
-        let (read, nodes) = random_crowded_cluster(&mut chance);
+        let (cluster, nodes) = random_crowded_cluster(&mut rng);
         let clusters = Arena::new();
-        let mut now = Baseline::new(&read);
+        let mut baseline = Baseline::new(&cluster);
         for node in &nodes {
             let request = request(std::slice::from_ref(node));
-            let (document, after) = evaluate_with_successor(&now, &request);
-            let (anew, _) = evaluate_with_successor(&Baseline::new(now.snapshot()), &request);
+            let (document, successors) = evaluate_with_successor(&baseline, &request);
+            let (fresh, _) = evaluate_with_successor(&Baseline::new(baseline.snapshot()), &request);
             assert_eq!(
                 serde_json::to_value(document).unwrap(),
-                serde_json::to_value(anew).unwrap()
+                serde_json::to_value(fresh).unwrap()
             );
-            let Some(changes) = after.into_iter().next() else { break };
-            now = changes.apply(now, &clusters);
-            followed += 1;
+            let Some(changes) = successors.into_iter().next() else { break };
+            baseline = changes.apply(baseline, &clusters);
+            advanced += 1;
         }
     }
-    assert!(followed > 60, "{followed}");
+    assert!(advanced > 60, "{advanced}");
 }

@@ -24,11 +24,11 @@ pub(super) struct ExcludedNode<'a> {
 }
 
 pub(super) fn excluded_nodes<'a>(
-    asked: &RunOptions<'a>,
+    options: &RunOptions<'a>,
     snapshot: &Snapshot,
 ) -> Vec<ExcludedNode<'a>> {
-    let nodes = asked.request.nodes.iter().filter_map(|name| {
-        Some(ExcludedNode { name, exclusion: asked.drainer.exclusion_of(snapshot, name)? })
+    let nodes = options.request.nodes.iter().filter_map(|name| {
+        Some(ExcludedNode { name, exclusion: options.drainer.exclusion_of(snapshot, name)? })
     });
     nodes.collect()
 }
@@ -57,18 +57,20 @@ impl ExcludedNode<'_> {
         }
     }
 
-    pub(super) fn finding(&self, asked: &RunOptions<'_>) -> Finding {
+    pub(super) fn finding(&self, options: &RunOptions<'_>) -> Finding {
         let severity = if self.is_left_behind() { Severity::AtRisk } else { Severity::Info };
         let verb = if self.exclusion.is_label { "label" } else { "annotate" };
         let removal = format!("{}-", self.exclusion.key);
-        let about = object_ref("Node", "", self.name);
-        new_finding(Code::DrainRefused, severity, Certainty::Certain, about, self.reason())
+        let object = object_ref("Node", "", self.name);
+        new_finding(Code::DrainRefused, severity, Certainty::Certain, object, self.reason())
             .on_node(self.name)
-            .with_fact(format!("{} evicts nothing from such a node", asked.drainer.title))
+            .with_fact(format!("{} evicts nothing from such a node", options.drainer.title))
             .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))
             .with_remedy(
                 Remedy::new("if the node may be drained, remove the mark and check again:")
-                    .with_command(asked.request.kubectl.call([verb, "node", self.name, &removal])),
+                    .with_command(
+                        options.request.kubectl.call([verb, "node", self.name, &removal]),
+                    ),
             )
     }
 }
@@ -76,21 +78,21 @@ impl ExcludedNode<'_> {
 /// Reports the workloads whose only Ready pods are not selected by the drain, and so stop with the
 /// reboot. `snapshot` is the cluster before the run, since such pods never move.
 pub(super) fn stopped_by_reboot(
-    asked: &RunOptions<'_>,
+    options: &RunOptions<'_>,
     snapshot: &Snapshot,
-    turn: &BatchDrain,
+    batch: &BatchDrain,
 ) -> Vec<Finding> {
-    if !asked.drainer.reboots || turn.blocked == Some(Certainty::Certain) {
+    if !options.drainer.reboots || batch.blocked == Some(Certainty::Certain) {
         return Vec::new();
     }
-    let flags = &asked.request.flags;
-    let pods = turn.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+    let flags = &options.request.flags;
+    let pods = batch.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut seen = BTreeSet::new();
     pods.filter(|pod| pod.is_ready() && is_skipped(snapshot, pod, flags))
         .filter(|pod| !belongs_to_its_node(snapshot, pod))
         .filter(|pod| workloads::workload_key(snapshot, pod).is_none_or(|key| seen.insert(key)))
-        .filter(|pod| !has_ready_replica_outside(snapshot, pod, &turn.nodes))
-        .map(|pod| reboot_finding(asked.drainer, snapshot, pod))
+        .filter(|pod| !has_ready_replica_outside(snapshot, pod, &batch.nodes))
+        .map(|pod| reboot_finding(options.drainer, snapshot, pod))
         .collect()
 }
 
@@ -120,7 +122,7 @@ fn has_ready_replica_outside(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -
 
 fn reboot_finding(drainer: &Drainer, snapshot: &Snapshot, pod: &Pod) -> Finding {
     let ((namespace, name), node) = (pod.key(), pod.node().unwrap_or_default());
-    let (about, message) = match workloads::workload_key(snapshot, pod) {
+    let (object, message) = match workloads::workload_key(snapshot, pod) {
         Some(key) => (
             object_ref(&key.kind, namespace, &key.name),
             format!("{} has no Ready pod while {node} reboots", key.name),
@@ -129,7 +131,7 @@ fn reboot_finding(drainer: &Drainer, snapshot: &Snapshot, pod: &Pod) -> Finding 
             (object_ref("Pod", namespace, name), format!("pod {name} is down while {node} reboots"))
         }
     };
-    new_finding(Code::SingleReplica, Severity::AtRisk, Certainty::Certain, about, message)
+    new_finding(Code::SingleReplica, Severity::AtRisk, Certainty::Certain, object, message)
         .on_node(node)
         .with_fact(format!("{} does not evict pod {name}, so no PDB protects it", drainer.title))
         .with_consequence(format!(

@@ -11,22 +11,22 @@ use crate::kubernetes::selectors;
 use crate::maintenance::drainer_run::RunOptions;
 
 /// Returns `--concurrency`, the number of nodes that kured handles at a time, if it is set.
-pub(super) fn concurrency(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Option<usize> {
-    let nodes = flag_values(asked.drainer, snapshot, "--concurrency").last()?.parse().ok();
+pub(super) fn concurrency(options: &RunOptions<'_>, snapshot: &Snapshot) -> Option<usize> {
+    let nodes = flag_values(options.drainer, snapshot, "--concurrency").last()?.parse().ok();
     nodes.filter(|nodes| *nodes > 0)
 }
 
 /// Reports the pods that match `--blocking-pod-selector` and so stop kured from rebooting a node.
-pub(super) fn blocking_pod_findings(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Finding> {
+pub(super) fn blocking_pod_findings(options: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Finding> {
     const BLOCKING_SELECTOR_FLAG: &str = "--blocking-pod-selector";
-    let mut found = Vec::new();
-    for text in flag_values(asked.drainer, snapshot, BLOCKING_SELECTOR_FLAG) {
+    let mut findings = Vec::new();
+    for text in flag_values(options.drainer, snapshot, BLOCKING_SELECTOR_FLAG) {
         let Ok(selector) = selectors::parse(text) else { continue };
-        let pods = asked.request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+        let pods = options.request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
         let blocking = pods.filter(|pod| {
             !pod.is_finished() && selectors::matches(&selector, &pod.metadata.labels)
         });
-        found.extend(blocking.map(|pod| {
+        findings.extend(blocking.map(|pod| {
             let ((namespace, name), node) = (pod.key(), pod.node().unwrap_or_default());
             let message = format!("{node} is not rebooted while pod {name} runs there");
             new_finding(
@@ -44,5 +44,5 @@ pub(super) fn blocking_pod_findings(asked: &RunOptions<'_>, snapshot: &Snapshot)
             )))
         }));
     }
-    found
+    findings
 }

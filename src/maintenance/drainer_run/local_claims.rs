@@ -18,7 +18,7 @@ pub struct LocalClaim {
 
 /// Returns the claims with node-local data that pods on these nodes use.
 pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
-    let mut found = BTreeSet::new();
+    let mut claims = BTreeSet::new();
     for node in names {
         let host = snapshot
             .nodes
@@ -35,21 +35,23 @@ pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClai
                 let Some(volume) = volume else { continue };
                 let terms = volume.spec.node_affinity.required.iter();
                 let terms = terms.flat_map(|required| &required.node_selector_terms);
-                let mut places = terms.flat_map(|term| &term.match_expressions);
-                let alone = places.any(|place| {
-                    place.key == HOSTNAME_LABEL
-                        && host.is_some_and(|host| place.values.iter().any(|value| value == host))
+                let mut requirements = terms.flat_map(|term| &term.match_expressions);
+                let is_only_copy = requirements.any(|requirement| {
+                    requirement.key == HOSTNAME_LABEL
+                        && host.is_some_and(|host| {
+                            requirement.values.iter().any(|value| value == host)
+                        })
                 });
-                if alone || volume.spec.host_path.is_some() {
-                    found.insert(LocalClaim {
+                if is_only_copy || volume.spec.host_path.is_some() {
+                    claims.insert(LocalClaim {
                         namespace: namespace.to_string(),
                         name: name.clone(),
                         node: node.clone(),
-                        is_only_copy: alone,
+                        is_only_copy,
                     });
                 }
             }
         }
     }
-    found
+    claims
 }

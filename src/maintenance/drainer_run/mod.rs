@@ -55,50 +55,54 @@ pub struct RunOptions<'a> {
 /// Simulates the run.
 pub fn assess(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
-    asked: &RunOptions<'_>,
+    installations: &Installations<'_>,
+    options: &RunOptions<'_>,
 ) -> DrainerRun {
-    let drainer = &drainers::with_configured_timeout(asked.drainer, snapshot, &asked.request.nodes);
+    let drainer =
+        &drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
     let flags = drainers::drain_flags(drainer, snapshot);
-    let request = &DrainRequest { flags, ..asked.request.clone() };
-    let asked = &RunOptions { drainer, request, ..*asked };
-    let refusing = summary::budgets_preventing_start(snapshot, asked);
-    let mut turns = Vec::new();
+    let request = &DrainRequest { flags, ..options.request.clone() };
+    let options = &RunOptions { drainer, request, ..*options };
+    let refusing = summary::budgets_preventing_start(snapshot, options);
+    let mut batches = Vec::new();
     let arena = Arena::new();
-    let mut run = DrainerSimulation::new(snapshot, found, asked, &arena);
+    let mut run = DrainerSimulation::new(snapshot, installations, options, &arena);
     if refusing.is_empty() {
-        let by_default = asked.request.nodes.len() * drainer.concurrency_percent / 100;
-        let at_once =
-            asked.concurrency.or(kured::concurrency(asked, snapshot)).unwrap_or(by_default.max(1));
+        let default_size = options.request.nodes.len() * drainer.concurrency_percent / 100;
+        let batch_size = options
+            .concurrency
+            .or(kured::concurrency(options, snapshot))
+            .unwrap_or(default_size.max(1));
         let nodes = drainer.eligible_nodes(snapshot, &request.nodes);
-        turns = nodes.chunks(at_once).map(|nodes| run.drain_batch(nodes)).collect();
+        batches = nodes.chunks(batch_size).map(|nodes| run.drain_batch(nodes)).collect();
     }
-    let first = turns.iter().position(|turn| turn.blocked == Some(Certainty::Certain));
+    let first = batches.iter().position(|batch| batch.blocked == Some(Certainty::Certain));
     // Check whether the blocking turn would also block if the drainer started with it.
-    let stops_first = first.is_some_and(|first| {
+    let blocks_initially = first.is_some_and(|first| {
         let arena = Arena::new();
         first == 0
-            || DrainerSimulation::new(snapshot, found, asked, &arena)
-                .drain_batch(&turns[first].nodes)
+            || DrainerSimulation::new(snapshot, installations, options, &arena)
+                .drain_batch(&batches[first].nodes)
                 .blocked
                 .is_some()
     });
-    let brings = matches!(asked.drainer.new_node, NewNodeTiming::First | NewNodeTiming::AllFirst);
-    let extra_nodes = match brings && !turns.is_empty() {
-        true if asked.drainer.cordons_all => nodes_replaced_up_front(snapshot, asked).len(),
-        true => turns[0].nodes.len(),
+    let adds_nodes_first =
+        matches!(options.drainer.new_node, NewNodeTiming::First | NewNodeTiming::AllFirst);
+    let extra_nodes = match adds_nodes_first && !batches.is_empty() {
+        true if options.drainer.cordons_all => nodes_replaced_up_front(snapshot, options).len(),
+        true => batches[0].nodes.len(),
         false => 0,
     };
     let end = summary::RunEndState {
         snapshot,
-        installations: found,
+        installations,
         final_snapshot: &run.current,
-        blocks_initially: stops_first,
+        blocks_initially,
         extra_nodes,
     };
-    let mut document = summary::build_document(asked, turns, refusing, &end);
-    if !asked.skip_plan_search {
-        preparation::add_plan(&mut document, snapshot, found, asked);
+    let mut document = summary::build_document(options, batches, refusing, &end);
+    if !options.skip_plan_search {
+        preparation::add_plan(&mut document, snapshot, installations, options);
     }
     document
 }
@@ -106,16 +110,16 @@ pub fn assess(
 /// Simulates a separate run for each node.
 pub fn assess_each_node(
     snapshot: &Snapshot,
-    found: &Installations<'_>,
-    asked: &RunOptions<'_>,
+    installations: &Installations<'_>,
+    options: &RunOptions<'_>,
 ) -> PerNodePreflights {
     let (mut rows, mut findings, mut not_assessed) = (Vec::new(), Vec::new(), BTreeSet::new());
-    for node in &asked.request.nodes {
-        let request = DrainRequest { nodes: vec![node.clone()], ..asked.request.clone() };
+    for node in &options.request.nodes {
+        let request = DrainRequest { nodes: vec![node.clone()], ..options.request.clone() };
         let run = assess(
             snapshot,
-            found,
-            &RunOptions { request: &request, skip_plan_search: true, ..*asked },
+            installations,
+            &RunOptions { request: &request, skip_plan_search: true, ..*options },
         );
         let evicted = run.steps.iter().map(|step| step.evictions).sum();
         let pending = run.steps.first().map_or_else(CountRange::default, |step| step.pending_pods);
@@ -129,27 +133,27 @@ pub fn assess_each_node(
     rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));
     sort_findings(&mut findings);
     let configured =
-        drainers::with_configured_timeout(asked.drainer, snapshot, &asked.request.nodes);
+        drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
     PerNodePreflights {
         header: summary::with_assumptions(
             &configured,
-            build_header("DrainPreflights", snapshot, found.single()),
+            build_header("DrainPreflights", snapshot, installations.single()),
         ),
         flags: Vec::new(),
         verdict: rows.iter().map(|row| row.verdict).max().unwrap_or(Verdict::Safe),
         nodes: rows,
         findings,
         not_assessed: not_assessed.into_iter().collect(),
-        by: Some(summary::drainer_info(asked.drainer)),
+        by: Some(summary::drainer_info(options.drainer)),
         other_drainers: Vec::new(),
     }
 }
 
 /// Returns the nodes whose replacements are created before the first drain.
-fn nodes_replaced_up_front(snapshot: &Snapshot, asked: &RunOptions<'_>) -> Vec<String> {
-    match asked.drainer.new_node {
-        NewNodeTiming::AllFirst => asked.request.nodes.clone(),
-        _ => first_node_per_zone(snapshot, &asked.request.nodes),
+fn nodes_replaced_up_front(snapshot: &Snapshot, options: &RunOptions<'_>) -> Vec<String> {
+    match options.drainer.new_node {
+        NewNodeTiming::AllFirst => options.request.nodes.clone(),
+        _ => first_node_per_zone(snapshot, &options.request.nodes),
     }
 }
 
@@ -180,36 +184,36 @@ struct DrainerSimulation<'a> {
 impl<'a> DrainerSimulation<'a> {
     fn new(
         snapshot: &'a Snapshot,
-        found: &'a Installations<'a>,
-        asked: &'a RunOptions<'a>,
+        installations: &'a Installations<'a>,
+        options: &'a RunOptions<'a>,
         arena: &'a Arena<Snapshot>,
     ) -> Self {
-        let drainer = asked.drainer;
-        let mut flags = asked.request.flags.clone();
+        let drainer = options.drainer;
+        let mut flags = options.request.flags.clone();
         flags.timeout = drainer
             .timeout_minutes
             .filter(|minutes| *minutes > 0)
             .map(|minutes| Duration::from_secs(60 * minutes));
-        let words = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
+        let args = ["--ignore-daemonsets", "--delete-emptydir-data", "--force"];
         let request = DrainRequest {
             flags,
-            flag_args: words.map(str::to_owned).to_vec(),
+            flag_args: args.map(str::to_owned).to_vec(),
             one_by_one: false,
-            drained_by: asked.drainer.to_drained_by(),
-            ..asked.request.clone()
+            drained_by: options.drainer.to_drained_by(),
+            ..options.request.clone()
         };
         let mut run = Self {
-            options: asked,
+            options,
             request,
-            installations: found,
+            installations,
             arena,
             start: snapshot,
             current: snapshot.clone(),
             replaced_nodes: Vec::new(),
         };
         if drainer.cordons_all {
-            let nodes = &asked.request.nodes;
-            run.add_nodes_like(&nodes_replaced_up_front(snapshot, asked));
+            let nodes = &options.request.nodes;
+            run.add_nodes_like(&nodes_replaced_up_front(snapshot, options));
             node_pool::mark_leaving(&mut run.current, nodes);
         }
         run
@@ -229,54 +233,57 @@ impl<'a> DrainerSimulation<'a> {
 
     fn drain_batch(&mut self, nodes: &[String]) -> BatchDrain {
         let drainer = self.options.drainer;
-        let goes = drainer.old_node == OldNodeFate::Gone;
+        let deletes_old_nodes = drainer.old_node == OldNodeFate::Gone;
         let untouched = self.current.clone();
         if !drainer.cordons_all {
-            let comes =
+            let adds_nodes =
                 matches!(drainer.new_node, NewNodeTiming::First | NewNodeTiming::WhenPending);
             // If old nodes return to service, later turns reuse the first turn's extra nodes.
-            if comes && (goes || self.replaced_nodes.is_empty()) {
+            if adds_nodes && (deletes_old_nodes || self.replaced_nodes.is_empty()) {
                 self.add_nodes_like(nodes);
             }
-            if goes {
+            if deletes_old_nodes {
                 node_pool::mark_leaving(&mut self.current, nodes);
             }
         }
-        let before = self.with_pending_scheduled();
-        let snapshot = before.snapshot();
-        let sequence = DrainSequence::new(before, self.arena);
-        let (mut document, after) = self.evaluate(&sequence, nodes, false);
-        let mut end =
+        let baseline = self.with_pending_scheduled();
+        let snapshot = baseline.snapshot();
+        let sequence = DrainSequence::new(baseline, self.arena);
+        let (mut document, successors) = self.evaluate(&sequence, nodes, false);
+        let mut blocked =
             (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
         if drainer.pod_selection == PodSelection::Movable && document.after.pending_pods.least > 0 {
-            end = Some(Certainty::Certain);
+            blocked = Some(Certainty::Certain);
             document.drain.why = "its pods fit on no other node".to_owned();
         }
-        let mut turn = BatchDrain {
+        let mut batch = BatchDrain {
             nodes: nodes.to_vec(),
             downtime: remediation::drain_downtime(&document, snapshot, &self.request),
             document,
-            blocked: end,
+            blocked,
             forced: Vec::new(),
         };
-        match (end, drainer.on_timeout) {
+        match (blocked, drainer.on_timeout) {
             // Killed pods all stop at once, even if their PDB would allow evicting them one by one.
             (_, TimeoutAction::ForcesDeletion)
-                if end.is_some() || drainer.pod_selection == PodSelection::Killed =>
+                if blocked.is_some() || drainer.pod_selection == PodSelection::Killed =>
             {
-                let stays =
+                let is_blocked =
                     |row: &&EvictionRow| matches!(row.action, PodAction::Stuck | PodAction::Fail);
-                turn.forced = turn.document.evictions.iter().filter(stays).cloned().collect();
-                let (document, after) = self.evaluate(&sequence, nodes, true);
-                turn.downtime = remediation::drain_downtime(&document, snapshot, &self.request);
-                turn.document = document;
-                turn.blocked = None;
-                self.advance(&sequence.advance(after), nodes);
+                batch.forced =
+                    batch.document.evictions.iter().filter(is_blocked).cloned().collect();
+                let (document, successors) = self.evaluate(&sequence, nodes, true);
+                batch.downtime = remediation::drain_downtime(&document, snapshot, &self.request);
+                batch.document = document;
+                batch.blocked = None;
+                self.advance(&sequence.advance(successors), nodes);
             }
-            (None | Some(Certainty::Possible), _) => self.advance(&sequence.advance(after), nodes),
+            (None | Some(Certainty::Possible), _) => {
+                self.advance(&sequence.advance(successors), nodes)
+            }
             (Some(Certainty::Certain), _) => self.current = untouched,
         }
-        turn
+        batch
     }
 
     fn evaluate(
@@ -295,9 +302,10 @@ impl<'a> DrainerSimulation<'a> {
         if forced || self.options.drainer.pod_selection == PodSelection::Killed {
             request.flags.timeout = None;
         }
-        let wanted = EvaluationOptions { max_successors: 1, brief: true, quick: false };
-        let (document, _, after) = sequence.simulate_drain(self.installations, &request, wanted);
-        (document, after)
+        let options = EvaluationOptions { max_successors: 1, brief: true, quick: false };
+        let (document, _, successors) =
+            sequence.simulate_drain(self.installations, &request, options);
+        (document, successors)
     }
 
     /// Advances the simulated cluster to its state after the turn of `nodes`.

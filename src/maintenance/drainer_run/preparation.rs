@@ -32,8 +32,8 @@ const MAX_SEARCHED_NODES: usize = 50;
 pub(super) fn add_plan(
     run: &mut DrainerRun,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
-    asked: &RunOptions<'_>,
+    installations: &Installations<'_>,
+    options: &RunOptions<'_>,
 ) {
     let (steps, before, after, costs, interrupted) = Default::default();
     let start = CandidatePlan {
@@ -45,14 +45,14 @@ pub(super) fn add_plan(
         cluster: snapshot.clone(),
         run: run.clone(),
     };
-    let finishes = match start.extend_until_finished(found, asked) {
-        Ok(finishes) => finishes,
+    let finishing = match start.extend_until_finished(installations, options) {
+        Ok(finishing) => finishing,
         Err(reasons) => {
             run.no_way_out = reasons;
             return;
         }
     };
-    let (best, reasons) = finishes.reduce_downtime(found, asked);
+    let (best, reasons) = finishing.reduce_downtime(installations, options);
     let mut downtime = best.run.downtime();
     if !downtime.is_empty() {
         run.no_way_out = reasons;
@@ -62,7 +62,7 @@ pub(super) fn add_plan(
         remediation::retract_extra_pod_advice(&mut run.findings);
         return;
     }
-    let (drain, command) = (&best.run.drain, format!("# {}", asked.drainer.title));
+    let (drain, command) = (&best.run.drain, format!("# {}", options.drainer.title));
     run.ways.push(Plan {
         downtime,
         steps: best.steps,
@@ -94,38 +94,39 @@ impl CandidatePlan {
     /// Returns the obstacles if no such plan is found.
     fn extend_until_finished(
         mut self,
-        found: &Installations<'_>,
-        asked: &RunOptions<'_>,
+        installations: &Installations<'_>,
+        options: &RunOptions<'_>,
     ) -> Result<Self, Vec<NoFixReason>> {
         for _ in 0..MAX_SEARCH_ROUNDS {
-            let stops = blocked_nodes(&self.run, &self.cluster);
-            if stops.is_empty() {
+            let blocked = blocked_nodes(&self.run, &self.cluster);
+            if blocked.is_empty() {
                 return Ok(self);
             }
-            if stops.len() > MAX_SEARCHED_NODES {
-                let why = format!("{} nodes stop it: ask about fewer nodes at a time", stops.len());
+            if blocked.len() > MAX_SEARCHED_NODES {
+                let why =
+                    format!("{} nodes stop it: ask about fewer nodes at a time", blocked.len());
                 return Err(vec![why.into()]);
             }
-            let lines = self.before.len();
-            for node in stops {
-                match find_node_fix(&node, &self.cluster, found, asked) {
+            let command_count = self.before.len();
+            for node in blocked {
+                match find_node_fix(&node, &self.cluster, installations, options) {
                     NodeFix::NotNeeded => {}
-                    NodeFix::Plan(way) => self.apply_plan(*way)?,
-                    NodeFix::Interrupt(way, workloads) => {
-                        self.interrupt_workloads(*way, workloads)?
+                    NodeFix::Plan(plan) => self.apply_plan(*plan)?,
+                    NodeFix::Interrupt(plan, workloads) => {
+                        self.interrupt_workloads(*plan, workloads)?
                     }
                     NodeFix::Blocked(reasons) => return Err(reasons),
                 }
             }
-            if self.before.len() == lines {
+            if self.before.len() == command_count {
                 // Each node can be drained on its own, so the run is blocked by the effects of its
                 // earlier turns.
                 return Err(vec![self.run.drain.why.into()]);
             }
             self.run = crate::maintenance::drainer_run::assess(
                 &self.cluster,
-                found,
-                &RunOptions { skip_plan_search: true, ..*asked },
+                installations,
+                &RunOptions { skip_plan_search: true, ..*options },
             );
         }
         if blocked_nodes(&self.run, &self.cluster).is_empty() { Ok(self) } else { Err(Vec::new()) }
@@ -135,29 +136,30 @@ impl CandidatePlan {
     /// reasons for the remaining downtime.
     fn reduce_downtime(
         self,
-        found: &Installations<'_>,
-        asked: &RunOptions<'_>,
+        installations: &Installations<'_>,
+        options: &RunOptions<'_>,
     ) -> (Self, Vec<NoFixReason>) {
         let steps = self.run.steps.iter().filter(|step| !step.downtime.is_empty());
         let nodes: Vec<&String> = steps.flat_map(|step| &step.nodes).collect();
         let mut reasons = Vec::new();
         let mut better = self.clone();
         for node in nodes.into_iter().take(MAX_SEARCHED_NODES) {
-            let mut request = single_node_request(node, asked);
-            request.flags.disable_eviction = asked.drainer.pod_selection == PodSelection::Killed;
-            let mut drain = preflight::assess(&better.cluster, found, &request);
-            remediation::attach_plans_for_run(&mut drain, &better.cluster, found, &request);
+            let mut request = single_node_request(node, options);
+            request.flags.disable_eviction = options.drainer.pod_selection == PodSelection::Killed;
+            let mut drain = preflight::assess(&better.cluster, installations, &request);
+            remediation::attach_plans_for_run(&mut drain, &better.cluster, installations, &request);
             append_missing(&mut reasons, drain.no_way_out);
-            let way = drain.ways.into_iter().next().map(|way| strip_drain_commands(way, &request));
-            if way.is_some_and(|way| better.apply_plan(way).is_err()) {
+            let plan =
+                drain.ways.into_iter().next().map(|plan| strip_drain_commands(plan, &request));
+            if plan.is_some_and(|plan| better.apply_plan(plan).is_err()) {
                 break;
             }
         }
         if better.before.len() > self.before.len() {
             better.run = crate::maintenance::drainer_run::assess(
                 &better.cluster,
-                found,
-                &RunOptions { skip_plan_search: true, ..*asked },
+                installations,
+                &RunOptions { skip_plan_search: true, ..*options },
             );
             let finishes = blocked_nodes(&better.run, &better.cluster).is_empty();
             if finishes && better.run.downtime().len() < self.run.downtime().len() {
@@ -175,7 +177,7 @@ impl CandidatePlan {
     /// the run too, and no command can name that pod yet.
     fn interrupt_workloads(
         &mut self,
-        way: Plan,
+        plan: Plan,
         workloads: BTreeSet<WorkloadKey>,
     ) -> Result<(), Vec<NoFixReason>> {
         if let Some(again) = self.interrupted.intersection(&workloads).next() {
@@ -186,20 +188,20 @@ impl CandidatePlan {
             }]);
         }
         self.interrupted.extend(workloads);
-        append_missing(&mut self.costs, way.downtime.clone());
-        self.apply_plan(way)
+        append_missing(&mut self.costs, plan.downtime.clone());
+        self.apply_plan(plan)
     }
 
-    /// Appends the commands of `way` and applies them to the simulated cluster.
-    fn apply_plan(&mut self, way: Plan) -> Result<(), Vec<NoFixReason>> {
-        append_missing(&mut self.steps, way.steps);
+    /// Appends the commands of `plan` and applies them to the simulated cluster.
+    fn apply_plan(&mut self, plan: Plan) -> Result<(), Vec<NoFixReason>> {
+        append_missing(&mut self.steps, plan.steps);
         let quorums =
-            way.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
+            plan.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
         append_missing(&mut self.costs, quorums.collect());
-        let before = append_missing(&mut self.before, way.before);
+        let before = append_missing(&mut self.before, plan.before);
 
         // Undo the changes in reverse order.
-        let mut after = way.after;
+        let mut after = plan.after;
         append_missing(&mut after, std::mem::take(&mut self.after));
         self.after = after;
         self.cluster = what_if::apply_actions(self.cluster.clone(), &before, 0)
@@ -208,10 +210,10 @@ impl CandidatePlan {
     }
 }
 
-/// Appends the items of `more` that are not in `lines` yet, and returns them.
-fn append_missing<T: Clone + PartialEq>(lines: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
-    let new: Vec<T> = more.into_iter().filter(|line| !lines.contains(line)).collect();
-    lines.extend(new.iter().cloned());
+/// Appends the items of `more` that are not in `items` yet, and returns them.
+fn append_missing<T: Clone + PartialEq>(items: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
+    let new: Vec<T> = more.into_iter().filter(|item| !items.contains(item)).collect();
+    items.extend(new.iter().cloned());
     new
 }
 
@@ -229,8 +231,8 @@ fn blocked_nodes(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
         return nodes.into_iter().map(str::to_owned).collect();
     }
     let steps = run.steps.iter();
-    let stops = steps.filter(|step| step.outcome != DrainOutcome::Finishes || step.forced > 0);
-    stops.flat_map(|step| step.nodes.clone()).collect()
+    let blocked = steps.filter(|step| step.outcome != DrainOutcome::Finishes || step.forced > 0);
+    blocked.flat_map(|step| step.nodes.clone()).collect()
 }
 
 /// The changes needed to drain one node.
@@ -249,44 +251,45 @@ enum NodeFix {
 fn find_node_fix(
     node: &str,
     snapshot: &Snapshot,
-    found: &Installations<'_>,
-    asked: &RunOptions<'_>,
+    installations: &Installations<'_>,
+    options: &RunOptions<'_>,
 ) -> NodeFix {
-    let request = single_node_request(node, asked);
-    let mut alone = preflight::assess(snapshot, found, &request);
-    let drain = &alone.drain;
+    let request = single_node_request(node, options);
+    let mut document = preflight::assess(snapshot, installations, &request);
+    let drain = &document.drain;
     if drain.outcome == DrainOutcome::Finishes && drain.certainty == Certainty::Certain {
         return NodeFix::NotNeeded;
     }
-    remediation::attach_plans_for_run(&mut alone, snapshot, found, &request);
-    let awaited = delete_awaited_plan(snapshot, found, &request, &alone);
-    let way = alone.ways.into_iter().next().map(|way| strip_drain_commands(way, &request));
-    let pods = alone.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
+    remediation::attach_plans_for_run(&mut document, snapshot, installations, &request);
+    let awaited = delete_awaited_plan(snapshot, installations, &request, &document);
+    let plan = document.ways.into_iter().next().map(|plan| strip_drain_commands(plan, &request));
+    let pods = document.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
     let pods = pods.filter_map(|it| snapshot.pods.find(&it.object.namespace?, &it.object.name));
     let workloads = pods.filter_map(|pod| workloads::workload_key(snapshot, pod));
-    match (way.filter(|way| !way.before.is_empty()), awaited) {
-        (Some(way), _) => NodeFix::Plan(Box::new(way)),
-        (None, Some(way)) => NodeFix::Interrupt(Box::new(way), workloads.collect()),
-        (None, None) => NodeFix::Blocked(alone.no_way_out),
+    match (plan.filter(|plan| !plan.before.is_empty()), awaited) {
+        (Some(plan), _) => NodeFix::Plan(Box::new(plan)),
+        (None, Some(plan)) => NodeFix::Interrupt(Box::new(plan), workloads.collect()),
+        (None, None) => NodeFix::Blocked(document.no_way_out),
     }
 }
 
 /// Builds a request to drain one node with the drainer's flags and no timeout.
-fn single_node_request(node: &str, asked: &RunOptions<'_>) -> DrainRequest {
+fn single_node_request(node: &str, options: &RunOptions<'_>) -> DrainRequest {
     DrainRequest {
         nodes: vec![node.to_owned()],
         one_by_one: false,
-        drained_by: asked.drainer.to_drained_by(),
-        ..asked.request.clone()
+        drained_by: options.drainer.to_drained_by(),
+        ..options.request.clone()
     }
 }
 
 /// Removes the cordon, drain and uncordon from a plan, because the drainer performs them itself.
-fn strip_drain_commands(mut way: Plan, request: &DrainRequest) -> Plan {
+fn strip_drain_commands(mut plan: Plan, request: &DrainRequest) -> Plan {
     let own =
         [PlanAction::Cordon(request.nodes.clone()), PlanAction::Uncordon(request.nodes.clone())];
-    way.before.retain(|it| !own.contains(&it.action) && !matches!(it.action, PlanAction::Drain(_)));
-    way.after.retain(|it| !own.contains(&it.action));
-    way.steps.pop();
-    way
+    plan.before
+        .retain(|it| !own.contains(&it.action) && !matches!(it.action, PlanAction::Drain(_)));
+    plan.after.retain(|it| !own.contains(&it.action));
+    plan.steps.pop();
+    plan
 }

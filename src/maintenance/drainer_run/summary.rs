@@ -47,13 +47,13 @@ pub(super) struct RunEndState<'a> {
 /// Returns the PDBs that make the drainer refuse to start.
 pub(super) fn budgets_preventing_start<'a>(
     snapshot: &'a Snapshot,
-    asked: &RunOptions<'_>,
+    options: &RunOptions<'_>,
 ) -> Vec<&'a PodDisruptionBudget> {
     snapshot
         .budgets
         .loaded()
         .iter()
-        .filter(|budget| prevents_start(asked.drainer, budget))
+        .filter(|budget| prevents_start(options.drainer, budget))
         .collect()
 }
 
@@ -69,68 +69,72 @@ fn prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
 
 /// Merges the turns of a run into one document.
 pub(super) fn build_document(
-    asked: &RunOptions<'_>,
-    turns: Vec<BatchDrain>,
+    options: &RunOptions<'_>,
+    batches: Vec<BatchDrain>,
     refusing: Vec<&PodDisruptionBudget>,
     end: &RunEndState<'_>,
 ) -> DrainerRun {
-    let (drainer, request) = (asked.drainer, asked.request);
+    let (drainer, request) = (options.drainer, options.request);
     let mut findings: Vec<Finding> = Vec::new();
-    let mut tally = FindingCollector::default();
+    let mut collector = FindingCollector::default();
     findings.extend(refusing.iter().map(|budget| refusal_finding(drainer, budget)));
-    let excluded = exclusions::excluded_nodes(asked, end.snapshot);
-    findings.extend(excluded.iter().map(|node| node.finding(asked)));
-    for turn in &turns {
-        findings.extend(exclusions::stopped_by_reboot(asked, end.snapshot, turn));
+    let excluded = exclusions::excluded_nodes(options, end.snapshot);
+    findings.extend(excluded.iter().map(|node| node.finding(options)));
+    for batch in &batches {
+        findings.extend(exclusions::stopped_by_reboot(options, end.snapshot, batch));
         findings.extend(
-            turn.forced
+            batch
+                .forced
                 .iter()
                 .map(ForcedPod::from_row)
                 .map(|pod| forced_deletion_finding(drainer, &pod)),
         );
-        let counts = |finding: &&Finding| {
+        let is_reported = |finding: &&Finding| {
             finding.severity > Severity::Info && finding.code != Code::EvictionBypassesBudget
         };
         findings.extend(
-            turn.document
+            batch
+                .document
                 .findings
                 .iter()
-                .filter(counts)
-                .map(|finding| adapt_advice(asked, finding)),
+                .filter(is_reported)
+                .map(|finding| adapt_advice(options, finding)),
         );
-        tally.add_unknowns(&turn.document);
+        collector.add_unknowns(&batch.document);
     }
     let lost = match drainer.loses_local_data() && refusing.is_empty() {
         true => local_claims(end.snapshot, &drainer.eligible_nodes(end.snapshot, &request.nodes)),
         false => BTreeSet::new(),
     };
     findings.extend(lost.iter().map(|claim| lost_data_finding(drainer, claim)));
-    findings.extend(kured::blocking_pod_findings(asked, end.snapshot));
+    findings.extend(kured::blocking_pod_findings(options, end.snapshot));
     for finding in &mut findings {
         finding.accepted = request.accept.iter().any(|accepted| accepted.matches(finding));
     }
-    tally.add_findings(findings);
-    let mut findings = tally.take_findings();
+    collector.add_findings(findings);
+    let mut findings = collector.take_findings();
     // Each node reports the same unread kind.
     findings.dedup_by(|one, other| {
         one.code == Code::NotAssessed && other.code == one.code && one.message == other.message
     });
     let verdict = Verdict::from_findings(&findings);
-    let stopped: Vec<&BatchDrain> = turns.iter().filter(|turn| turn.blocked.is_some()).collect();
-    let drain = run_result(drainer, &turns, &refusing, &excluded, &findings);
+    let stopped: Vec<&BatchDrain> =
+        batches.iter().filter(|batch| batch.blocked.is_some()).collect();
+    let drain = run_result(drainer, &batches, &refusing, &excluded, &findings);
     let held = !stopped.is_empty() || !refusing.is_empty();
-    let held = held || turns.iter().any(|turn| !turn.forced.is_empty());
-    let (pending, more_nodes) = match asked.skip_plan_search {
+    let held = held || batches.iter().any(|batch| !batch.forced.is_empty());
+    let (pending, more_nodes) = match options.skip_plan_search {
         true => (Vec::new(), None),
-        false => pending_summary(asked, end),
+        false => pending_summary(options, end),
     };
-    let nodes =
-        |turns: &[&BatchDrain]| saturating_i64(turns.iter().map(|turn| turn.nodes.len()).sum());
-    let done = nodes(&turns.iter().filter(|turn| turn.blocked.is_none()).collect::<Vec<_>>());
+    let nodes = |batches: &[&BatchDrain]| {
+        saturating_i64(batches.iter().map(|batch| batch.nodes.len()).sum())
+    };
+    let done = nodes(&batches.iter().filter(|batch| batch.blocked.is_none()).collect::<Vec<_>>());
     let first = request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
     DrainerRun {
         header: Header {
-            provided: tally.conditional_result(verdict),
+            provided: collector.conditional_result(verdict),
             ..with_assumptions(
                 drainer,
                 build_header("DrainerRun", end.snapshot, end.installations.single()),
@@ -144,27 +148,27 @@ pub(super) fn build_document(
             drainers::TimeoutAction::Skips => CountRange { least: done, most: done },
             _ => CountRange { least: i64::from(!end.blocks_initially).min(done), most: done },
         },
-        waits_minutes: total_wait_minutes(drainer, &turns, end.snapshot),
-        forced: turns.iter().flat_map(|turn| &turn.forced).map(ForcedPod::from_row).collect(),
-        moved_again: count_repeated_evictions(&turns),
-        daemon_sets: evicted_daemon_sets(asked, end.snapshot),
+        waits_minutes: total_wait_minutes(drainer, &batches, end.snapshot),
+        forced: batches.iter().flat_map(|batch| &batch.forced).map(ForcedPod::from_row).collect(),
+        moved_again: count_repeated_evictions(&batches),
+        daemon_sets: evicted_daemon_sets(options, end.snapshot),
         lost_data: lost.iter().map(|claim| format!("{}/{}", claim.namespace, claim.name)).collect(),
         extra_nodes: end.extra_nodes,
         node_type: first
             .and_then(|node| node.metadata.labels.get_str("node.kubernetes.io/instance-type"))
             .map(str::to_owned),
-        whole_pool: whole_pool(asked, end.snapshot),
-        wait_expires: stopped.iter().all(|turn| wait_expires(asked, turn, end.snapshot)),
+        whole_pool: whole_pool(options, end.snapshot),
+        wait_expires: stopped.iter().all(|batch| wait_expires(options, batch, end.snapshot)),
         pending,
         more_nodes,
-        steps: turns.iter().map(run_step).collect(),
-        losses: turns.iter().flat_map(|turn| turn.document.losses.clone()).collect(),
+        steps: batches.iter().map(run_step).collect(),
+        losses: batches.iter().flat_map(|batch| batch.document.losses.clone()).collect(),
         // Suggest no settings if data is lost: one that bypasses PDBs would lose even more.
         settings: match first.filter(|_| held && lost.is_empty()) {
             Some(_) => drainer
                 .settings
                 .iter()
-                .map(|setting| describe_setting(asked, setting, &stopped, end))
+                .map(|setting| describe_setting(options, setting, &stopped, end))
                 .collect(),
             None => Vec::new(),
         },
@@ -172,7 +176,7 @@ pub(super) fn build_document(
         ways: Vec::new(),
         no_way_out: Vec::new(),
         findings,
-        not_assessed: tally.not_assessed(),
+        not_assessed: collector.not_assessed(),
     }
 }
 
@@ -183,14 +187,14 @@ pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header 
 }
 
 /// Returns whether every pod that holds up the turn has a protection that expires.
-fn wait_expires(asked: &RunOptions<'_>, turn: &BatchDrain, snapshot: &Snapshot) -> bool {
-    let rows = turn.document.evictions.iter();
+fn wait_expires(options: &RunOptions<'_>, batch: &BatchDrain, snapshot: &Snapshot) -> bool {
+    let rows = batch.document.evictions.iter();
     let mut held =
         rows.filter(|row| matches!(row.action, PodAction::Stuck | PodAction::Fail)).peekable();
     held.peek().is_some()
         && held.all(|row| {
             let filtered = row.find_pod(snapshot).map(|pod| {
-                drain::filter_pod(snapshot, pod, &asked.request.flags, snapshot.observed_at)
+                drain::filter_pod(snapshot, pod, &options.request.flags, snapshot.observed_at)
             });
             matches!(
                 filtered,
@@ -199,29 +203,29 @@ fn wait_expires(asked: &RunOptions<'_>, turn: &BatchDrain, snapshot: &Snapshot) 
         })
 }
 
-fn run_step(turn: &BatchDrain) -> RunStep {
-    let drain = &turn.document.drain;
+fn run_step(batch: &BatchDrain) -> RunStep {
+    let drain = &batch.document.drain;
     RunStep {
-        nodes: turn.nodes.clone(),
-        verdict: turn.document.verdict,
-        outcome: if turn.blocked.is_some() { drain.outcome } else { DrainOutcome::Finishes },
-        certainty: turn.blocked.unwrap_or(drain.certainty),
-        evictions: turn.document.removed_pods().count(),
-        forced: turn.forced.len(),
-        pending_pods: turn.document.after.pending_pods,
-        downtime: turn.downtime.clone(),
+        nodes: batch.nodes.clone(),
+        verdict: batch.document.verdict,
+        outcome: if batch.blocked.is_some() { drain.outcome } else { DrainOutcome::Finishes },
+        certainty: batch.blocked.unwrap_or(drain.certainty),
+        evictions: batch.document.removed_pods().count(),
+        forced: batch.forced.len(),
+        pending_pods: batch.document.after.pending_pods,
+        downtime: batch.downtime.clone(),
     }
 }
 
 /// Returns the outcome of the whole run and of each node.
 fn run_result(
     drainer: &Drainer,
-    turns: &[BatchDrain],
+    batches: &[BatchDrain],
     refusing: &[&PodDisruptionBudget],
     excluded: &[ExcludedNode<'_>],
     findings: &[Finding],
 ) -> DrainResult {
-    let ends = match drainer.on_timeout {
+    let blocked_outcome = match drainer.on_timeout {
         drainers::TimeoutAction::Never => DrainOutcome::Hangs,
         drainers::TimeoutAction::Fails
         | drainers::TimeoutAction::Skips
@@ -229,89 +233,91 @@ fn run_result(
         drainers::TimeoutAction::Refuses => DrainOutcome::Refused,
     };
     let mut per_node = Vec::new();
-    for turn in turns {
-        for node in &turn.document.drain.per_node {
+    for batch in batches {
+        for node in &batch.document.drain.per_node {
             per_node.push(NodeResult {
                 node: node.node.clone(),
-                outcome: turn.blocked.map_or(DrainOutcome::Finishes, |_| ends),
-                certainty: turn.blocked.unwrap_or(Certainty::Certain),
-                why: turn.blocked.map(|_| turn.document.drain.why.clone()),
+                outcome: batch.blocked.map_or(DrainOutcome::Finishes, |_| blocked_outcome),
+                certainty: batch.blocked.unwrap_or(Certainty::Certain),
+                why: batch.blocked.map(|_| batch.document.drain.why.clone()),
             });
         }
     }
     per_node.extend(excluded.iter().map(ExcludedNode::result));
-    let stops = |certainty| turns.iter().find(|turn| turn.blocked == Some(certainty));
-    let stop = stops(Certainty::Certain).or_else(|| stops(Certainty::Possible));
+    let first_blocked = |certainty| batches.iter().find(|batch| batch.blocked == Some(certainty));
+    let stop = first_blocked(Certainty::Certain).or_else(|| first_blocked(Certainty::Possible));
     let (outcome, certainty, why) = match (refusing.first(), stop) {
         (Some(budget), _) => {
             (DrainOutcome::Refused, Certainty::Certain, refusal_finding(drainer, budget).message)
         }
-        (None, Some(turn)) => {
-            (ends, turn.blocked.unwrap_or(Certainty::Certain), turn.document.drain.why.clone())
-        }
-        (None, None) if turns.is_empty() || excluded.iter().any(ExcludedNode::is_left_behind) => {
+        (None, Some(batch)) => (
+            blocked_outcome,
+            batch.blocked.unwrap_or(Certainty::Certain),
+            batch.document.drain.why.clone(),
+        ),
+        (None, None) if batches.is_empty() || excluded.iter().any(ExcludedNode::is_left_behind) => {
             let first = excluded.first();
             let outcome = first.map_or(DrainOutcome::Finishes, |node| node.result().outcome);
             (outcome, Certainty::Certain, first.map(ExcludedNode::reason).unwrap_or_default())
         }
         (None, None) => {
             let why = Finding::most_severe(findings).map(|finding| finding.message.clone());
-            let pods = turns.iter().map(|turn| turn.document.removed_pods().count()).sum();
-            let moved = crate::document::phrasing::pluralize(pods, "eviction");
-            (DrainOutcome::Finishes, Certainty::Certain, why.unwrap_or(moved))
+            let pods = batches.iter().map(|batch| batch.document.removed_pods().count()).sum();
+            let evictions = crate::document::phrasing::pluralize(pods, "eviction");
+            (DrainOutcome::Finishes, Certainty::Certain, why.unwrap_or(evictions))
         }
     };
     DrainResult { outcome, certainty, why, per_node }
 }
 
 /// Returns the total number of minutes that the drainer waits for blocked pods.
-fn total_wait_minutes(drainer: &Drainer, turns: &[BatchDrain], start: &Snapshot) -> CountRange {
-    let patience =
+fn total_wait_minutes(drainer: &Drainer, batches: &[BatchDrain], start: &Snapshot) -> CountRange {
+    let timeout =
         drainer.timeout_minutes.and_then(|minutes| i64::try_from(minutes).ok()).unwrap_or(0);
     let was_there = |row: &EvictionRow| {
         let pod = start.pods.find(&row.namespace, &row.pod);
         pod.is_some_and(|pod| pod.node() == Some(row.node.as_str()))
     };
-    let least = turns.iter().filter(|turn| turn.forced.iter().any(was_there)).count();
+    let least = batches.iter().filter(|batch| batch.forced.iter().any(was_there)).count();
     // A replacement can land on a node that is drained later, where the drainer waits for it again.
-    let most = match turns.iter().any(|turn| !turn.forced.is_empty()) {
-        true if !drainer.cordons_all => turns.len(),
+    let most = match batches.iter().any(|batch| !batch.forced.is_empty()) {
+        true if !drainer.cordons_all => batches.len(),
         _ => least,
     };
-    let waited = |turn: &BatchDrain| turn.document.drain.outcome != DrainOutcome::Refused;
-    match turns.iter().any(|turn| turn.blocked.is_some() && waited(turn)) {
-        true => CountRange { least: patience, most: patience },
+    let waited = |batch: &BatchDrain| batch.document.drain.outcome != DrainOutcome::Refused;
+    match batches.iter().any(|batch| batch.blocked.is_some() && waited(batch)) {
+        true => CountRange { least: timeout, most: timeout },
         false => CountRange {
-            least: patience * saturating_i64(least),
-            most: patience * saturating_i64(most),
+            least: timeout * saturating_i64(least),
+            most: timeout * saturating_i64(most),
         },
     }
 }
 
 /// Counts the evictions of pods that already moved earlier in the run.
-fn count_repeated_evictions(turns: &[BatchDrain]) -> usize {
+fn count_repeated_evictions(batches: &[BatchDrain]) -> usize {
     let mut known = BTreeSet::new();
-    let rows = turns.iter().flat_map(|turn| turn.document.removed_pods());
+    let rows = batches.iter().flat_map(|batch| batch.document.removed_pods());
     rows.filter(|row| !known.insert((&row.namespace, row.original_name()))).count()
 }
 
 /// Returns the size and label selector of the node pool, if the drainer replaces whole pools and
 /// the request names only part of one.
-fn whole_pool(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
-    let label = asked.drainer.pool_label.filter(|_| asked.drainer.replaces_pools())?;
-    let first = snapshot.nodes.find("", asked.request.nodes.first()?)?;
+fn whole_pool(options: &RunOptions<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
+    let label = options.drainer.pool_label.filter(|_| options.drainer.replaces_pools())?;
+    let first = snapshot.nodes.find("", options.request.nodes.first()?)?;
     let pool = first.metadata.labels.get_str(label)?;
     let nodes = snapshot.nodes.loaded().iter();
     let all = nodes.filter(|node| node.metadata.labels.get_str(label) == Some(pool)).count();
-    (all > asked.request.nodes.len()).then(|| (all, format!("{label}={pool}")))
+    (all > options.request.nodes.len()).then(|| (all, format!("{label}={pool}")))
 }
 
 /// Returns the DaemonSets whose pods are also evicted, as they do not tolerate Karpenter's taint.
-fn evicted_daemon_sets(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<String> {
-    if asked.drainer.pod_selection != PodSelection::Karpenter {
+fn evicted_daemon_sets(options: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<String> {
+    if options.drainer.pod_selection != PodSelection::Karpenter {
         return Vec::new();
     }
-    let pods = asked.request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
+    let pods = options.request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let owners = pods
         .filter(|pod| !drain::tolerates_karpenter_taint(pod))
         .filter_map(|pod| pod.metadata.controller());
@@ -323,7 +329,7 @@ fn evicted_daemon_sets(asked: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Strin
 
 fn refusal_finding(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
     let (namespace, name) = (&budget.metadata.namespace, &budget.metadata.name);
-    let word = match drainer.pdb_precondition {
+    let condition = match drainer.pdb_precondition {
         PdbPrecondition::AllowsNow => "allows no eviction now",
         _ => "never allows an eviction",
     };
@@ -332,7 +338,7 @@ fn refusal_finding(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
         Severity::Unsafe,
         Certainty::Certain,
         object_ref("PodDisruptionBudget", namespace, name),
-        format!("PDB {name} ({}) {word}", format_threshold(budget)),
+        format!("PDB {name} ({}) {condition}", format_threshold(budget)),
     )
     .with_evidence(vec![format!(
         "{} healthy, {} required, {} expected",
@@ -349,8 +355,8 @@ fn lost_data_finding(drainer: &Drainer, claim: &LocalClaim) -> Finding {
     };
     let LocalClaim { namespace, name, node, .. } = claim;
     let message = format!("the data of claim {name} is lost with the disk of {node}");
-    let about = object_ref("PersistentVolumeClaim", namespace, name);
-    new_finding(Code::LocalData, severity, certainty, about, message)
+    let object = object_ref("PersistentVolumeClaim", namespace, name);
+    new_finding(Code::LocalData, severity, certainty, object, message)
         .on_node(node.clone())
         .with_consequence(
             match drainer.old_node {
@@ -371,7 +377,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         Some(time) if drainer.timeout_minutes != Some(0) => format!(" after {time}"),
         _ => String::new(),
     };
-    let (code, about, message) = match pod.budgets.first() {
+    let (code, object, message) = match pod.budgets.first() {
         Some(budget) => (
             Code::EvictionBypassesBudget,
             object_ref("PodDisruptionBudget", &pod.namespace, budget),
@@ -383,7 +389,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
             format!("{} is deleted{after}{}", pod.pod, describe_protection(drainer)),
         ),
     };
-    new_finding(code, Severity::Unsafe, Certainty::Certain, about, message)
+    new_finding(code, Severity::Unsafe, Certainty::Certain, object, message)
         .on_node(pod.node.clone())
         .with_consequence(format!("{} does not wait any longer, and goes on", drainer.title))
 }
@@ -398,33 +404,38 @@ fn describe_protection(drainer: &Drainer) -> String {
 }
 
 /// Copies a finding, replacing advice that works only for kubectl.
-fn adapt_advice(asked: &RunOptions<'_>, finding: &Finding) -> Finding {
+fn adapt_advice(options: &RunOptions<'_>, finding: &Finding) -> Finding {
     let mut finding = finding.clone();
-    if asked.drainer.old_node == OldNodeFate::Gone && finding.remedy.timing == RemedyTiming::After {
+    if options.drainer.old_node == OldNodeFate::Gone && finding.remedy.timing == RemedyTiming::After
+    {
         finding.remedy = Remedy::new("add or free a node that can run it");
     }
-    asked.drainer.advise_on_refusal(&mut finding);
+    options.drainer.advise_on_refusal(&mut finding);
     finding
 }
 
 /// Returns the pods that the run leaves Pending, and how many extra nodes they need if adding nodes
 /// helps.
-fn pending_summary(asked: &RunOptions<'_>, end: &RunEndState<'_>) -> (Vec<String>, Option<usize>) {
+fn pending_summary(
+    options: &RunOptions<'_>,
+    end: &RunEndState<'_>,
+) -> (Vec<String>, Option<usize>) {
     let pending = newly_pending_pods(end.snapshot, end.final_snapshot);
-    let old = asked.request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
+    let old = options.request.nodes.first().and_then(|name| end.snapshot.nodes.find("", name));
     let (Some(old), false) = (old, pending.is_empty()) else { return (pending, None) };
     let arena = Arena::new();
-    let mut more = end.final_snapshot.clone();
+    let mut enlarged = end.final_snapshot.clone();
     let mut best = (pending.len(), 0);
     for number in 1..=MAX_EXTRA_NODES {
-        node_pool::add_node_like(&mut more, old, &asked.request.nodes);
-        let rest = scheduler::schedule_pending(Baseline::new(arena.alloc(more.clone())), &arena, 0)
-            .baseline;
-        let still = newly_pending_pods(end.snapshot, rest.snapshot()).len();
-        if still < best.0 {
-            best = (still, number);
+        node_pool::add_node_like(&mut enlarged, old, &options.request.nodes);
+        let scheduled =
+            scheduler::schedule_pending(Baseline::new(arena.alloc(enlarged.clone())), &arena, 0)
+                .baseline;
+        let still_pending = newly_pending_pods(end.snapshot, scheduled.snapshot()).len();
+        if still_pending < best.0 {
+            best = (still_pending, number);
         }
-        if still == 0 {
+        if still_pending == 0 {
             break;
         }
     }
@@ -447,20 +458,20 @@ fn was_unscheduled(start: &Snapshot, pod: &Pod) -> bool {
 
 /// Describes a drainer setting, filling in the placeholders of its command for these nodes.
 fn describe_setting(
-    asked: &RunOptions<'_>,
+    options: &RunOptions<'_>,
     setting: &DrainerSetting,
     stopped: &[&BatchDrain],
     end: &RunEndState<'_>,
 ) -> SettingInfo {
-    let stop = stopped.first().and_then(|turn| turn.nodes.first());
-    let name = stop.or(asked.request.nodes.first()).map_or("", String::as_str);
+    let stop = stopped.first().and_then(|batch| batch.nodes.first());
+    let name = stop.or(options.request.nodes.first()).map_or("", String::as_str);
     let node = end.snapshot.nodes.find("", name);
     let mut words = Vec::new();
     for word in setting.command.split_whitespace() {
-        words.push(fill_placeholders(word, asked.drainer, name, node));
+        words.push(fill_placeholders(word, options.drainer, name, node));
         // kubectl accepts several nodes in one command.
         if word == "{node}" && words[0] == "kubectl" {
-            words.extend(stopped.iter().flat_map(|turn| &turn.nodes).skip(1).cloned());
+            words.extend(stopped.iter().flat_map(|batch| &batch.nodes).skip(1).cloned());
         }
     }
     let command = match words.as_slice() {
@@ -468,7 +479,7 @@ fn describe_setting(
         // A command with its own `--context` targets another cluster, so the user's connection
         // flags do not apply to it.
         [program, rest @ ..] if program == "kubectl" && !setting.command.contains("--context") => {
-            Some(asked.request.kubectl.command_line(rest))
+            Some(options.request.kubectl.command_line(rest))
         }
         words => Some(words.iter().map(|word| shell_quote(word)).collect::<Vec<_>>().join(" ")),
     };

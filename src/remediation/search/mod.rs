@@ -106,7 +106,7 @@ impl<'a> Search<'a> {
     /// Creates a search with an empty cache and a full budget.
     pub fn new(
         base: &'a Snapshot,
-        found: &'a Installations<'a>,
+        installations: &'a Installations<'a>,
         request: &'a DrainRequest,
     ) -> Self {
         let clusters = ClusterBuilder { base, baseline: Baseline::new(base), request };
@@ -115,7 +115,7 @@ impl<'a> Search<'a> {
             large: pods.count() > LARGE_DRAIN_PODS,
             clusters,
             request,
-            installations: found,
+            installations,
             evaluations: BTreeMap::new(),
             impossible: BTreeMap::new(),
             may_restart: true,
@@ -128,7 +128,7 @@ impl<'a> Search<'a> {
 
     /// Seeds the cache with the existing result of the unchanged drain.
     pub fn seed_cache(&mut self, document: &DrainPreflight) {
-        let judged = Evaluation {
+        let evaluation = Evaluation {
             problems: problem::collect(document, self.clusters.base, self.request),
             document: document.clone(),
             first_drain: None,
@@ -139,7 +139,7 @@ impl<'a> Search<'a> {
         self.may_restart &=
             document.findings.iter().all(|finding| finding.code != Code::PodAwaited);
         self.tolerated = problem::tolerated_outages(document);
-        self.evaluations.insert((false, Vec::new()), Some(Rc::new(judged)));
+        self.evaluations.insert((false, Vec::new()), Some(Rc::new(evaluation)));
     }
 
     /// Returns the number of drains that were simulated so far.
@@ -181,12 +181,12 @@ impl<'a> Search<'a> {
     fn solve_greedily(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         let mut unsolved = BTreeSet::new();
         let mut solved = 0;
-        while let Some(now) = self.evaluate_in_current_mode(&changes) {
+        while let Some(current) = self.evaluate_in_current_mode(&changes) {
             let matters = |problem: &&Problem| {
                 !unsolved.contains(*problem) && self.solves_individually(problem, goal)
             };
-            let Some(problem) = now.problems.list.iter().find(matters).cloned() else { break };
-            match self.best_fix_for(&problem, &now, &changes, goal) {
+            let Some(problem) = current.problems.list.iter().find(matters).cloned() else { break };
+            match self.best_fix_for(&problem, &current, &changes, goal) {
                 Some(next) => {
                     changes = next;
                     solved += 1;
@@ -220,26 +220,26 @@ impl<'a> Search<'a> {
     fn best_fix_for(
         &mut self,
         problem: &Problem,
-        now: &Evaluation,
+        current: &Evaluation,
         changes: &[Change],
         goal: Goal,
     ) -> Option<Vec<Change>> {
         let mut best: Option<(Score, Vec<Change>)> = None;
-        let mut options = self.candidate_changes(problem, now);
+        let mut options = self.candidate_changes(problem, current);
         options.retain(|change| !self.only_extra_pods || change.adds_pod_to().is_some());
         for option in options {
             if self.is_exhausted() {
                 break;
             }
             let next = with_change(changes, option);
-            let Some(judged) = self.evaluate_in_current_mode(&next) else { continue };
+            let Some(evaluation) = self.evaluate_in_current_mode(&next) else { continue };
             // A drain that hangs keeps every quorum, but is no solution.
             let hangs = matches!(problem, Problem::Quorum(_))
-                && judged.problems.unfinished > now.problems.unfinished;
-            if hangs || judged.problems.list.contains(problem) {
+                && evaluation.problems.unfinished > current.problems.unfinished;
+            if hangs || evaluation.problems.list.contains(problem) {
                 continue;
             }
-            let score = score(&next, &judged.problems, goal);
+            let score = score(&next, &evaluation.problems, goal);
             if best.as_ref().is_none_or(|(least, _)| score < *least) {
                 best = Some((score, next));
             }
@@ -270,7 +270,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the candidate changes for a problem.
-    fn candidate_changes(&self, problem: &Problem, now: &Evaluation) -> Vec<Change> {
+    fn candidate_changes(&self, problem: &Problem, current: &Evaluation) -> Vec<Change> {
         let mut options = match problem {
             Problem::MissingFlag(flag) => return vec![Change::AddFlag(flag)],
             Problem::Model => return vec![Change::SkipModels],
@@ -282,9 +282,11 @@ impl<'a> Search<'a> {
                     tolerates.map(|_| Change::DropCordonToleration(workload.clone())),
                 );
             }
-            Problem::Quorum(workload) => {
-                Vec::from_iter(quorum::pacing_change(self.clusters.base, &now.document, workload))
-            }
+            Problem::Quorum(workload) => Vec::from_iter(quorum::pacing_change(
+                self.clusters.base,
+                &current.document,
+                workload,
+            )),
             Problem::Down(workload, _) => {
                 let scale = [1, 2].map(|more| Change::Scale(workload.clone(), more));
                 self.restart_change(workload).into_iter().chain(scale).collect()
@@ -295,14 +297,14 @@ impl<'a> Search<'a> {
                 vec![Change::Suspend((namespace.clone(), workload.name.clone()))]
             }
             Problem::NotRemoved { namespace, workload, budgets } => {
-                self.changes_for_blocked_pod(namespace, workload.as_ref(), budgets, now)
+                self.changes_for_blocked_pod(namespace, workload.as_ref(), budgets, current)
             }
         };
         options.extend(self.capacity_changes());
         if matches!(problem, Problem::NotRemoved { .. }) {
             options.push(Change::SkipTerminating);
             options.extend(
-                split_drain::termination_dependencies(self.clusters.base, &now.document)
+                split_drain::termination_dependencies(self.clusters.base, &current.document)
                     .map(Change::EvictLast),
             );
         }
@@ -334,35 +336,35 @@ impl<'a> Search<'a> {
         namespace: &str,
         workload: Option<&WorkloadKey>,
         budgets: &[String],
-        now: &Evaluation,
+        current: &Evaluation,
     ) -> Vec<Change> {
-        let rows = now.document.evictions.iter();
-        let alike =
+        let rows = current.document.evictions.iter();
+        let similar_rows =
             || rows.clone().filter(|row| row.namespace == namespace && row.budgets == budgets);
         // If a peer is waiting for manual action, such as unsealing, the remaining pods must stay.
-        if alike().any(|row| self.peer_needs_manual_action(row)) {
+        if similar_rows().any(|row| self.peer_needs_manual_action(row)) {
             return Vec::new();
         }
         let mut options = Vec::new();
         if let Some(workload) = workload {
             options.extend(self.restart_change(workload));
             options.push(Change::Scale(workload.clone(), 1));
-            let over = now.budgets.iter().filter(|budget| {
+            let covering = current.budgets.iter().filter(|budget| {
                 *budget.metadata.namespace == *namespace && budgets.contains(&budget.metadata.name)
             });
-            let status = over.map(|budget| &budget.status);
-            let lacking = status.map(|status| status.desired_healthy - status.current_healthy + 1);
-            let lacking =
-                lacking.max().filter(|lacking| (2..=MAX_MISSING_REPLICAS).contains(lacking));
-            options.extend(lacking.map(|lacking| Change::Scale(workload.clone(), lacking)));
+            let status = covering.map(|budget| &budget.status);
+            let missing = status.map(|status| status.desired_healthy - status.current_healthy + 1);
+            let missing =
+                missing.max().filter(|missing| (2..=MAX_MISSING_REPLICAS).contains(missing));
+            options.extend(missing.map(|missing| Change::Scale(workload.clone(), missing)));
         }
         let name = |budget: &String| -> NamespacedName { (namespace.to_owned(), budget.clone()) };
         if let [budget] = budgets {
-            if alike().all(|row| self.is_stuck_unready(row)) {
+            if similar_rows().all(|row| self.is_stuck_unready(row)) {
                 options.push(Change::EvictUnready(name(budget)));
             }
             options.push(Change::RelaxBudget(name(budget), 1));
-            let all = alike().filter(|row| row.action != PodAction::Keep).count();
+            let all = similar_rows().filter(|row| row.action != PodAction::Keep).count();
             if all > 1 {
                 options.push(Change::RelaxBudget(name(budget), i64::try_from(all).unwrap_or(1)));
             }
@@ -392,17 +394,17 @@ impl<'a> Search<'a> {
 
     /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.
     pub fn evaluate(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
-        let before = std::mem::replace(&mut self.quick, false);
-        let judged = self.evaluate_in_current_mode(changes);
-        self.quick = before;
-        judged
+        let was_quick = std::mem::replace(&mut self.quick, false);
+        let evaluation = self.evaluate_in_current_mode(changes);
+        self.quick = was_quick;
+        evaluation
     }
 
     fn evaluate_quickly(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
-        let before = std::mem::replace(&mut self.quick, true);
-        let judged = self.evaluate_in_current_mode(changes);
-        self.quick = before;
-        judged
+        let was_quick = std::mem::replace(&mut self.quick, true);
+        let evaluation = self.evaluate_in_current_mode(changes);
+        self.quick = was_quick;
+        evaluation
     }
 
     fn evaluate_in_current_mode(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
@@ -415,15 +417,15 @@ impl<'a> Search<'a> {
             true => MAX_SIMULATED_PODS / 4,
             false => self.clusters.base.pods.loaded().len().max(MIN_CHARGE),
         };
-        let judged = match self.evaluate_uncached(changes, 0, self.quick) {
-            Ok(judged) => Some(Rc::new(judged)),
-            Err(refused) => {
-                self.impossible.extend(refused.into_iter().take(1));
+        let evaluation = match self.evaluate_uncached(changes, 0, self.quick) {
+            Ok(evaluation) => Some(Rc::new(evaluation)),
+            Err(rejected) => {
+                self.impossible.extend(rejected.into_iter().take(1));
                 None
             }
         };
-        self.evaluations.insert(key, judged.clone());
-        judged
+        self.evaluations.insert(key, evaluation.clone());
+        evaluation
     }
 
     /// Returns whether the change could add its pods, assuming that a node has room for them.
@@ -440,49 +442,49 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns whether the result is no worse when new pods are placed with the seed `draw`.
-    pub fn holds_for_seed(&self, changes: &[Change], judged: &Evaluation, draw: usize) -> bool {
-        self.evaluate_uncached(changes, draw, true)
-            .is_ok_and(|other| !is_worse(&other.problems, &judged.problems))
+    /// Returns whether the result is no worse when new pods are placed with `seed`.
+    pub fn holds_for_seed(&self, changes: &[Change], evaluation: &Evaluation, seed: usize) -> bool {
+        self.evaluate_uncached(changes, seed, true)
+            .is_ok_and(|other| !is_worse(&other.problems, &evaluation.problems))
     }
 
     fn evaluate_uncached(
         &self,
         changes: &[Change],
-        draw: usize,
+        seed: usize,
         quick: bool,
     ) -> Result<Evaluation, super::modified_cluster::RejectedChanges> {
         // A cluster with added pods copies every pod, so free it when this evaluation ends.
         let arena = Arena::new();
-        let mut before = self.clusters.build(changes, draw, &arena)?;
+        let mut baseline = self.clusters.build(changes, seed, &arena)?;
         let request = self.request_with(changes);
-        let ready = self.ready_counts(&before, changes);
-        let wanted = EvaluationOptions { max_successors: 0, brief: true, quick };
+        let ready = self.ready_counts(&baseline, changes);
+        let options = EvaluationOptions { max_successors: 0, brief: true, quick };
         let mut first = None;
         if let Some(change @ Change::EvictLast(workload)) =
             changes.iter().find(|change| matches!(change, Change::EvictLast(_)))
         {
-            let refused = |why| vec![(change.clone(), why)];
-            let others = split_drain::request_excluding(before.snapshot(), &request, workload)
-                .map_err(refused)?;
+            let reject = |why| vec![(change.clone(), why)];
+            let others = split_drain::request_excluding(baseline.snapshot(), &request, workload)
+                .map_err(reject)?;
 
             let document =
-                preflight::evaluate_drain(&before, self.installations, &others, wanted).0;
-            let problems = problem::collect(&document, before.snapshot(), &others);
-            let gone =
-                split_drain::cluster_after_drain(before.snapshot(), &document).map_err(refused)?;
+                preflight::evaluate_drain(&baseline, self.installations, &others, options).0;
+            let problems = problem::collect(&document, baseline.snapshot(), &others);
+            let drained =
+                split_drain::cluster_after_drain(baseline.snapshot(), &document).map_err(reject)?;
             first = Some((problems, document.drain_command.clone()));
-            before = Baseline::new(arena.alloc(gone));
+            baseline = Baseline::new(arena.alloc(drained));
         }
         let document = match request.is_one_by_one() {
             true => one_by_one::assess(
-                before.snapshot(),
+                baseline.snapshot(),
                 &request,
-                EvaluationOptions { quick: quick && self.large, ..wanted },
+                EvaluationOptions { quick: quick && self.large, ..options },
             ),
-            false => preflight::evaluate_drain(&before, self.installations, &request, wanted).0,
+            false => preflight::evaluate_drain(&baseline, self.installations, &request, options).0,
         };
-        let mut problems = problem::collect(&document, before.snapshot(), &request);
+        let mut problems = problem::collect(&document, baseline.snapshot(), &request);
         let first_drain = first.map(|(more, command)| {
             problems.merge(more);
             command
@@ -491,14 +493,14 @@ impl<'a> Search<'a> {
             problems,
             first_drain,
             document,
-            budgets: before.snapshot().budgets.loaded().to_vec(),
+            budgets: baseline.snapshot().budgets.loaded().to_vec(),
             ready,
         })
     }
 
     /// Returns the Ready count of each workload that gains Ready pods, either from a scale-up or
     /// because its Pending pods fit on an uncordoned node.
-    fn ready_counts(&self, before: &Baseline<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
+    fn ready_counts(&self, modified: &Baseline<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
         let mut workloads: BTreeSet<WorkloadKey> = BTreeSet::new();
         for change in changes {
             match change {
@@ -511,12 +513,12 @@ impl<'a> Search<'a> {
                 _ => {}
             }
         }
-        let known =
-            workloads.into_iter().map(|workload| (count_ready_pods(before, &workload), workload));
-        let more = known.filter(|(ready, workload)| {
+        let counts =
+            workloads.into_iter().map(|workload| (count_ready_pods(modified, &workload), workload));
+        let gaining = counts.filter(|(ready, workload)| {
             *ready > count_ready_pods(&self.clusters.baseline, workload)
         });
-        more.map(|(ready, workload)| (workload, ready)).collect()
+        gaining.map(|(ready, workload)| (workload, ready)).collect()
     }
 
     /// Returns the drain request with the changes to its flags applied.

@@ -98,8 +98,8 @@ impl Search<'_> {
 
     /// Returns the outages that remain with these changes.
     fn remaining_outages(&mut self, changes: &[Change]) -> BTreeSet<Outage> {
-        let judged = self.evaluate_in_current_mode(changes);
-        judged.iter().flat_map(|judged| judged.problems.outages()).collect()
+        let evaluation = self.evaluate_in_current_mode(changes);
+        evaluation.iter().flat_map(|evaluation| evaluation.problems.outages()).collect()
     }
 
     /// Returns the set of changes with the better score, preferring `known` on a tie.

@@ -110,12 +110,12 @@ fn a_paused_rollout_moves_no_pod() {
 
 #[test]
 fn a_rollout_that_its_old_pods_block_is_refused() {
-    let apart = "kubectl patch deploy web -n app -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":\
+    let anti_affinity = "kubectl patch deploy web -n app -p '{\"spec\":{\"template\":{\"spec\":{\"affinity\":\
         {\"podAntiAffinity\":{\"requiredDuringSchedulingIgnoredDuringExecution\":[{\"topologyKey\":\"host\",\
         \"labelSelector\":{\"matchLabels\":{\"app\":\"web\"}}}]}}}}}}'";
     let labels = ["kubectl label node n1 host=n1", "kubectl label node n2 host=n2"];
     let spread = ["kubectl cordon n1", "kubectl delete pod web-1-a -n app", "kubectl uncordon n1"];
-    let refusal = apply_changes(&[&labels[..], &spread, &[apart]].concat()).unwrap_err();
+    let refusal = apply_changes(&[&labels[..], &spread, &[anti_affinity]].concat()).unwrap_err();
     assert!(refusal.contains("no node has room for a new pod while the old ones run"), "{refusal}");
 }
 
@@ -129,8 +129,8 @@ fn pods_kept_by_scale_down(first: &str, second: &str, change: &str) -> String {
     let mut cluster = snapshot(&cluster);
     cluster.observed_at = "2026-01-31T00:00:00Z".parse().ok();
     let changes = [format!("{change}\nkubectl scale deploy/web -n app --replicas=1")];
-    let names = (0..8).map(|draw| {
-        let after = Invocation::default().apply(cluster.clone(), &changes, draw).unwrap();
+    let names = (0..8).map(|seed| {
+        let after = Invocation::default().apply(cluster.clone(), &changes, seed).unwrap();
         after.pods.loaded().iter().map(|pod| pod.metadata.name.clone()).collect::<String>()
     });
     Vec::from_iter(std::collections::BTreeSet::from_iter(names)).join(" or ")
@@ -142,8 +142,9 @@ fn a_scale_down_keeps_the_pod_that_a_replica_set_keeps() {
     assert_eq!(pods_kept_by_scale_down(old, new, ""), "web-1-a");
     assert_eq!(pods_kept_by_scale_down(new, old, ""), "web-1-b");
     assert_eq!(pods_kept_by_scale_down(old, "2026-01-01T00:00:09Z", ""), "web-1-a or web-1-b");
-    let dear = "kubectl annotate pod web-1-b -n app controller.kubernetes.io/pod-deletion-cost=9";
-    assert_eq!(pods_kept_by_scale_down(old, new, dear), "web-1-b");
+    let raise_cost =
+        "kubectl annotate pod web-1-b -n app controller.kubernetes.io/pod-deletion-cost=9";
+    assert_eq!(pods_kept_by_scale_down(old, new, raise_cost), "web-1-b");
 }
 
 #[test]

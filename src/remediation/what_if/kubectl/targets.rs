@@ -77,18 +77,18 @@ impl TargetResolver<'_> {
             (_, true) => return Err("no object is named".to_owned()),
             (false, false) => {}
         }
-        let mut found = Vec::new();
+        let mut targets = Vec::new();
         for word in names {
             match word.split_once('/') {
                 Some(_) if default_kind.is_none() && !kinds.is_empty() => {
                     return Err(format!("{word} cannot follow a resource type"));
                 }
-                Some((kind, name)) => found.push(self.target(parse_kind(kind)?, name)),
+                Some((kind, name)) => targets.push(self.target(parse_kind(kind)?, name)),
                 None if kinds.is_empty() => return Err(format!("{word} lacks a resource type")),
-                None => found.extend(kinds.iter().map(|kind| self.target(*kind, word))),
+                None => targets.extend(kinds.iter().map(|kind| self.target(*kind, word))),
             }
         }
-        Ok(found)
+        Ok(targets)
     }
 
     fn select_by_label(
@@ -98,7 +98,7 @@ impl TargetResolver<'_> {
     ) -> Result<Vec<ObjectEdit>, String> {
         let selector = selectors::parse(objects.selector.as_deref().unwrap_or_default())
             .map_err(|error| error.to_string())?;
-        let mut found = Vec::new();
+        let mut targets = Vec::new();
         for &kind in kinds {
             let namespace = self.namespace_of(kind);
             let metas = self.snapshot.objects.metas(kind);
@@ -109,9 +109,9 @@ impl TargetResolver<'_> {
             if matching.peek().is_none() && !was_read(self.snapshot, kind, namespace) {
                 return Err(format!("{} were not read", kind.info().plural));
             }
-            found.extend(matching.map(|meta| self.target(kind, &meta.name)));
+            targets.extend(matching.map(|meta| self.target(kind, &meta.name)));
         }
-        Ok(found)
+        Ok(targets)
     }
 
     fn namespace_of(&self, kind: Kind) -> &str {
