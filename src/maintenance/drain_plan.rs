@@ -572,7 +572,7 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapsh
     }
 }
 
-/// Returns whether a command's argument, `NAME` or `pod/NAME`, is a pod that the simulation made.
+/// Returns whether a command's argument, `NAME` or `pod/NAME`, is a simulated replacement pod.
 fn is_replacement(snapshot: &Snapshot, namespace: Option<&str>, argument: &str) -> bool {
     let name = argument.strip_prefix("pod/").unwrap_or(argument);
     let pod = match namespace {

@@ -44,7 +44,8 @@ pub fn step(document: &DrainPreflight, cluster: &Baseline<'_>) -> Option<TimeEst
     Some(TimeEstimate { seconds, unknown_pods })
 }
 
-/// Estimates of start times, with a cache for the pods that are no evidence themselves.
+/// Estimates of pod start times. A pod that shows no start time gets the estimate of its
+/// controller's other pods, which is cached.
 struct StartTimes<'a, 'c> {
     cluster: &'c Baseline<'a>,
     by_controller: HashMap<(&'a str, &'a OwnerReference), Option<DurationRange>>,

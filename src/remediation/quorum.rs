@@ -24,8 +24,8 @@ pub fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Downtime> {
     Some(Downtime::new(subject, name, OutageKind::MayLoseQuorum, length, until))
 }
 
-/// Returns the change that makes the drain evict one pod of the workload at a time. There is none
-/// unless every pod is Ready and is replaced, because the drain would then wait indefinitely.
+/// Returns the change that makes the drain evict one pod of the workload at a time. Returns
+/// `None` unless every pod is Ready and is replaced, because the drain would otherwise hang.
 pub fn pacing_change(
     base: &Snapshot,
     document: &DrainPreflight,

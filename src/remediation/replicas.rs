@@ -13,7 +13,7 @@ use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
 use crate::simulation::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
-/// Checks that a workload may get `more` replicas, and returns its new pods, which have no node yet.
+/// Checks that a workload may get `more` replicas, and returns its new, unscheduled pods.
 ///
 /// # Errors
 /// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
@@ -54,7 +54,7 @@ pub fn added_pods(
 /// Checks that the controller of `model` can create `count` more pods for other nodes.
 ///
 /// # Errors
-/// Names what rejects the pods, or binds them to the same node.
+/// Fails if the pods would be rejected, or bound to the same node.
 pub fn check_pods_admitted(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
@@ -91,7 +91,7 @@ pub fn check_pods_admitted(
 /// Checks that no other controller owns the spec of a workload, because it would revert a change.
 ///
 /// # Errors
-/// Names the owner.
+/// Fails with the owner's name if there is one.
 pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), String> {
     let stateful_set = snapshot
         .stateful_sets

@@ -1,6 +1,6 @@
-//! Does what `drain-preflight` advises, without looking: the commands of the first way out as
-//! printed, the drain, and what puts everything back. Then the drain has finished, nothing went
-//! down that was not named, and every spec is as it was.
+//! Runs the first plan of `drain-preflight` exactly as printed: the preparation, the drain and the
+//! undo commands. Checks that the drain finishes, that only the predicted workloads go down, and
+//! that every spec is restored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -17,13 +17,13 @@ use crate::harness::Harness;
 use crate::state::Drain;
 use crate::{COMPONENTS_ENV_VAR, components, observed, random, settling};
 
-/// Names the state whose way out a process inside a namespace follows.
+/// Environment variable that tells the isolated child process which state file to test.
 pub const ADVICE_ENV_VAR: &str = "CONTROL_PLANE_ADVICE";
 
 /// Seeds of states whose drain hangs, fails, is refused or takes something down.
 const SEEDS: &str = "1,4,6,14";
 
-/// Designed states in which one more replica looks like a way out, and is none.
+/// Fixed states in which an extra replica looks like a fix, but is not.
 const STATES: [&str; 5] = [
     "preemption-webhook",
     "webhook-external-name",
@@ -32,10 +32,11 @@ const STATES: [&str; 5] = [
     "creation-runtime-class",
 ];
 
-/// How long a command may take.
+/// Time limit for one command.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(180);
 
-/// The random states of `ADVICE=1..200`, or those of a folder; else some of both.
+/// Returns the trials that `ADVICE` selects: seeds of random states, such as `1..200`, or a folder
+/// of states. The default is a few of each.
 pub fn trials() -> Vec<Trial> {
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane");
     match std::env::var("ADVICE") {
@@ -83,7 +84,7 @@ fn run_isolated_trial(file: &Path) -> Result<(), Failed> {
     if passed { Ok(()) } else { Err(Failed::from(output)) }
 }
 
-/// Asks, does what is advised, and returns what is wrong.
+/// Runs the preflight, follows its advice, and returns the problems found.
 pub fn run_trial(file: &Path, components: &Path) -> Vec<String> {
     Harness::run(file, components, |harness| {
         let Harness { cluster, api, .. } = harness;
@@ -126,12 +127,12 @@ impl AdviceTrial<'_> {
             let drain_result =
                 self.run_commands(strings(&plan["before"]).chain([str_at(plan, "/drainCommand")]));
             let undo_result = self.run_commands(strings(&plan["after"]));
-            // What is scaled down ends a moment later.
+            // Pods that were scaled down take a moment to terminate.
             std::thread::sleep(Duration::from_secs(5));
             done.store(true, Ordering::Relaxed);
             (drain_result, undo_result, watch.join().expect("the watch"))
         });
-        // A dry run is there to fail where a webhook rejects the eviction.
+        // A dry run is expected to fail if a webhook rejects the eviction.
         if let Err(why) = &drain_result
             && !why.contains("--dry-run=server")
         {
@@ -167,7 +168,7 @@ impl AdviceTrial<'_> {
         phase: &str,
         problems: &mut Vec<String>,
     ) {
-        // The drained nodes take pods again, whoever cordoned them.
+        // The plan uncordons the drained nodes, even if they were cordoned before.
         let drained = |object: &str| {
             object.starts_with("/api/v1/nodes")
                 && self.drain.nodes.iter().any(|node| object.ends_with(&format!("/{node}")))
@@ -181,7 +182,7 @@ impl AdviceTrial<'_> {
         }
     }
 
-    /// `drain --restore` goes the same way, and leaves nothing but the cordon.
+    /// Checks that `drain --restore` runs the same plan, and undoes everything but the cordon.
     fn check_drain_restore(
         &self,
         plan: &Value,
@@ -192,7 +193,7 @@ impl AdviceTrial<'_> {
             strings(&plan["before"]).any(|line| line.starts_with('#') || line.contains(" drain "));
         let document = self.preflight();
         let certain = document["ways"][0]["certainty"] == "certain";
-        // Without a question nothing is done that leaves something down.
+        // `drain` does not run an unsafe plan without interactive confirmation.
         let is_unsafe = document["ways"][0]["verdict"] == "unsafe";
         let command = str_at(&document, "/ways/0/drainCommand");
         let uncordons =
@@ -240,7 +241,7 @@ impl AdviceTrial<'_> {
         })
     }
 
-    /// Runs commands as somebody who pastes them, until one fails.
+    /// Runs commands in a shell, as if pasted, and stops at the first failure.
     fn run_commands<'c>(&self, commands: impl Iterator<Item = &'c str>) -> Result<(), String> {
         let path = std::env::var("PATH").unwrap_or_default();
         let path = format!("{}:{path}", self.components.display());
@@ -261,9 +262,9 @@ impl AdviceTrial<'_> {
         Ok(())
     }
 
-    /// What people set of the objects that a way out may change.
+    /// Returns the user-set fields of the objects that a plan may change.
     fn mutable_specs(&self) -> BTreeMap<String, String> {
-        // Without metrics no autoscaler scales down again.
+        // Autoscaled workloads are skipped: without metrics, an autoscaler never scales down.
         let scalers = self.api.list("/apis/autoscaling/v2/horizontalpodautoscalers");
         let mut specs = BTreeMap::new();
         for (path, fields) in [
@@ -280,7 +281,7 @@ impl AdviceTrial<'_> {
                 remove_restart_annotation(&mut object);
                 let values = fields.iter().filter(|field| !field.is_empty());
                 let values = values.map(|field| match object.pointer(field) {
-                    // These mean the same as nothing.
+                    // An absent field and `false` are equivalent.
                     None | Some(Value::Bool(false)) => "-".to_owned(),
                     Some(value) => value.to_string(),
                 });
@@ -360,7 +361,7 @@ fn watch_until(
             missing.entry(workload.clone()).or_insert_with(Instant::now);
         }
         missing.retain(|workload, _| !now.contains(workload));
-        // Two pods that change places may cross in what is watched.
+        // Ignore short gaps: the watch may see the old pod go before the new one is Ready.
         let gone = missing.iter().filter(|(_, since)| since.elapsed().as_millis() > 500);
         down.extend(gone.map(|(workload, _)| workload.clone()));
     }

@@ -38,7 +38,7 @@ pub fn trials() -> Vec<Trial> {
     trials
 }
 
-/// States of which every two kinds are withheld together.
+/// Recordings from which every pair of kinds is withheld.
 const PAIRWISE_STATES: &[&str] =
     &["finalizers-two-replicas", "spread-first-drain", "webhook-placeable"];
 
@@ -54,8 +54,8 @@ fn all_pairs() -> Vec<Vec<Kind>> {
     pairs
 }
 
-/// The objects without those of some kinds; of every other kind that is absent a typed list says
-/// that there are none.
+/// Removes the objects of `kinds`. Adds an empty typed list for every other kind that has no
+/// objects, so that it counts as read.
 pub fn without_kinds(objects: &[Value], kinds: &[Kind]) -> Input {
     let mut left: Vec<Value> = objects
         .iter()
@@ -77,7 +77,7 @@ pub fn without_kinds(objects: &[Value], kinds: &[Kind]) -> Input {
     Input::new(left)
 }
 
-/// Whether the answer says that it supposes something of a kind.
+/// Returns whether the answer reports an assumption about a kind.
 pub fn reports_assumption(answer: &CommandResult, kind: Kind) -> bool {
     let assumed = answer.document.iter().flat_map(|document| document["assumed"].as_array());
     let names =
@@ -94,8 +94,8 @@ fn reports_missing_kind(answer: &CommandResult, kind: Kind) -> bool {
     })
 }
 
-/// Without kinds that a file lacks the verdict is the same, or unknown and it says which kind is
-/// missing, or it says what it supposes instead.
+/// Withholds each set of kinds. The verdict must stay the same, or become unknown with the missing
+/// kind named, or come with an assumption about that kind.
 fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(), Failed> {
     let full = recording.input.run_in_process(&recording.complete_arguments(), Formats::Json)?;
     full.require_document()?;
@@ -108,7 +108,7 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
         let names: Vec<&str> = kinds.iter().map(|kind| kind.info().plural).collect();
         let names = names.join(" and ");
         let mut problem = |text: String| problems.push(format!("without {names}: {text}"));
-        // Pods name their nodes; one without pods is not found.
+        // Without Nodes, a node is known only from its pods, so an empty one is not found.
         if kinds.contains(&Kind::Node) && answer.document.is_none() {
             if !matches!(answer.exit, 2 | 3) {
                 problem(format!("exit {}, and no answer", answer.exit));
@@ -133,10 +133,11 @@ fn check_withheld_kinds(recording: &Recording, sets: &[Vec<Kind>]) -> Result<(),
     fail_on_problems(problems)
 }
 
-/// The views; without options they are about GPUStack.
+/// The view commands. Without flags, they cover only GPUStack.
 const VIEWS: &[&str] = &["placement", "leases", "pdb"];
 
-/// Without a kind the verdict of a view is the same or unknown, and then it says what is missing.
+/// Withholds each kind from a view. The verdict must stay the same, or become unknown with the
+/// missing kind named, or come with an assumption about that kind.
 fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
     let documents: Vec<Value> = serde_saphyr::from_multiple(&fs::read_to_string(file)?)?;
     let input = Input::new(documents.into_iter().filter(|document| !document.is_null()).collect());
@@ -161,7 +162,7 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
                 |text: String| problems.push(format!("{view}, all: {all}, without {name}: {text}"));
             let named = |text: &str| text.contains(name);
             match verdict {
-                // No install can be looked for.
+                // The installation cannot be found without this kind.
                 "none" if answer.exit == 3 && named(&answer.errors) => {}
                 "unknown" if full != "unknown" => {
                     if !reports_missing_kind(&answer, **kind) || answer.exit != 3 {
@@ -180,5 +181,5 @@ fn check_view_without_kinds(view: &str, file: &Path) -> Result<(), Failed> {
     fail_on_problems(problems)
 }
 
-/// Kinds without which the verdict must stay: they only tell who leads.
+/// Kinds whose absence must not change the verdict, because they only identify leaders.
 const IRRELEVANT_KINDS: &[Kind] = &[Kind::Lease];

@@ -1,7 +1,7 @@
 //! Simulates a drainer other than kubectl working through a set of nodes, and reports what happens
 //! to each node and the state of the cluster at the end.
 //!
-//! A run is a series of turns, one per batch of nodes. A turn adds replacement nodes if the drainer
+//! A run drains the nodes in batches. For each batch, it adds replacement nodes if the drainer
 //! does, and evaluates the drain with `checks::drain`. If the drain finishes, the old nodes are
 //! deleted or return to service. Otherwise `Drainer::on_timeout` decides what happens. The
 //! drainer's real order is unknown, so a node that stops the run could be its first or its last.
@@ -77,7 +77,7 @@ pub fn assess(
         batches = nodes.chunks(batch_size).map(|nodes| run.drain_batch(nodes)).collect();
     }
     let first = batches.iter().position(|batch| batch.blocked == Some(Certainty::Certain));
-    // Check whether the blocking turn would also block if the drainer started with it.
+    // Check whether the blocking batch would also block if the drainer started with it.
     let blocks_initially = first.is_some_and(|first| {
         let arena = Arena::new();
         first == 0
@@ -238,7 +238,7 @@ impl<'a> DrainerSimulation<'a> {
         if !drainer.cordons_all {
             let adds_nodes =
                 matches!(drainer.new_node, NewNodeTiming::First | NewNodeTiming::WhenPending);
-            // If old nodes return to service, later turns reuse the first turn's extra nodes.
+            // If old nodes return to service, later batches reuse the first batch's extra nodes.
             if adds_nodes && (deletes_old_nodes || self.replaced_nodes.is_empty()) {
                 self.add_nodes_like(nodes);
             }
@@ -308,7 +308,7 @@ impl<'a> DrainerSimulation<'a> {
         (document, successors)
     }
 
-    /// Advances the simulated cluster to its state after the turn of `nodes`.
+    /// Advances the simulated cluster to its state after the batch of `nodes`.
     fn advance(&mut self, next: &DrainSequence<'a>, nodes: &[String]) {
         self.current = next.current_state().snapshot().clone();
         if self.options.drainer.old_node == OldNodeFate::Gone {

@@ -120,7 +120,7 @@ impl CandidatePlan {
             }
             if self.before.len() == command_count {
                 // Each node can be drained on its own, so the run is blocked by the effects of its
-                // earlier turns.
+                // earlier batches.
                 return Err(vec![self.run.drain.why.into()]);
             }
             self.run = crate::maintenance::drainer_run::assess(

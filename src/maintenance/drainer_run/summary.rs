@@ -1,4 +1,4 @@
-//! Builds the `DrainerRun` document from the turns of a simulated run.
+//! Builds the `DrainerRun` document from the batches of a simulated run.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +38,7 @@ pub(super) struct RunEndState<'a> {
     pub snapshot: &'a Snapshot,
     pub installations: &'a Installations<'a>,
     pub final_snapshot: &'a Snapshot,
-    /// Whether the first blocking turn would also block if the drainer started with it.
+    /// Whether the first blocking batch would also block if the drainer started with it.
     pub blocks_initially: bool,
     /// Number of temporary surge nodes.
     pub extra_nodes: usize,
@@ -67,7 +67,7 @@ fn prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
         }
 }
 
-/// Merges the turns of a run into one document.
+/// Merges the batches of a run into one document.
 pub(super) fn build_document(
     options: &RunOptions<'_>,
     batches: Vec<BatchDrain>,
@@ -180,13 +180,13 @@ pub(super) fn build_document(
     }
 }
 
-/// Adds what the drainer's entry assumes but does not read.
+/// Adds the assumptions of the drainer's catalog entry to the header.
 pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header {
     header.assumed.extend(drainer.assumed());
     header
 }
 
-/// Returns whether every pod that holds up the turn has a protection that expires.
+/// Returns whether every pod that blocks the batch has a protection that expires.
 fn wait_expires(options: &RunOptions<'_>, batch: &BatchDrain, snapshot: &Snapshot) -> bool {
     let rows = batch.document.evictions.iter();
     let mut held =
@@ -442,8 +442,8 @@ fn pending_summary(
     (pending, Some(best.1).filter(|number| *number > 0))
 }
 
-/// Returns `namespace/name` of the pods that have no node in `current`, unless that was already so
-/// in `start`.
+/// Returns `namespace/name` of the pods that have no node in `current`, except those that were
+/// already unscheduled in `start`.
 fn newly_pending_pods(start: &Snapshot, current: &Snapshot) -> Vec<String> {
     let pods = current.pods.loaded().filter(|pod| pod.node().is_none() && !pod.is_finished());
     let pods = pods.filter(|pod| !was_unscheduled(start, pod));

@@ -91,8 +91,8 @@ pub struct Search<'a> {
     evaluations: BTreeMap<(bool, Vec<Change>), Option<Rc<Evaluation>>>,
     /// Changes that cannot be applied, each with the reason.
     pub impossible: BTreeMap<Change, String>,
-    /// Whether a restart is a candidate. It is none before a run over a whole pool, which would
-    /// evict the moved pod from its next node.
+    /// Whether a restart is a candidate. False before a run over a whole pool, which would evict
+    /// the moved pod again from its new node.
     pub may_restart: bool,
     /// Workloads whose outage is `info` or accepted, and so justifies no change.
     tolerated: BTreeSet<WorkloadKey>,

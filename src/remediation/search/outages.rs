@@ -33,7 +33,7 @@ impl Search<'_> {
     pub fn extra_pod_changes(&mut self) -> Vec<Change> {
         (self.quick, self.only_extra_pods) = (true, true);
         let mut changes = self.with_extra_pods(Vec::new());
-        // The batch gives up on all workloads if one of them does harm.
+        // The batch gives up on all workloads if one of them causes a regression.
         if !self.large {
             changes = self.solve_greedily(changes, Goal::LeastDowntime);
         }

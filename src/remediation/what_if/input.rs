@@ -68,7 +68,7 @@ pub(super) fn is_path(change: &str) -> bool {
     change == STDIN || Path::new(change).exists()
 }
 
-/// Returns how a path is called in messages.
+/// Returns the name of a path for use in messages.
 pub(super) fn display_name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
 }

@@ -21,7 +21,8 @@ impl Invocation {
     /// Stores all changes as if they were applied at once, and returns the rollouts that follow.
     ///
     /// # Errors
-    /// Fails if a change cannot be read or simulated. What the API server rejects is no error.
+    /// Fails if a change cannot be read or simulated. Edits that the API server rejects are
+    /// reported in the result instead.
     pub fn stage(&self, snapshot: &Snapshot, changes: &[String]) -> Result<Change, String> {
         let mut staging = Staging::new(snapshot);
         for given in changes {
@@ -131,7 +132,7 @@ impl<'a> Staging<'a> {
         }
     }
 
-    /// Names the workloads of which the snapshot does not tell what their manifest changes.
+    /// Returns assumptions for workloads where the snapshot cannot show what a manifest changes.
     fn assumptions(&self, rollouts: &[Rollout]) -> Vec<Assumption> {
         let (mut may_not_restart, mut may_keep_fields) = (Vec::new(), Vec::new());
         for rollout in rollouts.iter().filter(|it| self.replaced.contains(&it.key())) {

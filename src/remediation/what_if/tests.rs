@@ -1,7 +1,7 @@
 use super::*;
 use crate::kubernetes::testing::snapshot;
 
-/// Two nodes; web has 2 replicas on n1 and a budget that needs both.
+/// A cluster with two nodes. web has two replicas on n1, and a PDB that requires both.
 const CLUSTER: &str = "
 {apiVersion: v1, kind: Node, metadata: {name: n1}, status: {allocatable: {cpu: '4', pods: '9'}, \
     conditions: [{type: Ready, status: 'True'}]}}
