@@ -27,6 +27,7 @@ pub fn added_pods(
     check_spec_not_owned(snapshot, key)?;
     scale_target(snapshot, key)?;
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Scale)?;
+    check_manages_no_pods(baseline, key)?;
     if let Some(owner) = find_autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
         return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
     }
@@ -134,4 +135,18 @@ pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKe
     owner_is_scalable
         .then_some(owner_key)
         .ok_or_else(|| format!("{} {} sets its replicas", owner.kind, owner.name))
+}
+
+/// Checks that a Deployment's pods all belong to its ReplicaSets. Flink's job manager creates pods
+/// that name its Deployment as their owner.
+///
+/// # Errors
+/// Fails if it owns a pod directly.
+pub fn check_manages_no_pods(baseline: &Baseline<'_>, key: &WorkloadKey) -> Result<(), String> {
+    let sets = baseline.workload_pods(key);
+    let owns_pods = sets.iter().any(|set| set.controller == key.name && !set.pods.is_empty());
+    match key.kind == WorkloadKind::Deployment && owns_pods {
+        true => Err("it manages other pods, so a second one may compete for them".to_owned()),
+        false => Ok(()),
+    }
 }

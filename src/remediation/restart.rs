@@ -36,6 +36,7 @@ pub fn check(
 ) -> Result<(), String> {
     let snapshot = baseline.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
+    replicas::check_manages_no_pods(baseline, key)?;
     let sets = baseline.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
     let [member] = members.as_slice() else {

@@ -116,8 +116,8 @@ cases:
     findings: [below-ha-replicas: at-risk, webhook-single-endpoint: at-risk]
     absent: [spread-not-enforced, replicas-share-node, replicas-not-ready]
     document:
-      /components/0/lossOfNode: [{node: n1, left: 0, unserved: []}]
-      /components/1/lossOfNode: [{node: n2, left: 0, unserved: [webhook/single-kueue]}]
+      /components/0/lossOfNode: [{node: n1, left: 0, unserved: [], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
+      /components/1/lossOfNode: [{node: n2, left: 0, unserved: [webhook/single-kueue], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
       /components/1/lossOfZone: [{zone: b, left: 0, unserved: [webhook/single-kueue]}]
       /findings/2/object: {kind: Service, namespace: single, name: webhook}
       /findings/2/remedy/valuesKey: "kueue.controllerManager.replicas: 3"
@@ -143,7 +143,7 @@ cases:
     findings: [pdb-missing: at-risk, replicas-share-node: at-risk, spread-skewed: at-risk, strategy-recreate: at-risk, spread-not-enforced: info, too-few-nodes: info]
     absent: [below-ha-replicas, replicas-not-ready, spread-without-selector]
     document:
-      /components/0/lossOfNode: [{node: n1, left: 0, unserved: []}]
+      /components/0/lossOfNode: [{node: n1, left: 0, unserved: [], outage: {ends: automatic, certainty: certain, downtimeSeconds: {least: 340, most: 355}, cause: toleration}}]
   ineffective or harmful settings are reported:
     ask: [placement, -n, careless]
     verdict: at-risk

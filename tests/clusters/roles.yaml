@@ -81,6 +81,12 @@ cases:
     outcome: finishes
     exit: 1
     findings: [job-interrupted: at-risk]
+  a job manager is not restarted next to its task managers:
+    ask: [manager]
+    verdict: at-risk
+    outcome: finishes
+    exit: 1
+    document: {/noWayOut/0: "orders: it manages other pods, so a second one may compete for them"}
   task managers are no replicas of the job manager:
     ask: [manager]
     verdict: at-risk

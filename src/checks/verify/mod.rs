@@ -101,10 +101,10 @@ impl Views {
         let leases = leases::assess_with_other_checks(snapshot, install, request);
         let cluster_wide = cluster_findings(facts, request);
         let all = [&placement.findings, &budgets.findings, &leases.findings, &cluster_wide];
-        let mut seen = BTreeSet::new();
-        let distinct = all.into_iter().flatten().filter(|it| seen.insert((it.code, &it.object)));
-        let mut findings = Vec::from_iter(distinct.cloned());
+        let mut findings = Vec::from_iter(all.into_iter().flatten().cloned());
         sort_findings(&mut findings);
+        let mut seen = BTreeSet::new();
+        findings.retain(|finding| seen.insert((finding.code, finding.object.clone())));
         Self { placement, budgets, leases, findings }
     }
 }
