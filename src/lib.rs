@@ -12,6 +12,9 @@
 // Both macros panic on a closed pipe. Use `tell!` for standard error, and
 // `commands::common::output` for standard output.
 #![deny(clippy::print_stdout, clippy::print_stderr)]
+// Only what the tests and benchmarks use is public, so the docs are built with private items.
+#![warn(unreachable_pub)]
+#![allow(rustdoc::private_intra_doc_links)]
 
 pub mod catalog;
 pub mod checks;
@@ -20,7 +23,7 @@ pub mod cluster;
 pub mod commands;
 pub mod document;
 pub mod gpustack;
-pub mod inference;
+pub(crate) mod inference;
 pub mod kubernetes;
 #[cfg(test)]
 mod layers;

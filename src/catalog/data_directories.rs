@@ -46,7 +46,7 @@ const DATA_DIRECTORIES: &[&str] = &[
 
 /// The kind of content in the emptyDir volumes of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EmptyDirSummary<'a> {
+pub(crate) enum EmptyDirSummary<'a> {
     /// There are none, or they hold only scratch data.
     Scratch,
     /// One of them is mounted at a well-known data directory.
@@ -66,7 +66,7 @@ const DATA_FLAGS: [&str; 5] =
 
 /// The content of one emptyDir volume, in ascending order of value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum EmptyDirContent {
+pub(crate) enum EmptyDirContent {
     Scratch,
     /// The mount path is in neither table, or was not read.
     Unknown,
@@ -77,7 +77,7 @@ pub enum EmptyDirContent {
 
 /// An emptyDir volume, with its most valuable mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ClassifiedEmptyDir<'a> {
+pub(crate) struct ClassifiedEmptyDir<'a> {
     pub name: &'a str,
     pub path: Option<&'a str>,
     pub content: EmptyDirContent,
@@ -91,7 +91,7 @@ impl fmt::Display for ClassifiedEmptyDir<'_> {
 }
 
 /// Classifies each emptyDir volume of a pod.
-pub fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
+pub(crate) fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
     let volumes = spec.volumes.iter().filter(|volume| volume.empty_dir.is_some());
     volumes.map(|volume| classify_volume(spec, &volume.name)).collect()
 }
@@ -117,7 +117,7 @@ fn mounts_were_read(spec: &PodSpec) -> bool {
 }
 
 /// Summarizes the emptyDir volumes of a pod.
-pub fn summarize_empty_dirs(spec: &PodSpec) -> EmptyDirSummary<'_> {
+pub(crate) fn summarize_empty_dirs(spec: &PodSpec) -> EmptyDirSummary<'_> {
     let found = classify_empty_dirs(spec).into_iter().find_map(|it| match (it.content, it.path) {
         (EmptyDirContent::Data | EmptyDirContent::ReplicatedData, Some(path)) => {
             Some(EmptyDirSummary::Data { volume: it.name, path })

@@ -5,7 +5,7 @@
 //! - `data_directories` lists the mount paths where applications keep their data.
 //! - `singletons` lists the applications that must not run two pods.
 
-pub mod data_directories;
+pub(crate) mod data_directories;
 pub mod drainers;
-pub mod operators;
-pub mod singletons;
+pub(crate) mod operators;
+pub(crate) mod singletons;

@@ -16,7 +16,7 @@ const SINGLETONS: &[(&str, &str)] = &[
 ];
 
 /// Returns the harm that a second pod does, if the Deployment is a known singleton.
-pub fn harm_of_second_pod(deployment: &Deployment) -> Option<&'static str> {
+pub(crate) fn harm_of_second_pod(deployment: &Deployment) -> Option<&'static str> {
     // An installation with several replicas was configured for them.
     if deployment.spec.replicas.unwrap_or(1) > 1 {
         return None;

@@ -37,7 +37,11 @@ use super::{join_names, new_finding, object_ref};
 const GPU_UTILIZATION_METRIC: &str = r#"{"type":"Pods","pods":{"metric":{"name":"DCGM_FI_DEV_GPU_UTIL"},"target":{"type":"AverageValue","averageValue":"80"}}}"#;
 
 /// Reports the accelerators on `nodes` (all nodes if empty) and the workloads that depend on them.
-pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> AcceleratorStatus {
+pub(crate) fn assess(
+    snapshot: &Snapshot,
+    nodes: &[String],
+    request: &ViewOptions,
+) -> AcceleratorStatus {
     let mut gaps = BTreeSet::new();
     let has_accelerators =
         |node: &Node| node.status.allocatable.keys().any(|name| is_accelerator(name));

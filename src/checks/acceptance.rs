@@ -11,14 +11,14 @@ use crate::kubernetes::{selectors, workloads};
 use super::object_ref;
 
 /// Marks the findings that any entry of `accept` covers.
-pub fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
+pub(crate) fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
     for finding in findings {
         finding.accepted = accept.iter().any(|accepted| accepted.matches(finding));
     }
 }
 
 /// Returns the entries of `--accept`, followed by those that the cluster's annotations stand for.
-pub fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
+pub(crate) fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
     let mut rules = flags.to_vec();
     for namespace in snapshot.namespaces.loaded() {
         let target = Target::Namespace(namespace.metadata.name.clone());

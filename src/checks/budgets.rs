@@ -18,7 +18,7 @@ use crate::kubernetes::pdb_analysis::{self, PdbAnalysis};
 use super::{join_names, new_finding, object_ref};
 
 /// Formats the PDB's `minAvailable` or `maxUnavailable` as written in its spec.
-pub fn format_threshold(budget: &PodDisruptionBudget) -> String {
+pub(crate) fn format_threshold(budget: &PodDisruptionBudget) -> String {
     match (&budget.spec.max_unavailable, &budget.spec.min_available) {
         (Some(share), _) => format!("maxUnavailable {share}"),
         (None, Some(share)) => format!("minAvailable {share}"),
@@ -27,7 +27,7 @@ pub fn format_threshold(budget: &PodDisruptionBudget) -> String {
 }
 
 /// Builds a finding about a PDB.
-pub fn budget_finding(
+pub(crate) fn budget_finding(
     budget: &PodDisruptionBudget,
     code: Code,
     severity: Severity,
@@ -40,7 +40,7 @@ pub fn budget_finding(
 }
 
 /// Builds the command that applies a JSON merge patch to a PDB.
-pub fn patch_pdb_command(
+pub(crate) fn patch_pdb_command(
     kubectl: &CommandBuilder,
     budget: &PodDisruptionBudget,
     patch: &str,
@@ -50,11 +50,11 @@ pub fn patch_pdb_command(
 }
 
 /// The severity and certainty of a finding.
-pub type SeverityAndCertainty = (Severity, Certainty);
+pub(crate) type SeverityAndCertainty = (Severity, Certainty);
 
 /// Builds a `pdb-status-uncomputable` finding. `keep` is the `minAvailable` to suggest so that the
 /// PDB allows an eviction, and `pod` is one that it blocks.
-pub fn uncomputable_finding(
+pub(crate) fn uncomputable_finding(
     snapshot: &Snapshot,
     kubectl: &CommandBuilder,
     (budget, pod): (&PodDisruptionBudget, Option<&Pod>),
@@ -82,7 +82,7 @@ pub fn uncomputable_finding(
 }
 
 /// Builds a `pdb-overlap` finding. `names` must hold at least two PDBs.
-pub fn overlap_finding(
+pub(crate) fn overlap_finding(
     snapshot: &Snapshot,
     kubectl: &CommandBuilder,
     by: DrainedBy,
@@ -138,7 +138,7 @@ fn keep_one_budget_remedy(
 }
 
 /// Builds a `pdb-stale` finding.
-pub fn stale_finding(
+pub(crate) fn stale_finding(
     kubectl: &CommandBuilder,
     budget: &PodDisruptionBudget,
     certainty: Certainty,

@@ -28,7 +28,11 @@ const PRINT_JOIN_COMMAND: &str = r#"kubeadm token create --print-join-command --
 
 /// Reports the control plane, the effect of rebooting each of its nodes, and the effect of
 /// rebooting `nodes` together.
-pub fn assess(snapshot: &Snapshot, nodes: &[String], request: &ViewOptions) -> ControlPlaneStatus {
+pub(crate) fn assess(
+    snapshot: &Snapshot,
+    nodes: &[String],
+    request: &ViewOptions,
+) -> ControlPlaneStatus {
     let detected = ControlPlane::find(snapshot);
     let kubectl = &request.kubectl;
     let mut gaps = BTreeSet::new();
@@ -270,7 +274,7 @@ fn grow_etcd_remedy(snapshot: &Snapshot) -> Remedy {
 }
 
 /// Evaluates the effect on the control plane of rebooting all of `nodes` at once.
-pub fn evaluate_reboot(
+pub(crate) fn evaluate_reboot(
     snapshot: &Snapshot,
     detected: Result<&ControlPlane<'_>, &NotRead>,
     nodes: &[String],

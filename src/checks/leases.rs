@@ -34,7 +34,7 @@ pub fn assess(
 
 /// Like `assess`, for commands that check more than Leases. If input files that are declared
 /// complete have no Leases, only known elections make the verdict unknown.
-pub fn assess_with_other_checks(
+pub(crate) fn assess_with_other_checks(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
@@ -227,14 +227,14 @@ fn lease_row<'a>(
 
 /// Returns the minimum and maximum seconds without a leader after its node fails. The Lease is not
 /// released, so a standby waits for its full duration.
-pub fn failover_seconds(election: &ResolvedElection<'_>, lease: &Lease) -> [i64; 2] {
+pub(crate) fn failover_seconds(election: &ResolvedElection<'_>, lease: &Lease) -> [i64; 2] {
     let duration = lease.spec.lease_duration_seconds;
     [duration, duration.saturating_add(election.rule.retry_seconds)]
 }
 
 /// Splits the replicas other than the holder into those that could take over if the holder's node
 /// failed, and those that could not.
-pub fn partition_standbys<'a>(
+pub(crate) fn partition_standbys<'a>(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'a>,
     holder: &Holder<'_>,

@@ -6,19 +6,19 @@
 //! of their own, and `verify` merges the results into one checklist. `results`, `budgets` and this
 //! file hold the shared helpers.
 
-pub mod accelerators;
-pub mod acceptance;
-pub mod budgets;
-pub mod control_plane;
+pub(crate) mod accelerators;
+pub(crate) mod acceptance;
+pub(crate) mod budgets;
+pub(crate) mod control_plane;
 pub mod drain;
-pub mod failure;
+pub(crate) mod failure;
 pub mod leases;
 pub mod pdb;
 pub mod placement;
 pub mod results;
-pub mod rollout;
-pub mod standing;
-pub mod verify;
+pub(crate) mod rollout;
+pub(crate) mod standing;
+pub(crate) mod verify;
 
 use crate::cluster::objects::{HorizontalPodAutoscaler, OwnerReference, StringMap};
 use crate::document::script::Script;
@@ -32,7 +32,7 @@ use crate::document::phrasing::abbreviated_list;
 use crate::simulation::trace::Frequency;
 
 /// Creates a finding with no evidence, consequence or remedy yet.
-pub fn new_finding(
+pub(crate) fn new_finding(
     code: Code,
     severity: Severity,
     certainty: Certainty,
@@ -59,7 +59,7 @@ pub fn new_finding(
 }
 
 /// Builds an object reference. An empty `namespace` means that the object is cluster-scoped.
-pub fn object_ref(kind: &str, namespace: &str, name: &str) -> ObjectRef {
+pub(crate) fn object_ref(kind: &str, namespace: &str, name: &str) -> ObjectRef {
     ObjectRef {
         kind: kind.to_owned(),
         namespace: Some(namespace.to_owned()).filter(|namespace| !namespace.is_empty()),
@@ -69,7 +69,7 @@ pub fn object_ref(kind: &str, namespace: &str, name: &str) -> ObjectRef {
 
 /// Grades a problem: `certain` if it occurs in every simulated outcome, `possible` if it occurs in
 /// some, and `None` if it never does.
-pub fn grade_by_frequency(
+pub(crate) fn grade_by_frequency(
     outcomes: Frequency,
     certain: Severity,
     possible: Severity,
@@ -82,14 +82,14 @@ pub fn grade_by_frequency(
 }
 
 /// Joins names for use in a sentence, truncating a long list.
-pub fn join_names(names: &[String]) -> String {
+pub(crate) fn join_names(names: &[String]) -> String {
     const MAX_LISTED_NAMES: usize = 4;
     abbreviated_list(names, MAX_LISTED_NAMES)
 }
 
 /// Builds the command that creates a PDB with `maxUnavailable: 1` for pods with these labels.
 /// Returns `None` if there are no labels.
-pub fn create_pdb_command(
+pub(crate) fn create_pdb_command(
     kubectl: &CommandBuilder,
     namespace: &str,
     name: &str,
@@ -103,7 +103,7 @@ pub fn create_pdb_command(
 }
 
 /// Suggests raising the autoscaler's minimum to `replicas`.
-pub fn raise_min_replicas_remedy(
+pub(crate) fn raise_min_replicas_remedy(
     kubectl: &CommandBuilder,
     scaler: &HorizontalPodAutoscaler,
     replicas: i64,
@@ -127,12 +127,12 @@ pub fn raise_min_replicas_remedy(
 }
 
 /// Converts a count to the `i64` used for API fields, saturating on overflow.
-pub fn saturating_i64(number: usize) -> i64 {
+pub(crate) fn saturating_i64(number: usize) -> i64 {
     i64::try_from(number).unwrap_or(i64::MAX)
 }
 
 /// Names the first kind of request that a webhook intercepts, for use in a sentence.
-pub fn describe_first_request(affected: &[String]) -> String {
+pub(crate) fn describe_first_request(affected: &[String]) -> String {
     match affected {
         [] => "which it applies".to_owned(),
         [only] => only.clone(),

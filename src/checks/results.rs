@@ -49,13 +49,16 @@ impl ViewOptions {
 
 /// Returns a gap if no install was found and Deployments could not be listed, because GPUStack may
 /// then be installed with none of its components checked.
-pub fn install_lookup_gap(snapshot: &Snapshot, install: Option<&Install<'_>>) -> Option<Gap> {
+pub(crate) fn install_lookup_gap(
+    snapshot: &Snapshot,
+    install: Option<&Install<'_>>,
+) -> Option<Gap> {
     let missing = snapshot.deployments.all().err().filter(|_| install.is_none())?;
     Some(Gap::unread("which components of GPUStack there are", &missing).decisive())
 }
 
 /// Builds the informational finding for a cluster without GPUStack.
-pub fn install_not_found() -> Finding {
+pub(crate) fn install_not_found() -> Finding {
     new_finding(
         Code::InstallNotFound,
         Severity::Info,
@@ -81,7 +84,7 @@ impl GapGroup {
     /// Groups gaps by the list that was not read, or else by reason. Setting `all_decisive` marks
     /// every group as affecting the verdict, for when optimistic and pessimistic assumptions give
     /// different verdicts.
-    pub fn group_by_cause(gaps: &BTreeSet<Gap>, all_decisive: bool) -> Vec<Self> {
+    pub(crate) fn group_by_cause(gaps: &BTreeSet<Gap>, all_decisive: bool) -> Vec<Self> {
         let mut groups: Vec<Vec<&Gap>> = Vec::new();
         for gap in gaps {
             match groups
@@ -164,7 +167,7 @@ fn have_same_cause(one: &Gap, other: &Gap) -> bool {
 /// Adds `not-assessed` findings, marks accepted findings and sorts worst first. Also returns the
 /// not-assessed entries and, if the verdict is unknown, the verdict that holds if they are
 /// harmless.
-pub fn finalize_findings(
+pub(crate) fn finalize_findings(
     mut findings: Vec<Finding>,
     gaps: &BTreeSet<Gap>,
     about: &ObjectRef,
@@ -182,7 +185,7 @@ pub fn finalize_findings(
 }
 
 /// Assembles a view's document from its rows, findings and gaps.
-pub fn build_view<T>(
+pub(crate) fn build_view<T>(
     header: Header,
     rows: T,
     mut findings: Vec<Finding>,
@@ -197,7 +200,7 @@ pub fn build_view<T>(
 }
 
 /// Builds the header that every document starts with.
-pub fn build_header(
+pub(crate) fn build_header(
     kind: &'static str,
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -245,7 +248,7 @@ fn newer_server_assumption(snapshot: &Snapshot) -> Option<Assumption> {
 }
 
 /// Sorts findings worst first, then by code, object and node.
-pub fn sort_findings(findings: &mut [Finding]) {
+pub(crate) fn sort_findings(findings: &mut [Finding]) {
     findings.sort_by(|a, b| {
         (b.severity, b.harm, a.code.as_str(), &a.object, &a.node).cmp(&(
             a.severity,
@@ -258,7 +261,7 @@ pub fn sort_findings(findings: &mut [Finding]) {
 }
 
 /// Returns the RBAC permission that was missing, if listing was forbidden.
-pub fn missing_permission(missing: &NotRead) -> Option<MissingPermission> {
+pub(crate) fn missing_permission(missing: &NotRead) -> Option<MissingPermission> {
     if missing.reason != NotReadReason::Forbidden {
         return None;
     }
@@ -275,7 +278,7 @@ pub fn missing_permission(missing: &NotRead) -> Option<MissingPermission> {
 }
 
 /// Builds the `not-assessed` findings for the gaps that affect the verdict.
-pub fn not_assessed_findings(
+pub(crate) fn not_assessed_findings(
     groups: &[GapGroup],
     about: &ObjectRef,
     kubectl: &CommandBuilder,

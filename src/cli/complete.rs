@@ -28,10 +28,10 @@ use crate::document::codes::Code;
 use crate::gpustack::install::{self, Installations};
 
 /// Executable name that kubectl looks up to complete this plugin's arguments.
-pub const COMPLETION_EXECUTABLE: &str = "kubectl_complete-gpustack_ha";
+pub(crate) const COMPLETION_EXECUTABLE: &str = "kubectl_complete-gpustack_ha";
 
 /// Environment variable that names the shell requesting completions.
-pub const SHELL_ENV_VAR: &str = "KUBECTL_GPUSTACK_HA_COMPLETE";
+pub(crate) const SHELL_ENV_VAR: &str = "KUBECTL_GPUSTACK_HA_COMPLETE";
 
 /// Timeout after which no completions are offered. Leaves a margin so that the user waits at most
 /// two seconds in total.
@@ -62,7 +62,7 @@ struct CompletionRequest {
 
 /// Prints completions if the process was started for that purpose, and returns `None` otherwise.
 /// Never writes to stderr.
-pub fn complete_if_requested() -> Option<ExitCode> {
+pub(crate) fn complete_if_requested() -> Option<ExitCode> {
     let request = CompletionRequest::from_process(std::env::args_os().collect(), |name| {
         std::env::var(name).ok()
     })?;

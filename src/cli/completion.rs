@@ -42,7 +42,7 @@ const BINARY_NAME: &str = "kubectl-gpustack_ha";
 ///
 /// # Errors
 /// Fails if the link cannot be created or stdout cannot be written.
-pub fn run(action: Completion) -> Result<u8, Failure> {
+pub(crate) fn run(action: Completion) -> Result<u8, Failure> {
     let shell: &dyn EnvCompleter = match action {
         Completion::Install => return install_link().map(|()| 0),
         Completion::Bash => &Bash,

@@ -4,10 +4,10 @@
 //! the arguments, using the clap command that `help` lays out, and `Cli::run` dispatches to the
 //! subcommand in `crate::commands`. `completion` is the subcommand that sets up shell completion.
 
-pub mod complete;
-pub mod completion;
+pub(crate) mod complete;
+pub(crate) mod completion;
 pub mod help;
-pub mod preferences;
+pub(crate) mod preferences;
 mod usage_errors;
 
 use std::process::ExitCode;

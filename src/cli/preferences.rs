@@ -10,7 +10,7 @@ use crate::cli::{Cli, help, usage_errors};
 use crate::cluster::connect::{ConnectError, Environment, Kuberc};
 
 /// Parses the process arguments. Exits after printing help or a usage error.
-pub fn parse_command_line() -> Cli {
+pub(crate) fn parse_command_line() -> Cli {
     let mut command = help::build_command();
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if words.len() < 2 {

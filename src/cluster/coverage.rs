@@ -49,7 +49,7 @@ pub enum NotReadReason {
 
 impl NotReadReason {
     /// Returns whether the input files are the cause, so that a new capture helps.
-    pub fn is_about_files(&self) -> bool {
+    pub(crate) fn is_about_files(&self) -> bool {
         !matches!(self, Self::NotRequested | Self::Forbidden | Self::Failed(_))
     }
 }

@@ -21,7 +21,7 @@ pub struct Denial {
 impl Denial {
     /// Returns whether `kubectl drain` keeps retrying an eviction with this status
     /// (`k8s.io/kubectl/pkg/drain/drain.go`).
-    pub const fn is_retried(&self) -> bool {
+    pub(crate) const fn is_retried(&self) -> bool {
         self.status == 429
     }
 }
@@ -63,12 +63,12 @@ fn pod_key(pod: &Pod) -> PodKey {
 
 impl DryRunResults {
     /// Records whether admission allows the pod's eviction.
-    pub fn record_eviction(&mut self, pod: &Pod, result: Result<(), Denial>) {
+    pub(crate) fn record_eviction(&mut self, pod: &Pod, result: Result<(), Denial>) {
         self.evictions.insert(pod_key(pod), result);
     }
 
     /// Records the result of creating the pod's replacement.
-    pub fn record_replacement(&mut self, pod: &Pod, result: CreationResult) {
+    pub(crate) fn record_replacement(&mut self, pod: &Pod, result: CreationResult) {
         self.replacements.insert(pod_key(pod), result);
     }
 

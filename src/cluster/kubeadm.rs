@@ -4,12 +4,12 @@
 use serde::Deserialize;
 
 /// Name of the ConfigMap.
-pub const CONFIG_MAP_NAME: &str = "kubeadm-config";
+pub(crate) const CONFIG_MAP_NAME: &str = "kubeadm-config";
 
 /// The ConfigMap fields needed to find kubeadm's `ClusterConfiguration`.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct ConfigMap {
+pub(crate) struct ConfigMap {
     metadata: Metadata,
     data: Data,
 }
@@ -37,7 +37,7 @@ struct ClusterConfiguration {
 impl ConfigMap {
     /// Returns the address at which kubelets reach the API servers, or an empty string if it is
     /// unset. Returns `None` if this is not kubeadm's ConfigMap, or if it cannot be parsed.
-    pub fn control_plane_endpoint(&self) -> Option<String> {
+    pub(crate) fn control_plane_endpoint(&self) -> Option<String> {
         if (self.metadata.name.as_str(), self.metadata.namespace.as_str())
             != (CONFIG_MAP_NAME, "kube-system")
         {

@@ -179,7 +179,7 @@ impl<T: Object> Listing<T> {
 
     /// Sets the namespace of namespaced objects that have none to `default`, as the API server
     /// would.
-    pub fn default_namespace(&mut self) {
+    pub(crate) fn default_namespace(&mut self) {
         if self.kind.info().namespaced {
             for meta in self
                 .items_mut()
@@ -217,7 +217,7 @@ impl<T: Object> Listing<T> {
     }
 
     /// Returns whether any read was attempted, successful or not.
-    pub fn was_attempted(&self) -> bool {
+    pub(crate) fn was_attempted(&self) -> bool {
         !self.storage.coverage.is_empty()
     }
 
@@ -246,7 +246,7 @@ impl<T: Object> Listing<T> {
     }
 
     /// Returns the index range of a namespace's objects in [`Listing::loaded`].
-    pub fn namespace_range(&self, namespace: &str) -> Range<usize> {
+    pub(crate) fn namespace_range(&self, namespace: &str) -> Range<usize> {
         let start =
             self.storage.items.partition_point(|item| item.meta().namespace.as_str() < namespace);
         let end =
@@ -257,7 +257,7 @@ impl<T: Object> Listing<T> {
 
 impl<T: CopyOnWrite> Listing<T> {
     /// Inserts objects, replacing any with the same namespace and name.
-    pub fn upsert_all(&mut self, new: Vec<T>) {
+    pub(crate) fn upsert_all(&mut self, new: Vec<T>) {
         let mut added = Vec::new();
         for object in new {
             match self.storage.items.binary_search_by(|item| sort_key(item).cmp(&sort_key(&object)))
@@ -274,7 +274,7 @@ impl<T: CopyOnWrite> Listing<T> {
     }
 
     /// Inserts an object, replacing any with the same namespace and name.
-    pub fn upsert(&mut self, object: T) {
+    pub(crate) fn upsert(&mut self, object: T) {
         self.upsert_all(vec![object]);
     }
 
@@ -327,13 +327,13 @@ impl<T: CopyOnWrite> Listing<T> {
     ///
     /// # Errors
     /// Fails unless the namespace or the whole cluster was read.
-    pub fn in_namespace(&self, namespace: &str) -> Result<&[T], NotRead> {
+    pub(crate) fn in_namespace(&self, namespace: &str) -> Result<&[T], NotRead> {
         self.covered(&Scope::Namespace(namespace.to_owned()))
             .map(|()| self.loaded_in_namespace(namespace))
     }
 
     /// Returns the objects in a namespace, without checking coverage.
-    pub fn loaded_in_namespace(&self, namespace: &str) -> &[T] {
+    pub(crate) fn loaded_in_namespace(&self, namespace: &str) -> &[T] {
         &self.storage.items[self.namespace_range(namespace)]
     }
 
@@ -356,7 +356,7 @@ impl Listing<Pod> {
     ///
     /// Backup tools strip the status. An empty phase reveals this, because the API server sets a
     /// phase on every pod (`pkg/registry/core/pod/strategy.go`, PrepareForCreate).
-    pub fn presume_ready(&mut self) -> bool {
+    pub(crate) fn presume_ready(&mut self) -> bool {
         let lacks_status = |pod: &&mut Pod| pod.node().is_some() && pod.status.phase.is_empty();
         let mut any = false;
         for pod in self.items_mut().iter_mut().filter(lacks_status) {
@@ -372,7 +372,7 @@ impl Listing<Pod> {
 
 impl Listing<PodDisruptionBudget> {
     /// Converts all PDBs to `policy/v1` semantics.
-    pub fn upgrade_to_v1(&mut self) {
+    pub(crate) fn upgrade_to_v1(&mut self) {
         self.items_mut().iter_mut().for_each(PodDisruptionBudget::upgrade_to_v1);
     }
 }
@@ -398,6 +398,6 @@ fn hash_key(key: (&str, &str)) -> u64 {
 }
 
 /// Returns the sort key of an object: its namespace and name.
-pub fn sort_key<T: Object>(object: &T) -> (&str, &str) {
+pub(crate) fn sort_key<T: Object>(object: &T) -> (&str, &str) {
     (&object.meta().namespace, &object.meta().name)
 }

@@ -53,7 +53,7 @@ macro_rules! declare_listings {
             }
 
             /// Returns whether any read of `kind` was attempted.
-            pub fn was_attempted(&self, kind: Kind) -> bool {
+            pub(crate) fn was_attempted(&self, kind: Kind) -> bool {
                 match kind { $(Kind::$variant => self.$field.was_attempted(),)* }
             }
 
@@ -72,7 +72,7 @@ macro_rules! declare_listings {
             ///
             /// # Errors
             /// Returns the first error from `take`.
-            pub fn for_each_json_line(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
+            pub(crate) fn for_each_json_line(&self, kind: Kind, mut take: impl FnMut(String) -> std::io::Result<()>) -> std::io::Result<()> {
                 let api_version = kind.api_version();
                 match kind { $(Kind::$variant => for object in self.$field.loaded() {
                     take(serde_json::to_string(&WithTypeMeta { api_version: &api_version, kind: kind.info().kind, object })?)?;
@@ -86,7 +86,7 @@ macro_rules! declare_listings {
             }
 
             /// Like [`Self::metas`], but starts at index `first`.
-            pub fn metas_from(&self, kind: Kind, first: usize) -> Box<dyn Iterator<Item = &objects::Meta> + '_> {
+            pub(crate) fn metas_from(&self, kind: Kind, first: usize) -> Box<dyn Iterator<Item = &objects::Meta> + '_> {
                 match kind { $(Kind::$variant => Box::new(self.$field.loaded().iter().skip(first).map(Object::meta)),)* }
             }
 
@@ -99,7 +99,7 @@ macro_rules! declare_listings {
             ///
             /// # Errors
             /// Fails if a field has the wrong type.
-            pub fn upsert(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
+            pub(crate) fn upsert(&mut self, kind: Kind, object: serde_json::Value) -> serde_json::Result<()> {
                 match kind { $(Kind::$variant => self.$field.upsert(objects::from_json(&object)?),)* }
                 self.budgets.upgrade_to_v1();
                 Ok(())
@@ -114,7 +114,7 @@ macro_rules! declare_listings {
             }
 
             /// Sets the namespace of namespaced objects that have none to `default`.
-            pub fn default_namespace(&mut self) {
+            pub(crate) fn default_namespace(&mut self) {
                 $(self.$field.default_namespace();)*
             }
 

@@ -28,7 +28,7 @@ impl<'a> PodRange<'a> {
         self.clone()
     }
 
-    pub fn ids(&self) -> impl Iterator<Item = PodId> + use<> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = PodId> + use<> {
         self.indexes.clone().map(PodId::from)
     }
 
@@ -76,7 +76,7 @@ impl Listing<Pod> {
     }
 
     /// Returns the pods in a namespace, without checking coverage.
-    pub fn loaded_in_namespace(&self, namespace: &str) -> PodRange<'_> {
+    pub(crate) fn loaded_in_namespace(&self, namespace: &str) -> PodRange<'_> {
         self.slice(self.namespace_range(namespace))
     }
 
@@ -104,7 +104,7 @@ impl Listing<Pod> {
     ///
     /// # Errors
     /// Fails unless the namespace or the whole cluster was read.
-    pub fn in_namespace(&self, namespace: &str) -> Result<PodRange<'_>, NotRead> {
+    pub(crate) fn in_namespace(&self, namespace: &str) -> Result<PodRange<'_>, NotRead> {
         self.covered(&Scope::Namespace(namespace.to_owned()))
             .map(|()| self.loaded_in_namespace(namespace))
     }
@@ -115,7 +115,7 @@ impl Listing<Pod> {
     }
 
     /// Returns the id of the pod with this namespace and name.
-    pub fn id_of(&self, namespace: &str, name: &str) -> Option<PodId> {
+    pub(crate) fn id_of(&self, namespace: &str, name: &str) -> Option<PodId> {
         let items = &self.storage.items;
         let candidate = match items.binary_search_by(|pod| sort_key(pod).cmp(&(namespace, name))) {
             Ok(index) => index,
@@ -129,7 +129,7 @@ impl Listing<Pod> {
     ///
     /// # Errors
     /// Fails unless the node's pods or all pods were read.
-    pub fn on_node<'a>(
+    pub(crate) fn on_node<'a>(
         &'a self,
         node: &str,
     ) -> Result<impl Iterator<Item = &'a Pod> + use<'a>, NotRead> {
@@ -137,12 +137,15 @@ impl Listing<Pod> {
     }
 
     /// Returns the pods bound to a node, without checking coverage.
-    pub fn loaded_on_node<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub(crate) fn loaded_on_node<'a>(
+        &'a self,
+        node: &str,
+    ) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.ids_on_node(node).map(|pod| self.at(pod))
     }
 
     /// Returns the ids of the pods bound to a node, without checking coverage.
-    pub fn ids_on_node<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
+    pub(crate) fn ids_on_node<'a>(&'a self, node: &str) -> impl Iterator<Item = PodId> + use<'a> {
         self.indexes_on(node).iter().map(|index| PodId::from(*index as usize))
     }
 
@@ -171,14 +174,14 @@ impl Listing<Pod> {
     }
 
     /// Inserts a pod, replacing any with the same namespace and name. Copies the whole list.
-    pub fn upsert(&mut self, pod: Pod) {
+    pub(crate) fn upsert(&mut self, pod: Pod) {
         let others = self.loaded().filter(|other| sort_key(*other) != sort_key(&pod)).cloned();
         let all = others.chain([pod.clone()]).collect();
         self.replace_all(all);
     }
 
     /// Removes pods and adds others, in one pass over the list.
-    pub fn remove_and_add(&mut self, removed: &[PodId], added: Vec<Pod>) {
+    pub(crate) fn remove_and_add(&mut self, removed: &[PodId], added: Vec<Pod>) {
         let removed = BTreeSet::from_iter(removed);
         let kept = self.loaded().ids().filter(|id| !removed.contains(id));
         let all = kept.map(|id| self.at(id).clone()).chain(added).collect();
@@ -198,7 +201,7 @@ impl Listing<Pod> {
     /// If every new pod can take that id without breaking the sort order, and no id stays vacant,
     /// only the overlay changes and the changed ids are returned. Otherwise the list is rebuilt,
     /// all ids become invalid, and the result is `None`.
-    pub fn replace_pods(
+    pub(crate) fn replace_pods(
         &mut self,
         gone: impl IntoIterator<Item = PodId>,
         new: Vec<(PodId, Pod)>,

@@ -28,7 +28,7 @@ static ACTIVE: Mutex<Vec<u64>> = Mutex::new(Vec::new());
 /// only if standard error is a terminal. If guards are nested, the newest one is shown.
 #[derive(Debug)]
 #[must_use]
-pub struct ProgressLine {
+pub(crate) struct ProgressLine {
     /// Dropping the sender stops the drawing thread.
     stop: Option<mpsc::Sender<()>>,
     thread: Option<JoinHandle<()>>,
@@ -37,18 +37,18 @@ pub struct ProgressLine {
 impl ProgressLine {
     /// Enables status lines if the terminal supports them. They stay off during shell completion
     /// and watches, which do not leave the terminal free.
-    pub fn enable() {
+    pub(crate) fn enable() {
         let supported = std::env::var_os("TERM").is_some_and(|term| term != "dumb");
         ENABLED.store(supported && io::stderr().is_terminal(), Ordering::Relaxed);
     }
 
     /// Disables status lines.
-    pub fn disable() {
+    pub(crate) fn disable() {
         ENABLED.store(false, Ordering::Relaxed);
     }
 
     /// Shows `message` with the time elapsed since `since`. The text is not escaped.
-    pub fn new(message: impl Into<String>, since: Instant) -> Self {
+    pub(crate) fn new(message: impl Into<String>, since: Instant) -> Self {
         if !ENABLED.load(Ordering::Relaxed) {
             return Self { stop: None, thread: None };
         }
@@ -120,12 +120,12 @@ fn format_line(message: &str, elapsed: Duration, columns: usize) -> String {
 }
 
 /// Clears the status line, so that other output can be printed.
-pub fn clear_line() {
+pub(crate) fn clear_line() {
     clear(&mut lock_drawn());
 }
 
 /// Clears the status line and exits the process.
-pub fn clear_and_exit(code: u8) -> ! {
+pub(crate) fn clear_and_exit(code: u8) -> ! {
     let mut drawn = lock_drawn();
     clear(&mut drawn);
     std::process::exit(code.into())

@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 
 /// The newtype name by which a deserializer recognizes a [`Shared`] value.
-pub const SHARED_MARKER: &str = "Shared";
+pub(crate) const SHARED_MARKER: &str = "Shared";
 
 /// Size limit of the decode cache in bytes, per type and thread. A small cache is enough, because
 /// similar objects are adjacent in a list.
@@ -38,12 +38,12 @@ thread_local! {
 }
 
 /// Runs `read` with the JSON decode cache enabled. `read` must deserialize from in-memory JSON.
-pub fn from_text<R>(read: impl FnOnce() -> R) -> R {
+pub(crate) fn from_text<R>(read: impl FnOnce() -> R) -> R {
     with_json_cache(true, read)
 }
 
 /// Runs `read` without the JSON decode cache, for a part of the text that was already parsed.
-pub fn from_parsed<R>(read: impl FnOnce() -> R) -> R {
+pub(crate) fn from_parsed<R>(read: impl FnOnce() -> R) -> R {
     with_json_cache(false, read)
 }
 
@@ -140,13 +140,13 @@ impl<T: Pooled> Shared<T> {
     }
 
     /// Interns `value`, without locking the pool in the common case that it equals `self`.
-    pub fn reuse_or_intern(&self, value: &T) -> Self {
+    pub(crate) fn reuse_or_intern(&self, value: &T) -> Self {
         let same = std::ptr::eq(&**self, value) || **self == *value;
         if same { self.clone() } else { Self::new(value.clone()) }
     }
 
     /// Wraps `value` without interning it, so that its address is unique.
-    pub fn unpooled(value: T) -> Self {
+    pub(crate) fn unpooled(value: T) -> Self {
         Self(Some(Arc::new(value)))
     }
 

@@ -11,7 +11,7 @@ use super::progress;
 
 /// A signal that asks the process to terminate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Signal {
+pub(crate) enum Signal {
     /// Ctrl-C.
     Interrupt,
     /// The terminal was closed.
@@ -21,10 +21,10 @@ pub enum Signal {
 }
 
 impl Signal {
-    pub const ALL: [Self; 3] = [Self::Interrupt, Self::Hangup, Self::Terminate];
+    pub(crate) const ALL: [Self; 3] = [Self::Interrupt, Self::Hangup, Self::Terminate];
 
     /// Returns the conventional exit code: 128 plus the signal number.
-    pub const fn exit_code(self) -> u8 {
+    pub(crate) const fn exit_code(self) -> u8 {
         match self {
             Self::Hangup => 129,
             Self::Interrupt => 130,
@@ -42,7 +42,7 @@ impl Signal {
     }
 
     /// Returns a description for messages.
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Interrupt => "Ctrl-C",
             Self::Hangup => "the end of its terminal",
@@ -70,7 +70,7 @@ static LISTENING: Mutex<Vec<Signal>> = Mutex::new(Vec::new());
 
 /// Installs a handler for all termination signals. It runs on a background thread, and the process
 /// no longer exits on a signal.
-pub fn set_handler(handler: impl Fn(Signal) + Send + Sync + 'static) {
+pub(crate) fn set_handler(handler: impl Fn(Signal) + Send + Sync + 'static) {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(handler));
     for signal in Signal::ALL {
         listen(signal);
@@ -78,14 +78,14 @@ pub fn set_handler(handler: impl Fn(Signal) + Send + Sync + 'static) {
 }
 
 /// Removes the handler, so that signals exit the process again.
-pub fn clear_handler() {
+pub(crate) fn clear_handler() {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = None;
 }
 
 /// Starts listening for `signal`, and returns once the listener is registered.
 ///
 /// The listener calls the installed handler. Without one, it clears the progress line and exits.
-pub fn listen(signal: Signal) {
+pub(crate) fn listen(signal: Signal) {
     let mut listening = LISTENING.lock().unwrap_or_else(PoisonError::into_inner);
     if listening.contains(&signal) {
         return;

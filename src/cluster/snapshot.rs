@@ -51,7 +51,7 @@ pub struct Assumption {
 }
 
 impl Assumption {
-    pub fn is_given(&self) -> bool {
+    pub(crate) fn is_given(&self) -> bool {
         self.basis == AssumptionBasis::Given
     }
 }
@@ -103,7 +103,7 @@ pub struct Snapshot {
 
 impl Snapshot {
     /// Returns whether a workload was inferred instead of being read.
-    pub fn is_inferred(&self, kind: Kind, namespace: &str, name: &str) -> bool {
+    pub(crate) fn is_inferred(&self, kind: Kind, namespace: &str, name: &str) -> bool {
         self.inferred.contains(&(kind, namespace.to_owned(), name.to_owned()))
     }
 }
@@ -119,12 +119,12 @@ impl std::ops::Deref for Snapshot {
 impl Snapshot {
     /// Returns whether an object that is missing from a scope that was read is also missing from
     /// the cluster. This holds for live reads and for complete files.
-    pub fn is_authoritative(&self) -> bool {
+    pub(crate) fn is_authoritative(&self) -> bool {
         self.source == SnapshotSource::Live || self.complete
     }
 
     /// Returns whether any list request was forbidden.
-    pub fn has_forbidden_lists(&self) -> bool {
+    pub(crate) fn has_forbidden_lists(&self) -> bool {
         let outcomes = Kind::ALL.iter().flat_map(|kind| self.objects.coverage(*kind));
         let mut missing = outcomes.filter_map(|(_, outcome)| outcome.as_ref().err());
         missing.any(|missing| missing.reason == NotReadReason::Forbidden)
@@ -132,7 +132,7 @@ impl Snapshot {
 
     /// Returns whether the pod is Running and not terminating, on a node with a responsive kubelet.
     /// The pod need not be Ready.
-    pub fn is_pod_running(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_pod_running(&self, pod: &Pod) -> bool {
         pod.status.phase == "Running"
             && !pod.metadata.is_terminating()
             && self.is_kubelet_responsive(pod)
@@ -140,7 +140,7 @@ impl Snapshot {
 
     /// Returns whether the kubelet on the pod's node is responsive. Defaults to true if the pod is
     /// unbound or its node was not read.
-    pub fn is_kubelet_responsive(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_kubelet_responsive(&self, pod: &Pod) -> bool {
         let node = pod.node().and_then(|node| self.nodes.find("", node));
         node.is_none_or(Node::is_reachable)
     }

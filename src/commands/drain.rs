@@ -107,7 +107,7 @@ const MAX_FAILED_POLLS: u32 = 10;
 ///
 /// # Errors
 /// Fails on invalid arguments, an unreadable cluster, or a missing kubectl.
-pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     let flags = args.drain.to_drain_flags()?;
     if args.explain_rbac {
         return rbac::print_for_drain("drain", &flags, args.restore, connection);
@@ -238,7 +238,7 @@ pub async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Result<u8, F
 }
 
 /// Runs the same assessment as `drain-preflight`.
-pub fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
+pub(crate) fn assess_drain(snapshot: &Snapshot, request: &DrainRequest) -> DrainPreflight {
     let mut assumed = snapshot.clone();
     inference::infer_unread_kinds(&mut assumed);
     let installations =

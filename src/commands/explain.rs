@@ -25,7 +25,7 @@ pub struct ExplainArgs {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn run(args: &ExplainArgs) -> Result<u8, Failure> {
+pub(crate) fn run(args: &ExplainArgs) -> Result<u8, Failure> {
     let codes = args.code.as_ref().map_or(Code::ALL, std::slice::from_ref);
     output::print(&Explanation::for_codes(codes), &args.output)?;
     Ok(0)

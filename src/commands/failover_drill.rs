@@ -83,7 +83,7 @@ const DRILL_TIMEOUT: Duration = Duration::from_secs(600);
 ///
 /// # Errors
 /// Fails if the cluster cannot be read, the lease does not exist, or kubectl is missing.
-pub async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.explain_rbac {
         return rbac::print_for_drain("failover-drill", &DrainFlags::default(), false, connection);
     }

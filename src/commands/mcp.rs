@@ -159,7 +159,7 @@ struct ToolCommandLine {
 ///
 /// # Errors
 /// Fails if stdin cannot be read or stdout cannot be written.
-pub async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(crate) async fn run(args: &McpArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
         let namespace = connection.namespace.as_deref();

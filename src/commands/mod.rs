@@ -11,25 +11,25 @@
 //! in the `read_only_subcommands!` call below.
 
 pub mod common;
-pub mod control_plane;
-pub mod drain;
-pub mod drain_plan;
-pub mod drain_preflight;
-pub mod execution;
-pub mod explain;
-pub mod failover_drill;
-pub mod gpu;
-pub mod leases;
-pub mod mcp;
-pub mod node_failure;
-pub mod pdb;
-pub mod placement;
-pub mod reading;
-pub mod rollout_preflight;
-pub mod snapshot;
-pub mod stuck;
-pub mod values;
-pub mod verify;
+pub(crate) mod control_plane;
+pub(crate) mod drain;
+pub(crate) mod drain_plan;
+pub(crate) mod drain_preflight;
+pub(crate) mod execution;
+pub(crate) mod explain;
+pub(crate) mod failover_drill;
+pub(crate) mod gpu;
+pub(crate) mod leases;
+pub(crate) mod mcp;
+pub(crate) mod node_failure;
+pub(crate) mod pdb;
+pub(crate) mod placement;
+pub(crate) mod reading;
+pub(crate) mod rollout_preflight;
+pub(crate) mod snapshot;
+pub(crate) mod stuck;
+pub(crate) mod values;
+pub(crate) mod verify;
 pub mod version;
 
 use clap::Subcommand;
@@ -58,7 +58,7 @@ macro_rules! read_only_subcommands {
             ///
             /// # Errors
             /// Same as [`Self::run`].
-            pub async fn run_to_page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
+            pub(crate) async fn run_to_page(&self, connection: &ConnectionFlags) -> Result<Page, Failure> {
                 match self { $(Self::$name(command) => pipeline::run_to_page(command, connection).await,)* }
             }
         }

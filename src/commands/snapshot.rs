@@ -41,7 +41,7 @@ pub struct SnapshotArgs {
 ///
 /// # Errors
 /// Fails if the cluster or an input file cannot be read, or the output cannot be written.
-pub async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
         return rbac::print_roles(

@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// The result of `gpu`.
-pub type AcceleratorStatus = View<Accelerators>;
+pub(crate) type AcceleratorStatus = View<Accelerators>;
 
 /// The accelerators of a cluster and the workloads that use them.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -56,6 +56,6 @@ impl fmt::Display for AcceptRule {
 }
 
 /// Returns the findings that would affect the verdict if the user had not accepted them.
-pub fn accepted_findings(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+pub(crate) fn accepted_findings(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
 }

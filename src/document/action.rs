@@ -133,12 +133,12 @@ fn named_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
 
 impl PlanAction {
     /// Like [`Self::argv`], but only for the actions that `drain` may run without a person.
-    pub fn unattended_argv(&self) -> Option<Vec<String>> {
+    pub(crate) fn unattended_argv(&self) -> Option<Vec<String>> {
         self.argv().filter(|_| !matches!(self, Self::Inspect(_) | Self::Kubectl(_) | Self::Run(_)))
     }
 
     /// Returns whether the action only shows objects.
-    pub fn is_read_only(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         match self {
             Self::Inspect(_) => true,
             Self::Run(words) => words.get(1).is_some_and(|verb| READ_ONLY_VERBS.contains(&&**verb)),
@@ -147,7 +147,7 @@ impl PlanAction {
     }
 
     /// Adds the objects of `other` if it is the same command otherwise. Returns whether it was.
-    pub fn absorb(&mut self, other: &Self) -> bool {
+    pub(crate) fn absorb(&mut self, other: &Self) -> bool {
         match (self, other) {
             (Self::Uncordon(nodes), Self::Uncordon(more)) => nodes.extend_from_slice(more),
             (Self::Scale { targets, replicas }, Self::Scale { targets: more, replicas: count })
@@ -162,7 +162,7 @@ impl PlanAction {
 
     /// Returns kubectl's arguments without the connection flags, or `None` if the action is not a
     /// single call of kubectl.
-    pub fn argv(&self) -> Option<Vec<String>> {
+    pub(crate) fn argv(&self) -> Option<Vec<String>> {
         Some(match self {
             Self::Cordon(nodes) => [&["cordon".to_owned()], nodes.as_slice()].concat(),
             Self::Uncordon(nodes) => [&["uncordon".to_owned()], nodes.as_slice()].concat(),
@@ -223,7 +223,7 @@ impl PlanAction {
     ///
     /// A rollout is undone only here, and not with the rest of a plan: before the rollout has
     /// started, `kubectl rollout undo` would go back to the application's previous release.
-    pub fn on_failure(&self) -> Option<Self> {
+    pub(crate) fn on_failure(&self) -> Option<Self> {
         match self {
             Self::Wait { targets, condition: WaitCondition::RolledOut } => {
                 Some(Self::UndoRollout(targets.clone()))
@@ -246,7 +246,7 @@ impl PlanCommand {
     }
 
     /// Binds each action to the same cluster.
-    pub fn from_actions(
+    pub(crate) fn from_actions(
         kubectl: &CommandBuilder,
         actions: impl IntoIterator<Item = PlanAction>,
     ) -> Vec<Self> {
@@ -258,7 +258,7 @@ impl PlanCommand {
     }
 
     /// See [`PlanAction::on_failure`].
-    pub fn on_failure(&self) -> Option<Self> {
+    pub(crate) fn on_failure(&self) -> Option<Self> {
         self.action.on_failure().map(|action| Self::new(&self.kubectl, action))
     }
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// The result of `pdb`.
-pub type BudgetView = View<BudgetRows>;
+pub(crate) type BudgetView = View<BudgetRows>;
 
 /// PodDisruptionBudgets (PDBs), with the workloads and pods that they select.
 #[derive(Clone, Debug, PartialEq, Serialize)]

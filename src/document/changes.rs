@@ -13,7 +13,7 @@ const GENERATED_NAME_CHARS: &str = "bcdfghjklmnpqrstvwxz2456789";
 /// The fields of a result that are compared, for any command.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ComparableResult {
+pub(crate) struct ComparableResult {
     /// Kind of the document.
     pub kind: String,
     /// When the cluster was read.
@@ -51,7 +51,7 @@ struct ComparableFinding {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(rename = "Change"))]
-pub struct FindingChange {
+pub(crate) struct FindingChange {
     /// Finding code. A resolved problem may have a code from another version of this tool.
     pub code: String,
     /// Its current severity, or its last one if it is resolved.
@@ -72,7 +72,7 @@ pub struct FindingChange {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(rename = "Changes"))]
-pub struct ResultDiff {
+pub(crate) struct ResultDiff {
     /// When the cluster was read for the earlier result (RFC 3339); `null` if unknown.
     #[cfg_attr(test, schemars(extend("format" = "date-time")))]
     pub since: Option<String>,
@@ -84,7 +84,7 @@ pub struct ResultDiff {
 
 impl ResultDiff {
     /// Returns the problems that appeared or were resolved between `before` and `now`.
-    pub fn between(before: &ComparableResult, now: &ComparableResult) -> Self {
+    pub(crate) fn between(before: &ComparableResult, now: &ComparableResult) -> Self {
         let is_actionable = |finding: &&ComparableFinding| {
             !finding.accepted && finding.severity != Severity::Unknown
         };
@@ -115,7 +115,7 @@ impl ComparableResult {
     }
 
     /// Returns whether any finding has the severity `unknown`.
-    pub fn has_unknowns(&self) -> bool {
+    pub(crate) fn has_unknowns(&self) -> bool {
         self.counted_findings().any(|finding| finding.severity == Severity::Unknown)
     }
 

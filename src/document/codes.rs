@@ -20,7 +20,7 @@ macro_rules! codes {
             }
 
             /// Returns a one-sentence description of the code.
-            pub const fn meaning(self) -> &'static str {
+            pub(crate) const fn meaning(self) -> &'static str {
                 match self { $(Self::$variant => $meaning,)* }
             }
 
@@ -219,7 +219,7 @@ impl Code {
     }
 
     /// Returns the codes that contain `text`, or else the one with the closest name.
-    pub fn suggestions(text: &str) -> Vec<Self> {
+    pub(crate) fn suggestions(text: &str) -> Vec<Self> {
         let text = text.trim().to_ascii_lowercase();
         let within = |code: &&Self| text.len() > 2 && code.as_str().contains(&text);
         let found: Vec<Self> = Self::ALL.iter().filter(within).copied().collect();

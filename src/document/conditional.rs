@@ -52,7 +52,7 @@ impl ConditionalResult {
     }
 
     /// Merges several results into the worst of them, under the conditions of all.
-    pub fn combine<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
+    pub(crate) fn combine<'a>(each: impl Iterator<Item = &'a Self>) -> Option<Self> {
         each.cloned().reduce(|one, other| {
             let (worst, milder) =
                 if other.verdict > one.verdict { (other, one) } else { (one, other) };
@@ -74,7 +74,7 @@ impl ConditionalResult {
     }
 
     /// Describes the conditions that must hold.
-    pub fn describe_conditions(&self) -> String {
+    pub(crate) fn describe_conditions(&self) -> String {
         match self.what.as_slice() {
             [one] => one.clone(),
             [one, two] => format!("{one}, and {two}"),

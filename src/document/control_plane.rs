@@ -77,7 +77,7 @@ impl Eq for Reboot {}
 
 impl Reboot {
     /// Returns the message of the most important finding, or `None` if there are no findings.
-    pub fn main_message(&self) -> Option<&str> {
+    pub(crate) fn main_message(&self) -> Option<&str> {
         let worst = Finding::most_severe(&self.findings).or(self.findings.first());
         worst.map(|finding| finding.message.as_str())
     }

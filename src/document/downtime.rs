@@ -15,7 +15,7 @@ use crate::document::preflight::{CountRange, WorkloadLoss, name_with_role};
 use crate::document::seconds::DurationRange;
 
 /// The end of an outage that needs no action.
-pub const UNTIL_REPLACED: &str = "until a replacement is Ready";
+pub(crate) const UNTIL_REPLACED: &str = "until a replacement is Ready";
 
 /// The length of an outage, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -116,7 +116,7 @@ impl Downtime {
     }
 
     /// Returns whether it is the outage of this workload.
-    pub fn is_of(&self, workload: &ObjectRef) -> bool {
+    pub(crate) fn is_of(&self, workload: &ObjectRef) -> bool {
         let ObjectRef { kind, namespace, name } = workload;
         let namespace = namespace.as_deref().unwrap_or_default();
         self.subject.ends_with(&format!("{} {name} ({namespace})", kind.to_lowercase()))
@@ -138,19 +138,19 @@ impl Downtime {
     }
 
     /// Returns its length for a table cell, such as `~2m`, or `None` if that is unknown.
-    pub fn short_length(&self) -> Option<String> {
+    pub(crate) fn short_length(&self) -> Option<String> {
         let has_an_end = self.length > OutageLength::UntilReplaced || self.until != UNTIL_REPLACED;
         let end = has_an_end.then(|| self.until.clone()).filter(|until| !until.is_empty());
         self.harm.downtime.map(DurationRange::format_short).or(end)
     }
 
     /// Builds the outage of a workload that kubectl leaves without a Ready pod.
-    pub fn from_loss(loss: &WorkloadLoss) -> Self {
+    pub(crate) fn from_loss(loss: &WorkloadLoss) -> Self {
         Self::from_drainer_loss(DrainedBy::KUBECTL, loss)
     }
 
     /// Builds the outage of a workload that a drainer leaves without a Ready pod.
-    pub fn from_drainer_loss(by: DrainedBy, loss: &WorkloadLoss) -> Self {
+    pub(crate) fn from_drainer_loss(by: DrainedBy, loss: &WorkloadLoss) -> Self {
         let until_back = by.describe_wait_for_nodes(NODE_PLACEHOLDER);
         let (length, until) = match loss.after {
             CountRange { most: 0, .. } if loss.after_uncordon.most == 0 => {
@@ -198,7 +198,7 @@ impl Downtime {
     }
 
     /// Builds the outage of a pod that is not, or may not be, recreated.
-    pub fn lost_pod((namespace, name): (&str, &str), kind: OutageKind) -> Self {
+    pub(crate) fn lost_pod((namespace, name): (&str, &str), kind: OutageKind) -> Self {
         let (subject, name) = (format!("pod {name} ({namespace})"), format!("pod {name}"));
         Self::new(subject, name, kind, OutageLength::Permanent, String::new())
     }
@@ -212,18 +212,18 @@ impl Downtime {
     }
 
     /// Returns whether this outage is a consequence of a workload's outage.
-    pub fn is_secondary(&self) -> bool {
+    pub(crate) fn is_secondary(&self) -> bool {
         self.kind == OutageKind::NoEndpoint
     }
 
     /// Returns whether a webhook or an API fails permanently, which no drain justifies.
-    pub fn breaks_api_permanently(&self) -> bool {
+    pub(crate) fn breaks_api_permanently(&self) -> bool {
         self.length == OutageLength::Permanent
             && matches!(self.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint)
     }
 
     /// Builds the outage of a pod that is deleted before it finishes its work.
-    pub fn interrupted_pod(name: String) -> Self {
+    pub(crate) fn interrupted_pod(name: String) -> Self {
         Self::new(
             name.clone(),
             name,
@@ -234,7 +234,7 @@ impl Downtime {
     }
 
     /// Builds the downtime of a Job that a plan suspends, which deletes its pods.
-    pub fn suspended_job((namespace, name): &(String, String)) -> Self {
+    pub(crate) fn suspended_job((namespace, name): &(String, String)) -> Self {
         Self {
             subject: format!("job {name} ({namespace})"),
             ..Self::interrupted_pod(format!("Job {name}"))
@@ -262,14 +262,14 @@ impl Serialize for Downtime {
 }
 
 /// Returns the downtimes, worst first.
-pub fn sorted_by_harm<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<&'a Downtime> {
+pub(crate) fn sorted_by_harm<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<&'a Downtime> {
     let mut all = Vec::from_iter(all);
     all.sort_by_key(|down| Reverse(down.rank()));
     all
 }
 
 /// Describes the outages, worst first, with one clause for all of the same kind and length.
-pub fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
+pub(crate) fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     let mut groups: Vec<Vec<&Downtime>> = Vec::new();
     for down in sorted_by_harm(all) {
         match groups
@@ -345,7 +345,7 @@ fn unique_names(all: &[&Downtime], with_durations: bool) -> Vec<String> {
 }
 
 /// Describes the worst of several workloads that go down, and counts the others.
-pub fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
+pub(crate) fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
     let all = sorted_by_harm(all);
     let Some((worst, others)) = all.split_first() else { return Vec::new() };
     let mut distinct = BTreeSet::from_iter(others.iter().map(|down| &down.subject));

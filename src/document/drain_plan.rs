@@ -163,7 +163,7 @@ pub struct BlockedNode {
 
 impl BlockedNode {
     /// Returns whether the same objects block both nodes, so that the same changes unblock both.
-    pub fn has_same_blockers(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_blockers(&self, other: &Self) -> bool {
         self.object == other.object && self.other_blockers.keys().eq(other.other_blockers.keys())
     }
 }

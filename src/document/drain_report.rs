@@ -9,7 +9,7 @@ use crate::document::header::Header;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct DrainReport {
+pub(crate) struct DrainReport {
     #[serde(flatten)]
     pub header: Header,
     /// Names of the nodes.
@@ -44,7 +44,7 @@ pub struct DrainReport {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 #[cfg_attr(test, schemars(rename = "Outcome"))]
-pub enum RealDrainOutcome {
+pub(crate) enum RealDrainOutcome {
     /// Every pod that had to be evicted is gone.
     Drained,
     /// The drain was stopped because something unpredicted happened.
@@ -65,7 +65,7 @@ pub enum RealDrainOutcome {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct LeaderMove {
+pub(crate) struct LeaderMove {
     /// The Lease, as `namespace/name`.
     pub lease: String,
     /// The previous holder.
@@ -81,7 +81,7 @@ pub struct LeaderMove {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(rename = "Cordon"))]
-pub struct CordonState {
+pub(crate) struct CordonState {
     /// Name of the node.
     pub node: String,
     /// Whether it was cordoned before the drain.
@@ -92,7 +92,7 @@ pub struct CordonState {
 
 impl RealDrainOutcome {
     /// Returns the process exit code.
-    pub const fn exit_code(self) -> u8 {
+    pub(crate) const fn exit_code(self) -> u8 {
         match self {
             Self::Drained => 0,
             Self::Interrupted => 130,

@@ -28,7 +28,7 @@ impl DrainedBy {
     };
 
     /// Returns whether the user runs the drain, and can therefore pass flags to it.
-    pub fn is_kubectl(self) -> bool {
+    pub(crate) fn is_kubectl(self) -> bool {
         self.node_fate == NodeFate::Uncordoned
     }
 
@@ -38,12 +38,12 @@ impl DrainedBy {
     }
 
     /// Describes the state of a node that did not drain.
-    pub fn describe_blocked_node(self, node: &str) -> String {
+    pub(crate) fn describe_blocked_node(self, node: &str) -> String {
         format!("{node} stays {}", if self.skips_blocked_nodes { "in service" } else { "cordoned" })
     }
 
     /// Describes how long a pod waits if it needs the capacity of these nodes.
-    pub fn describe_wait_for_nodes(self, nodes: &[&str]) -> String {
+    pub(crate) fn describe_wait_for_nodes(self, nodes: &[&str]) -> String {
         let (nodes, are) = subject_and_verb(nodes);
         match self.node_fate {
             NodeFate::Uncordoned => format!("until you uncordon {nodes}"),
@@ -53,7 +53,7 @@ impl DrainedBy {
     }
 
     /// Describes how long a pod waits if it cannot return to these nodes.
-    pub fn describe_lasting_wait(self, nodes: &[&str]) -> String {
+    pub(crate) fn describe_lasting_wait(self, nodes: &[&str]) -> String {
         let (nodes, are) = subject_and_verb(nodes);
         match self.node_fate {
             NodeFate::Uncordoned => format!("even after you uncordon {nodes}"),
@@ -64,7 +64,7 @@ impl DrainedBy {
 }
 
 /// The placeholder for the drained nodes in a sentence that does not name them.
-pub const NODE_PLACEHOLDER: &[&str] = &["the node"];
+pub(crate) const NODE_PLACEHOLDER: &[&str] = &["the node"];
 
 fn subject_and_verb<'a>(nodes: &[&'a str]) -> (&'a str, &'static str) {
     match nodes {

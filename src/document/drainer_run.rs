@@ -92,7 +92,7 @@ pub struct OtherDrainer {
 
 impl OtherDrainer {
     /// Summarizes `run`.
-    pub fn from_run(run: &DrainerRun) -> Self {
+    pub(crate) fn from_run(run: &DrainerRun) -> Self {
         Self {
             name: run.by.name,
             verdict: run.verdict,
@@ -152,7 +152,7 @@ pub struct ForcedPod {
 
 impl ForcedPod {
     /// Builds the entry from an eviction row. A pod that already moved keeps its original name.
-    pub fn from_row(row: &EvictionRow) -> Self {
+    pub(crate) fn from_row(row: &EvictionRow) -> Self {
         Self {
             namespace: row.namespace.clone(),
             pod: row.original_name().to_owned(),

@@ -8,7 +8,7 @@ use crate::document::header::Header;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct DrillReport {
+pub(crate) struct DrillReport {
     #[serde(flatten)]
     pub header: Header,
     /// The leader's node, which was drained.
@@ -48,7 +48,7 @@ pub struct DrillReport {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
-pub enum DrillOutcome {
+pub(crate) enum DrillOutcome {
     /// Another replica took over in time, and every probe was answered.
     Passed,
     /// The takeover was too slow, or a probe was not answered.
@@ -65,7 +65,7 @@ pub enum DrillOutcome {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct ProbeResult {
+pub(crate) struct ProbeResult {
     /// The API path that was requested, or a description of the probe.
     pub name: String,
     /// `kept`: all requests share one connection. `new`: each request opens its own.

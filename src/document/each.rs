@@ -135,7 +135,10 @@ impl NodePreflight {
 
 /// Returns a node's findings above `info` for the document of all nodes, each marked with that
 /// node.
-pub fn findings_for_summary(node: &str, findings: Vec<Finding>) -> impl Iterator<Item = Finding> {
+pub(crate) fn findings_for_summary(
+    node: &str,
+    findings: Vec<Finding>,
+) -> impl Iterator<Item = Finding> {
     let bad = findings.into_iter().filter(|finding| finding.severity > Severity::Info);
     bad.map(move |mut finding| {
         finding.node = Some(node.to_owned());

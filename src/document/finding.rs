@@ -71,7 +71,7 @@ pub enum Verdict {
 
 impl Verdict {
     /// Returns the verdict for the worst finding that was not accepted.
-    pub fn from_findings(findings: &[Finding]) -> Self {
+    pub(crate) fn from_findings(findings: &[Finding]) -> Self {
         match findings
             .iter()
             .filter(|finding| !finding.accepted)
@@ -163,53 +163,53 @@ impl Remedy {
     }
 
     /// Sets the command that applies the remedy, if there is one.
-    pub fn with_command(self, command: impl Into<Option<Script>>) -> Self {
+    pub(crate) fn with_command(self, command: impl Into<Option<Script>>) -> Self {
         Self { command: command.into(), ..self }
     }
 
     /// Creates a remedy for something that is already broken.
-    pub fn repair(text: impl Into<String>) -> Self {
+    pub(crate) fn repair(text: impl Into<String>) -> Self {
         Self { text: text.into(), timing: RemedyTiming::First, ..Self::default() }
     }
 
     /// Marks the remedy as one to apply after the drain.
-    pub fn after_drain(self) -> Self {
+    pub(crate) fn after_drain(self) -> Self {
         Self { timing: RemedyTiming::After, ..self }
     }
 
     /// Sets the alternative that avoids the problem altogether.
-    pub fn with_alternative(self, instead: impl Into<Option<String>>) -> Self {
+    pub(crate) fn with_alternative(self, instead: impl Into<Option<String>>) -> Self {
         Self { alternative: instead.into(), ..self }
     }
 
     /// Returns whether the command only shows objects, and so is not the fix.
-    pub fn is_read_only(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         self.command.as_ref().is_some_and(Script::is_read_only)
     }
 
     /// Returns the command, unless it only shows objects.
-    pub fn fix_command(&self) -> Option<&Script> {
+    pub(crate) fn fix_command(&self) -> Option<&Script> {
         self.command.as_ref().filter(|command| !command.is_read_only())
     }
 
     /// Returns the remedy as a sentence to print above its command.
-    pub fn instruction(&self) -> String {
+    pub(crate) fn instruction(&self) -> String {
         let below = if self.fix_command().is_some() { " (command below)" } else { "" };
         format!("{}{below}.", self.standalone_text())
     }
 
     /// Creates a remedy for a problem that has no fix.
-    pub fn no_fix(text: impl Into<String>) -> Self {
+    pub(crate) fn no_fix(text: impl Into<String>) -> Self {
         Self { text: text.into(), timing: RemedyTiming::Never, ..Self::default() }
     }
 
     /// Sets the Helm values key that applies the remedy, if there is one.
-    pub fn with_values_key(self, values_key: impl Into<Option<String>>) -> Self {
+    pub(crate) fn with_values_key(self, values_key: impl Into<Option<String>>) -> Self {
         Self { values_key: values_key.into(), ..self }
     }
 
     /// Returns the text without its final colon or period.
-    pub fn standalone_text(&self) -> &str {
+    pub(crate) fn standalone_text(&self) -> &str {
         self.text.trim_end_matches([':', '.'])
     }
 }
@@ -276,28 +276,28 @@ pub struct Finding {
 
 impl Finding {
     /// Sets the affected node.
-    pub fn on_node(self, node: impl Into<String>) -> Self {
+    pub(crate) fn on_node(self, node: impl Into<String>) -> Self {
         Self { node: Some(node.into()), ..self }
     }
 
     /// Sets the facts that support the finding.
-    pub fn with_evidence(self, evidence: Vec<String>) -> Self {
+    pub(crate) fn with_evidence(self, evidence: Vec<String>) -> Self {
         Self { evidence, ..self }
     }
 
     /// Appends a fact to the evidence.
-    pub fn with_fact(mut self, fact: impl Into<String>) -> Self {
+    pub(crate) fn with_fact(mut self, fact: impl Into<String>) -> Self {
         self.evidence.push(fact.into());
         self
     }
 
     /// Sets the consequence.
-    pub fn with_consequence(self, consequence: impl Into<String>) -> Self {
+    pub(crate) fn with_consequence(self, consequence: impl Into<String>) -> Self {
         Self { consequence: consequence.into(), ..self }
     }
 
     /// Sets the suggested next step.
-    pub fn with_remedy(self, remedy: Remedy) -> Self {
+    pub(crate) fn with_remedy(self, remedy: Remedy) -> Self {
         Self { remedy, ..self }
     }
 
@@ -307,13 +307,13 @@ impl Finding {
     }
 
     /// Returns the code and object of each finding that counts against the verdict.
-    pub fn verdict_keys(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
+    pub(crate) fn verdict_keys(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
         let counting = findings.iter().filter(|finding| finding.affects_verdict());
         counting.map(|finding| (finding.code, finding.object.clone())).collect()
     }
 
     /// Returns the finding that decides the verdict.
-    pub fn most_severe(findings: &[Self]) -> Option<&Self> {
+    pub(crate) fn most_severe(findings: &[Self]) -> Option<&Self> {
         let open = findings.iter().filter(|finding| finding.affects_verdict());
         // The consequences of a workload's outage rank below the outage itself.
         let harm = |finding: &Self| {

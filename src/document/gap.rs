@@ -66,13 +66,13 @@ impl Gap {
     }
 
     /// Sets the class of unknowns that is simulated under both assumptions.
-    pub fn with_class(self, class: GapClass) -> Self {
+    pub(crate) fn with_class(self, class: GapClass) -> Self {
         Self { class: Some(class), ..self }
     }
 
     /// Returns the condition under which the gap is harmless, as a clause that follows "provided
     /// that". `evicted` names the affected workloads.
-    pub fn harmless_condition(&self, evicted: &str) -> String {
+    pub(crate) fn harmless_condition(&self, evicted: &str) -> String {
         let Some(missing) = &self.missing else {
             return match self.class {
                 Some(GapClass::Budgets) => format!("the PDBs allow the eviction of {evicted}"),
@@ -114,7 +114,7 @@ impl Gap {
     }
 
     /// Marks the gap as one that every verdict depends on.
-    pub fn decisive(self) -> Self {
+    pub(crate) fn decisive(self) -> Self {
         Self { decisive: true, ..self }
     }
 }

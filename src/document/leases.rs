@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::document::view::View;
 
 /// The result of `leases`.
-pub type LeaseStatus = View<LeaseRows>;
+pub(crate) type LeaseStatus = View<LeaseRows>;
 
 /// Leader-election Leases and their holders.
 #[derive(Clone, Debug, PartialEq, Serialize)]

@@ -44,7 +44,7 @@ pub struct ServedModel {
 
 impl ServedModel {
     /// Returns whether the model is known to have no other replica.
-    pub fn is_only_replica(&self) -> bool {
+    pub(crate) fn is_only_replica(&self) -> bool {
         self.replicas_on.as_ref().is_some_and(Vec::is_empty)
     }
 

@@ -16,7 +16,7 @@ pub struct NoFixReason {
 
 impl NoFixReason {
     /// Merges entries that have the same reason.
-    pub fn merge_by_reason<'a>(all: impl Iterator<Item = &'a Self>) -> Vec<Self> {
+    pub(crate) fn merge_by_reason<'a>(all: impl Iterator<Item = &'a Self>) -> Vec<Self> {
         let mut groups: Vec<Self> = Vec::new();
         for one in all {
             match groups.iter_mut().find(|group| group.why == one.why) {

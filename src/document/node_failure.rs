@@ -127,7 +127,7 @@ pub enum RecoveryCause {
 
 impl RecoveryCause {
     /// Returns whether the workload does not recover even if the nodes return.
-    pub fn is_permanent(self) -> bool {
+    pub(crate) fn is_permanent(self) -> bool {
         matches!(self, Self::WebhookDeadlock | Self::JobFails | Self::NotRecreated)
     }
 }
@@ -177,12 +177,12 @@ pub struct WorkloadRecovery {
 
 impl WorkloadRecovery {
     /// Returns whether the workload loses its last Ready pod. A DaemonSet serves only its nodes.
-    pub fn goes_down(&self) -> bool {
+    pub(crate) fn goes_down(&self) -> bool {
         self.before > 0 && self.lowest == 0 && self.cause != RecoveryCause::DaemonSet
     }
 
     /// Returns whether the workload may still have no Ready pod in the end.
-    pub fn stays_down(&self) -> bool {
+    pub(crate) fn stays_down(&self) -> bool {
         self.goes_down() && self.after.least == 0
     }
 

@@ -25,7 +25,7 @@ pub enum DrainOutcome {
 
 impl DrainOutcome {
     /// Returns whether the drain may hang, fail or be refused.
-    pub fn may_block(self, certainty: Certainty) -> bool {
+    pub(crate) fn may_block(self, certainty: Certainty) -> bool {
         matches!(self, Self::Refused | Self::Fails | Self::Hangs)
             || (self, certainty) == (Self::Finishes, Certainty::Possible)
     }

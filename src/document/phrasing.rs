@@ -3,15 +3,15 @@
 use crate::document::finding::{Certainty, Finding, ObjectRef};
 
 /// Maximum number of objects, nodes or facts that a line names. The rest are counted.
-pub const MAX_LISTED_NAMES: usize = 3;
+pub(crate) const MAX_LISTED_NAMES: usize = 3;
 
 /// Formats a count with its noun: `1 pod`, `2 pods`.
-pub fn pluralize(count: usize, word: &str) -> String {
+pub(crate) fn pluralize(count: usize, word: &str) -> String {
     if count == 1 { format!("1 {word}") } else { format!("{count} {word}s") }
 }
 
 /// Formats several counts, or returns `None` if all are zero.
-pub fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
+pub(crate) fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
     let mut parts: Vec<String> = counts
         .iter()
         .filter(|(count, _)| *count > 0)
@@ -22,7 +22,7 @@ pub fn join_counts(counts: &[(usize, &str)]) -> Option<String> {
 }
 
 /// Lists the first items, followed by the number of remaining ones.
-pub fn abbreviated_list(items: &[String], named: usize) -> String {
+pub(crate) fn abbreviated_list(items: &[String], named: usize) -> String {
     // Naming one more takes no more room than counting it.
     if items.len() <= named + 1 {
         return items.join(", ");
@@ -31,7 +31,7 @@ pub fn abbreviated_list(items: &[String], named: usize) -> String {
 }
 
 /// Like `abbreviated_list`, for use in a sentence: `a, b and c`.
-pub fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
+pub(crate) fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
     let (last, first) = match items.split_last() {
         Some((last, first)) if items.len() <= named + 1 => (last.clone(), first),
         Some(_) => (format!("{} more", items.len() - named), &items[..named]),
@@ -41,7 +41,7 @@ pub fn abbreviated_sentence_list(items: &[String], named: usize) -> String {
 }
 
 /// Lists the nodes by name, or gives their number if there are many.
-pub fn describe_nodes(nodes: &[String]) -> String {
+pub(crate) fn describe_nodes(nodes: &[String]) -> String {
     if nodes.len() <= MAX_LISTED_NAMES {
         abbreviated_sentence_list(nodes, MAX_LISTED_NAMES)
     } else {
@@ -50,7 +50,7 @@ pub fn describe_nodes(nodes: &[String]) -> String {
 }
 
 /// Formats a duration as kubectl does, such as `5s`, `3m12s` or `4h`.
-pub fn format_duration(seconds: i64) -> String {
+pub(crate) fn format_duration(seconds: i64) -> String {
     match seconds {
         ..0 => format!("{seconds}s"),
         0..120 => format!("{seconds}s"),
@@ -62,7 +62,7 @@ pub fn format_duration(seconds: i64) -> String {
 }
 
 /// Capitalizes the text, unless it begins with a name.
-pub fn capitalize(text: &str) -> String {
+pub(crate) fn capitalize(text: &str) -> String {
     let first = text.split(' ').next().unwrap_or_default();
     if first.chars().all(|character| character.is_ascii_lowercase()) {
         let mut characters = text.chars();
@@ -75,7 +75,7 @@ pub fn capitalize(text: &str) -> String {
 }
 
 /// Appends a period if the text has none.
-pub fn with_period(text: &str) -> String {
+pub(crate) fn with_period(text: &str) -> String {
     let text = text.trim_end();
     if text.is_empty() || text.ends_with(['.', '!', '?', ':']) {
         text.to_owned()
@@ -85,7 +85,7 @@ pub fn with_period(text: &str) -> String {
 }
 
 /// Formats an object as `kind/name (namespace)`.
-pub fn format_object(object: &ObjectRef) -> String {
+pub(crate) fn format_object(object: &ObjectRef) -> String {
     let name = format!("{}/{}", object.kind.to_lowercase(), object.name);
     match &object.namespace {
         Some(namespace) => format!("{name} ({namespace})"),
@@ -94,7 +94,7 @@ pub fn format_object(object: &ObjectRef) -> String {
 }
 
 /// Formats a finding's object or location, and its certainty.
-pub fn finding_subject(finding: &Finding) -> String {
+pub(crate) fn finding_subject(finding: &Finding) -> String {
     let mut text = match (&finding.location, &finding.values_key) {
         (Some(place), Some(key)) => {
             format!("{}:{}:{}: {key}", place.file, place.line, place.column)
@@ -114,7 +114,7 @@ pub fn finding_subject(finding: &Finding) -> String {
 }
 
 /// Capitalizes a clause that starts a sentence. A leading name keeps its case.
-pub fn sentence_start(clause: &str) -> String {
+pub(crate) fn sentence_start(clause: &str) -> String {
     const COMMON_WORDS: &str = "a all an aggregated each every it its lease model models no \
         nothing one only pod pods replacements the there up webhook webhooks what where \
         whether which without your";
@@ -127,7 +127,7 @@ pub fn sentence_start(clause: &str) -> String {
 }
 
 /// Joins clauses into sentences. The first is not capitalized, because it follows a label.
-pub fn join_sentences(clauses: &[String]) -> String {
+pub(crate) fn join_sentences(clauses: &[String]) -> String {
     let Some((first, rest)) = clauses.split_first() else { return String::new() };
     rest.iter().fold(with_period(first), |text, next| {
         format!("{text} {}", with_period(&sentence_start(next)))
@@ -135,17 +135,21 @@ pub fn join_sentences(clauses: &[String]) -> String {
 }
 
 /// Returns `one` if the count is 1, and `several` otherwise.
-pub const fn singular_or_plural<'a>(count: usize, one: &'a str, several: &'a str) -> &'a str {
+pub(crate) const fn singular_or_plural<'a>(
+    count: usize,
+    one: &'a str,
+    several: &'a str,
+) -> &'a str {
     if count == 1 { one } else { several }
 }
 
 /// Returns whether the text contains the clause, ignoring case and a final period.
-pub fn contains_clause(text: &str, clause: &str) -> bool {
+pub(crate) fn contains_clause(text: &str, clause: &str) -> bool {
     text.to_lowercase().contains(&clause.trim_end_matches('.').to_lowercase())
 }
 
 /// Formats minutes as `90 min`, or whole hours as `2 h`.
-pub fn format_minutes(minutes: u64) -> String {
+pub(crate) fn format_minutes(minutes: u64) -> String {
     match minutes {
         whole if whole >= 60 && whole.is_multiple_of(60) => format!("{} h", whole / 60),
         minutes => format!("{minutes} min"),

@@ -8,7 +8,7 @@ use crate::document::seconds::DurationRange;
 use crate::document::view::View;
 
 /// The result of `placement`.
-pub type PlacementStatus = View<PlacementRows>;
+pub(crate) type PlacementStatus = View<PlacementRows>;
 
 /// The placement of workloads on nodes.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -67,7 +67,7 @@ pub struct ComponentPlacement {
 
 impl ComponentPlacement {
     /// Returns the loss of the node that runs all Ready replicas, if there is such a node.
-    pub fn fatal_loss(&self) -> Option<&LossOfNode> {
+    pub(crate) fn fatal_loss(&self) -> Option<&LossOfNode> {
         self.loss_of_node.iter().find(|loss| self.ready > 0 && loss.left == 0)
     }
 }
@@ -138,7 +138,7 @@ impl ReplicaState {
     }
 
     /// Returns the verb phrase that describes a replica in this state.
-    pub const fn verb_phrase(self) -> &'static str {
+    pub(crate) const fn verb_phrase(self) -> &'static str {
         match self {
             Self::Ready => "is Ready",
             Self::NotReady => "is not Ready",
@@ -206,7 +206,7 @@ pub struct OutageOutlook {
 
 impl OutageOutlook {
     /// Returns whether the workload may stay down.
-    pub fn lasts(&self) -> bool {
+    pub(crate) fn lasts(&self) -> bool {
         self.ends != Recovery::Automatic
     }
 

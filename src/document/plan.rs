@@ -13,11 +13,11 @@ use crate::document::preflight::DrainPreflight;
 
 /// Longest plan whose commands are listed by default. Longer ones would push the findings off the
 /// screen.
-pub const MAX_LISTED_COMMANDS: usize = 8;
+pub(crate) const MAX_LISTED_COMMANDS: usize = 8;
 
 /// Describes what a drain costs apart from downtime: lost work and data, and pods that need manual
 /// action.
-pub fn side_effects(doc: &DrainPreflight) -> Vec<String> {
+pub(crate) fn side_effects(doc: &DrainPreflight) -> Vec<String> {
     let starts_over = |finding: &&Finding| {
         finding.code == Code::JobInterrupted && finding.severity == Severity::Info
     };
@@ -54,7 +54,7 @@ fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Describes what the plan's commands do.
-pub fn describe_steps(plan: &Plan) -> String {
+pub(crate) fn describe_steps(plan: &Plan) -> String {
     let commands = match plan.command_count() {
         1 => "command below".to_owned(),
         count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
@@ -74,7 +74,7 @@ pub fn describe_steps(plan: &Plan) -> String {
 }
 
 /// Builds the plan that runs the requested drain without changes.
-pub fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
+pub(crate) fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
     Plan {
         drain_with_pauses: doc.drain_with_pauses.clone(),
         after: Vec::from_iter(doc.uncordon.clone()),
@@ -104,12 +104,12 @@ impl Serialize for FewerReplicas {
 
 impl Plan {
     /// Returns the number of commands up to and including the drain.
-    pub fn command_count(&self) -> usize {
+    pub(crate) fn command_count(&self) -> usize {
         self.before.iter().filter(|command| !command.is_manual()).count() + 1
     }
 
     /// Returns the drain command for a person to run.
-    pub fn interactive_drain_command(&self) -> &String {
+    pub(crate) fn interactive_drain_command(&self) -> &String {
         self.drain_with_pauses.as_ref().unwrap_or(&self.drain_command)
     }
 

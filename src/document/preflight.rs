@@ -86,7 +86,7 @@ impl PodAction {
     }
 
     /// Returns whether this action removes the pod from its node.
-    pub fn removes_pod(self) -> bool {
+    pub(crate) fn removes_pod(self) -> bool {
         matches!(self, Self::Evict | Self::Delete)
     }
 }
@@ -206,7 +206,7 @@ pub struct EvictionRow {
 
 impl EvictionRow {
     /// Returns the name of the pod that was read, even if a simulated drain has replaced it.
-    pub fn original_name(&self) -> &str {
+    pub(crate) fn original_name(&self) -> &str {
         self.original_pod.as_ref().unwrap_or(&self.pod)
     }
 
@@ -314,12 +314,12 @@ pub struct CountRange {
 
 impl CountRange {
     /// Returns the range of the numbers, or 0 if there are none.
-    pub fn from_values(numbers: impl Iterator<Item = i64> + Clone) -> Self {
+    pub(crate) fn from_values(numbers: impl Iterator<Item = i64> + Clone) -> Self {
         Self { least: numbers.clone().min().unwrap_or(0), most: numbers.max().unwrap_or(0) }
     }
 
     /// Returns the smallest range that includes both.
-    pub fn union(self, other: Self) -> Self {
+    pub(crate) fn union(self, other: Self) -> Self {
         Self { least: self.least.min(other.least), most: self.most.max(other.most) }
     }
 }
@@ -504,7 +504,7 @@ pub struct DrainPreflight {
 }
 
 /// Names a workload, or one of its roles, for use in a sentence.
-pub fn name_with_role(name: &str, role: Option<&str>) -> String {
+pub(crate) fn name_with_role(name: &str, role: Option<&str>) -> String {
     role.map_or_else(|| name.to_owned(), |role| format!("role {role} of {name}"))
 }
 
@@ -515,17 +515,17 @@ impl WorkloadLoss {
     }
 
     /// Returns whether the workload has no Ready pod at some moment of some run.
-    pub fn is_down(&self) -> bool {
+    pub(crate) fn is_down(&self) -> bool {
         self.lowest == 0 || self.after.least == 0
     }
 
     /// Returns whether it goes down, and is certain to come back without anyone acting.
-    pub fn recovers_by_itself(&self) -> bool {
+    pub(crate) fn recovers_by_itself(&self) -> bool {
         self.is_down() && self.after.least > 0 && self.impact.ready_precondition.is_none()
     }
 
     /// Returns the harm of its loss of Ready pods, without that of lost data.
-    pub fn outage_harm(&self) -> Harm {
+    pub(crate) fn outage_harm(&self) -> Harm {
         let class = match (self.is_down(), self.recovers_by_itself()) {
             (false, _) => HarmClass::Degraded,
             (true, false) => HarmClass::NeedsAction,
@@ -544,25 +544,25 @@ impl WorkloadLoss {
     }
 
     /// Sorts outages before lost replicas, and each by harm. Equal ones keep their order.
-    pub fn sort_by_harm(all: &mut [Self]) {
+    pub(crate) fn sort_by_harm(all: &mut [Self]) {
         all.sort_by_key(|loss| Reverse((loss.is_down(), loss.harm().rank(loss.always_down))));
     }
 
     /// Returns whether the finding is about this workload.
-    pub fn matches_finding(&self, finding: &Finding) -> bool {
+    pub(crate) fn matches_finding(&self, finding: &Finding) -> bool {
         let object = &finding.object;
         (object.kind.as_str(), object.namespace.as_deref(), object.name.as_str())
             == (self.kind.as_str(), Some(self.namespace.as_str()), self.name.as_str())
     }
 
     /// Returns whether this is the loss of `workload`.
-    pub fn matches_workload(&self, workload: &WorkloadKey) -> bool {
+    pub(crate) fn matches_workload(&self, workload: &WorkloadKey) -> bool {
         (&self.kind, &self.namespace, &self.name)
             == (&workload.kind, &workload.namespace, &workload.name)
     }
 
     /// Adds the losses of another drain, or of the same drain on another path.
-    pub fn merge_into(all: &mut Vec<Self>, more: Vec<Self>) {
+    pub(crate) fn merge_into(all: &mut Vec<Self>, more: Vec<Self>) {
         for loss in more {
             let same = |known: &&mut Self| {
                 (&known.kind, &known.namespace, &known.name, &known.role)
@@ -594,12 +594,12 @@ impl WorkloadLoss {
 
 impl DrainPreflight {
     /// Returns the pods that the drain removes.
-    pub fn removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
+    pub(crate) fn removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
         self.evictions.iter().filter(|row| row.action.removes_pod())
     }
 
     /// Returns the pods that the drain removes, and those whose eviction is only possibly blocked.
-    pub fn possibly_removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
+    pub(crate) fn possibly_removed_pods(&self) -> impl Iterator<Item = &EvictionRow> {
         self.evictions.iter().filter(|row| {
             row.action.removes_pod()
                 || matches!(row.action, PodAction::Stuck | PodAction::Fail)
@@ -608,12 +608,12 @@ impl DrainPreflight {
     }
 
     /// Returns the namespace of the GPUStack installation.
-    pub fn install_namespace(&self) -> Option<&str> {
+    pub(crate) fn install_namespace(&self) -> Option<&str> {
         self.header.install.as_ref().map(|install| install.namespace.as_str())
     }
 
     /// Returns the finding that decides the verdict.
-    pub fn deciding_finding(&self) -> Option<&Finding> {
+    pub(crate) fn deciding_finding(&self) -> Option<&Finding> {
         Finding::most_severe(&self.findings)
     }
 }

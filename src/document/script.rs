@@ -38,7 +38,7 @@ impl Script {
     }
 
     /// Returns whether the script only shows objects.
-    pub fn is_read_only(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         self.actions().all(PlanAction::is_read_only)
     }
 
@@ -66,7 +66,7 @@ impl CommandBuilder {
     }
 
     /// Returns a call of kubectl that only shows objects.
-    pub fn inspect(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
+    pub(crate) fn inspect(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
         self.script(PlanAction::Inspect(owned(args)))
     }
 

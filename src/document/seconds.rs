@@ -29,22 +29,22 @@ impl DurationRange {
     }
 
     /// Returns the range that covers both.
-    pub fn union(self, other: Self) -> Self {
+    pub(crate) fn union(self, other: Self) -> Self {
         Self::new(self.least.min(other.least), self.most.max(other.most))
     }
 
     /// Returns the time until both of two parallel waits have ended.
-    pub fn later_of(self, other: Self) -> Self {
+    pub(crate) fn later_of(self, other: Self) -> Self {
         Self::new(self.least.max(other.least), self.most.max(other.most))
     }
 
     /// Returns whether there is a limit, and the whole range is within it.
-    pub fn is_within(self, limit: Option<Duration>) -> bool {
+    pub(crate) fn is_within(self, limit: Option<Duration>) -> bool {
         limit.is_some_and(|limit| Duration::from_secs(self.most.into()) <= limit)
     }
 
     /// Formats the duration for a sentence: `about 11 min`, or `20 s to 3 min` for a wide range.
-    pub fn format_long(self) -> String {
+    pub(crate) fn format_long(self) -> String {
         match self.midpoint() {
             Some(middle) => format!("about {}", RoundedDuration::new(middle).format_long()),
             None if self.least == 0 => {
@@ -61,7 +61,7 @@ impl DurationRange {
     }
 
     /// Formats the duration for a table cell: `~11m`, or `20s-3m` for a wide range.
-    pub fn format_short(self) -> String {
+    pub(crate) fn format_short(self) -> String {
         match self.midpoint() {
             Some(middle) => format!("~{}", RoundedDuration::new(middle).format_short()),
             None if self.least == 0 => {

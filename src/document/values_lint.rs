@@ -11,7 +11,7 @@ use crate::document::phrasing::with_period;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct ValuesLint {
+pub(crate) struct ValuesLint {
     #[serde(flatten)]
     pub header: Header,
     /// The inputs, in the order in which Helm merges them: a file name, `standard input`, or
@@ -34,7 +34,7 @@ pub struct ValuesLint {
 
 /// The summary of the lint result.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LintSummary {
+pub(crate) struct LintSummary {
     /// The verdict's reason, in one sentence.
     pub text: String,
     /// The suggested next step; `null` if there is none.
@@ -43,7 +43,7 @@ pub struct LintSummary {
 
 /// The part of the input that the linter checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LintCoverage {
+pub(crate) enum LintCoverage {
     /// The files are empty.
     Nothing,
     Everything,
@@ -55,7 +55,7 @@ pub enum LintCoverage {
 
 impl ValuesLint {
     /// Adds the summary.
-    pub fn summarize(mut self, checked: LintCoverage) -> Self {
+    pub(crate) fn summarize(mut self, checked: LintCoverage) -> Self {
         let open = || self.findings.iter().filter(|finding| !finding.accepted);
         let problems = open()
             .filter(|finding| finding.severity > crate::document::finding::Severity::Info)

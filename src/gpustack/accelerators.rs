@@ -38,7 +38,7 @@ const THIRD_PARTY_PREFIXES: [&str; 12] = [
 ];
 
 /// Returns whether a resource counts whole or partial accelerators.
-pub fn is_accelerator(resource: &str) -> bool {
+pub(crate) fn is_accelerator(resource: &str) -> bool {
     let known_to_operator = WHOLE_DEVICE_RESOURCES.iter().any(|name| {
         let rest = resource.strip_prefix(name);
         rest.is_some_and(|rest| rest.is_empty() || PARTIAL_DEVICE_SUFFIXES.contains(&rest))

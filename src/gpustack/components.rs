@@ -218,7 +218,7 @@ impl ComponentId {
 
     /// Identifies the component that a Deployment runs from its pod labels, which the subcharts set
     /// regardless of the release name. A match does not imply that it belongs to GPUStack.
-    pub fn from_deployment(deployment: &Deployment) -> Option<Self> {
+    pub(crate) fn from_deployment(deployment: &Deployment) -> Option<Self> {
         let labels = &deployment.spec.template.metadata.labels;
         let has_label = |key: &str, value: &str| labels.get_str(key) == Some(value);
         if has_label(PART_OF_LABEL, "gpustack-operator")
@@ -366,13 +366,13 @@ fn election_lock_kind(deployment: &Deployment, container: &str) -> &'static str 
 }
 
 /// Label that names the higher-level application an object belongs to.
-pub const PART_OF_LABEL: &str = "app.kubernetes.io/part-of";
+pub(crate) const PART_OF_LABEL: &str = "app.kubernetes.io/part-of";
 /// Label that names the component.
-pub const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
+pub(crate) const COMPONENT_LABEL: &str = "app.kubernetes.io/component";
 /// Label that names the application.
-pub const NAME_LABEL: &str = "app.kubernetes.io/name";
+pub(crate) const NAME_LABEL: &str = "app.kubernetes.io/name";
 /// Label that names the Helm release.
-pub const INSTANCE_LABEL: &str = "app.kubernetes.io/instance";
+pub(crate) const INSTANCE_LABEL: &str = "app.kubernetes.io/instance";
 
 /// Returns the value of a flag as Go parses it: the last occurrence counts. A flag without `=` takes
 /// the next argument, or is `true` if that is another flag.

@@ -13,7 +13,7 @@ use crate::cluster::snapshot::Snapshot;
 use super::components::ComponentId;
 
 /// Builds the Services, webhook configurations and APIServices of the components in the snapshot.
-pub fn infer_from_components(snapshot: &Snapshot) -> Vec<(Kind, Value)> {
+pub(crate) fn infer_from_components(snapshot: &Snapshot) -> Vec<(Kind, Value)> {
     let deployments = snapshot.deployments.loaded().iter();
     deployments
         .flat_map(|deployment| match ComponentId::from_deployment(deployment) {

@@ -12,7 +12,7 @@ use super::setting::{SUBCHART_PREFIX, ValuesLocation, parse_chart_version};
 /// The release that the worker creates for the other components if no chart release includes them.
 const WORKER_MANAGED_RELEASE: &str = "gpustack-operator-device-manager";
 /// Default namespace of an installation.
-pub const DEFAULT_NAMESPACE: &str = "gpustack-system";
+pub(crate) const DEFAULT_NAMESPACE: &str = "gpustack-system";
 /// Label that holds the chart's name and version.
 const CHART_LABEL: &str = "helm.sh/chart";
 /// Label on the Service that represents workers running outside the cluster.
@@ -311,7 +311,7 @@ fn is_fake_routing(meta: &Meta) -> bool {
 
 /// Returns whether any of the worker's webhooks is called by URL, which indicates that the worker
 /// runs outside the cluster.
-pub fn is_called_by_url(snapshot: &Snapshot) -> bool {
+pub(crate) fn is_called_by_url(snapshot: &Snapshot) -> bool {
     let configurations =
         snapshot.mutating_webhooks.loaded().iter().chain(snapshot.validating_webhooks.loaded());
     configurations
@@ -332,7 +332,7 @@ impl<'a> Install<'a> {
 
     /// Returns whether a GPUStack server in another cluster installed the chart here
     /// (`gpustack/k8s/values.py`, `_merge_helm_values`).
-    pub fn is_registered_remotely(&self, snapshot: &Snapshot) -> bool {
+    pub(crate) fn is_registered_remotely(&self, snapshot: &Snapshot) -> bool {
         self.is_subchart && serving::find_release(snapshot).is_none()
     }
 
@@ -345,7 +345,7 @@ impl<'a> Install<'a> {
     }
 
     /// Returns the component of this installation that the named Deployment runs.
-    pub fn component_of(&self, namespace: &str, name: &str) -> Option<ComponentId> {
+    pub(crate) fn component_of(&self, namespace: &str, name: &str) -> Option<ComponentId> {
         self.components
             .iter()
             .find(|(_, deployment)| {
@@ -355,7 +355,7 @@ impl<'a> Install<'a> {
     }
 
     /// Returns whether the installation or any of its components is in the namespace.
-    pub fn uses_namespace(&self, namespace: &str) -> bool {
+    pub(crate) fn uses_namespace(&self, namespace: &str) -> bool {
         self.namespace == namespace
             || self
                 .components
@@ -366,7 +366,7 @@ impl<'a> Install<'a> {
 
 /// Returns whether the API server uses this Service to reach the installation's worker or Kueue
 /// (for webhooks and conversion, not the visibility API). Matches by name or by pod selector.
-pub fn is_kueue_or_worker_service(
+pub(crate) fn is_kueue_or_worker_service(
     snapshot: &Snapshot,
     install: &Install<'_>,
     namespace: &str,
@@ -409,7 +409,7 @@ fn component_namespace<'a>(install: &Install<'a>, id: ComponentId) -> &'a str {
 }
 
 /// Returns whether the named webhook configuration belongs to the worker.
-pub fn is_worker_configuration(name: &str) -> bool {
+pub(crate) fn is_worker_configuration(name: &str) -> bool {
     matches!(name, "gpustack-worker-mutation" | "gpustack-worker-validation")
 }
 

@@ -7,7 +7,7 @@
 use crate::text::shell::shell_quote;
 
 /// A step's description and its commands, in execution order.
-pub type StepWithCommands = (&'static str, Vec<String>);
+pub(crate) type StepWithCommands = (&'static str, Vec<String>);
 
 /// Adds a replica to each model, and saves the old number of those where that succeeded.
 ///
@@ -34,7 +34,7 @@ fn maintenance_mode_command(on: bool) -> String {
 }
 
 /// Returns the steps for maintaining a node, including the given drain and uncordon commands.
-pub fn steps(node: &str, drain: String, uncordon: String) -> Vec<StepWithCommands> {
+pub(crate) fn steps(node: &str, drain: String, uncordon: String) -> Vec<StepWithCommands> {
     vec![
         (
             "Fill in GPUStack's address and an API key with the permission Platform Management",

@@ -8,13 +8,13 @@
 //! - Advice: `values` builds Helm settings from the types in `setting`, and `migration` builds the
 //!   commands that move models off a node.
 
-pub mod accelerators;
+pub(crate) mod accelerators;
 pub mod components;
-pub mod extensions;
+pub(crate) mod extensions;
 pub mod install;
-pub mod migration;
-pub mod models;
-pub mod serving;
+pub(crate) mod migration;
+pub(crate) mod models;
+pub(crate) mod serving;
 pub mod setting;
-pub mod tenants;
+pub(crate) mod tenants;
 pub mod values;

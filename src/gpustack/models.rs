@@ -11,14 +11,14 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// Label that GPUStack sets on the pods it creates. The value is the instance name.
-pub const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
+pub(crate) const WORKLOAD_LABEL: &str = "runtime.gpustack.ai/workload";
 /// Pod selector that excludes the pods GPUStack creates from a drain.
-pub const NON_GPUSTACK_SELECTOR: &str = "!runtime.gpustack.ai/workload";
+pub(crate) const NON_GPUSTACK_SELECTOR: &str = "!runtime.gpustack.ai/workload";
 const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// A pod that serves a model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ModelPod<'a> {
+pub(crate) struct ModelPod<'a> {
     /// The model's name in GPUStack.
     pub model: &'a str,
     /// The instance (GPUStack's term for a replica) that the pod belongs to.
@@ -28,7 +28,7 @@ pub struct ModelPod<'a> {
 }
 
 /// Parses the model and instance from a pod's labels. Returns `None` if it is not a model pod.
-pub fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
+pub(crate) fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
     let name = gpustack_workload_name(pod)?;
     if pod.metadata.labels.contains_key("type") {
         return None;
@@ -52,12 +52,12 @@ pub fn parse_model_pod(pod: &Pod) -> Option<ModelPod<'_>> {
 
 /// Returns whether GPUStack created the pod for a benchmark or auxiliary service instead of a
 /// model.
-pub fn is_auxiliary_pod(pod: &Pod) -> bool {
+pub(crate) fn is_auxiliary_pod(pod: &Pod) -> bool {
     gpustack_workload_name(pod).is_some() && parse_model_pod(pod).is_none()
 }
 
 /// Returns whether GPUStack created the pod, for any purpose.
-pub fn is_made_by_gpustack(pod: &Pod) -> bool {
+pub(crate) fn is_made_by_gpustack(pod: &Pod) -> bool {
     gpustack_workload_name(pod).is_some()
 }
 
@@ -68,7 +68,7 @@ fn gpustack_workload_name(pod: &Pod) -> Option<&str> {
 
 /// Returns whether the pod is a GPUStack worker, which starts models on its node. The operator's
 /// controller is also called "worker", but no DaemonSet owns it.
-pub fn is_worker(pod: &Pod) -> bool {
+pub(crate) fn is_worker(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
     let looks_like_worker =
         labels.get_str("app").is_some_and(|app| app.starts_with("gpustack-worker"))
@@ -79,14 +79,14 @@ pub fn is_worker(pod: &Pod) -> bool {
 }
 
 /// Returns the running GPUStack worker on a node, if any.
-pub fn worker_on_node<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
+pub(crate) fn worker_on_node<'a>(snapshot: &'a Snapshot, node: &str) -> Option<&'a Pod> {
     snapshot.pods.loaded_on_node(node).find(|pod| {
         is_worker(pod) && pod.status.phase == "Running" && !pod.metadata.is_terminating()
     })
 }
 
 /// Returns whether this is a model pod that a worker will recreate on the same node.
-pub fn is_recreated_in_place(snapshot: &Snapshot, pod: &Pod) -> bool {
+pub(crate) fn is_recreated_in_place(snapshot: &Snapshot, pod: &Pod) -> bool {
     parse_model_pod(pod).is_some()
         && pod.node().is_some_and(|node| worker_on_node(snapshot, node).is_some())
 }
@@ -95,12 +95,12 @@ pub fn is_recreated_in_place(snapshot: &Snapshot, pod: &Pod) -> bool {
 ///
 /// Newer releases pin the pod with a node selector instead of `spec.nodeName` so that Kueue can
 /// admit it. Such a pod goes through the scheduler, which respects the cordon.
-pub fn waits_for_uncordon(pod: &Pod) -> bool {
+pub(crate) fn waits_for_uncordon(pod: &Pod) -> bool {
     pod.spec.node_selector.contains_key(HOSTNAME_LABEL)
 }
 
 /// Returns the labels and spec of the replacement pod that the worker creates.
-pub fn replacement_template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
+pub(crate) fn replacement_template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
     labels.remove("kueue.x-k8s.io/managed");
     let mut spec = (*pod.spec).clone();
@@ -110,7 +110,7 @@ pub fn replacement_template(pod: &Pod) -> (Shared<StringMap>, PodSpec) {
 }
 
 /// Returns the other pods of the same instance. Losing one of them terminates them all.
-pub fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
+pub(crate) fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
     let Some(own) = parse_model_pod(pod) else { return Vec::new() };
     let pods = snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).iter();
     pods.filter(|other| {
@@ -125,7 +125,7 @@ pub fn instance_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Vec<&'a Pod> {
 ///
 /// # Errors
 /// The namespace's pods were not read.
-pub fn nodes_with_other_instances(
+pub(crate) fn nodes_with_other_instances(
     snapshot: &Snapshot,
     pod: &Pod,
     excluded_nodes: &[&str],

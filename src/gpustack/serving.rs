@@ -11,7 +11,7 @@ use super::models;
 
 /// A GPUStack service shared by all models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ServingComponent {
+pub(crate) enum ServingComponent {
     /// The server: UI, API and scheduler, with its database.
     Server {
         /// Whether model requests are routed through the server, if known.
@@ -27,7 +27,7 @@ pub enum ServingComponent {
 
 impl ServingComponent {
     /// Describes what stops working while no replica is Ready, and for how long.
-    pub const fn describe_outage(self) -> &'static str {
+    pub(crate) const fn describe_outage(self) -> &'static str {
         match self {
             Self::Server { routes: None } => {
                 "GPUStack's UI, API and scheduler stop for minutes. Up to version 2.2 no model \
@@ -47,7 +47,7 @@ impl ServingComponent {
 
     /// Returns the values key of the replica count in GPUStack's chart, or `None` if only one
     /// replica is supported.
-    pub const fn replicas_key(self) -> Option<&'static str> {
+    pub(crate) const fn replicas_key(self) -> Option<&'static str> {
         match self {
             Self::Server { .. } => None,
             Self::Gateway => Some("higress-core.gateway.replicas"),
@@ -58,7 +58,10 @@ impl ServingComponent {
 }
 
 /// Returns the GPUStack service that a workload runs, if any.
-pub fn identify_component(snapshot: &Snapshot, key: &WorkloadKey) -> Option<ServingComponent> {
+pub(crate) fn identify_component(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+) -> Option<ServingComponent> {
     let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
     match key.kind {
         WorkloadKind::StatefulSet => {
@@ -122,7 +125,7 @@ fn chart_only_workloads(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
 }
 
 /// Returns the release and namespace of GPUStack's own chart, if it is installed.
-pub fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
+pub(crate) fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
     let first = chart_only_workloads(snapshot).next()?;
     let instance = first.labels.get_str(INSTANCE_LABEL);
     let release = instance
@@ -132,7 +135,7 @@ pub fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
 }
 
 /// Returns whether any part of GPUStack runs in the cluster, even just a worker of a remote server.
-pub fn is_gpustack_present(snapshot: &Snapshot) -> bool {
+pub(crate) fn is_gpustack_present(snapshot: &Snapshot) -> bool {
     let is_gpustack_pod =
         |pod: &Pod| models::parse_model_pod(pod).is_some() || models::is_worker(pod);
     chart_only_workloads(snapshot).next().is_some()

@@ -61,7 +61,7 @@ impl Serialize for HelmValue {
 }
 
 /// Prefix of the operator's values keys when its chart is a subchart of GPUStack's own chart.
-pub const SUBCHART_PREFIX: &str = "gpustack-operator.";
+pub(crate) const SUBCHART_PREFIX: &str = "gpustack-operator.";
 
 /// Minor and patch version of the operator chart, whose major version is still 0.
 pub type ChartVersion = (u32, u32);
@@ -89,7 +89,7 @@ const KEY_MIN_VERSIONS: &[(&str, ChartVersion)] = &[
 
 /// Parses an operator chart version. Returns `None` for a range, and for a chart installed from a
 /// Git clone, which has no real version.
-pub fn parse_chart_version(text: &str) -> Option<ChartVersion> {
+pub(crate) fn parse_chart_version(text: &str) -> Option<ChartVersion> {
     let mut parts = text.trim().trim_start_matches(['v', '=', '~', '^']).split(['.', '-', '+']);
     let (major, minor) = (parts.next()?, parts.next()?.parse().ok()?);
     // A missing or wildcard patch, as in `0.11.x`, means the latest patch release.
@@ -108,7 +108,7 @@ pub struct ValuesLocation {
 
 impl ValuesLocation {
     /// Returns the first chart version that supports a key, if the installed chart is older.
-    pub fn required_version(self, path: &str) -> Option<ChartVersion> {
+    pub(crate) fn required_version(self, path: &str) -> Option<ChartVersion> {
         let within = |known: &str| {
             path.strip_prefix(known).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
@@ -121,13 +121,13 @@ impl ValuesLocation {
     }
 
     /// Returns the full key in the installed chart. `global` keys are always top-level.
-    pub fn full_key(self, path: &str) -> String {
+    pub(crate) fn full_key(self, path: &str) -> String {
         let global = path == "global" || path.starts_with("global.");
         if global { path.to_owned() } else { format!("{}{path}", self.prefix) }
     }
 
     /// Formats a setting on one line, or returns `None` if the installed chart does not support it.
-    pub fn format_setting(self, setting: &HelmSetting) -> Option<String> {
+    pub(crate) fn format_setting(self, setting: &HelmSetting) -> Option<String> {
         self.required_version(setting.path).is_none().then(|| self.full_key(&setting.to_string()))
     }
 }
@@ -156,12 +156,14 @@ impl fmt::Display for HelmSetting {
 }
 
 /// Builds a map that keeps the given key order.
-pub fn ordered_map<'a>(entries: impl IntoIterator<Item = (&'a str, HelmValue)>) -> HelmValue {
+pub(crate) fn ordered_map<'a>(
+    entries: impl IntoIterator<Item = (&'a str, HelmValue)>,
+) -> HelmValue {
     HelmValue::Map(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
 }
 
 /// Formats a value as single-line (flow style) YAML.
-pub fn to_flow_yaml(value: &HelmValue) -> String {
+pub(crate) fn to_flow_yaml(value: &HelmValue) -> String {
     match value {
         HelmValue::Bool(flag) => flag.to_string(),
         HelmValue::Count(count) => count.to_string(),
@@ -179,7 +181,7 @@ pub fn to_flow_yaml(value: &HelmValue) -> String {
 }
 
 /// Quotes a string where needed so that YAML, including YAML 1.1, parses it as a string.
-pub fn quote_if_needed(text: &str) -> String {
+pub(crate) fn quote_if_needed(text: &str) -> String {
     let plain = text.starts_with(|character: char| character.is_ascii_alphabetic())
         && text
             .chars()

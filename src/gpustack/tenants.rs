@@ -5,9 +5,9 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// The finalizer that Kueue sets on the pods that it admits.
-pub const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
+pub(crate) const KUEUE_FINALIZER: &str = "kueue.x-k8s.io/managed";
 /// The label that submits a pod to a Kueue queue.
-pub const QUEUE_NAME_LABEL: &str = "kueue.x-k8s.io/queue-name";
+pub(crate) const QUEUE_NAME_LABEL: &str = "kueue.x-k8s.io/queue-name";
 /// The label that Kueue sets on the pods that it admits.
 const KUEUE_MANAGED_LABEL: &str = "kueue.x-k8s.io/managed";
 /// The annotation of the master of an elastic expert-parallel deployment, whose pods are all one
@@ -16,7 +16,7 @@ const ELASTIC_MASTER_ANNOTATION: &str = "worker.gpustack.ai/elastic-boot-width";
 
 /// A GPUStack custom resource kind that owns pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum TenantOwner {
+pub(crate) enum TenantOwner {
     /// A development environment with a single pod.
     Instance,
     /// A served model, with one or more pods per replica.
@@ -29,7 +29,7 @@ pub enum TenantOwner {
 
 /// How a tenant pod is recreated after it is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum TenantRecreation {
+pub(crate) enum TenantRecreation {
     /// The worker's leader creates a pod with the same name once the old one is gone.
     SameName,
     /// The worker's leader creates a pod once the ordinal is free. It must be admitted again.
@@ -43,7 +43,7 @@ pub enum TenantRecreation {
 
 impl TenantOwner {
     /// Returns the kind as it appears in an owner reference.
-    pub const fn kind(self) -> &'static str {
+    pub(crate) const fn kind(self) -> &'static str {
         match self {
             Self::Instance => "Instance",
             Self::ModelDeployment => "ModelDeployment",
@@ -64,7 +64,7 @@ impl TenantOwner {
 /// Whether the worker deletes ("sweeps") the Kueue Workload of terminating pods, as newer releases
 /// do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum WorkloadCleanup {
+pub(crate) enum WorkloadCleanup {
     /// The worker deletes the Workload.
     Present,
     /// The Workload must be deleted manually.
@@ -75,7 +75,7 @@ pub enum WorkloadCleanup {
 
 /// The controllers that must be running for a terminating pod to be removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum FinalizerRelease {
+pub(crate) enum FinalizerRelease {
     /// No controller is needed, because the pod has no Kueue finalizer.
     Free,
     /// Kueue's leader is needed, and its pod update webhook must be available.
@@ -86,7 +86,7 @@ pub enum FinalizerRelease {
 
 /// A pod owned by a GPUStack custom resource.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tenant<'a> {
+pub(crate) struct Tenant<'a> {
     /// Kind of the owner.
     pub owner: TenantOwner,
     /// Name of the owner.
@@ -103,7 +103,7 @@ pub struct Tenant<'a> {
 
 /// Classifies a pod as a tenant, if it is one. Pods of a Deployment or DaemonSet that a custom
 /// resource created (a router, or a cache's leader and members) are ordinary pods.
-pub fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
+pub(crate) fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
     let tenant_reference = pod
         .metadata
         .owner_references
@@ -146,12 +146,12 @@ pub fn classify_tenant(pod: &Pod) -> Option<Tenant<'_>> {
 }
 
 /// Returns whether the pod has Kueue's finalizer.
-pub fn has_kueue_finalizer(pod: &Pod) -> bool {
+pub(crate) fn has_kueue_finalizer(pod: &Pod) -> bool {
     pod.metadata.finalizers.iter().any(|finalizer| finalizer == KUEUE_FINALIZER)
 }
 
 /// Returns whether Kueue decides when the pod may be scheduled.
-pub fn is_managed_by_kueue(pod: &Pod) -> bool {
+pub(crate) fn is_managed_by_kueue(pod: &Pod) -> bool {
     let labels = &pod.metadata.labels;
     labels.get(QUEUE_NAME_LABEL).is_some_and(|queue| !queue.is_empty())
         || labels.get(KUEUE_MANAGED_LABEL).is_some_and(|value| value == "true")
@@ -188,7 +188,10 @@ fn replica_prefix(name: &str) -> Option<&str> {
 ///
 /// # Errors
 /// The namespace's pods were not read.
-pub fn replica_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Pod>, NotRead> {
+pub(crate) fn replica_peers<'a>(
+    snapshot: &'a Snapshot,
+    pod: &Pod,
+) -> Result<Vec<&'a Pod>, NotRead> {
     let is_model =
         |owner: &&_| TenantOwner::from_reference(owner) == Some(TenantOwner::ModelDeployment);
     let Some(owner) = pod.metadata.controller().filter(is_model) else { return Ok(Vec::new()) };
@@ -219,7 +222,7 @@ pub fn replica_peers<'a>(snapshot: &'a Snapshot, pod: &Pod) -> Result<Vec<&'a Po
 ///   taints present on the nodes. The taints of cordoned and unresponsive nodes are excluded,
 ///   because Kueue's topology-aware scheduling skips those nodes. Without topology-aware scheduling
 ///   a replacement may return to the drained node, but only the flavor would show that.
-pub fn replacement_template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) {
+pub(crate) fn replacement_template(snapshot: &Snapshot, pod: &Pod) -> (Shared<StringMap>, PodSpec) {
     let mut labels = pod.metadata.labels.clone();
     labels.remove(KUEUE_MANAGED_LABEL);
     let mut spec = (*pod.spec).clone();

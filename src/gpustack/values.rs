@@ -9,7 +9,7 @@ use crate::gpustack::setting::{HelmSetting, HelmValue, ValuesLocation, ordered_m
 use super::components::ComponentId;
 
 /// Topology key that identifies a node.
-pub const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
+pub(crate) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// Keys of the control-plane node taints that the chart's components tolerate.
 pub const CONTROL_PLANE_TAINTS: [&str; 4] = [
@@ -30,7 +30,7 @@ pub fn replicas_advice(location: ValuesLocation, id: ComponentId, replicas: u32)
 ///
 /// NFS controllers bind a host port, so they also need a spread constraint. Without a spare node,
 /// an upgrade must stop the old pods first.
-pub fn standbys_advice(
+pub(crate) fn standbys_advice(
     location: ValuesLocation,
     id: ComponentId,
     deployment: &Deployment,
@@ -78,7 +78,7 @@ pub fn spread_advice(
 }
 
 /// Sets a component's spread constraints.
-pub fn spread_constraints(
+pub(crate) fn spread_constraints(
     location: ValuesLocation,
     id: ComponentId,
     constraints: &[TopologySpreadConstraint],
@@ -135,12 +135,12 @@ fn format_setting(location: ValuesLocation, setting: Option<HelmSetting>) -> Opt
 }
 
 /// Builds the setting for the replica count.
-pub fn replicas_setting(id: ComponentId, replicas: u32) -> HelmSetting {
+pub(crate) fn replicas_setting(id: ComponentId, replicas: u32) -> HelmSetting {
     HelmSetting::new(id.info().replicas_key, replicas)
 }
 
 /// Builds the setting that enables the PDB.
-pub fn budget_setting(id: ComponentId, min_available: u32) -> Option<HelmSetting> {
+pub(crate) fn budget_setting(id: ComponentId, min_available: u32) -> Option<HelmSetting> {
     let (key, switch) = id.info().budget?;
     Some(HelmSetting::new(
         key,
@@ -151,7 +151,7 @@ pub fn budget_setting(id: ComponentId, min_available: u32) -> Option<HelmSetting
 /// Builds the setting that spreads the selected pods across nodes: a hard spread constraint if the
 /// chart renders one, otherwise a preferred anti-affinity. A required anti-affinity would exclude
 /// the first new pod of a rollout from every node that runs an old one.
-pub fn spread_setting(id: ComponentId, selector: HelmValue) -> Option<HelmSetting> {
+pub(crate) fn spread_setting(id: ComponentId, selector: HelmValue) -> Option<HelmSetting> {
     let component = id.info();
     if let Some(key) = component.spread_key {
         return Some(HelmSetting::new(
@@ -163,7 +163,7 @@ pub fn spread_setting(id: ComponentId, selector: HelmValue) -> Option<HelmSettin
 }
 
 /// Builds an anti-affinity setting in the form that the component's template requires.
-pub fn affinity_setting(id: ComponentId, anti_affinity: HelmValue) -> Option<HelmSetting> {
+pub(crate) fn affinity_setting(id: ComponentId, anti_affinity: HelmValue) -> Option<HelmSetting> {
     let pod_anti_affinity = ("podAntiAffinity", anti_affinity);
     // The CSI drivers' templates drop the whole affinity unless it has `nodeSelectorTerms`.
     let value = match id {
@@ -178,7 +178,7 @@ pub fn affinity_setting(id: ComponentId, anti_affinity: HelmValue) -> Option<Hel
 }
 
 /// Builds a node affinity for Linux, which matches every node that can run the chart's pods.
-pub fn linux_node_affinity() -> HelmValue {
+pub(crate) fn linux_node_affinity() -> HelmValue {
     let linux = ordered_map([
         ("key", "kubernetes.io/os".into()),
         ("operator", "In".into()),
@@ -192,14 +192,14 @@ pub fn linux_node_affinity() -> HelmValue {
 }
 
 /// Builds an anti-affinity that prefers different nodes for the selected pods.
-pub fn preferred_anti_affinity(selector: HelmValue) -> HelmValue {
+pub(crate) fn preferred_anti_affinity(selector: HelmValue) -> HelmValue {
     let term = ordered_map([("topologyKey", HOSTNAME_LABEL.into()), ("labelSelector", selector)]);
     let preferred = vec![ordered_map([("weight", 100.into()), ("podAffinityTerm", term)])];
     ordered_map([("preferredDuringSchedulingIgnoredDuringExecution", preferred.into())])
 }
 
 /// Builds a topology spread constraint. Pass no selector if the chart adds its own.
-pub fn spread_constraint(
+pub(crate) fn spread_constraint(
     topology_key: &str,
     when_unsatisfiable: &str,
     selector: Option<HelmValue>,
@@ -214,18 +214,20 @@ pub fn spread_constraint(
 }
 
 /// Builds a `matchLabels` selector.
-pub fn match_labels_selector(labels: impl IntoIterator<Item = (String, String)>) -> HelmValue {
+pub(crate) fn match_labels_selector(
+    labels: impl IntoIterator<Item = (String, String)>,
+) -> HelmValue {
     let labels = labels.into_iter().map(|(key, value)| (key, HelmValue::Text(value)));
     ordered_map([("matchLabels", HelmValue::Map(labels.collect()))])
 }
 
 /// Builds the setting for the chart's default tolerations.
-pub fn tolerations_setting(id: ComponentId) -> HelmSetting {
+pub(crate) fn tolerations_setting(id: ComponentId) -> HelmSetting {
     HelmSetting::new(id.info().tolerations_key, tolerations_value(None))
 }
 
 /// Builds the list of default tolerations, plus one for the `dedicated` taint if given.
-pub fn tolerations_value(dedicated: Option<&Taint>) -> HelmValue {
+pub(crate) fn tolerations_value(dedicated: Option<&Taint>) -> HelmValue {
     let dedicated_toleration = dedicated.map(|taint| {
         let operator = if taint.value.is_empty() { "Exists" } else { "Equal" };
         let value = Some(("value", taint.value.as_str())).filter(|(_, value)| !value.is_empty());

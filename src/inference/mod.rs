@@ -54,7 +54,7 @@ const CALLOUT_KINDS: &[Kind] = &[
 ];
 
 /// Adds inferred objects for unread kinds to the snapshot, and records the assumptions.
-pub fn infer_unread_kinds(snapshot: &mut Snapshot) {
+pub(crate) fn infer_unread_kinds(snapshot: &mut Snapshot) {
     if snapshot.pods.loaded().is_empty() {
         return;
     }

@@ -26,7 +26,7 @@ pub struct ConfiguredWebhook<'a> {
 
 impl ConfiguredWebhook<'_> {
     /// Returns the Kubernetes kind of the configuration.
-    pub fn configuration_kind(&self) -> &'static str {
+    pub(crate) fn configuration_kind(&self) -> &'static str {
         if self.mutating {
             "MutatingWebhookConfiguration"
         } else {
@@ -37,7 +37,7 @@ impl ConfiguredWebhook<'_> {
 
 /// Returns all webhooks in the snapshot, and the configuration lists that could not be read. An
 /// unread configuration could reject any request.
-pub fn all_webhooks(snapshot: &Snapshot) -> (Vec<ConfiguredWebhook<'_>>, Vec<NotRead>) {
+pub(crate) fn all_webhooks(snapshot: &Snapshot) -> (Vec<ConfiguredWebhook<'_>>, Vec<NotRead>) {
     let mut webhooks = Vec::new();
     let mut missing = Vec::new();
     for (mutating, listing) in
@@ -57,7 +57,7 @@ pub fn all_webhooks(snapshot: &Snapshot) -> (Vec<ConfiguredWebhook<'_>>, Vec<Not
 
 /// An operation in a webhook rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Operation {
+pub(crate) enum Operation {
     Create,
     /// `UPDATE`, which includes patches.
     Update,
@@ -67,10 +67,10 @@ pub enum Operation {
 }
 
 impl Operation {
-    pub const ALL: &[Self] = &[Self::Create, Self::Update, Self::Delete, Self::Connect];
+    pub(crate) const ALL: &[Self] = &[Self::Create, Self::Update, Self::Delete, Self::Connect];
 
     /// Returns the operation as it is spelled in a webhook rule.
-    pub const fn as_str(self) -> &'static str {
+    pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Create => "CREATE",
             Self::Update => "UPDATE",
@@ -82,7 +82,7 @@ impl Operation {
 
 /// The attributes of an API request that admission webhooks match on.
 #[derive(Clone, Copy, Debug)]
-pub struct AdmissionRequest<'a> {
+pub(crate) struct AdmissionRequest<'a> {
     pub operation: Operation,
     /// API group; empty for the core group.
     pub group: &'a str,
@@ -99,7 +99,7 @@ pub struct AdmissionRequest<'a> {
 
 impl<'a> AdmissionRequest<'a> {
     /// Builds a request for a pod or one of its subresources.
-    pub fn for_pod(
+    pub(crate) fn for_pod(
         operation: Operation,
         subresource: &'a str,
         namespace: &'a str,
@@ -119,7 +119,7 @@ impl<'a> AdmissionRequest<'a> {
 
 /// Whether the API server calls a webhook for a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WebhookMatch {
+pub(crate) enum WebhookMatch {
     Yes,
     No,
     /// The result depends on `matchConditions`, which are not evaluated. Holds the explanation.
@@ -133,7 +133,7 @@ pub enum WebhookMatch {
 ///
 /// With `matchPolicy: Equivalent`, all versions of a resource match. Equivalence across API groups,
 /// which only applies to events, is not modeled.
-pub fn matches_request(
+pub(crate) fn matches_request(
     snapshot: &Snapshot,
     webhook: &Webhook,
     request: &AdmissionRequest<'_>,
@@ -242,7 +242,7 @@ fn namespace_matches(
 }
 
 /// Returns whether a namespace selector uses any label other than the namespace's name.
-pub fn needs_labels(selector: &LabelSelector) -> bool {
+pub(crate) fn needs_labels(selector: &LabelSelector) -> bool {
     let expressions = selector.match_expressions.iter().map(|requirement| &requirement.key);
     let mut keys = selector.match_labels.iter().map(|(key, _)| key.as_str());
     keys.any(|key| key != NAMESPACE_NAME_LABEL)
@@ -309,7 +309,7 @@ fn is_empty_selector(selector: &LabelSelector) -> bool {
 }
 
 /// Returns whether a failed call rejects the request. `failurePolicy` defaults to `Fail`.
-pub fn fails_closed(webhook: &Webhook) -> bool {
+pub(crate) fn fails_closed(webhook: &Webhook) -> bool {
     webhook.failure_policy.as_deref() != Some("Ignore")
 }
 
@@ -318,7 +318,7 @@ const DRAIN_API_GROUPS: [&str; 6] = ["*", "", "apps", "batch", "discovery.k8s.io
 
 /// Returns whether the webhook matches an API group that a drain writes to. Other webhooks cannot
 /// delay any pod.
-pub fn affects_drains(webhook: &Webhook) -> bool {
+pub(crate) fn affects_drains(webhook: &Webhook) -> bool {
     let mut groups = webhook.rules.iter().flat_map(|rule| &rule.api_groups);
     groups.any(|group| DRAIN_API_GROUPS.contains(&group.as_str()))
 }
@@ -326,7 +326,7 @@ pub fn affects_drains(webhook: &Webhook) -> bool {
 /// Returns whether an outage of the webhook rejects every pod CREATE or every pod UPDATE in at
 /// least one namespace. That requires failing closed, with no object selector and no match
 /// conditions. If Namespaces were not read, the namespace selector is assumed to match one.
-pub fn blocks_all_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
+pub(crate) fn blocks_all_pods(snapshot: &Snapshot, webhook: &Webhook) -> bool {
     fails_closed(webhook)
         && webhook.match_conditions.is_empty()
         && webhook.object_selector.as_ref().is_none_or(is_empty_selector)
@@ -365,7 +365,7 @@ const MAX_NAMES_PER_LINE: usize = 4;
 ///
 /// Pods come first because they matter most. Other resources share a line if the same operations
 /// are rejected in the same scope. Webhooks that fail open are ignored.
-pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<String> {
+pub(crate) fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<String> {
     // Keyed by scope description and resource, to merge the operations of all rules and webhooks.
     let mut rejected: BTreeMap<(String, String), BTreeSet<Operation>> = BTreeMap::new();
     for webhook in webhooks.iter().filter(|webhook| fails_closed(webhook)) {
@@ -408,7 +408,10 @@ pub fn affected_requests(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Vec<Stri
 
 /// Returns a sentence suffix naming the namespaces in which every new pod is rejected while the
 /// webhooks have no ready endpoint. Returns `None` if no pod is rejected, or only some pods are.
-pub fn pod_creation_outage_scope(snapshot: &Snapshot, webhooks: &[&Webhook]) -> Option<String> {
+pub(crate) fn pod_creation_outage_scope(
+    snapshot: &Snapshot,
+    webhooks: &[&Webhook],
+) -> Option<String> {
     let all = snapshot.namespaces.all().ok()?;
     let unlabelled = StringMap::default();
     let rejected = all.iter().filter(|namespace| {
@@ -532,7 +535,7 @@ fn selector_text(selector: &LabelSelector) -> String {
 
 /// The target of a webhook's `clientConfig`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WebhookTarget<'a> {
+pub(crate) enum WebhookTarget<'a> {
     /// A Service in the cluster.
     Service {
         namespace: &'a str,
@@ -552,7 +555,7 @@ pub enum WebhookTarget<'a> {
 
 /// Returns the target that the API server calls. A Service takes precedence over a URL
 /// (`k8s.io/apiserver/pkg/util/webhook/client.go`).
-pub fn webhook_target(config: &WebhookClientConfig) -> WebhookTarget<'_> {
+pub(crate) fn webhook_target(config: &WebhookClientConfig) -> WebhookTarget<'_> {
     if let Some(service) = &config.service {
         return WebhookTarget::Service {
             namespace: &service.namespace,

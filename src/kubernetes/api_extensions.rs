@@ -9,7 +9,7 @@ use super::endpoints::{self, PodRoute, Route};
 
 /// The kind of API server extension.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ExtensionKind {
+pub(crate) enum ExtensionKind {
     /// An admission webhook configuration.
     Webhook,
     /// An aggregated API.
@@ -20,7 +20,7 @@ pub enum ExtensionKind {
 
 /// An API server extension that is served by a Service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Extension<'a> {
+pub(crate) struct Extension<'a> {
     pub kind: ExtensionKind,
     /// Name of the configuration, APIService or CRD.
     pub name: &'a str,
@@ -33,7 +33,7 @@ pub struct Extension<'a> {
 }
 
 /// Returns the extension kinds whose objects could not be read.
-pub fn unread_extension_kinds(snapshot: &Snapshot) -> Vec<(ExtensionKind, NotRead)> {
+pub(crate) fn unread_extension_kinds(snapshot: &Snapshot) -> Vec<(ExtensionKind, NotRead)> {
     let webhooks =
         [snapshot.mutating_webhooks.all().err(), snapshot.validating_webhooks.all().err()];
     let mut unread: Vec<(ExtensionKind, NotRead)> =
@@ -48,7 +48,7 @@ pub fn unread_extension_kinds(snapshot: &Snapshot) -> Vec<(ExtensionKind, NotRea
 }
 
 /// Returns every extension in the snapshot that is served by a Service, once per Service and port.
-pub fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
+pub(crate) fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
     fn new_extension<'a>(
         kind: ExtensionKind,
         name: &'a str,
@@ -119,7 +119,7 @@ pub fn all_extensions(snapshot: &Snapshot) -> Vec<Extension<'_>> {
 
 /// The backends that currently serve an extension.
 #[derive(Clone, Debug)]
-pub enum ExtensionBackends<'a> {
+pub(crate) enum ExtensionBackends<'a> {
     /// Pods selected by the Service.
     Pods(PodRoute<'a>, Vec<&'a Pod>),
     /// The Service is external, broken or has no selector, so no pods can be identified.
@@ -129,7 +129,7 @@ pub enum ExtensionBackends<'a> {
 }
 
 /// Returns the pods that currently serve an extension.
-pub fn resolve_backends<'a>(
+pub(crate) fn resolve_backends<'a>(
     snapshot: &'a Snapshot,
     extension: &Extension<'_>,
 ) -> ExtensionBackends<'a> {
@@ -146,7 +146,7 @@ pub fn resolve_backends<'a>(
             ),
             Err(missing) => ExtensionBackends::Unknown(missing),
         },
-        Route::Slices(_) | Route::External(_) | Route::Broken(_) => ExtensionBackends::NotPods,
+        Route::Slices(_) | Route::External | Route::Broken(_) => ExtensionBackends::NotPods,
         Route::Unknown(missing) => ExtensionBackends::Unknown(missing),
     }
 }

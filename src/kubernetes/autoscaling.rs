@@ -10,7 +10,7 @@ const CLUSTER_AUTOSCALER: &str = "cluster-autoscaler";
 ///
 /// Cluster Autoscaler is recognized by a Deployment's name, labels or image, and Karpenter by its
 /// CRDs. An autoscaler that the provider runs outside the cluster cannot be detected.
-pub fn detect_autoscaler(snapshot: &Snapshot) -> Option<String> {
+pub(crate) fn detect_autoscaler(snapshot: &Snapshot) -> Option<String> {
     let scaler = snapshot.deployments.loaded().iter().find(|deployment| is_autoscaler(deployment));
     if let Some(scaler) = scaler {
         return Some(format!("Deployment {}/{}", scaler.metadata.namespace, scaler.metadata.name));

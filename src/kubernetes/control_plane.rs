@@ -87,7 +87,7 @@ impl<'a> ControlPlane<'a> {
     }
 
     /// Returns the number of healthy voting members.
-    pub fn healthy_voters(&self) -> usize {
+    pub(crate) fn healthy_voters(&self) -> usize {
         self.voters.iter().filter(|voter| voter.healthy).count()
     }
 
@@ -97,12 +97,12 @@ impl<'a> ControlPlane<'a> {
     }
 
     /// Returns the voting member on a node.
-    pub fn voter_on(&self, node: &str) -> Option<&EtcdVoter<'a>> {
+    pub(crate) fn voter_on(&self, node: &str) -> Option<&EtcdVoter<'a>> {
         self.voters.iter().find(|voter| voter.node.metadata.name == node)
     }
 
     /// Returns the API server on a node.
-    pub fn server_on(&self, node: &str) -> Option<&ApiServer<'a>> {
+    pub(crate) fn server_on(&self, node: &str) -> Option<&ApiServer<'a>> {
         self.servers
             .iter()
             .find(|server| server.node.is_some_and(|host| host.metadata.name == node))
@@ -137,7 +137,7 @@ fn has_role_label(node: &Node) -> bool {
 
 /// Returns whether a node appears to run a control plane component. This is the fallback when there
 /// is too little data for [`ControlPlane::find`].
-pub fn looks_like_control_plane(snapshot: &Snapshot, node: &str) -> bool {
+pub(crate) fn looks_like_control_plane(snapshot: &Snapshot, node: &str) -> bool {
     let is_control_plane_pod =
         |pod: &Pod| ["etcd", "kube-apiserver"].iter().any(|component| is_component(pod, component));
     snapshot.nodes.find("", node).is_some_and(has_role_label)
@@ -145,7 +145,7 @@ pub fn looks_like_control_plane(snapshot: &Snapshot, node: &str) -> bool {
 }
 
 /// Returns the node with the given address or name.
-pub fn node_by_address<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
+pub(crate) fn node_by_address<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Node> {
     let matches_host = |node: &&Node| {
         let mut addresses = node.status.addresses.iter();
         node.metadata.name == host || addresses.any(|address| address.address == host)
@@ -154,7 +154,7 @@ pub fn node_by_address<'a>(snapshot: &'a Snapshot, host: &str) -> Option<&'a Nod
 }
 
 /// Extracts the host from a URL or from `host:port`.
-pub fn extract_host(address: &str) -> &str {
+pub(crate) fn extract_host(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let rest = rest.split('/').next().unwrap_or_default();
     if let Some(inside) = rest.strip_prefix('[') {
@@ -167,7 +167,7 @@ pub fn extract_host(address: &str) -> &str {
 }
 
 /// Returns whether the host is `localhost` or a loopback address.
-pub fn is_loopback(host: &str) -> bool {
+pub(crate) fn is_loopback(host: &str) -> bool {
     host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
@@ -334,7 +334,7 @@ fn has_embedded_etcd(node: &Node) -> bool {
 }
 
 /// Returns whether any node runs k0s, which adds `+k0s` to the kubelet version.
-pub fn is_k0s(snapshot: &Snapshot) -> bool {
+pub(crate) fn is_k0s(snapshot: &Snapshot) -> bool {
     let mut nodes = snapshot.nodes.loaded().iter();
     nodes.any(|node| node.status.node_info.kubelet_version.contains("+k0s"))
 }

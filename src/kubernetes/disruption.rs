@@ -22,7 +22,7 @@ pub struct BudgetPod<'a> {
 
 /// The status that the disruption controller writes to a PDB.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BudgetStatus {
+pub(crate) enum BudgetStatus {
     /// The controller computed the status successfully.
     Computed {
         /// `currentHealthy`.
@@ -39,7 +39,7 @@ pub enum BudgetStatus {
 
 impl BudgetStatus {
     /// Returns `disruptionsAllowed`.
-    pub fn disruptions_allowed(&self) -> i64 {
+    pub(crate) fn disruptions_allowed(&self) -> i64 {
         // Upstream allows no disruption when no pods are expected.
         match self {
             Self::Computed { healthy, desired, expected } if *expected > 0 => {
@@ -63,7 +63,7 @@ enum ScaleLookup {
 ///
 /// # Errors
 /// Fails if the result depends on the scale of a controller that was not read.
-pub fn compute_status(
+pub(crate) fn compute_status(
     snapshot: &Snapshot,
     budget: &PodDisruptionBudget,
     pods: &[BudgetPod<'_>],
@@ -99,7 +99,7 @@ pub fn compute_status(
 
 /// Returns `status.expectedPods` if the status is up to date. The disruption controller can read
 /// the scale of every controller, so this substitutes for scales missing from the snapshot.
-pub fn reported_expected_pods(budget: &PodDisruptionBudget) -> Option<i64> {
+pub(crate) fn reported_expected_pods(budget: &PodDisruptionBudget) -> Option<i64> {
     let status = &budget.status;
     let failed = status.conditions.iter().any(|condition| *condition.reason == "SyncFailed");
     let current = status.observed_generation >= budget.metadata.generation
@@ -218,7 +218,7 @@ fn controller_scale(
 
 /// Resolves an integer, or a percentage of `total` rounded up
 /// (`k8s.io/apimachinery/pkg/util/intstr`).
-pub fn resolve_int_or_percent(value: &IntOrPercent, total: i64) -> Option<i64> {
+pub(crate) fn resolve_int_or_percent(value: &IntOrPercent, total: i64) -> Option<i64> {
     match value {
         IntOrPercent::Int(number) => Some(*number),
         IntOrPercent::Text(text) => {

@@ -18,7 +18,7 @@ pub use drainer_rule::{DrainerRule, WaitReason, tolerates_karpenter_taint};
 
 /// Number of evictions or deletions that kubectl sends at once. The rest are throttled to five per
 /// second (`k8s.io/client-go/rest/config.go`, DefaultBurst and DefaultQPS).
-pub const REQUEST_BURST: usize = 10;
+pub(crate) const REQUEST_BURST: usize = 10;
 
 /// The `kubectl drain` flags that affect the outcome.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,17 +47,17 @@ pub struct DrainFlags {
 
 impl DrainFlags {
     /// Returns whether the drainer does not evict the pod, but deletes the machine under it.
-    pub fn ends_with_machine(&self, pod: &Pod) -> bool {
+    pub(crate) fn ends_with_machine(&self, pod: &Pod) -> bool {
         self.drainer_rule.is_some_and(|rule| rule.ends_with_machine(pod))
     }
 
     /// Returns whether the drainer deletes the node without waiting for its pods to terminate.
-    pub fn abandons_pods(&self, node: &Node) -> bool {
+    pub(crate) fn abandons_pods(&self, node: &Node) -> bool {
         self.drainer_rule.is_some_and(|rule| rule.abandons_pods(node))
     }
 
     /// Returns the pod's effective grace period: `--grace-period` if set, otherwise its own.
-    pub fn effective_grace_period(&self, pod: &Pod) -> Duration {
+    pub(crate) fn effective_grace_period(&self, pod: &Pod) -> Duration {
         let own = pod.spec.termination_grace_period_seconds.unwrap_or(30);
         let seconds = if self.grace_period < 0 { own } else { self.grace_period };
         Duration::from_secs(u64::try_from(seconds).unwrap_or(0))
@@ -126,7 +126,7 @@ impl DrainRefusal {
     }
 
     /// Returns the singular and plural verb phrases that describe such pods.
-    pub const fn verb_phrases(self) -> (&'static str, &'static str) {
+    pub(crate) const fn verb_phrases(self) -> (&'static str, &'static str) {
         match self {
             Self::DaemonSet => ("belongs to a DaemonSet", "belong to a DaemonSet"),
             Self::OrphanedDaemonSet => {
@@ -138,7 +138,7 @@ impl DrainRefusal {
     }
 
     /// Returns the flag that overrides the refusal.
-    pub const fn override_flag(self) -> &'static str {
+    pub(crate) const fn override_flag(self) -> &'static str {
         match self {
             Self::DaemonSet => "--ignore-daemonsets",
             Self::OrphanedDaemonSet | Self::Unmanaged => "--force",
@@ -161,7 +161,7 @@ pub enum FilterResult {
 }
 
 /// Applies kubectl's filters to a pod on the drained node. `now` is the snapshot time.
-pub fn filter_pod(
+pub(crate) fn filter_pod(
     snapshot: &Snapshot,
     pod: &Pod,
     flags: &DrainFlags,
@@ -214,7 +214,11 @@ pub fn filter_pod(
 
 /// Returns whether `--skip-wait-for-delete-timeout` might skip the pod, but the snapshot has no
 /// timestamp to decide it.
-pub fn skip_needs_snapshot_time(pod: &Pod, flags: &DrainFlags, now: Option<Timestamp>) -> bool {
+pub(crate) fn skip_needs_snapshot_time(
+    pod: &Pod,
+    flags: &DrainFlags,
+    now: Option<Timestamp>,
+) -> bool {
     flags.skip_wait_for_delete_timeout > 0
         && now.is_none()
         && pod.metadata.deletion_timestamp.get().is_some()

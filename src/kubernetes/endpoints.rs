@@ -8,13 +8,13 @@ use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 
 /// The destination of traffic to a Service port.
 #[derive(Clone, Debug)]
-pub enum Route<'a> {
+pub(crate) enum Route<'a> {
     /// Pods that the Service selects.
     Pods(PodRoute<'a>),
     /// The ready endpoints of a Service without a selector, deduplicated.
     Slices(Vec<&'a Endpoint>),
     /// An external DNS name.
-    External(&'a str),
+    External,
     /// Calls fail regardless of which pods are ready. Holds the reason.
     Broken(String),
     /// The snapshot lacks the data to resolve the Service.
@@ -23,14 +23,14 @@ pub enum Route<'a> {
 
 /// A port of a Service with a selector.
 #[derive(Clone, Copy, Debug)]
-pub struct PodRoute<'a> {
+pub(crate) struct PodRoute<'a> {
     service: &'a Service,
     port: &'a ServicePort,
 }
 
 impl<'a> PodRoute<'a> {
     /// Returns a route for each port of the Service, or none if it has no selector.
-    pub fn for_service(service: &'a Service) -> impl Iterator<Item = Self> {
+    pub(crate) fn for_service(service: &'a Service) -> impl Iterator<Item = Self> {
         service
             .spec
             .ports
@@ -39,18 +39,18 @@ impl<'a> PodRoute<'a> {
             .map(move |port| Self { service, port })
     }
 
-    pub fn service(&self) -> &'a Service {
+    pub(crate) fn service(&self) -> &'a Service {
         self.service
     }
 
-    pub fn port(&self) -> &'a ServicePort {
+    pub(crate) fn port(&self) -> &'a ServicePort {
         self.port
     }
 
     /// Returns whether such a pod is a backend: the selector matches, and a named target port
     /// exists on a container or sidecar with the same protocol (`k8s.io/endpointslice/utils.go`,
     /// FindPort).
-    pub fn selects(&self, namespace: &str, labels: &StringMap, spec: &PodSpec) -> bool {
+    pub(crate) fn selects(&self, namespace: &str, labels: &StringMap, spec: &PodSpec) -> bool {
         let meta = &self.service.metadata;
         namespace == meta.namespace
             && selects_pods(self.service)
@@ -80,7 +80,7 @@ impl<'a> PodRoute<'a> {
     /// (`k8s.io/endpointslice/utils.go`, podToEndpoint; `util/controller_utils.go`,
     /// ShouldPodBeInEndpoints). A terminating pod never counts, even if it is still published,
     /// because it is about to stop.
-    pub fn is_serving(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_serving(&self, pod: &Pod) -> bool {
         pod.node().is_some()
             && !pod.is_finished()
             && !pod.metadata.is_terminating()
@@ -91,7 +91,7 @@ impl<'a> PodRoute<'a> {
     }
 
     /// Returns whether the Service sets `publishNotReadyAddresses`.
-    pub fn publishes_not_ready(&self) -> bool {
+    pub(crate) fn publishes_not_ready(&self) -> bool {
         self.service.spec.publish_not_ready_addresses
     }
 }
@@ -113,7 +113,7 @@ fn protocol_or_default(text: &str) -> &str {
 /// ResolveEndpoint). A headless Service works only with the flag. An `ExternalName` works only
 /// without it, and is called on the requested port. Only the API server's pods reveal whether the
 /// flag is set. For all other Services, a call to an undeclared port always fails.
-pub fn resolve_route<'a>(
+pub(crate) fn resolve_route<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
     name: &str,
@@ -130,7 +130,7 @@ pub fn resolve_route<'a>(
                 "Service {namespace}/{name} is an ExternalName, which an API server with \
                     {AGGREGATOR_ROUTING_FLAG} cannot call"
             )),
-            Some(false) => Route::External(&service.spec.external_name),
+            Some(false) => Route::External,
             None => unknown_route(
                 namespace,
                 format!(
@@ -245,7 +245,7 @@ fn route_from_slices<'a>(
 }
 
 /// Returns whether a manually managed endpoint is this pod, by `targetRef` or else by pod IP.
-pub fn endpoint_is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
+pub(crate) fn endpoint_is_pod(endpoint: &Endpoint, namespace: &str, pod: &Pod) -> bool {
     match &endpoint.target_ref {
         Some(target) => {
             let target_namespace =
@@ -441,7 +441,7 @@ status: {status}"
 
     fn describe_route(yaml: &str, name: &str) -> String {
         match resolve_route(&snapshot(yaml), "gpustack-system", name, None) {
-            Route::External(name) => format!("external {name}"),
+            Route::External => "external".to_owned(),
             Route::Pods(_) => "pods".to_owned(),
             Route::Broken(why) => why,
             Route::Unknown(missing) => format!("? {missing}"),
@@ -461,7 +461,7 @@ status: {status}"
         assert!(describe_route(&default, "headless").contains("is headless"));
         assert_eq!(describe_route(&routing, "headless"), "pods");
         assert!(describe_route(SERVICES, "elsewhere").starts_with("? "));
-        assert_eq!(describe_route(&default, "elsewhere"), "external example.com");
+        assert_eq!(describe_route(&default, "elsewhere"), "external");
         assert!(describe_route(&routing, "elsewhere").contains("is an ExternalName"));
         assert_eq!(
             describe_route(

@@ -6,7 +6,7 @@ use crate::cluster::objects::{Pod, PodDisruptionBudget};
 use crate::kubernetes::selectors;
 
 /// Size of `status.disruptedPods` above which the API returns 403 (`MaxDisruptedPodSize`).
-pub const MAX_DISRUPTED_PODS: usize = 2000;
+pub(crate) const MAX_DISRUPTED_PODS: usize = 2000;
 
 /// The fields of a PDB's status that the eviction API reads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -25,7 +25,7 @@ pub struct Allowance {
 
 /// The response to an eviction request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EvictionResponse {
+pub(crate) enum EvictionResponse {
     /// Accepted without changing `disruptionsAllowed`.
     Accepted,
     /// Accepted, and `disruptionsAllowed` is decremented.
@@ -39,13 +39,13 @@ pub enum EvictionResponse {
 }
 
 /// Returns whether the API evicts the pod without checking PDBs (`canIgnorePDB`).
-pub fn ignores_budgets(pod: &Pod) -> bool {
+pub(crate) fn ignores_budgets(pod: &Pod) -> bool {
     pod.is_finished() || pod.status.phase == "Pending" || pod.metadata.is_terminating()
 }
 
 /// Returns whether a PDB selects the pod. An empty selector matches every pod in the namespace, and
 /// a missing selector matches none.
-pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
+pub(crate) fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
     budget.metadata.namespace == pod.metadata.namespace
         && budget
             .spec
@@ -56,7 +56,10 @@ pub fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
 
 /// Returns the response for a pod that is subject to PDBs, given those that select it and their
 /// current status.
-pub fn respond(ready: bool, budgets: &[(&PodDisruptionBudget, Allowance)]) -> EvictionResponse {
+pub(crate) fn respond(
+    ready: bool,
+    budgets: &[(&PodDisruptionBudget, Allowance)],
+) -> EvictionResponse {
     let (budget, status) = match budgets {
         [] => return EvictionResponse::Accepted,
         [only] => only,

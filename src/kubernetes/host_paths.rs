@@ -27,7 +27,7 @@ const SYSTEM_DIRECTORIES: [&str; 17] = [
 ];
 
 /// Returns the host directory in which a pod without PVCs appears to store its data.
-pub fn data_directory(spec: &PodSpec) -> Option<&str> {
+pub(crate) fn data_directory(spec: &PodSpec) -> Option<&str> {
     let volumes = &spec.volumes;
     if volumes.iter().any(|volume| volume.persistent_volume_claim.is_some()) {
         return None;

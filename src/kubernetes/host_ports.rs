@@ -24,7 +24,7 @@ pub struct BoundPort {
 /// Returns every port that pods with this spec bind on their node. Each is listed once, with its
 /// most reliable source: a declaration, then an argument, then a probe. Without `hostNetwork`, only
 /// declared host ports count.
-pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
+pub(crate) fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
     let mut bound: Vec<BoundPort> = Vec::new();
     for port in declared_ports(spec) {
         let binding = BoundPort {
@@ -82,14 +82,9 @@ pub fn bound_ports(spec: &PodSpec) -> Vec<BoundPort> {
     bound
 }
 
-/// Returns the ports from [`bound_ports`] that the scheduler cannot see.
-pub fn undeclared_ports(spec: &PodSpec) -> Vec<BoundPort> {
-    bound_ports(spec).into_iter().filter(|port| !port.declared).collect()
-}
-
 /// Returns whether two bindings conflict: they have the same port and protocol, and either the same
 /// address or a wildcard.
-pub fn ports_conflict(a: &BoundPort, b: &BoundPort) -> bool {
+pub(crate) fn ports_conflict(a: &BoundPort, b: &BoundPort) -> bool {
     a.port == b.port
         && a.protocol == b.protocol
         && (a.address == b.address || a.address.is_empty() || b.address.is_empty())
@@ -219,6 +214,10 @@ mod tests {
             .iter()
             .map(|port| format!("{}:{}/{} {}", port.address, port.port, port.protocol, port.source))
             .collect()
+    }
+
+    fn undeclared_ports(spec: &PodSpec) -> Vec<BoundPort> {
+        bound_ports(spec).into_iter().filter(|port| !port.declared).collect()
     }
 
     #[test]

@@ -10,7 +10,7 @@ use crate::kubernetes::selectors::matches;
 /// Index from labels to positions in a list of objects. Objects with identical labels share one
 /// entry, so a selector is evaluated once per distinct label set.
 #[derive(Clone, Debug, Default)]
-pub struct LabelIndex {
+pub(super) struct LabelIndex {
     /// Distinct label sets, each with the positions of the objects that have it.
     label_sets: Vec<(StringMap, Vec<usize>)>,
     /// For each label, the indexes of the label sets that contain it.
@@ -19,7 +19,7 @@ pub struct LabelIndex {
 
 impl LabelIndex {
     /// Builds the index from the labels of each object.
-    pub fn new<'l>(object_labels: impl Iterator<Item = &'l StringMap>) -> Self {
+    pub(super) fn new<'l>(object_labels: impl Iterator<Item = &'l StringMap>) -> Self {
         let mut index = Self::default();
         let mut label_sets: HashMap<&StringMap, usize> = HashMap::default();
         for (position, labels) in object_labels.enumerate() {
@@ -38,7 +38,7 @@ impl LabelIndex {
     }
 
     /// Returns the sorted positions of the objects that match the selector.
-    pub fn matching(&self, selector: &LabelSelector) -> Vec<usize> {
+    pub(super) fn matching(&self, selector: &LabelSelector) -> Vec<usize> {
         let sets_with_label = |(key, value): (&Shared<String>, &CompactString)| {
             let label_sets = self.sets_with_label.get(&(key.clone(), value.clone()));
             label_sets.map(Vec::as_slice).unwrap_or_default()

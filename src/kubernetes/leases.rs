@@ -67,7 +67,7 @@ impl<'a> Holder<'a> {
 ///
 /// `is_candidate` selects the pods that take part in the election. It is only used to find the pod
 /// when the identity names a node.
-pub fn resolve_holder<'a>(
+pub(crate) fn resolve_holder<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
     format: HolderFormat,
@@ -105,7 +105,7 @@ pub fn resolve_holder<'a>(
 
 /// Like [`resolve_holder`] for an identity of unknown format, but falls back to the pods of other
 /// namespaces. cert-manager, for example, keeps its Leases in `kube-system`.
-pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
+pub(crate) fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Holder<'a> {
     let holder = resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false);
     // A namesake elsewhere must not hide that the holder in the Lease's own namespace is gone.
     if !matches!(holder, Holder::Unmatched(_)) || former_holder(snapshot, lease).is_some() {
@@ -124,7 +124,7 @@ pub fn holder_in_any_namespace<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Hol
 
 /// Returns whether the Lease only shows that its node or API server is alive, and elects nothing
 /// (`pkg/controlplane/apiserver/server.go`, IdentityLeaseComponentLabelKey).
-pub fn is_heartbeat(lease: &Lease) -> bool {
+pub(crate) fn is_heartbeat(lease: &Lease) -> bool {
     let labels = &lease.metadata.labels;
     lease.metadata.namespace == "kube-node-lease"
         || labels.contains_key("apiserver.kubernetes.io/identity")
@@ -133,7 +133,7 @@ pub fn is_heartbeat(lease: &Lease) -> bool {
 }
 
 /// Returns the workload whose pod held the Lease, if that pod is gone but the workload still runs.
-pub fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> {
+pub(crate) fn former_holder(snapshot: &Snapshot, lease: &Lease) -> Option<WorkloadKey> {
     let namespace = lease.metadata.namespace.as_str();
     if !matches!(
         resolve_holder(snapshot, lease, HolderFormat::Unknown, &|_| false),
@@ -295,7 +295,7 @@ impl HolderIndex {
 
     /// Returns the Leases that one of the pods may hold. For any other Lease, [`resolve_holder`]
     /// returns neither one of these pods nor one of their nodes.
-    pub fn possibly_held_by<'a>(
+    pub(crate) fn possibly_held_by<'a>(
         &self,
         snapshot: &Snapshot,
         pods: impl Iterator<Item = &'a Pod>,
@@ -356,7 +356,7 @@ fn match_any_format<'a>(
 
 /// Returns the election candidates on a node. If the node's pods were not all read, only the
 /// Lease's namespace is searched. If that was not read either, the result is empty.
-pub fn candidates_on_node<'a>(
+pub(crate) fn candidates_on_node<'a>(
     snapshot: &'a Snapshot,
     lease: &Lease,
     node: &'a str,
@@ -387,14 +387,14 @@ fn only_candidate<'a>(
 }
 
 /// Returns whether the Lease has expired, or `None` if the snapshot time or `renewTime` is missing.
-pub fn is_expired(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
+pub(crate) fn is_expired(snapshot: &Snapshot, lease: &Lease) -> Option<bool> {
     let age = age_seconds(snapshot, lease)?;
     Some(age > lease.spec.lease_duration_seconds)
 }
 
 /// Returns the seconds since the last renewal by the API server's clock, or `None` if the snapshot
 /// time or `renewTime` is missing.
-pub fn age_seconds(snapshot: &Snapshot, lease: &Lease) -> Option<i64> {
+pub(crate) fn age_seconds(snapshot: &Snapshot, lease: &Lease) -> Option<i64> {
     Some(snapshot.observed_at?.duration_since(lease.spec.renew_time.get()?).as_secs())
 }
 

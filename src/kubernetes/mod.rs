@@ -17,30 +17,30 @@
 //! Nothing here does I/O. Rules cite the upstream source that they follow, and report data that is
 //! missing from the snapshot as `NotRead` instead of guessing.
 
-pub mod admission;
-pub mod api_extensions;
-pub mod autoscaling;
-pub mod control_plane;
-pub mod disruption;
+pub(crate) mod admission;
+pub(crate) mod api_extensions;
+pub(crate) mod autoscaling;
+pub(crate) mod control_plane;
+pub(crate) mod disruption;
 pub mod drain;
-pub mod endpoints;
-pub mod eviction;
-pub mod host_paths;
-pub mod host_ports;
+pub(crate) mod endpoints;
+pub(crate) mod eviction;
+pub(crate) mod host_paths;
+pub(crate) mod host_ports;
 mod label_index;
 pub mod leases;
-pub mod node_lifecycle;
-pub mod pdb_analysis;
-pub mod pod_admission;
-pub mod preemption;
+pub(crate) mod node_lifecycle;
+pub(crate) mod pdb_analysis;
+pub(crate) mod pod_admission;
+pub(crate) mod preemption;
 pub mod quantity;
-pub mod readiness;
-pub mod runnability;
+pub(crate) mod readiness;
+pub(crate) mod runnability;
 pub mod scheduling;
 pub mod selectors;
-pub mod startup;
-pub mod surge;
+pub(crate) mod startup;
+pub(crate) mod surge;
 #[cfg(test)]
-pub mod testing;
-pub mod versions;
-pub mod workloads;
+pub(crate) mod testing;
+pub(crate) mod versions;
+pub(crate) mod workloads;

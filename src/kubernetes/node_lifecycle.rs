@@ -16,19 +16,19 @@ use super::scheduling::Placement;
 use super::versions::LONGER_NODE_GRACE_PERIOD;
 
 /// Seconds between two renewals of a node's Lease (`pkg/kubelet/kubelet.go`).
-pub const HEARTBEAT_SECONDS: u32 = 10;
+pub(crate) const HEARTBEAT_SECONDS: u32 = 10;
 
 /// Seconds after which a volume that no pod wants is detached from an unhealthy node
 /// (`pkg/controller/volume/attachdetach`, DefaultTimerConfig).
-pub const FORCE_DETACH_SECONDS: u32 = 360;
+pub(crate) const FORCE_DETACH_SECONDS: u32 = 360;
 
 /// The taints of a node whose kubelet is unreachable: `NoSchedule`, then `NoExecute`.
-pub static UNREACHABLE_TAINTS: LazyLock<[Taint; 2]> = LazyLock::new(|| {
+pub(crate) static UNREACHABLE_TAINTS: LazyLock<[Taint; 2]> = LazyLock::new(|| {
     ["NoSchedule", "NoExecute"].map(|effect| taint("node.kubernetes.io/unreachable", "", effect))
 });
 
 /// The taint by which an administrator declares that a machine is off.
-pub static OUT_OF_SERVICE: LazyLock<Taint> =
+pub(crate) static OUT_OF_SERVICE: LazyLock<Taint> =
     LazyLock::new(|| taint("node.kubernetes.io/out-of-service", "nodeshutdown", "NoExecute"));
 
 /// Nodes with this label do not count for the state of their zone.
@@ -41,7 +41,7 @@ fn taint(key: &str, value: &str, effect: &str) -> Taint {
 
 /// The state of a node in the simulation of a failure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum NodeHealth {
+pub(crate) enum NodeHealth {
     /// The node is as the snapshot shows it.
     #[default]
     Unchanged,
@@ -54,7 +54,7 @@ pub enum NodeHealth {
 
 impl NodeHealth {
     /// Returns the taints that a node has in this state, in addition to its own.
-    pub fn taints(self) -> impl Iterator<Item = &'static Taint> {
+    pub(crate) fn taints(self) -> impl Iterator<Item = &'static Taint> {
         let unreachable = (self >= Self::Unreachable).then(|| UNREACHABLE_TAINTS.iter());
         let out_of_service = (self >= Self::OutOfService).then(|| &*OUT_OF_SERVICE);
         unreachable.into_iter().flatten().chain(out_of_service)
@@ -109,7 +109,7 @@ impl Timers {
     /// Returns for how many seconds a pod stays on an unreachable node that has the `NoExecute`
     /// taint, or `None` if it is never deleted
     /// (`pkg/controller/tainteviction/taint_eviction.go`, processPodOnNode).
-    pub fn toleration_seconds(&self, placement: &Placement<'_>, pod: &Pod) -> Option<u32> {
+    pub(crate) fn toleration_seconds(&self, placement: &Placement<'_>, pod: &Pod) -> Option<u32> {
         match placement.first_matching_toleration(&pod.spec.tolerations, &UNREACHABLE_TAINTS[1]) {
             Some(toleration) => toleration
                 .toleration_seconds
@@ -121,7 +121,10 @@ impl Timers {
 }
 
 /// Returns the static pods of a control plane component, by the label of kubeadm and RKE2.
-pub fn static_pods<'a>(snapshot: &'a Snapshot, component: &str) -> impl Iterator<Item = &'a Pod> {
+pub(crate) fn static_pods<'a>(
+    snapshot: &'a Snapshot,
+    component: &str,
+) -> impl Iterator<Item = &'a Pod> {
     let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
     pods.filter(move |pod| {
         pod.metadata.labels.get_str("component") == Some(component) && pod.is_mirror()
@@ -162,8 +165,9 @@ fn parse_seconds(text: &str) -> Option<u32> {
 pub enum TaintTiming {
     /// One node after the other, in an unknown order. The last one waits this many seconds.
     Within(u32),
-    /// The zone is partly down, so tainting stops. One node may get its taint before that.
-    Paused,
+    /// The zone is partly down, so tainting stops. The nodes are not all noticed at once, so up to
+    /// `early` of them get their taint before that.
+    Paused { early: usize },
     /// Every zone is down, or the eviction rate is zero.
     Never,
 }
@@ -182,7 +186,7 @@ pub struct FailedZone<'a> {
 }
 
 /// Returns a node's region and zone (`k8s.io/component-helpers/node/topology`, GetZoneKey).
-pub fn zone_key(node: &Node) -> (&str, &str) {
+pub(crate) fn zone_key(node: &Node) -> (&str, &str) {
     let labels = &node.metadata.labels;
     let label = |old, new| labels.get_str(old).or_else(|| labels.get_str(new)).unwrap_or_default();
     (
@@ -192,7 +196,7 @@ pub fn zone_key(node: &Node) -> (&str, &str) {
 }
 
 /// Returns each zone that has a failed node, and how the node controller treats it.
-pub fn failed_zones<'a>(
+pub(crate) fn failed_zones<'a>(
     snapshot: &'a Snapshot,
     failed: &[&'a Node],
     timers: &Timers,
@@ -238,7 +242,9 @@ fn taint_timing(zone: &FailedZone<'_>, timers: &Timers) -> TaintTiming {
         // The cast saturates, and the value is never negative.
         TaintTiming::Within((number(zone.failed.len().saturating_sub(1)) / rate).ceil() as u32)
     } else if partly_down && timers.eviction_rate > 0.0 {
-        TaintTiming::Paused
+        let spread = f64::from(HEARTBEAT_SECONDS.saturating_add(timers.monitor_period));
+        let early = ((spread * timers.eviction_rate) as usize).saturating_add(1);
+        TaintTiming::Paused { early: early.min(zone.failed.len().saturating_sub(1)).max(1) }
     } else {
         TaintTiming::Never
     }

@@ -20,7 +20,7 @@ use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
 
 /// A workload covered by a PDB.
 #[derive(Clone, Debug)]
-pub struct CoveredWorkload<'a> {
+pub(crate) struct CoveredWorkload<'a> {
     /// The workload; `None` stands for pods without a controller.
     pub key: Option<WorkloadKey>,
     /// Number of pods that the PDB selects once all replicas exist. A PDB that selects on a label
@@ -50,11 +50,11 @@ impl CoveredWorkload<'_> {
 
 /// Whether a PDB can ever allow an eviction.
 #[derive(Clone, Debug)]
-pub enum BestCase {
+pub(crate) enum BestCase {
     /// The PDB allows this many evictions when all replicas are Ready.
     Allows(i64),
     /// The PDB allows evictions only while an HPA runs more than `minReplicas`.
-    AboveMinReplicas(i64),
+    AboveMinReplicas,
     /// The PDB allows no eviction even when all replicas are Ready.
     Never,
     /// The PDB selects no pod and no workload that has replicas.
@@ -67,7 +67,7 @@ pub enum BestCase {
 
 /// The analysis of one PDB.
 #[derive(Clone, Debug)]
-pub struct PdbAnalysis<'a> {
+pub(crate) struct PdbAnalysis<'a> {
     pub budget: &'a PodDisruptionBudget,
     /// Covered workloads sorted by name, followed by pods without a controller.
     pub covered: Vec<CoveredWorkload<'a>>,
@@ -85,14 +85,14 @@ pub struct PdbAnalysis<'a> {
 
 impl<'a> PdbAnalysis<'a> {
     /// Returns the pods that the PDB selects.
-    pub fn pods(&self) -> impl Iterator<Item = &'a Pod> {
+    pub(crate) fn pods(&self) -> impl Iterator<Item = &'a Pod> {
         self.covered.iter().flat_map(|workload| workload.pods.iter().copied())
     }
 
     /// Returns whether the PDB can ever allow an eviction, or `None` if data is missing.
-    pub fn can_ever_allow(&self) -> Option<bool> {
+    pub(crate) fn can_ever_allow(&self) -> Option<bool> {
         match self.best_case {
-            BestCase::Allows(_) | BestCase::AboveMinReplicas(_) => Some(true),
+            BestCase::Allows(_) | BestCase::AboveMinReplicas => Some(true),
             BestCase::Never | BestCase::SelectsNothing | BestCase::Uncomputable(_) => Some(false),
             BestCase::Unknown(_) => None,
         }
@@ -101,7 +101,7 @@ impl<'a> PdbAnalysis<'a> {
 
 /// Analyzes each PDB against the pods and workloads of its namespace. Also returns the namespaces
 /// that were skipped because their pods were not read.
-pub fn analyze_all<'a>(
+pub(crate) fn analyze_all<'a>(
     snapshot: &'a Snapshot,
     budgets: &[&'a PodDisruptionBudget],
 ) -> (Vec<PdbAnalysis<'a>>, Vec<NotRead>) {
@@ -185,11 +185,10 @@ fn best_case(
             BestCase::SelectsNothing
         }
         0 => BestCase::Never,
-        allowed
-            if status_if_all_ready(budget, covered, &min_replicas)
-                .is_some_and(|worst| worst.disruptions_allowed() == 0) =>
+        _ if status_if_all_ready(budget, covered, &min_replicas)
+            .is_some_and(|worst| worst.disruptions_allowed() == 0) =>
         {
-            BestCase::AboveMinReplicas(allowed)
+            BestCase::AboveMinReplicas
         }
         allowed => BestCase::Allows(allowed),
     };

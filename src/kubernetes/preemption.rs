@@ -13,11 +13,11 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{PodDisruptionBudget, PodSpec};
 
 /// A PDB and the number of disruptions it currently allows.
-pub type PdbAllowance<'a> = (&'a PodDisruptionBudget, i64);
+pub(crate) type PdbAllowance<'a> = (&'a PodDisruptionBudget, i64);
 
 /// A node on which the pod fits after preemption, and the pods that must be preempted.
 #[derive(Clone, Debug)]
-pub struct PreemptionOption<'a> {
+pub(crate) struct PreemptionOption<'a> {
     pub node: NodeId,
     /// Pods to preempt, highest priority first. Never empty.
     pub victims: Vec<Occupant<'a>>,
@@ -28,7 +28,7 @@ pub struct PreemptionOption<'a> {
 }
 
 /// Inputs to preemption other than the placement.
-pub struct PreemptionInputs<'r, 'a> {
+pub(crate) struct PreemptionInputs<'r, 'a> {
     /// Priority of the unschedulable pod.
     pub priority: i64,
     /// PDBs that may cover victims.
@@ -41,21 +41,21 @@ pub struct PreemptionInputs<'r, 'a> {
 
 /// Highest priority that a user-defined PriorityClass can have (`pkg/apis/scheduling/types.go`,
 /// HighestUserDefinablePriority).
-pub const MAX_USER_PRIORITY: i64 = 1_000_000_000;
+pub(crate) const MAX_USER_PRIORITY: i64 = 1_000_000_000;
 
 /// Returns a pod's priority (`k8s.io/component-helpers/scheduling/corev1/helpers.go`, PodPriority).
-pub fn pod_priority(spec: &PodSpec) -> i64 {
+pub(crate) fn pod_priority(spec: &PodSpec) -> i64 {
     spec.priority.unwrap_or(0)
 }
 
 /// Returns whether a pod's policy allows it to preempt others (PodEligibleToPreemptOthers).
-pub fn may_preempt(spec: &PodSpec) -> bool {
+pub(crate) fn may_preempt(spec: &PodSpec) -> bool {
     spec.preemption_policy.as_deref() != Some("Never")
 }
 
 /// Returns the nodes that run lower-priority pods and reject the pod for a reason that preemption
 /// can resolve.
-pub fn preemption_candidates(
+pub(crate) fn preemption_candidates(
     placement: &Placement<'_>,
     decisions: &[Decision],
     priority: i64,
@@ -79,7 +79,7 @@ pub fn preemption_candidates(
 /// Removes all lower-priority pods, then adds each back (reprieves it) if the pod still fits. Pods
 /// with equal priority and age may be reprieved in either order, and `reversed` selects the other
 /// one.
-pub fn select_victims<'a>(
+pub(crate) fn select_victims<'a>(
     placement: &Placement<'a>,
     pod: &IncomingPod<'a>,
     inputs: &PreemptionInputs<'_, 'a>,
@@ -174,7 +174,7 @@ fn partition_by_pdb_violation<'a>(
 /// Returns the candidates that tie for the scheduler's choice (pickOneNodeForPreemption). In order,
 /// it prefers the fewest PDB violations, the lowest maximum victim priority, the lowest sum of
 /// priorities, the fewest victims, and the latest start of the highest-priority victims.
-pub fn best_options(options: Vec<PreemptionOption<'_>>) -> Vec<PreemptionOption<'_>> {
+pub(crate) fn best_options(options: Vec<PreemptionOption<'_>>) -> Vec<PreemptionOption<'_>> {
     let Some(best_rank) = options.iter().map(rank).min() else {
         return Vec::new();
     };

@@ -26,7 +26,7 @@ impl Quantity {
     }
 
     /// Returns the amount in thousandths, rounded up (`MilliValue`).
-    pub fn milli(self) -> i128 {
+    pub(crate) fn milli(self) -> i128 {
         div_away_from_zero(self.0, NANOS_PER_UNIT / 1000)
     }
 
@@ -38,12 +38,12 @@ impl Quantity {
 
     /// Subtracts a quantity, saturating.
     #[must_use]
-    pub fn minus(self, other: Self) -> Self {
+    pub(crate) fn minus(self, other: Self) -> Self {
         self.plus(Self(-other.0))
     }
 
     /// One unit.
-    pub const ONE: Self = Self(NANOS_PER_UNIT);
+    pub(crate) const ONE: Self = Self(NANOS_PER_UNIT);
 }
 
 impl std::fmt::Display for Quantity {

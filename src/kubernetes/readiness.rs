@@ -31,7 +31,7 @@ pub struct NeverReady {
 /// Returns why a new pod cannot become Ready, if the controller that sets one of its readiness
 /// gates is down. Unknown and out-of-cluster controllers are assumed to work, because they made the
 /// existing pods Ready.
-pub fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
+pub(crate) fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Option<NeverReady> {
     spec.readiness_gates.iter().find_map(|gate| {
         let controllers = gate_controllers(snapshot, gate);
         let first = &controllers.first()?.metadata;
@@ -44,7 +44,10 @@ pub fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Option<Never
 }
 
 /// Returns the Deployments that are known to set a gate's condition.
-pub fn gate_controllers<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec<&'a Deployment> {
+pub(crate) fn gate_controllers<'a>(
+    snapshot: &'a Snapshot,
+    gate: &ReadinessGate,
+) -> Vec<&'a Deployment> {
     let mut known = GATE_CONTROLLERS.iter();
     let Some((_, name)) = known.find(|(prefix, _)| gate.condition_type.starts_with(prefix)) else {
         return Vec::new();
@@ -61,7 +64,7 @@ pub fn gate_controllers<'a>(snapshot: &'a Snapshot, gate: &ReadinessGate) -> Vec
 /// `CreateContainerConfigError`, for example because a Secret or ConfigMap is missing. The error
 /// occurs on every node, and the running pods started before it arose
 /// (`pkg/kubelet/kuberuntime/kuberuntime_container.go`, startContainer).
-pub fn container_config_error<'p>(
+pub(crate) fn container_config_error<'p>(
     mut template_pods: impl Iterator<Item = &'p Pod>,
 ) -> Option<NeverReady> {
     const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
@@ -81,7 +84,7 @@ pub fn container_config_error<'p>(
 }
 
 /// Returns whether a Deployment is known to have no Ready pod.
-pub fn is_down(deployment: &Deployment) -> bool {
+pub(crate) fn is_down(deployment: &Deployment) -> bool {
     let status = &deployment.status;
     deployment.spec.replicas == Some(0) || status.replicas > 0 && status.ready_replicas == 0
 }

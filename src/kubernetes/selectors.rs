@@ -51,7 +51,7 @@ fn all_requirements_match(requirements: &[SelectorRequirement], labels: &StringM
 }
 
 /// Returns whether `labels` contains every key and value in `wanted`.
-pub fn contains_labels(wanted: &StringMap, labels: &StringMap) -> bool {
+pub(crate) fn contains_labels(wanted: &StringMap, labels: &StringMap) -> bool {
     wanted.iter().all(|(key, value)| labels.get(key) == Some(value))
 }
 
@@ -83,12 +83,12 @@ pub fn is_empty(selector: &LabelSelector) -> bool {
 
 /// Returns whether a node matches a node selector. Terms are ORed, the requirements of a term are
 /// ANDed, and an empty term matches nothing.
-pub fn matches_node(selector: &NodeSelector, node: &Node) -> bool {
+pub(crate) fn matches_node(selector: &NodeSelector, node: &Node) -> bool {
     matches_node_labels(selector, &node.metadata.name, &node.metadata.labels)
 }
 
 /// Like [`matches_node`], but takes the node's labels and, for `matchFields`, its name.
-pub fn matches_node_labels(selector: &NodeSelector, name: &str, labels: &StringMap) -> bool {
+pub(crate) fn matches_node_labels(selector: &NodeSelector, name: &str, labels: &StringMap) -> bool {
     selector.node_selector_terms.iter().any(|term| matches_term(term, name, labels))
 }
 
@@ -120,7 +120,7 @@ fn matches_term(term: &NodeSelectorTerm, name: &str, labels: &StringMap) -> bool
 
 /// Returns the total weight of the preferred terms that a node matches
 /// (`pkg/scheduler/framework/plugins/nodeaffinity`, Score).
-pub fn preference_score(affinity: &NodeAffinity, node: &Node) -> i64 {
+pub(crate) fn preference_score(affinity: &NodeAffinity, node: &Node) -> i64 {
     let terms = affinity.preferred_during_scheduling_ignored_during_execution.iter();
     terms
         .filter(|term| matches_term(&term.preference, &node.metadata.name, &node.metadata.labels))

@@ -38,7 +38,7 @@ pub struct StartupRange {
 
 /// Estimates the start of a new pod from the pods of the same workload. Returns `None` if none of
 /// them shows how long its first start took.
-pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRange> {
+pub(crate) fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRange> {
     let samples: Vec<u32> = pods.into_iter().filter_map(first_start).collect();
     let (fastest, slowest) = (*samples.iter().min()?, *samples.iter().max()?);
     Some(StartupRange {
@@ -49,7 +49,7 @@ pub fn estimate<'a>(pods: impl IntoIterator<Item = &'a Pod>) -> Option<StartupRa
 
 /// Returns the seconds to allow for a pod to terminate. The cluster keeps no record of that, so a
 /// raised grace period is taken as the sign of a slow shutdown.
-pub fn shutdown_seconds(spec: &PodSpec) -> u32 {
+pub(crate) fn shutdown_seconds(spec: &PodSpec) -> u32 {
     match spec.termination_grace_period_seconds.map_or(DEFAULT_GRACE, clamp_seconds) {
         grace if grace > DEFAULT_GRACE => grace,
         grace => grace.min(ASSUMED_EXIT_SECONDS),

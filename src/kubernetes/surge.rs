@@ -4,7 +4,7 @@ use crate::cluster::objects::{Deployment, IntOrPercent};
 
 /// Resolves `maxSurge` and `maxUnavailable` to pod counts (`pkg/controller/deployment/util`,
 /// ResolveFenceposts). Returns `None` for `Recreate` or an invalid percentage.
-pub fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
+pub(crate) fn fenceposts(deployment: &Deployment) -> Option<(i64, i64)> {
     let strategy = &deployment.spec.strategy;
     if !matches!(strategy.kind.as_str(), "" | "RollingUpdate") {
         return None;
@@ -35,12 +35,12 @@ fn resolve_count(value: Option<&IntOrPercent>, total: i64, rounding: i64) -> Opt
 }
 
 /// Resolves a count or a percentage of `total`, rounding up.
-pub fn round_up(value: &IntOrPercent, total: i64) -> Option<i64> {
+pub(crate) fn round_up(value: &IntOrPercent, total: i64) -> Option<i64> {
     resolve_count(Some(value), total, 99)
 }
 
 /// Resolves a count or a percentage of `total`, rounding down.
-pub fn round_down(value: &IntOrPercent, total: i64) -> Option<i64> {
+pub(crate) fn round_down(value: &IntOrPercent, total: i64) -> Option<i64> {
     resolve_count(Some(value), total, 0)
 }
 

@@ -6,14 +6,14 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{Scope, Snapshot};
 
 /// Builds a complete snapshot that contains exactly these objects.
-pub fn snapshot(yaml: &str) -> Snapshot {
+pub(crate) fn snapshot(yaml: &str) -> Snapshot {
     let mut snapshot = snapshot_without(&[], yaml);
     snapshot.complete = true;
     snapshot
 }
 
 /// Builds a snapshot of these objects in which the given kinds were not read.
-pub fn snapshot_without(kinds: &[Kind], yaml: &str) -> Snapshot {
+pub(crate) fn snapshot_without(kinds: &[Kind], yaml: &str) -> Snapshot {
     let mut snapshot = Snapshot::default();
     for value in serde_yaml::Deserializer::from_str(yaml) {
         let value = serde_yaml::Value::deserialize(value).unwrap();

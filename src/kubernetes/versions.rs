@@ -8,68 +8,65 @@ use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{ServerVersion, Snapshot};
 
 /// Newest Kubernetes minor version that the project is tested against.
-pub const NEWEST_TESTED_MINOR: u32 = 38;
+pub(crate) const NEWEST_TESTED_MINOR: u32 = 38;
 
 /// The minor version from which a behavior is enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct EnabledSince(u32);
+pub(crate) struct EnabledSince(u32);
 
 /// A Job can delay replacements until its pods have failed (`podReplacementPolicy`).
-pub const JOB_POD_REPLACEMENT_POLICY: EnabledSince = EnabledSince(29);
+pub(crate) const JOB_POD_REPLACEMENT_POLICY: EnabledSince = EnabledSince(29);
 
 /// The API server serves ValidatingAdmissionPolicies.
-pub const VALIDATING_POLICIES: EnabledSince = EnabledSince(30);
+pub(crate) const VALIDATING_POLICIES: EnabledSince = EnabledSince(30);
 
 /// The node controller waits 50 s for a heartbeat. Earlier versions wait 40 s.
-pub const LONGER_NODE_GRACE_PERIOD: EnabledSince = EnabledSince(32);
+pub(crate) const LONGER_NODE_GRACE_PERIOD: EnabledSince = EnabledSince(32);
 
 /// The API server serves MutatingAdmissionPolicies.
-pub const MUTATING_POLICIES: EnabledSince = EnabledSince(36);
-
-/// Pods that need a kubelet feature fit only nodes that declare it (gate NodeDeclaredFeatures).
-pub const DECLARED_FEATURES: EnabledSince = EnabledSince(36);
+pub(crate) const MUTATING_POLICIES: EnabledSince = EnabledSince(36);
 
 /// Tolerations support numeric comparison (gate TaintTolerationComparisonOperators).
-pub const NUMERIC_TOLERATIONS: EnabledSince = EnabledSince(37);
+pub(crate) const NUMERIC_TOLERATIONS: EnabledSince = EnabledSince(37);
 
 /// A CSI driver can opt in to keeping pods that use it off nodes where it is not installed (gate
 /// VolumeLimitScaling).
-pub const CSI_DRIVER_REQUIRED_ON_NODE: EnabledSince = EnabledSince(37);
+pub(crate) const CSI_DRIVER_REQUIRED_ON_NODE: EnabledSince = EnabledSince(37);
 
 /// A `Parallel` StatefulSet updates unready pods first (gate MaxUnavailableStatefulSet).
-pub const UNREADY_UPDATED_FIRST: EnabledSince = EnabledSince(37);
+pub(crate) const UNREADY_UPDATED_FIRST: EnabledSince = EnabledSince(37);
 
 /// An empty selector in a spread constraint counts every pod in the namespace
 /// (`podtopologyspread/common.go`, countPodsMatchSelector). Earlier versions count none.
-pub const EMPTY_SPREAD_COUNTS: EnabledSince = EnabledSince(38);
+pub(crate) const EMPTY_SPREAD_COUNTS: EnabledSince = EnabledSince(38);
 
 /// When a pod changes, the disruption controller updates every PDB that selects it
 /// (`disruption.go`, getPdbsForPod). Earlier versions update an arbitrary one.
-pub const SYNCS_ALL_MATCHING_PDBS: EnabledSince = EnabledSince(38);
+pub(crate) const SYNCS_ALL_MATCHING_PDBS: EnabledSince = EnabledSince(38);
 
 /// Preemption respects PDBs with an empty selector (`framework/preemption/util.go`).
-pub const PREEMPTION_MATCHES_EMPTY_PDB: EnabledSince = EnabledSince(38);
+pub(crate) const PREEMPTION_MATCHES_EMPTY_PDB: EnabledSince = EnabledSince(38);
 
 impl EnabledSince {
     /// Returns whether the behavior is enabled in the cluster.
-    pub fn is_enabled(self, snapshot: &Snapshot) -> bool {
+    pub(crate) fn is_enabled(self, snapshot: &Snapshot) -> bool {
         KubernetesVersion::from_snapshot(snapshot).enables(self)
     }
 }
 
 /// The Kubernetes minor version assumed for a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct KubernetesVersion(u32);
+pub(crate) struct KubernetesVersion(u32);
 
 impl KubernetesVersion {
     /// Determines the cluster's version, with the fallbacks described in the module comment.
-    pub fn from_snapshot(snapshot: &Snapshot) -> Self {
+    pub(crate) fn from_snapshot(snapshot: &Snapshot) -> Self {
         let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
         Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST_TESTED_MINOR))
     }
 
     /// Returns whether the behavior is enabled in this version.
-    pub fn enables(self, rule: EnabledSince) -> bool {
+    pub(crate) fn enables(self, rule: EnabledSince) -> bool {
         self.0 >= rule.0
     }
 }
@@ -84,7 +81,7 @@ fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
 }
 
 /// Returns the server version if it is newer than any tested version.
-pub fn newer_than_tested(snapshot: &Snapshot) -> Option<&str> {
+pub(crate) fn newer_than_tested(snapshot: &Snapshot) -> Option<&str> {
     let version = snapshot.server_version.as_ref()?;
     version
         .minor()

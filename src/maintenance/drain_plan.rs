@@ -51,7 +51,7 @@ const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
 /// Plans the drains, taking at most `max_nodes` nodes out of service at a time. `step_planner`
 /// limits the search for restarts and extra replicas that avoid a step's outages.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     request: &DrainRequest,
     max_nodes: usize,

@@ -20,18 +20,18 @@ use crate::simulation::baseline::Baseline;
 
 /// Nodes that fail together.
 #[derive(Clone, Debug)]
-pub struct FailureDomain {
+pub(crate) struct FailureDomain {
     zone: Option<String>,
     nodes: Vec<String>,
 }
 
 /// Returns one domain for each node.
-pub fn by_node(nodes: Vec<String>) -> Vec<FailureDomain> {
+pub(crate) fn by_node(nodes: Vec<String>) -> Vec<FailureDomain> {
     nodes.into_iter().map(|node| FailureDomain { zone: None, nodes: vec![node] }).collect()
 }
 
 /// Groups nodes by zone. Nodes without a zone label are left out.
-pub fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
+pub(crate) fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
     let mut zones: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
     for node in nodes.iter().filter_map(|name| snapshot.nodes.find("", name)) {
         zones.entry(zone_key(node)).or_default().push(node.metadata.name.clone());
@@ -47,7 +47,7 @@ pub fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
 }
 
 /// Evaluates the failure of each domain. Each row agrees with `node-failure` for its nodes.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     domains: &[FailureDomain],
     request: &FailureOptions<'_>,

@@ -7,9 +7,9 @@
 //! - `drainer_run` simulates a drainer other than kubectl, such as Karpenter or kured (`--by`).
 //! - `stuck` explains drains that are already in progress (`stuck`).
 
-pub mod drain_plan;
-pub mod drainer_run;
+pub(crate) mod drain_plan;
+pub(crate) mod drainer_run;
 pub mod each;
-pub mod each_failure;
-pub mod stuck;
+pub(crate) mod each_failure;
+pub(crate) mod stuck;
 mod window;

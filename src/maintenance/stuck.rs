@@ -43,7 +43,7 @@ const MAX_SEARCHED_NODES: usize = 5;
 const MAINTENANCE_GRACE_SECONDS: i64 = 3600;
 
 /// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
-pub fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
+pub(crate) fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
     let nodes = snapshot.nodes.loaded().iter();
     let held = nodes.filter(|node| {
         drainers::current_hold(snapshot, node).is_some() || current::has_failed(node)
@@ -53,7 +53,7 @@ pub fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
 
 /// Reports the pods left on each node from `held_nodes`, and why they cannot be evicted. The
 /// `attach_plans` callback adds remediation plans to the result of a stuck drain.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     options: &ViewOptions,
@@ -156,7 +156,7 @@ fn drain_request(
         later_nodes: Vec::new(),
         drained_by: drainer
             .filter(|by| by.refusal_remedy.is_some())
-            .map_or(DrainedBy::KUBECTL, Drainer::to_drained_by),
+            .map_or(DrainedBy::KUBECTL, Drainer::drained_by),
         accept: Vec::new(),
         max_downtime: None,
         kubectl: options.kubectl.clone(),
@@ -167,7 +167,7 @@ fn drain_request(
 
 /// Returns a plan that deletes the pods the drainer is waiting for, provided that nothing else
 /// blocks the drain.
-pub fn delete_awaited_plan(
+pub(crate) fn delete_awaited_plan(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,

@@ -27,7 +27,7 @@ type FindingKeys = BTreeSet<(Code, ObjectRef)>;
 
 /// Gives each finding that affects the verdict a remedy that works in simulation, if one is found
 /// within the budget. `assess` computes the findings of a modified cluster.
-pub fn verify_remedies(
+pub(crate) fn verify_remedies(
     findings: &mut [Finding],
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,

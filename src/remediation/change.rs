@@ -3,11 +3,11 @@
 use crate::kubernetes::workloads::WorkloadKey;
 
 /// Namespace and name of an object.
-pub type NamespacedName = (String, String);
+pub(super) type NamespacedName = (String, String);
 
 /// A change to the cluster or to the drain command.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Change {
+pub(super) enum Change {
     /// Adds a flag to the drain.
     AddFlag(&'static str),
     /// Excludes GPUStack's model pods from the drain.
@@ -42,7 +42,7 @@ pub enum Change {
 
 impl Change {
     /// Returns the workload that gets an extra pod from a scale-up or a restart.
-    pub fn adds_pod_to(&self) -> Option<&WorkloadKey> {
+    pub(super) fn adds_pod_to(&self) -> Option<&WorkloadKey> {
         match self {
             Self::Scale(workload, _) | Self::Restart(workload) => Some(workload),
             _ => None,
@@ -50,7 +50,7 @@ impl Change {
     }
 
     /// Returns the Deployment that this change restarts.
-    pub fn restarted_workload(&self) -> Option<&WorkloadKey> {
+    pub(super) fn restarted_workload(&self) -> Option<&WorkloadKey> {
         match self {
             Self::Restart(workload) => Some(workload),
             _ => None,
@@ -58,7 +58,7 @@ impl Change {
     }
 
     /// Returns how disruptive the change is. Among equally effective plans, the cheapest wins.
-    pub fn cost(&self) -> usize {
+    pub(super) fn cost(&self) -> usize {
         let to_usize = |count: &i64| usize::try_from(*count).unwrap_or(0);
         match self {
             Self::AddFlag(_) | Self::SkipModels | Self::NoTimeout => 1,
@@ -80,7 +80,7 @@ impl Change {
     }
 
     /// Returns the PDB that this change modifies.
-    pub fn budget(&self) -> Option<&NamespacedName> {
+    pub(super) fn budget(&self) -> Option<&NamespacedName> {
         match self {
             Self::EvictUnready(budget)
             | Self::RelaxBudget(budget, _)
@@ -90,7 +90,7 @@ impl Change {
     }
 
     /// Returns whether this change causes pods to be scheduled.
-    pub fn moves_pods(&self) -> bool {
+    pub(super) fn moves_pods(&self) -> bool {
         matches!(
             self,
             Self::Scale(..) | Self::Restart(_) | Self::Uncordon(_) | Self::DropCordonToleration(_)
@@ -98,12 +98,12 @@ impl Change {
     }
 
     /// Returns whether undoing this change updates an object that webhooks commonly intercept.
-    pub fn undo_needs_webhooks(&self) -> bool {
+    pub(super) fn undo_needs_webhooks(&self) -> bool {
         matches!(self, Self::Scale(..) | Self::Suspend(_) | Self::DropCordonToleration(_))
     }
 
     /// Returns whether this change supersedes `other`, so that a plan cannot contain both.
-    pub fn supersedes(&self, other: &Self) -> bool {
+    pub(super) fn supersedes(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::EvictLast(_), Self::EvictLast(_)) => true,
             // A rollout already moves the pods that an extra replica would cover for.
@@ -121,7 +121,7 @@ impl Change {
 }
 
 /// Returns the sorted changes with `more` added, and without those that it supersedes.
-pub fn with_change(changes: &[Change], more: Change) -> Vec<Change> {
+pub(super) fn with_change(changes: &[Change], more: Change) -> Vec<Change> {
     let mut next: Vec<Change> =
         changes.iter().filter(|change| !more.supersedes(change)).cloned().collect();
     next.push(more);
@@ -130,6 +130,6 @@ pub fn with_change(changes: &[Change], more: Change) -> Vec<Change> {
 }
 
 /// Returns the changes with `less` removed.
-pub fn without_change(changes: &[Change], less: &Change) -> Vec<Change> {
+pub(super) fn without_change(changes: &[Change], less: &Change) -> Vec<Change> {
     changes.iter().filter(|change| *change != less).cloned().collect()
 }

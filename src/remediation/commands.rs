@@ -29,7 +29,7 @@ const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
 
 /// The actions before the drain, and those after the work on the nodes.
 #[derive(Debug, Default)]
-pub struct Actions {
+pub(super) struct Actions {
     pub before: Vec<PlanAction>,
     pub after: Vec<PlanAction>,
 }
@@ -47,7 +47,7 @@ struct ActionBuilder<'a> {
 }
 
 /// Builds the actions for a set of changes.
-pub fn build_actions(
+pub(super) fn build_actions(
     request: &DrainRequest,
     snapshot: &Snapshot,
     changes: &[Change],
@@ -105,7 +105,7 @@ pub fn build_actions(
 }
 
 /// Groups workloads that share a namespace and a value, so that one command covers each group.
-pub fn group_by_namespace<'k, T: Ord>(
+pub(super) fn group_by_namespace<'k, T: Ord>(
     workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
 ) -> Vec<(WorkloadTargets, T)> {
     let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();

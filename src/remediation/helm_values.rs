@@ -13,7 +13,7 @@ use super::change::Change;
 const RELEASE_NAME_ANNOTATION: &str = "meta.helm.sh/release-name";
 
 /// Returns the settings that keep the added replicas and the changed tolerations.
-pub fn permanent_settings(
+pub(super) fn permanent_settings(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     changes: &[Change],

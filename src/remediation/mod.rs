@@ -14,7 +14,7 @@
 //! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
 //!   findings recommend.
 
-pub mod advice;
+pub(crate) mod advice;
 mod change;
 mod commands;
 mod helm_values;
@@ -27,7 +27,7 @@ mod replicas;
 mod restart;
 mod search;
 mod split_drain;
-pub mod step;
+pub(crate) mod step;
 mod summary;
 mod tolerations;
 pub mod what_if;
@@ -61,7 +61,7 @@ use search::{Evaluation, Goal, Search};
 const VERIFICATION_SEEDS: usize = 4;
 
 /// Returns what a drain takes down, and for how long.
-pub fn drain_downtime(
+pub(crate) fn drain_downtime(
     document: &DrainPreflight,
     snapshot: &Snapshot,
     request: &DrainRequest,
@@ -71,7 +71,7 @@ pub fn drain_downtime(
 
 /// Adds plans to a drain's result, or the reasons why there are none. Returns the drain request of
 /// the first plan.
-pub fn attach_plans(
+pub(crate) fn attach_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
@@ -81,7 +81,7 @@ pub fn attach_plans(
 }
 
 /// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.
-pub fn attach_plans_for_run(
+pub(crate) fn attach_plans_for_run(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
@@ -317,7 +317,7 @@ const MAX_SEARCHED_CAUSES: usize = 3;
 
 /// Adds remediation plans to the blocked nodes of a `DrainPlan`. Nodes that are blocked for the
 /// same cause share one search.
-pub fn attach_to_drain_plan(
+pub(crate) fn attach_to_drain_plan(
     drain_plan: &mut DrainPlan,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
@@ -458,7 +458,7 @@ fn advised_change(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
 }
 
 /// Withdraws all advice to add a pod, after the search has shown that it does not help.
-pub fn retract_extra_pod_advice(findings: &mut [Finding]) {
+pub(crate) fn retract_extra_pod_advice(findings: &mut [Finding]) {
     for finding in findings.iter_mut().filter(|finding| finding.remedy.extra_pod.is_some()) {
         finding.remedy = Remedy::no_fix("drain when the outage is acceptable")
             .with_alternative(finding.remedy.alternative.take());

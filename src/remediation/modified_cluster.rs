@@ -28,7 +28,7 @@ use super::{replicas, restart, tolerations};
 const PREEMPTS: &str = "another replica would preempt other pods";
 
 /// The inputs from which modified clusters are built.
-pub struct ClusterBuilder<'a> {
+pub(super) struct ClusterBuilder<'a> {
     /// The unmodified cluster.
     pub base: &'a Snapshot,
     /// The unmodified cluster with its cached lookups.
@@ -38,7 +38,7 @@ pub struct ClusterBuilder<'a> {
 }
 
 /// Changes that cannot be applied, each with the reason.
-pub type RejectedChanges = Vec<(Change, String)>;
+pub(super) type RejectedChanges = Vec<(Change, String)>;
 
 /// The pods that changes create and delete at once.
 #[derive(Default)]
@@ -52,7 +52,7 @@ impl ClusterBuilder<'_> {
     ///
     /// # Errors
     /// Returns the changes that cannot be applied, each with the reason.
-    pub fn build<'a>(
+    pub(super) fn build<'a>(
         &self,
         changes: &[Change],
         seed: usize,
@@ -222,7 +222,7 @@ fn why_restart_fails(
 }
 
 /// Returns the nodes that are cordoned together, or none if they are drained one at a time.
-pub fn cordoned_together<'r>(request: &'r DrainRequest, changes: &[Change]) -> &'r [String] {
+pub(super) fn cordoned_together<'r>(request: &'r DrainRequest, changes: &[Change]) -> &'r [String] {
     if request.is_one_by_one() || changes.contains(&Change::OneByOne) {
         &[]
     } else {

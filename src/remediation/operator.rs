@@ -18,7 +18,7 @@ use super::{problem, summary};
 
 /// Returns a plan that runs each operator's step and then drains. The plan is never certain,
 /// because the operator decides whether and when to act.
-pub fn operator_plan(
+pub(super) fn operator_plan(
     document: &DrainPreflight,
     snapshot: &Snapshot,
     installations: &Installations<'_>,

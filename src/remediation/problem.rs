@@ -22,7 +22,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey};
 
 /// A problem that a change may fix.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Problem {
+pub(super) enum Problem {
     /// kubectl refuses to drain without this flag.
     MissingFlag(&'static str),
     /// A pod is not removed from the node.
@@ -45,11 +45,11 @@ pub enum Problem {
 }
 
 /// A workload that goes down, and the duration of its outage.
-pub type Outage = (WorkloadKey, OutageLength);
+pub(super) type Outage = (WorkloadKey, OutageLength);
 
 /// All problems of one drain, with the totals that the search scores.
 #[derive(Debug, Default)]
-pub struct Problems {
+pub(super) struct Problems {
     /// The problems that changes may fix.
     pub list: Vec<Problem>,
     /// What goes down, and for how long.
@@ -65,18 +65,18 @@ pub struct Problems {
 impl Problems {
     /// Returns the number of outages, the sum of their `OutageLength` ranks, and the number of
     /// workloads whose pods may return to the node and stop when it shuts down.
-    pub fn downtime_score(&self) -> (usize, usize, usize) {
+    pub(super) fn downtime_score(&self) -> (usize, usize, usize) {
         let length = self.downtime.iter().map(|down| down.length as usize).sum();
         (self.downtime.len(), length, self.returning.len())
     }
 
     /// Returns whether the drain finishes with no downtime during or after it.
-    pub fn is_solved(&self) -> bool {
+    pub(super) fn is_solved(&self) -> bool {
         self.unfinished == 0 && self.downtime_score() == (0, 0, 0)
     }
 
     /// Returns the workloads that go down.
-    pub fn outages(&self) -> impl Iterator<Item = Outage> {
+    pub(super) fn outages(&self) -> impl Iterator<Item = Outage> {
         self.list.iter().filter_map(|problem| match problem {
             Problem::Down(workload, length) => Some((workload.clone(), *length)),
             _ => None,
@@ -84,7 +84,7 @@ impl Problems {
     }
 
     /// Merges in the problems from the first part of a two-part drain.
-    pub fn merge(&mut self, first: Self) {
+    pub(super) fn merge(&mut self, first: Self) {
         for down in first.downtime {
             if !self.downtime.contains(&down) {
                 self.downtime.push(down);
@@ -102,7 +102,11 @@ impl Problems {
 }
 
 /// Collects the problems from the result of a drain of `snapshot`.
-pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRequest) -> Problems {
+pub(super) fn collect(
+    document: &DrainPreflight,
+    snapshot: &Snapshot,
+    request: &DrainRequest,
+) -> Problems {
     let mut problems = Problems::default();
     let mut blocked_pods = 0;
     let mut terminating = Vec::new();
@@ -190,7 +194,7 @@ pub fn collect(document: &DrainPreflight, snapshot: &Snapshot, request: &DrainRe
 }
 
 /// Returns the workloads whose pods may be rescheduled onto the drained node.
-pub fn returning_workloads(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
+pub(super) fn returning_workloads(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
     document
         .findings
         .iter()
@@ -258,7 +262,7 @@ fn lost_pod_downtime(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime>
 }
 
 /// Builds the downtime entry for a model that GPUStack serves only from the drained node.
-pub fn model_downtime(model: &str, until: String) -> Downtime {
+pub(super) fn model_downtime(model: &str, until: String) -> Downtime {
     let name = format!("model {model}");
     Downtime::new(
         name.clone(),
@@ -299,7 +303,7 @@ fn endpoint_downtime(row: &UnservedRow, by: DrainedBy) -> Option<Downtime> {
 }
 
 /// Returns the workloads whose outage does not count against the verdict.
-pub fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
+pub(super) fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadKey> {
     let counting =
         Vec::from_iter(document.findings.iter().filter(|finding| finding.affects_verdict()));
     let explained = |finding: &&Finding| {

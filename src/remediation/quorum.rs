@@ -13,7 +13,7 @@ use super::change::Change;
 
 /// Returns the downtime of a workload that loses its majority. One with no Ready pod is excluded,
 /// because it already counts as down.
-pub fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Downtime> {
+pub(super) fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Downtime> {
     loss.quorum_loss.filter(|_| !loss.is_down())?;
     let (length, until) = match 2 * loss.after.least > loss.desired {
         true => (OutageLength::UntilReplaced, "until a replacement is Ready".to_owned()),
@@ -26,7 +26,7 @@ pub fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Downtime> {
 
 /// Returns the change that makes the drain evict one pod of the workload at a time. Returns
 /// `None` unless every pod is Ready and is replaced, because the drain would otherwise hang.
-pub fn pacing_change(
+pub(super) fn pacing_change(
     base: &Snapshot,
     document: &DrainPreflight,
     workload: &WorkloadKey,
@@ -47,7 +47,10 @@ pub fn pacing_change(
 }
 
 /// Builds the PDB that [`Change::CreatePacingBudget`] creates, without its status.
-pub fn pacing_budget(snapshot: &Snapshot, workload: &WorkloadKey) -> Option<PodDisruptionBudget> {
+pub(super) fn pacing_budget(
+    snapshot: &Snapshot,
+    workload: &WorkloadKey,
+) -> Option<PodDisruptionBudget> {
     let mut budget = PodDisruptionBudget::default();
     budget.metadata.name = pacing_budget_name(workload);
     budget.metadata.namespace = workload.namespace.clone().into();
@@ -59,7 +62,7 @@ pub fn pacing_budget(snapshot: &Snapshot, workload: &WorkloadKey) -> Option<PodD
 
 /// Returns the actions that create and delete that PDB. No wait is needed in between: the API
 /// server rejects evictions until the PDB has a status, and kubectl retries them.
-pub fn pacing_actions(
+pub(super) fn pacing_actions(
     snapshot: &Snapshot,
     workload: &WorkloadKey,
 ) -> Option<(PlanAction, PlanAction)> {

@@ -8,7 +8,7 @@ use crate::document::finding::{Finding, Severity};
 use crate::document::no_fix_reason::NoFixReason;
 
 /// Returns a one-sentence reason for each remaining problem, without duplicates.
-pub fn no_fix_reasons(search: &Search<'_>, evaluation: &Evaluation) -> Vec<NoFixReason> {
+pub(super) fn no_fix_reasons(search: &Search<'_>, evaluation: &Evaluation) -> Vec<NoFixReason> {
     let mut reasons: Vec<NoFixReason> = Vec::new();
     let has_no_budget = |problem: &Problem| matches!(problem, Problem::NotRemoved { budgets, .. } if budgets.is_empty());
     if evaluation.problems.list.iter().any(has_no_budget) {

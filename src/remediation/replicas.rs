@@ -18,7 +18,7 @@ use crate::simulation::extra_pod::{self, ExtraPodMethod};
 /// # Errors
 /// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
 /// take effect.
-pub fn added_pods(
+pub(super) fn added_pods(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     more: i64,
@@ -56,7 +56,7 @@ pub fn added_pods(
 ///
 /// # Errors
 /// Fails if the pods would be rejected, or bound to the same node.
-pub fn check_pods_admitted(
+pub(super) fn check_pods_admitted(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     model: &Pod,
@@ -93,7 +93,7 @@ pub fn check_pods_admitted(
 ///
 /// # Errors
 /// Fails with the owner's name if there is one.
-pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), String> {
+pub(super) fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), String> {
     let stateful_set = snapshot
         .stateful_sets
         .find(&key.namespace, &key.name)
@@ -118,7 +118,7 @@ pub fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<()
 ///
 /// # Errors
 /// Fails if the workload's owner would revert the replica count and cannot be scaled in its place.
-pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
+pub(super) fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKey, String> {
     let set = snapshot
         .replica_sets
         .find(&key.namespace, &key.name)
@@ -142,7 +142,10 @@ pub fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<WorkloadKe
 ///
 /// # Errors
 /// Fails if it owns a pod directly.
-pub fn check_manages_no_pods(baseline: &Baseline<'_>, key: &WorkloadKey) -> Result<(), String> {
+pub(super) fn check_manages_no_pods(
+    baseline: &Baseline<'_>,
+    key: &WorkloadKey,
+) -> Result<(), String> {
     let sets = baseline.workload_pods(key);
     let owns_pods = sets.iter().any(|set| set.controller == key.name && !set.pods.is_empty());
     match key.kind == WorkloadKind::Deployment && owns_pods {

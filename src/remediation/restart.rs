@@ -20,7 +20,7 @@ use crate::simulation::apply::admission;
 use super::replicas;
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
-pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+pub(super) fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     workloads::desired_replicas(snapshot, key) == Some(1)
         && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
@@ -29,7 +29,7 @@ pub fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 ///
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
-pub fn check(
+pub(super) fn check(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     cordoned: &[String],
@@ -61,7 +61,7 @@ pub fn check(
 }
 
 /// Returns the restart and its wait for each group of Deployments that one command can address.
-pub fn restart_actions<'k>(
+pub(super) fn restart_actions<'k>(
     snapshot: &Snapshot,
     workloads: impl Iterator<Item = &'k WorkloadKey>,
 ) -> Vec<PlanAction> {

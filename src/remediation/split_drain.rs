@@ -22,7 +22,7 @@ const DISTINGUISHING_LABELS: [&str; 4] = [NAME_LABEL, "app", "control-plane", "p
 
 /// Returns the workloads that the drain takes down and that other pods may need in order to
 /// terminate: webhook backends, and Kueue, which removes finalizers.
-pub fn termination_dependencies(
+pub(super) fn termination_dependencies(
     snapshot: &Snapshot,
     document: &DrainPreflight,
 ) -> impl Iterator<Item = WorkloadKey> {
@@ -49,7 +49,7 @@ pub fn termination_dependencies(
 ///
 /// # Errors
 /// Fails if the drain already has a pod selector, or if no label distinguishes these pods.
-pub fn request_excluding(
+pub(super) fn request_excluding(
     snapshot: &Snapshot,
     request: &DrainRequest,
     workload: &WorkloadKey,
@@ -83,7 +83,7 @@ fn label_distinguishes(key: &str, own: &[&Pod], others: &[&Pod]) -> bool {
 ///
 /// # Errors
 /// Fails if the controllers' reaction to the evictions cannot be simulated.
-pub fn cluster_after_drain(
+pub(super) fn cluster_after_drain(
     snapshot: &Snapshot,
     document: &DrainPreflight,
 ) -> Result<Snapshot, String> {

@@ -21,18 +21,18 @@ const MIN_CHARGE: usize = 1_000;
 
 /// Searches for the plans of consecutive steps, until its budget is used up.
 #[derive(Debug)]
-pub struct StepPlanner {
+pub(crate) struct StepPlanner {
     budget: usize,
 }
 
 impl StepPlanner {
     /// Creates a search with a full budget, or with none if advice is not `wanted`.
-    pub fn new(wanted: bool) -> Self {
+    pub(crate) fn new(wanted: bool) -> Self {
         Self { budget: if wanted { MAX_SIMULATED_PODS } else { 0 } }
     }
 
     /// Returns a plan that certainly avoids some outages of the drain that `document` describes.
-    pub fn find_plan(
+    pub(crate) fn find_plan(
         &mut self,
         document: &DrainPreflight,
         snapshot: &Snapshot,

@@ -11,7 +11,11 @@ use super::change::Change;
 use super::problem::returning_workloads;
 
 /// Returns a short description of each step in execution order, ending with the drain.
-pub fn describe_steps(changes: &[Change], snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
+pub(super) fn describe_steps(
+    changes: &[Change],
+    snapshot: &Snapshot,
+    nodes: &[String],
+) -> Vec<String> {
     let uncordoned = changes.iter().filter_map(|change| match change {
         Change::Uncordon(node) => Some(format!("uncordon {node} if it is ready for pods")),
         _ => None,
@@ -133,7 +137,10 @@ fn describe_drain_change(change: &Change) -> Option<String> {
 /// Returns the workloads that stay up but lose at least half of their Ready replicas, or lose some
 /// permanently. Smaller temporary losses are normal in a drain. Also includes workloads whose pods
 /// may be rescheduled onto the drained node.
-pub fn degraded_workloads(document: &DrainPreflight, changes: &[Change]) -> Vec<FewerReplicas> {
+pub(super) fn degraded_workloads(
+    document: &DrainPreflight,
+    changes: &[Change],
+) -> Vec<FewerReplicas> {
     let degraded = document.losses.iter().filter_map(|loss| {
         let (name, least, before) =
             (&loss.name, loss.after.least, loss.before - added_replicas(changes, loss));

@@ -24,7 +24,7 @@ const NODE_TAINT_PREFIX: &str = "node.kubernetes.io/";
 
 /// Returns a Deployment's current tolerations, and new ones that exclude cordoned nodes but still
 /// cover the custom taints tolerated today. Returns `None` if it does not tolerate a cordon.
-pub fn narrowed_tolerations(
+pub(super) fn narrowed_tolerations(
     baseline: &Baseline<'_>,
     workload: &WorkloadKey,
 ) -> Option<(Vec<Toleration>, Vec<Toleration>)> {
@@ -52,7 +52,7 @@ pub fn narrowed_tolerations(
 }
 
 /// Builds the body for `kubectl patch --type=merge` that sets the pod template's tolerations.
-pub fn tolerations_patch(tolerations: &[Toleration]) -> Value {
+pub(super) fn tolerations_patch(tolerations: &[Toleration]) -> Value {
     let objects = tolerations.iter().map(|toleration| {
         let fields = [
             ("key", &toleration.key),
@@ -73,7 +73,7 @@ pub fn tolerations_patch(tolerations: &[Toleration]) -> Value {
 ///
 /// # Errors
 /// Fails if the rollout would not complete, or would take the workload down.
-pub fn cluster_after_rollout(
+pub(super) fn cluster_after_rollout(
     snapshot: Snapshot,
     workload: &WorkloadKey,
 ) -> Result<Snapshot, String> {

@@ -9,7 +9,7 @@ use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list};
 use crate::render::page::{RESULT_LABEL, Report, TO_DO_LABEL};
 
 /// Returns the verdict's label: `accepted` instead of `safe` if any finding was accepted.
-pub fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
+pub(crate) fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
     match verdict {
         Verdict::Safe if accepted => "accepted",
         verdict => verdict.as_str(),
@@ -17,7 +17,7 @@ pub fn verdict_label(verdict: Verdict, accepted: bool) -> &'static str {
 }
 
 /// Returns the "To do" text for a result whose only problems are accepted findings.
-pub fn accepted_reminder(findings: &[Finding]) -> Option<String> {
+pub(crate) fn accepted_reminder(findings: &[Finding]) -> Option<String> {
     let mut codes: Vec<String> =
         accepted_findings(findings).map(|finding| finding.code.as_str().to_owned()).collect();
     codes.sort();
@@ -44,7 +44,7 @@ struct HeadlineJson {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(rename = "Answer"))]
-pub struct OutputDocument<'a, D> {
+pub(crate) struct OutputDocument<'a, D> {
     #[serde(flatten)]
     document: &'a D,
     /// The summary at the top of the text output.
@@ -57,7 +57,7 @@ pub struct OutputDocument<'a, D> {
 
 impl<'a, D: Report> OutputDocument<'a, D> {
     /// Wraps a document with its headline and accepted findings.
-    pub fn wrap(document: &'a D) -> Self {
+    pub(crate) fn wrap(document: &'a D) -> Self {
         let accepted = document.findings().map(|findings| accepted_findings(findings).collect());
         let page = document.page(false);
         let headline = page.headline().map(|headline| HeadlineJson {

@@ -13,7 +13,7 @@ const MAX_DETAIL_LINES: usize = 3;
 
 /// Renders the page in at most `words` words. If anything is omitted, ends with `rest`, which says
 /// where to get the full output.
-pub fn render(page: &Page, words: usize, rest: &str) -> String {
+pub(crate) fn render(page: &Page, words: usize, rest: &str) -> String {
     let rest = format!("There is more, and all commands: {rest}");
     let room = words.saturating_sub(count_words(&rest));
     let (mut kept, mut used, mut complete) = (Vec::new(), 0, true);

@@ -20,7 +20,7 @@ const LOST_WORK_CODES: [Code; 4] =
 const MAX_LISTED_WORKLOADS: usize = 8;
 
 /// Builds the page for the teams whose pods the drain affects.
-pub fn page(doc: &DrainPreflight) -> Page {
+pub(crate) fn page(doc: &DrainPreflight) -> Page {
     let full_page = doc.page(false);
     let mut page = Page::new(format!("{}, by namespace", full_page.title));
     // Drop the notes, which are instructions for the cluster administrator.

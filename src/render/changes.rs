@@ -12,7 +12,7 @@ use crate::render::prometheus::Gauge;
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(rename = "Compared"))]
-pub struct DocumentWithDiff<'a, D> {
+pub(crate) struct DocumentWithDiff<'a, D> {
     #[serde(flatten)]
     document: &'a D,
     /// The differences from an earlier result; only with `--since`.
@@ -20,7 +20,7 @@ pub struct DocumentWithDiff<'a, D> {
 }
 
 impl<'a, D: Report> DocumentWithDiff<'a, D> {
-    pub fn new(document: &'a D, changes: &'a ResultDiff) -> Self {
+    pub(crate) fn new(document: &'a D, changes: &'a ResultDiff) -> Self {
         Self { document, changes }
     }
 

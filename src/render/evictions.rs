@@ -15,7 +15,7 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
 
 /// Returns the pods sorted by node, then by eviction round.
-pub fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
+pub(crate) fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
     let order = |row: &EvictionRow| {
         doc.nodes.iter().position(|node| *node == row.node).unwrap_or(usize::MAX)
     };
@@ -29,7 +29,12 @@ pub fn sorted_rows(doc: &DrainPreflight) -> Vec<&EvictionRow> {
 /// Builds the pod table, with the reasons why replacements cannot be scheduled unless `shown_text`
 /// already contains them. If there are more than `rows` rows, shows only the pods that are not
 /// evicted or deleted.
-pub fn blocks(doc: &DrainPreflight, shown_text: &str, rows: usize, wide: bool) -> Vec<Block> {
+pub(crate) fn blocks(
+    doc: &DrainPreflight,
+    shown_text: &str,
+    rows: usize,
+    wide: bool,
+) -> Vec<Block> {
     let all = sorted_rows(doc).into_iter();
     let mut groups = if wide {
         all.map(|row| vec![row]).collect()

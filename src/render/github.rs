@@ -13,7 +13,7 @@ use crate::text::escape;
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     for block in page.sections.iter().flat_map(|section| &section.blocks) {
         if let Block::Findings(items) = block {
             items

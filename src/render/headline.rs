@@ -17,7 +17,7 @@ use crate::render::accepted::accepted_reminder;
 use crate::render::page::{self, Headline, Prose, RESULT_LABEL, TO_DO_LABEL};
 use crate::render::{losses, next_node, plans};
 
-pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
+pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
     let text = first_line(doc);
     let plan = doc.ways.first();
     let mut notes = Vec::new();
@@ -60,7 +60,7 @@ pub fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
 }
 
 /// Returns the finding that the first line describes.
-pub fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
+pub(super) fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
     let stops = |finding: &&Finding| finding.affects_verdict() && finding.message == doc.drain.why;
     doc.findings
         .iter()
@@ -70,7 +70,7 @@ pub fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
 }
 
 /// Returns the finding whose remedy becomes the "To do" text. Returns `None` if there is a plan.
-pub fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
+pub(super) fn finding_to_fix(doc: &DrainPreflight) -> Option<&Finding> {
     let lead = lead_finding(doc).filter(|_| doc.ways.is_empty())?;
     let has_remedy =
         |finding: &&Finding| finding.affects_verdict() && !finding.remedy.text.is_empty();

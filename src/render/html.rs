@@ -28,7 +28,7 @@ const MAX_OPEN_FINDINGS: usize = 3;
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> {
     let markup = Markup { ascii: style.ascii };
     let mut html = HtmlWriter { markup, headers: style.headers, out };
     let title = markup.escape(&page.title);

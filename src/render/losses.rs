@@ -10,11 +10,11 @@ use crate::document::script::Script;
 use crate::render::page::FindingItem;
 
 /// Codes whose findings are grouped.
-pub const GROUPED_CODES: [Code; 3] =
+pub(crate) const GROUPED_CODES: [Code; 3] =
     [Code::ReplacementPending, Code::GpuCapacityShort, Code::SingleReplica];
 
 /// Returns the advice for a group of workloads whose only pods are evicted.
-pub fn group_advice(doc: &DrainPreflight, finding: &Finding) -> &'static str {
+pub(crate) fn group_advice(doc: &DrainPreflight, finding: &Finding) -> &'static str {
     let mut group = doc.findings.iter().filter(|other| in_same_group(doc, finding, other));
     match recovers(doc, finding) {
         true if group.clone().all(|finding| finding.remedy.fix_command().is_some()) => {
@@ -40,7 +40,7 @@ fn recovers(doc: &DrainPreflight, finding: &Finding) -> bool {
 const MAX_LISTED_WORKLOADS: usize = 4;
 
 /// Returns whether a finding belongs to a group of two or more.
-pub fn is_grouped(doc: &DrainPreflight, finding: &Finding) -> bool {
+pub(crate) fn is_grouped(doc: &DrainPreflight, finding: &Finding) -> bool {
     let is_peer =
         |other: &&Finding| other.object.kind != "Node" && in_same_group(doc, finding, other);
     // A single finding already covers all models on a node.
@@ -51,7 +51,7 @@ pub fn is_grouped(doc: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Returns whether another entry already covers this finding.
-pub fn is_already_covered(doc: &DrainPreflight, finding: &Finding) -> bool {
+pub(crate) fn is_already_covered(doc: &DrainPreflight, finding: &Finding) -> bool {
     let minor = finding.severity == Severity::Info && GROUPED_CODES.contains(&finding.code);
     let worse = |other: &Finding| {
         is_grouped(doc, other) || other.severity > Severity::Info && other.object == finding.object
@@ -60,7 +60,7 @@ pub fn is_already_covered(doc: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Builds one entry per group of findings, worst first.
-pub fn group_items(doc: &DrainPreflight) -> Vec<FindingItem> {
+pub(crate) fn group_items(doc: &DrainPreflight) -> Vec<FindingItem> {
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
     for finding in doc.findings.iter().filter(|finding| is_grouped(doc, finding)) {
         match groups.iter_mut().find(|group| in_same_group(doc, group[0], finding)) {
@@ -116,7 +116,7 @@ fn group_item(doc: &DrainPreflight, group: &[&Finding]) -> FindingItem {
 
 /// Summarizes the Pending pods, such as `1 to 4 pods stay Pending`. Returns `None` if there are
 /// none.
-pub fn describe_pending(doc: &DrainPreflight) -> Option<String> {
+pub(crate) fn describe_pending(doc: &DrainPreflight) -> Option<String> {
     Some(match doc.after.pending_pods {
         CountRange { most: 0, .. } => return None,
         CountRange { least: 0, most: 1 } => "1 pod may stay Pending".to_owned(),
@@ -155,7 +155,10 @@ fn list_workloads(losses: &[&WorkloadLoss]) -> String {
 }
 
 /// Returns the workloads that the first line describes.
-pub fn headline_workloads<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&'a WorkloadLoss> {
+pub(crate) fn headline_workloads<'a>(
+    doc: &'a DrainPreflight,
+    worst: &Finding,
+) -> Vec<&'a WorkloadLoss> {
     let group = is_grouped(doc, worst);
     let described = doc
         .findings
@@ -169,7 +172,7 @@ pub fn headline_workloads<'a>(doc: &'a DrainPreflight, worst: &Finding) -> Vec<&
 
 /// Describes a group's impact, to follow "Draining x finishes, but". Returns `None` if the
 /// finding's own message should be used.
-pub fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
+pub(crate) fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<String> {
     if worst.code == Code::ReplacementReturns {
         return describe_returning(doc, worst);
     }

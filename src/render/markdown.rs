@@ -13,7 +13,7 @@ use crate::text::{escape, shell};
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(page: &Page, ascii: bool, out: &mut dyn Write) -> io::Result<()> {
     let mut markdown = MarkdownWriter { ascii, blocks: Vec::new() };
     markdown.push_block(format!("## {}", markdown.escape(&page.title)));
     for (section, heading) in page.sections_with_headings() {

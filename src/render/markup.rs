@@ -13,7 +13,7 @@ pub(super) struct Markup {
 
 impl Markup {
     /// Escapes text for use in an element or a quoted attribute.
-    pub fn escape(self, text: &str) -> String {
+    pub(super) fn escape(self, text: &str) -> String {
         let text = escape(text, self.ascii);
         let mut escaped = String::with_capacity(text.len() + 16);
         for character in text.chars() {
@@ -30,7 +30,7 @@ impl Markup {
     }
 
     /// Escapes a sentence. Backtick spans become code, and names stay on one line.
-    pub fn prose(self, text: &str) -> String {
+    pub(super) fn prose(self, text: &str) -> String {
         let parts = split_spans(text).into_iter().map(|span| match span {
             TextSpan::Text(text) => self.keep_names_unbroken(text),
             TextSpan::Code(code) => format!("<code>{}</code>", self.escape(code)),
@@ -48,7 +48,7 @@ impl Markup {
     }
 
     /// Builds a short status. The stylesheet gives each tint its own icon as well as its color.
-    pub fn status(self, text: &str, tint: Option<Tint>) -> String {
+    pub(super) fn status(self, text: &str, tint: Option<Tint>) -> String {
         match tint {
             Some(tint) => {
                 format!("<span class=\"status {}\">{}</span>", css_class(tint), self.prose(text))
@@ -58,7 +58,7 @@ impl Markup {
     }
 
     /// Builds a boxed name with an optional remark.
-    pub fn chip(self, name: &str, remark: &str, tint: Option<Tint>) -> String {
+    pub(super) fn chip(self, name: &str, remark: &str, tint: Option<Tint>) -> String {
         let tint = tint.map_or_else(String::new, |tint| format!(" {}", css_class(tint)));
         let remark = match remark {
             "" => String::new(),

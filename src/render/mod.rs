@@ -11,52 +11,53 @@
 //! `prometheus` and `plan_script` work from the result instead of the page. `pictures` holds the
 //! drawings that an HTML page starts with.
 
-pub mod accelerators;
-pub mod accepted;
-pub mod brief;
-pub mod budgets;
-pub mod by_namespace;
-pub mod changes;
-pub mod control_plane;
-pub mod drain_plan;
-pub mod drain_report;
-pub mod drainer_run;
-pub mod drill_report;
-pub mod each;
-pub mod evictions;
-pub mod explanation;
-pub mod github;
+pub(crate) mod accelerators;
+pub(crate) mod accepted;
+pub(crate) mod brief;
+pub(crate) mod budgets;
+pub(crate) mod by_namespace;
+pub(crate) mod changes;
+pub(crate) mod control_plane;
+pub(crate) mod drain_plan;
+pub(crate) mod drain_report;
+pub(crate) mod drainer_run;
+pub(crate) mod drill_report;
+pub(crate) mod each;
+pub(crate) mod evictions;
+pub(crate) mod explanation;
+pub(crate) mod github;
 mod headline;
-pub mod html;
-pub mod leases;
-pub mod losses;
-pub mod markdown;
+pub(crate) mod html;
+pub(crate) mod leases;
+pub(crate) mod losses;
+pub(crate) mod markdown;
 mod markup;
-pub mod models;
-pub mod names;
+pub(crate) mod models;
+pub(crate) mod names;
 mod next_node;
-pub mod node_failure;
+pub(crate) mod node_failure;
 mod outages;
 pub mod page;
-pub mod pictures;
-pub mod placement;
-pub mod plan_script;
-pub mod plans;
-pub mod preflight;
-pub mod prometheus;
+pub(crate) mod pictures;
+pub(crate) mod placement;
+pub(crate) mod plan_script;
+pub(crate) mod plans;
+pub(crate) mod preflight;
+pub(crate) mod prometheus;
 mod rollout;
 mod spans;
-pub mod stuck;
+pub(crate) mod stuck;
 pub mod style;
-pub mod table;
+pub(crate) mod table;
 pub mod terminal;
-pub mod values_lint;
-pub mod verify;
-pub mod view;
+pub(crate) mod values_lint;
+pub(crate) mod verify;
+pub(crate) mod view;
 pub mod yaml;
 
 #[cfg(test)]
 #[path = "../../tests/support/documents.rs"]
+#[allow(unreachable_pub, reason = "the schema test includes this file, too")]
 pub(crate) mod documents;
 #[cfg(test)]
 mod schema;

@@ -6,7 +6,7 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
 /// Builds the model table. With `wide`, adds the steps that move the models without interruption.
-pub fn blocks(models: &[ServedModel], moving: &[MigrationStep], wide: bool) -> Vec<Block> {
+pub(crate) fn blocks(models: &[ServedModel], moving: &[MigrationStep], wide: bool) -> Vec<Block> {
     let mut table = Table::new(&["MODEL", "NODE", "OTHER REPLICAS", "DRAIN"], 3);
     for row in models {
         let replicas = match row.replicas_on.as_deref() {

@@ -11,7 +11,7 @@ use crate::text::is_printable_at;
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(names: &[String], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(names: &[String], out: &mut dyn Write) -> io::Result<()> {
     for name in names {
         let mut line = String::with_capacity(name.len() + 1);
         for (index, character) in name.char_indices() {

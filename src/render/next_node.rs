@@ -6,7 +6,7 @@ use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::render::page::{Block, Prose};
 
 /// Describes the state after the drain: Pending pods, exhausted PDBs, and what to wait for.
-pub fn blocks(doc: &DrainPreflight) -> Vec<Block> {
+pub(super) fn blocks(doc: &DrainPreflight) -> Vec<Block> {
     let after = &doc.after;
     let certain = after.pending.len() <= after.pending_pods.least.try_into().unwrap_or(0);
     let pending =
@@ -32,7 +32,7 @@ fn list_or_nothing(doc: &DrainPreflight, items: &[String]) -> String {
 }
 
 /// Returns the "Next node" note for a drain that finishes.
-pub fn next_node_note(doc: &DrainPreflight) -> Option<Prose> {
+pub(super) fn next_node_note(doc: &DrainPreflight) -> Option<Prose> {
     let nodes = phrasing::describe_nodes(&doc.nodes);
     let when = match (partial_recovery_target(doc), next_drain_condition(doc)) {
         _ if doc.after.next_node_may_follow => wait_without_uncordon(doc)?,

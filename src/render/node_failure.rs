@@ -220,7 +220,7 @@ fn workload_blocks(doc: &NodeFailure, wide: bool) -> Vec<Block> {
 }
 
 /// Says when a workload has all its Ready pods again.
-pub fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
+pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
     let when = match (row.recovery_seconds, row.recovery, nodes) {
         (Some(seconds), ..) => seconds.format_short(),
         (None, Recovery::Manual, _) => "you act".to_owned(),
@@ -262,7 +262,7 @@ fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
 }
 
 /// Lists the emergency steps after the words `when`, and then the steps for after the repair.
-pub fn emergency_blocks(
+pub(crate) fn emergency_blocks(
     when: &str,
     steps: &[PlanCommand],
     after_repair: &[PlanCommand],

@@ -9,7 +9,7 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 
 /// Builds a table with at most `rows` outages, and a line that counts the rest.
-pub fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
+pub(super) fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
     let down = Vec::from_iter(doc.losses.iter().filter(|loss| loss.is_down()));
     // The headline covers a single outage. With unread data, the losses are only a worst case.
     if rows == 0 || down.len() < 2 || doc.header.provided.is_some() {

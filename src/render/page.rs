@@ -27,10 +27,10 @@ use crate::render::table::Table;
 const MAX_FULL_FINDINGS: usize = 3;
 
 /// Label of the recommended action.
-pub const TO_DO_LABEL: &str = "To do";
+pub(crate) const TO_DO_LABEL: &str = "To do";
 
 /// Label of the recommended action's outcome.
-pub const RESULT_LABEL: &str = "Then";
+pub(crate) const RESULT_LABEL: &str = "Then";
 
 /// A command's result that can be rendered in the supported output formats.
 pub trait Report: Serialize {
@@ -57,7 +57,7 @@ pub trait Report: Serialize {
 }
 
 /// Label of the command that reverts a fix.
-pub const UNDO_LABEL: &str = "Afterwards";
+pub(crate) const UNDO_LABEL: &str = "Afterwards";
 
 /// A command's human-readable output, before layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -111,7 +111,7 @@ pub enum Block {
 
 impl Block {
     /// Returns the contents of a `TicketOnly`, or the block itself for any other variant.
-    pub fn contents(&self) -> &[Self] {
+    pub(crate) fn contents(&self) -> &[Self] {
         match self {
             Self::TicketOnly(blocks) => blocks,
             block => std::slice::from_ref(block),
@@ -129,7 +129,7 @@ pub fn paragraphs(blocks: &[Block]) -> impl Iterator<Item = &[Block]> {
 }
 
 /// Returns the command lines among the blocks.
-pub fn command_lines(blocks: &[Block]) -> impl Iterator<Item = &String> {
+pub(crate) fn command_lines(blocks: &[Block]) -> impl Iterator<Item = &String> {
     blocks.iter().filter_map(|block| match block {
         Block::Command { command, .. } => Some(command),
         _ => None,
@@ -195,7 +195,7 @@ pub struct FindingItem {
 
 impl FindingItem {
     /// Creates an item that shows only a title.
-    pub fn title_only(finding: &Finding, subject: String) -> Self {
+    pub(crate) fn title_only(finding: &Finding, subject: String) -> Self {
         Self {
             severity: finding.severity,
             accepted: finding.accepted,
@@ -214,25 +214,15 @@ impl FindingItem {
     }
 
     /// Returns the lines of all commands of the fix.
-    pub fn command_lines(&self) -> Vec<String> {
+    pub(crate) fn command_lines(&self) -> Vec<String> {
         let own = self.remedy.command.iter().map(|script| script.to_string());
         own.chain(self.commands.iter().cloned()).collect()
-    }
-
-    /// Returns whether the item has nothing to show but its title.
-    pub fn is_brief(&self) -> bool {
-        let shown_text = [&self.message, &self.why, &self.remedy.text];
-        shown_text.iter().all(|text| text.is_empty())
-            && self.remedy.values_key.is_none()
-            && self.remedy.command.is_none()
-            && self.commands.is_empty()
-            && self.facts.is_empty()
     }
 }
 
 impl Prose {
     /// Creates a paragraph with a label.
-    pub fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
+    pub(crate) fn labelled(label: impl Into<String>, text: impl Into<String>) -> Self {
         Self { depth: 0, label: label.into(), text: text.into() }
     }
 
@@ -281,7 +271,11 @@ impl Page {
     }
 
     /// Adds a section after dropping empty tables and columns. Adds nothing if no block remains.
-    pub fn add_section(&mut self, heading: &'static str, blocks: impl IntoIterator<Item = Block>) {
+    pub(crate) fn add_section(
+        &mut self,
+        heading: &'static str,
+        blocks: impl IntoIterator<Item = Block>,
+    ) {
         let mut blocks: Vec<Block> = blocks.into_iter().collect();
         blocks.retain_mut(|block| match block {
             Block::Table(table) => {
@@ -298,7 +292,9 @@ impl Page {
 
     /// Returns each section with the heading to print, which is `None` if it is empty or repeats
     /// the previous section's.
-    pub fn sections_with_headings(&self) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
+    pub(crate) fn sections_with_headings(
+        &self,
+    ) -> impl Iterator<Item = (&Section, Option<&'static str>)> {
         let previous =
             std::iter::once("").chain(self.sections.iter().map(|section| section.heading));
         self.sections.iter().zip(previous).map(|(section, previous)| {
@@ -310,7 +306,7 @@ impl Page {
 
     /// Adds the findings, grouped by code and severity. Shows only the first few of a large group
     /// in full, and omits text that `shown_text` already contains.
-    pub fn add_findings<'a>(
+    pub(crate) fn add_findings<'a>(
         &mut self,
         findings: impl IntoIterator<Item = &'a Finding>,
         shown_text: &str,
@@ -320,14 +316,14 @@ impl Page {
     }
 
     /// Adds a "Findings" section, unless `items` is empty.
-    pub fn add_items(&mut self, items: Vec<FindingItem>) {
+    pub(crate) fn add_items(&mut self, items: Vec<FindingItem>) {
         if !items.is_empty() {
             self.add_section("Findings", [Block::Findings(items)]);
         }
     }
 
     /// Moves the fix that the headline recommends from its finding to directly below the headline.
-    pub fn move_fix_to_headline(&mut self, remedy: &Remedy) {
+    pub(crate) fn move_fix_to_headline(&mut self, remedy: &Remedy) {
         let blocks = self.sections.iter_mut().flat_map(|section| &mut section.blocks);
         for block in blocks {
             let Block::Findings(items) = block else { continue };
@@ -354,7 +350,7 @@ impl Page {
     }
 
     /// Adds the "Not checked" sections, starting with the gaps that could change the verdict.
-    pub fn add_not_assessed(&mut self, gaps: &[NotAssessed]) {
+    pub(crate) fn add_not_assessed(&mut self, gaps: &[NotAssessed]) {
         let (matters, rest): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
             gaps.iter().partition(|gap| gap.affects_verdict);
         for (title, gaps) in [
@@ -388,7 +384,7 @@ impl Page {
 
     /// Adds the assumptions. The user's own go into the headline, and those about unread data into
     /// a one-line section.
-    pub fn add_assumptions(&mut self, assumed: &[Assumption]) {
+    pub(crate) fn add_assumptions(&mut self, assumed: &[Assumption]) {
         let (given, unread): (Vec<&Assumption>, Vec<&Assumption>) =
             assumed.iter().partition(|assumed| assumed.is_given());
         let given = given.iter().flat_map(|assumed| assumed.what.lines());
@@ -418,7 +414,7 @@ impl Page {
 }
 
 /// Returns one line that says where the cluster state came from and when it was read.
-pub fn describe_source(header: &Header, wide: bool) -> Option<String> {
+pub(crate) fn describe_source(header: &Header, wide: bool) -> Option<String> {
     let cluster = &header.cluster;
     if !wide {
         let read = header.observed_at.as_ref()?;
@@ -458,7 +454,11 @@ fn time_of_day(time: &str) -> String {
 
 /// Builds the items for findings, grouped by code and severity. Only the first few of a large group
 /// are shown in full.
-pub fn finding_items(findings: Vec<&Finding>, shown_text: &str, wide: bool) -> Vec<FindingItem> {
+pub(crate) fn finding_items(
+    findings: Vec<&Finding>,
+    shown_text: &str,
+    wide: bool,
+) -> Vec<FindingItem> {
     let (accepted, open): (Vec<&Finding>, Vec<&Finding>) =
         findings.into_iter().partition(|finding| finding.accepted);
     let mut groups: Vec<Vec<&Finding>> = Vec::new();

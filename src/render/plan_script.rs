@@ -21,7 +21,7 @@ use crate::text::shell;
 const SCRIPT_TEMPLATE: &str = include_str!("plan_script.sh");
 
 /// Builds the script for a plan.
-pub fn script(plan: &DrainPlan) -> String {
+pub(crate) fn script(plan: &DrainPlan) -> String {
     let read_at = plan.header.observed_at.as_deref();
     let nodes: usize = plan.steps.iter().map(|step| step.nodes.len()).sum();
     let definitions =

@@ -15,7 +15,7 @@ use crate::text::escape;
 use crate::text::shell::{escape_command, shell_quote};
 
 /// Returns the "To do" text for a plan.
-pub fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
+pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     let open = doc.findings.iter().filter(|finding| finding.affects_verdict());
     let findings = doc.deciding_finding().into_iter().chain(open);
     let repair = repair_prefix(findings.clone());
@@ -71,14 +71,14 @@ fn unavoided_outage_prefix(doc: &DrainPreflight, plan: &Plan) -> Option<String> 
 }
 
 /// Returns the start of the "To do" text if something is already broken and needs repair first.
-pub fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
+pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
     let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
     Some(format!("{}, then check again. If that cannot wait, ", repair.standalone_text()))
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.
-pub fn describe_result(plan: &Plan) -> String {
+pub(crate) fn describe_result(plan: &Plan) -> String {
     let mut clauses = downtime::describe_groups(&plan.downtime);
     if clauses.is_empty() {
         // The remarks may report deleted data or interrupted Jobs, so claim less if there are any.
@@ -100,7 +100,9 @@ pub fn describe_result(plan: &Plan) -> String {
 }
 
 /// Summarizes the workloads that run fewer replicas in one clause.
-pub fn describe_fewer_replicas<'a>(all: impl Iterator<Item = &'a FewerReplicas>) -> Option<String> {
+pub(crate) fn describe_fewer_replicas<'a>(
+    all: impl Iterator<Item = &'a FewerReplicas>,
+) -> Option<String> {
     match Vec::from_iter(all).as_slice() {
         [] => None,
         [one] => Some(one.description.clone()),
@@ -116,7 +118,7 @@ pub fn describe_fewer_replicas<'a>(all: impl Iterator<Item = &'a FewerReplicas>)
 }
 
 /// Renders the best plan, or all plans with `wide`.
-pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
+pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
     let shown = if wide { doc.ways.len() } else { 1 };
     let mut blocks = Vec::new();
     for (index, plan) in doc.ways.iter().take(shown).enumerate() {
@@ -137,14 +139,14 @@ pub fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
 }
 
 /// Renders a plan's commands for pasting: those up to the drain, then those after the maintenance.
-pub fn command_blocks(plan: &Plan) -> Vec<Block> {
+pub(crate) fn command_blocks(plan: &Plan) -> Vec<Block> {
     let mut blocks = chain_commands(&plan.before, Some(plan.interactive_drain_command()));
     blocks.extend(cleanup_blocks(&plan.after));
     blocks
 }
 
 /// Joins commands with `&&`, because a shell otherwise continues a pasted block after a failure.
-pub fn chain_commands(commands: &[PlanCommand], drain: Option<&String>) -> Vec<Block> {
+pub(crate) fn chain_commands(commands: &[PlanCommand], drain: Option<&String>) -> Vec<Block> {
     let lines = commands.iter().map(|command| (command.to_string(), command.is_manual()));
     let lines = Vec::from_iter(lines.chain(drain.map(|line| (line.clone(), false))));
     let last = lines.iter().rposition(|(_, manual)| !manual);
@@ -158,7 +160,7 @@ pub fn chain_commands(commands: &[PlanCommand], drain: Option<&String>) -> Vec<B
 ///
 /// The label shares a line with the first command. If it is pasted by accident together with the
 /// drain, the shell fails on the label, and `&&` skips the rest.
-pub fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
+pub(crate) fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
     let (manual, commands): (Vec<PlanCommand>, Vec<PlanCommand>) =
         commands.iter().cloned().partition(PlanCommand::is_manual);
     let mut blocks = chain_commands(&[commands, manual].concat(), None);
@@ -169,7 +171,7 @@ pub fn cleanup_blocks(commands: &[PlanCommand]) -> Vec<Block> {
 }
 
 /// Explains the cost of a restart, and how to abandon one that does not finish.
-pub fn restart_note(plan: &Plan) -> Option<Block> {
+pub(crate) fn restart_note(plan: &Plan) -> Option<Block> {
     let names = phrasing::abbreviated_sentence_list(&plan.restarted, phrasing::MAX_LISTED_NAMES);
     let text = format!(
         "Two pods of {names} overlap briefly, as in an upgrade. If a restart stalls, run `kubectl rollout undo` on it."
@@ -178,7 +180,7 @@ pub fn restart_note(plan: &Plan) -> Option<Block> {
 }
 
 /// Explains why there is no plan, or none without downtime.
-pub fn explain_no_plan<'a>(
+pub(crate) fn explain_no_plan<'a>(
     reasons: impl Iterator<Item = &'a NoFixReason>,
     no_plan: bool,
     wide: bool,
@@ -205,7 +207,7 @@ pub fn explain_no_plan<'a>(
 }
 
 /// Suggests the Helm values that make a plan's changes permanent.
-pub fn permanent_values_note(plan: &Plan) -> Option<Block> {
+pub(crate) fn permanent_values_note(plan: &Plan) -> Option<Block> {
     let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
     (!settings.is_empty()).then(|| {
         Prose::text(format!("To make it permanent, set {settings} in your Helm values.")).into()
@@ -213,7 +215,7 @@ pub fn permanent_values_note(plan: &Plan) -> Option<Block> {
 }
 
 /// Lists the downtime that remains with a plan. Empty unless `wide` is set.
-pub fn describe_remaining_downtime(plan: &Plan, wide: bool) -> impl Iterator<Item = Block> {
+pub(crate) fn describe_remaining_downtime(plan: &Plan, wide: bool) -> impl Iterator<Item = Block> {
     downtime::sorted_by_harm(&plan.downtime)
         .into_iter()
         .filter(move |_| wide)
@@ -221,12 +223,12 @@ pub fn describe_remaining_downtime(plan: &Plan, wide: bool) -> impl Iterator<Ite
 }
 
 /// Builds a command block without a label.
-pub fn command_block(line: impl Into<String>) -> Block {
+pub(crate) fn command_block(line: impl Into<String>) -> Block {
     Block::Command { label: String::new(), command: line.into() }
 }
 
 /// Builds a script that runs the best plan, and reverts its changes if a command fails.
-pub fn script(doc: &DrainPreflight) -> Option<String> {
+pub(crate) fn script(doc: &DrainPreflight) -> Option<String> {
     let plain = unchanged_drain_plan(doc);
     let safe = doc.verdict == crate::document::finding::Verdict::Safe;
     let plan = doc.ways.first().or(safe.then_some(&plain))?;

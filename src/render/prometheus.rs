@@ -34,7 +34,7 @@ struct Series {
 }
 
 /// Returns the metrics for `drain-preflight --each`.
-pub fn drain_metrics(doc: &PerNodePreflights) -> Vec<Gauge> {
+pub(crate) fn drain_metrics(doc: &PerNodePreflights) -> Vec<Gauge> {
     let rows = || doc.nodes.iter();
     let verdict = |node: &str| rows().find(|row| row.node == node).map(|row| row.verdict);
     vec![
@@ -72,7 +72,7 @@ pub fn drain_metrics(doc: &PerNodePreflights) -> Vec<Gauge> {
 }
 
 /// Returns the metrics for `node-failure --each` and `--each-zone`.
-pub fn failure_metrics(doc: &NodeFailures) -> Vec<Gauge> {
+pub(crate) fn failure_metrics(doc: &NodeFailures) -> Vec<Gauge> {
     let rows = || doc.failures.iter();
     let lasting = rows().map(|row| {
         let down = row.workloads.iter().filter(|workload| workload.stays_down());
@@ -113,7 +113,7 @@ fn failure_series(row: &FailureSummary, value: i64) -> Series {
 }
 
 /// Returns the metrics for `stuck`.
-pub fn stuck_metrics(doc: &StuckNodes) -> Vec<Gauge> {
+pub(crate) fn stuck_metrics(doc: &StuckNodes) -> Vec<Gauge> {
     let series = doc.nodes.iter().map(|node| {
         let (state, by) = (node.state.as_str(), node.by.unwrap_or_default());
         unit_series([("node", node.node.as_str()), ("state", state), ("by", by)])
@@ -130,7 +130,7 @@ pub fn stuck_metrics(doc: &StuckNodes) -> Vec<Gauge> {
 }
 
 /// Returns the metrics for `verify`.
-pub fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
+pub(crate) fn verify_metrics(doc: &Verification) -> Vec<Gauge> {
     let survives = doc
         .survives_any_node
         .map(|survives| Series { labels: Vec::new(), value: i64::from(survives) });
@@ -209,7 +209,7 @@ fn unit_series<const LABELS: usize>(labels: [(&'static str, &str); LABELS]) -> S
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
-pub fn write(metrics: &[Gauge], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(metrics: &[Gauge], out: &mut dyn Write) -> io::Result<()> {
     for Gauge { name, help, series } in metrics.iter().filter(|metric| !metric.series.is_empty()) {
         writeln!(out, "# HELP {name} {help}\n# TYPE {name} gauge")?;
         for Series { labels, value } in series {

@@ -37,7 +37,7 @@ pub enum Tint {
 
 impl Style {
     /// Maximum width of prose, because longer lines are hard to read.
-    pub const MAX_PROSE_WIDTH: usize = 120;
+    pub(crate) const MAX_PROSE_WIDTH: usize = 120;
 
     /// Minimum width that the layout supports.
     const MIN_WIDTH: usize = 40;
@@ -66,12 +66,12 @@ impl Style {
     }
 
     /// Colors a line of a command, if color is enabled.
-    pub fn paint_command(&self, line: &str) -> String {
+    pub(crate) fn paint_command(&self, line: &str) -> String {
         if self.color { line.cyan().to_string() } else { line.to_owned() }
     }
 
     /// Colors the text, if color is enabled.
-    pub fn paint(&self, text: &str, tint: Option<Tint>) -> String {
+    pub(crate) fn paint(&self, text: &str, tint: Option<Tint>) -> String {
         if !self.color || text.is_empty() {
             return text.to_owned();
         }
@@ -88,7 +88,7 @@ impl Style {
 
 impl Tint {
     /// Returns a verdict's color. A `safe` verdict with accepted findings is not green.
-    pub const fn for_verdict(verdict: Verdict, accepted: bool) -> Self {
+    pub(crate) const fn for_verdict(verdict: Verdict, accepted: bool) -> Self {
         match verdict {
             Verdict::Safe if !accepted => Self::Good,
             Verdict::Safe | Verdict::AtRisk => Self::Risk,

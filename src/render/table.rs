@@ -11,7 +11,7 @@ use crate::render::style::{Style, Tint};
 use crate::text::{escape, truncate_middle, width, wrap};
 
 /// Placeholder for an empty cell.
-pub const EMPTY_CELL: &str = "<none>";
+pub(crate) const EMPTY_CELL: &str = "<none>";
 
 const COLUMN_GAP: usize = 3;
 const INDENT: usize = 3;
@@ -32,7 +32,7 @@ impl Cell {
     }
 
     /// Sets the cell's color.
-    pub fn tinted(self, tint: Option<Tint>) -> Self {
+    pub(crate) fn tinted(self, tint: Option<Tint>) -> Self {
         Self { tint, ..self }
     }
 }
@@ -86,7 +86,7 @@ impl Table {
     }
 
     /// Adds a row. If consecutive rows have the same notes, they are printed only below the last.
-    pub fn push_with_shared_notes(&mut self, cells: Vec<Cell>, below: Vec<String>) {
+    pub(crate) fn push_with_shared_notes(&mut self, cells: Vec<Cell>, below: Vec<String>) {
         if let Some(last) = self.rows.last_mut() {
             last.shares_notes_with_next = last.notes == below;
         }
@@ -94,7 +94,7 @@ impl Table {
     }
 
     /// Removes the columns in which no row has a value, except the first.
-    pub fn drop_empty_columns(&mut self) {
+    pub(crate) fn drop_empty_columns(&mut self) {
         for column in (1..self.headers.len()).rev() {
             let mut cells = self.rows.iter().filter_map(|row| row.cells.get(column));
             if cells.all(|cell| [EMPTY_CELL, "-", "?"].contains(&cell.text.as_str())) {

@@ -44,7 +44,7 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
 }
 
 /// Returns whether the page fits in 40 lines of 100 columns.
-pub fn fits_on_one_screen(page: &Page) -> bool {
+pub(crate) fn fits_on_one_screen(page: &Page) -> bool {
     let (style, mut text) =
         (Style { color: false, width: 100, ascii: false, headers: true }, Vec::new());
     write(page, &style, &mut text).is_ok()
@@ -66,7 +66,7 @@ fn needs_blank_line(blocks: &[Block], position: usize) -> bool {
     }
 }
 
-pub const fn severity_tint(severity: Severity) -> Tint {
+pub(crate) const fn severity_tint(severity: Severity) -> Tint {
     match severity {
         Severity::Info => Tint::Faint,
         Severity::AtRisk => Tint::Risk,
@@ -75,7 +75,7 @@ pub const fn severity_tint(severity: Severity) -> Tint {
     }
 }
 
-pub const fn headline_tint(headline: &Headline) -> Tint {
+pub(crate) const fn headline_tint(headline: &Headline) -> Tint {
     Tint::for_verdict(headline.verdict, headline.accepted)
 }
 

@@ -66,7 +66,7 @@ const URGENT_CODES: &[Code] = &[
 
 /// Returns the finding to fix first. At equal severity, current problems come before potential
 /// ones, then certain findings before possible ones, then earlier before later.
-pub fn most_urgent_finding(findings: &[Finding]) -> Option<&Finding> {
+pub(crate) fn most_urgent_finding(findings: &[Finding]) -> Option<&Finding> {
     let open = findings.iter().filter(|finding| finding.affects_verdict());
     let urgency =
         |finding: &Finding| URGENT_CODES.iter().rev().position(|code| *code == finding.code);
@@ -75,7 +75,7 @@ pub fn most_urgent_finding(findings: &[Finding]) -> Option<&Finding> {
 
 /// Builds a view's headline from the finding that decides the verdict, or from `good` if there is
 /// none.
-pub fn headline(
+pub(crate) fn headline(
     header: &Header,
     verdict: Verdict,
     findings: &[Finding],

@@ -20,7 +20,7 @@ pub struct ApiCall {
 
 impl ApiCall {
     /// Records admission obstacles other than webhooks, and returns gaps for the undecidable ones.
-    pub fn add_obstacles(
+    pub(crate) fn add_obstacles(
         &mut self,
         obstacles: Vec<AdmissionObstacle>,
         class: GapClass,
@@ -49,7 +49,7 @@ impl ApiCall {
 
 impl<'a> RunState<'a> {
     /// Returns whether the API server admits the request in this state.
-    pub fn admits(&self, model: &Model<'a>, call: &ApiCall) -> bool {
+    pub(crate) fn admits(&self, model: &Model<'a>, call: &ApiCall) -> bool {
         self.admits_where(model, call, |_| false)
     }
 
@@ -72,7 +72,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns the request's webhooks that currently have no ready endpoint.
-    pub fn unavailable_webhooks<'m>(
+    pub(crate) fn unavailable_webhooks<'m>(
         &self,
         model: &'m Model<'a>,
         call: &ApiCall,

@@ -19,7 +19,7 @@ pub struct Assumptions {
 
 impl Assumptions {
     /// Returns every combination of assumptions for `classes`, from all-best to all-worst.
-    pub fn combinations(classes: &BTreeSet<GapClass>) -> Vec<Self> {
+    pub(crate) fn combinations(classes: &BTreeSet<GapClass>) -> Vec<Self> {
         let mut combinations = vec![Self::default()];
         for class in classes {
             let mut more = Vec::new();
@@ -44,13 +44,13 @@ impl Assumptions {
 
     /// Returns whether the worst case is assumed for `class`: nodes reject pods that might not fit,
     /// PDBs allow no disruption, and requests that might be rejected are rejected.
-    pub fn is_worst(&self, class: GapClass) -> bool {
+    pub(crate) fn is_worst(&self, class: GapClass) -> bool {
         self.worst.contains(&class)
     }
 
     /// Returns whether unread PDBs are assumed to allow one disruption per workload at a time.
     /// Otherwise they are assumed not to exist, unless the worst case is assumed for them.
-    pub fn one_at_a_time(&self) -> bool {
+    pub(crate) fn one_at_a_time(&self) -> bool {
         self.one_at_a_time
     }
 }

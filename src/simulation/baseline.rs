@@ -92,7 +92,7 @@ impl<'a> Baseline<'a> {
 
     /// Advances to `snapshot`, which must differ from the current one only in `pods`. Keeps the
     /// caches that are still valid.
-    pub fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
+    pub(crate) fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let members = Rc::make_mut(&mut self.members).get_mut();
         for pod in pods {
             let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
@@ -116,7 +116,7 @@ impl<'a> Baseline<'a> {
 
     /// Returns whether the kubelet on the pod's node is reachable. See
     /// [`Snapshot::is_kubelet_responsive`].
-    pub fn is_kubelet_reachable(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_kubelet_reachable(&self, pod: &Pod) -> bool {
         self.placement.all_reachable()
             || pod.node().is_none_or(|node| !self.placement.is_unreachable(node))
     }
@@ -130,7 +130,7 @@ impl<'a> Baseline<'a> {
     }
 
     /// Returns a workload's pods in the snapshot, grouped by controller.
-    pub fn workload_pods(&self, key: &WorkloadKey) -> Rc<Vec<ControllerPods>> {
+    pub(crate) fn workload_pods(&self, key: &WorkloadKey) -> Rc<Vec<ControllerPods>> {
         let members = self.members(&key.namespace);
         let workloads = members.workloads.get_or_init(|| self.index_workloads(&key.namespace));
         workloads.get(key).cloned().unwrap_or_default()
@@ -165,7 +165,7 @@ impl<'a> Baseline<'a> {
 
     /// Returns the pods in the snapshot that a PDB selects, and whether another PDB also selects
     /// any of them.
-    pub fn pods_selected_by(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
+    pub(crate) fn pods_selected_by(&self, budget: &PodDisruptionBudget) -> (PodIds, bool) {
         let mut members = self.members(&budget.metadata.namespace);
         let known = members.budgets.entry(&raw const *budget);
         known.or_insert_with(|| self.compute_selected_pods(budget)).clone()
@@ -183,7 +183,7 @@ impl<'a> Baseline<'a> {
     }
 
     /// Returns the pods in the snapshot that serve a Service port.
-    pub fn endpoint_pods(&self, route: &PodRoute<'a>) -> PodIds {
+    pub(crate) fn endpoint_pods(&self, route: &PodRoute<'a>) -> PodIds {
         let namespace = &route.service().metadata.namespace;
         let serving_pods =
             || self.pods_in_namespace(namespace).filter(|pod| route.is_serving(self.pod(*pod)));
@@ -193,12 +193,12 @@ impl<'a> Baseline<'a> {
     }
 
     /// Returns the pods that are waiting to be scheduled, grouped by controller.
-    pub fn unscheduled_pods(&self) -> &[Vec<PodId>] {
+    pub(crate) fn unscheduled_pods(&self) -> &[Vec<PodId>] {
         self.unscheduled_pods.get_or_init(|| pending::unscheduled_pods(&self.snapshot().pods))
     }
 
     /// Returns the lowest priority of any bound pod. A pod needs a higher priority to preempt.
-    pub fn lowest_priority(&self) -> i64 {
+    pub(crate) fn lowest_priority(&self) -> i64 {
         *self.lowest_priority.get_or_init(|| {
             let pods = self.snapshot().pods.loaded();
             let bound = pods.filter(|pod| pod.node().is_some());
@@ -212,7 +212,7 @@ impl<'a> Baseline<'a> {
     }
 
     /// Returns the leases that any of `pods` may hold.
-    pub fn leases_possibly_held_by(
+    pub(crate) fn leases_possibly_held_by(
         &self,
         pods: impl Iterator<Item = &'a Pod>,
     ) -> impl Iterator<Item = &'a Lease> {

@@ -9,7 +9,7 @@ use fastrand::Rng;
 
 /// The source of the choices in a simulation run.
 #[derive(Debug)]
-pub struct Chooser {
+pub(crate) struct Chooser {
     mode: ChooserMode,
     /// The product of the option counts along the current path, which estimates the number of
     /// paths.
@@ -31,12 +31,12 @@ struct ChoicePoint {
 
 impl Chooser {
     /// Creates a chooser that picks at random from `seed`.
-    pub fn random(seed: u64) -> Self {
+    pub(crate) fn random(seed: u64) -> Self {
         Self { mode: ChooserMode::Random(Rng::with_seed(seed)), path_estimate: 1 }
     }
 
     /// Creates an exhaustive chooser at its first path. [`Chooser::advance`] moves to the next.
-    pub fn exhaustive() -> Self {
+    pub(crate) fn exhaustive() -> Self {
         Self {
             mode: ChooserMode::Exhaustive { choice_points: Vec::new(), next: 0 },
             path_estimate: 1,
@@ -44,7 +44,7 @@ impl Chooser {
     }
 
     /// Picks an index in `0..options`.
-    pub fn pick(&mut self, options: usize) -> usize {
+    pub(crate) fn pick(&mut self, options: usize) -> usize {
         if options < 2 {
             return 0;
         }
@@ -62,18 +62,18 @@ impl Chooser {
     }
 
     /// Picks a boolean.
-    pub fn pick_bool(&mut self) -> bool {
+    pub(crate) fn pick_bool(&mut self) -> bool {
         self.pick(2) == 1
     }
 
     /// Estimates the total number of paths from the choices made on the current one.
-    pub fn path_estimate(&self) -> usize {
+    pub(crate) fn path_estimate(&self) -> usize {
         self.path_estimate
     }
 
     /// Moves to the next unexplored path by changing the last choice that has an option left.
     /// Returns `false` if there is none. A random chooser always returns `true`.
-    pub fn advance(&mut self) -> bool {
+    pub(crate) fn advance(&mut self) -> bool {
         self.path_estimate = 1;
         let ChooserMode::Exhaustive { choice_points, next } = &mut self.mode else {
             return true;

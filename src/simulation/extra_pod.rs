@@ -17,7 +17,7 @@ use crate::kubernetes::{host_paths, surge};
 
 /// How the pod is added.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExtraPodMethod {
+pub(crate) enum ExtraPodMethod {
     /// A rolling update, in which the old and the new pod overlap for a moment.
     Rollout,
     /// A higher replica count.
@@ -26,7 +26,7 @@ pub enum ExtraPodMethod {
 
 /// Why an extra pod is harmless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExtraPodEvidence {
+pub(crate) enum ExtraPodEvidence {
     /// The workload's pods overlap in each of its own upgrades.
     Surges,
     /// The workload is configured for two or more replicas.
@@ -82,7 +82,7 @@ impl From<ExtraPodBlocker> for String {
 ///
 /// # Errors
 /// Fails if the workload has local data, is a known singleton, or gives no evidence.
-pub fn can_add_pod(
+pub(crate) fn can_add_pod(
     snapshot: &Snapshot,
     key: &WorkloadKey,
     method: ExtraPodMethod,

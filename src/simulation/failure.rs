@@ -18,10 +18,10 @@ use super::state::{RunState, SimulatedPod};
 use super::trace::{MAX_VICTIMS, Trace};
 
 /// Identifies a replacement throughout a run. Its index changes when a Job fails.
-pub type ReplacementKey = (Option<CandidateId>, Option<WaitingId>);
+pub(crate) type ReplacementKey = (Option<CandidateId>, Option<WaitingId>);
 
 /// Returns the key of a replacement.
-pub fn replacement_key(replacement: &SimulatedPod) -> ReplacementKey {
+pub(crate) fn replacement_key(replacement: &SimulatedPod) -> ReplacementKey {
     (replacement.replaces, replacement.waiting)
 }
 
@@ -61,14 +61,14 @@ pub struct Timeline<'a> {
 
 /// A failure that was simulated under one set of assumptions about unknown facts.
 #[derive(Debug)]
-pub struct FailureTrace<'a> {
+pub(crate) struct FailureTrace<'a> {
     pub trace: Trace<'a>,
     pub failure: Rc<FailureModel<'a>>,
 }
 
 /// Simulates the failure of `nodes` under every set of assumptions. `evaluate` gets the trace that
 /// assumes the worst as its second argument, and the others, best first, as its first.
-pub fn simulate<T>(
+pub(crate) fn simulate<T>(
     baseline: &Baseline<'_>,
     nodes: &[String],
     effort: Effort,

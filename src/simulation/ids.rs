@@ -62,12 +62,12 @@ impl<I: From<usize>, T> IdVec<I, T> {
     }
 
     /// Iterates over all ids without borrowing the list.
-    pub fn ids(&self) -> impl DoubleEndedIterator<Item = I> + use<I, T> {
+    pub(crate) fn ids(&self) -> impl DoubleEndedIterator<Item = I> + use<I, T> {
         (0..self.entries.len()).map(I::from)
     }
 
     /// Iterates over the entries with their ids.
-    pub fn with_ids(&self) -> impl Iterator<Item = (I, &T)> {
+    pub(crate) fn with_ids(&self) -> impl Iterator<Item = (I, &T)> {
         self.entries.iter().enumerate().map(|(index, entry)| (I::from(index), entry))
     }
 
@@ -77,7 +77,7 @@ impl<I: From<usize>, T> IdVec<I, T> {
     }
 
     /// Returns the ids of all matching entries.
-    pub fn ids_where(&self, predicate: impl Fn(&T) -> bool) -> Vec<I> {
+    pub(crate) fn ids_where(&self, predicate: impl Fn(&T) -> bool) -> Vec<I> {
         self.with_ids().filter(|(_, entry)| predicate(entry)).map(|(id, _)| id).collect()
     }
 

@@ -20,24 +20,24 @@
 //! nodes that fail, and [`rollout`] simulates rollouts. [`apply`] changes a snapshot and lets
 //! these simulations settle it.
 
-pub mod api_call;
-pub mod apply;
+pub(crate) mod api_call;
+pub(crate) mod apply;
 pub mod assumptions;
 pub mod baseline;
-pub mod chooser;
-pub mod extra_pod;
-pub mod failure;
-pub mod ids;
+pub(crate) mod chooser;
+pub(crate) mod extra_pod;
+pub(crate) mod failure;
+pub(crate) mod ids;
 pub mod model;
-pub mod pending;
+pub(crate) mod pending;
 mod preemption;
-pub mod rollout;
+pub(crate) mod rollout;
 mod run;
-pub mod sampling;
-pub mod state;
-pub mod successor;
+pub(crate) mod sampling;
+pub(crate) mod state;
+pub(crate) mod successor;
 pub mod trace;
-pub mod uncordoned;
+pub(crate) mod uncordoned;
 
 #[cfg(test)]
 mod tests;

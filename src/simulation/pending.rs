@@ -19,7 +19,7 @@ use super::sampling::constrain_each_other;
 /// A group of equivalent Pending pods that compete with replacements. Pods are grouped if they have
 /// the same controller, or if they need the same from a node and only compete for resources.
 #[derive(Debug)]
-pub struct PendingRival<'a> {
+pub(crate) struct PendingRival<'a> {
     /// The first pod of the group.
     pub pod: &'a Pod,
     incoming: IncomingPod<'a>,

@@ -81,7 +81,7 @@ const MAX_WORST_CASE_RUNS: usize = 8;
 
 /// The policy by which a run picks nodes for replacements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PlacementStrategy {
+pub(crate) enum PlacementStrategy {
     /// Picks a node that scores within this many points of the best.
     Scored(i64),
     /// Picks a best-scoring node, but breaks every tie against this controller's replacements.
@@ -94,7 +94,7 @@ pub enum PlacementStrategy {
 
 /// The combined result of all runs.
 #[derive(Debug)]
-pub struct RunResults<'a> {
+pub(crate) struct RunResults<'a> {
     /// The final state of each run.
     pub final_states: Vec<RunState<'a>>,
     /// Facts that the scheduler's filters could not decide.
@@ -104,7 +104,7 @@ pub struct RunResults<'a> {
 }
 
 /// The context and caches that all runs of a drain share.
-pub struct Sampler<'a, 'b> {
+pub(crate) struct Sampler<'a, 'b> {
     pub(super) model: &'b Model<'a>,
     pub(super) drained: NodeSet,
     /// The nodes that later drains take.
@@ -133,7 +133,7 @@ pub struct Sampler<'a, 'b> {
 }
 
 /// Simulates the drain, exhaustively if possible and by sampling otherwise.
-pub fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
+pub(crate) fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
     let mut sampler = Sampler::new(model);
     let mut final_states = sampler.scored_runs();
     if !sampler.order_independent && !model.effort.quick {
@@ -160,7 +160,7 @@ fn lacks_room(final_states: &[RunState<'_>], controller: ControllerId) -> bool {
 
 impl<'a, 'b> Sampler<'a, 'b> {
     /// Builds the shared context, and checks whether the drain is order-independent.
-    pub fn new(model: &'b Model<'a>) -> Self {
+    pub(crate) fn new(model: &'b Model<'a>) -> Self {
         let mut sampler = Self::without_order_check(model);
         let pending_rivals = pending::pending_rivals(model);
         sampler.order_dependent =
@@ -176,7 +176,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
 
     /// Builds the context without the order-independence check, which only pays off for many runs.
     /// Ignores Pending pods outside the model.
-    pub fn without_order_check(model: &'b Model<'a>) -> Self {
+    pub(crate) fn without_order_check(model: &'b Model<'a>) -> Self {
         Self {
             drained: model.nodes.iter().copied().collect(),
             later_nodes: model.later_nodes.iter().copied().collect(),
@@ -195,7 +195,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
     }
 
     /// Runs controllers and the scheduler on `state` to a fixpoint, without evicting anything.
-    pub fn run_to_fixpoint(&self, mut state: RunState<'a>, run: usize) -> RunState<'a> {
+    pub(crate) fn run_to_fixpoint(&self, mut state: RunState<'a>, run: usize) -> RunState<'a> {
         Run::new(self, PlacementStrategy::Scored(0), &mut Chooser::random(run_seed(run)))
             .settle(&mut state);
         state

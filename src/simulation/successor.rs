@@ -23,7 +23,7 @@ use super::uncordoned::settled_after_uncordon;
 
 /// The changes that a drain and an uncordon make to the snapshot.
 #[derive(Debug)]
-pub struct SnapshotChanges {
+pub(crate) struct SnapshotChanges {
     /// The nodes that are schedulable again.
     nodes: Vec<Node>,
     /// The indexes of deleted pods.
@@ -37,7 +37,7 @@ pub struct SnapshotChanges {
 impl SnapshotChanges {
     /// Applies the changes. The new snapshot is allocated in `clusters`, with the others of the
     /// plan.
-    pub fn apply<'a>(
+    pub(crate) fn apply<'a>(
         self,
         mut baseline: Baseline<'a>,
         clusters: &'a Arena<Snapshot>,
@@ -68,7 +68,7 @@ impl SnapshotChanges {
 
 /// Returns up to `limit` distinct sets of changes. Each leads to a possible cluster after the drain
 /// has finished, the nodes are uncordoned and Pending pods are scheduled.
-pub fn successors(trace: &Trace<'_>, limit: usize) -> Vec<SnapshotChanges> {
+pub(crate) fn successors(trace: &Trace<'_>, limit: usize) -> Vec<SnapshotChanges> {
     let mut successors: Vec<SnapshotChanges> = Vec::new();
     if limit == 0 {
         return successors;
@@ -100,7 +100,7 @@ pub fn successors(trace: &Trace<'_>, limit: usize) -> Vec<SnapshotChanges> {
 }
 
 /// Returns the changes from a trace that only let the cluster settle.
-pub fn settling_changes(trace: &Trace<'_>) -> SnapshotChanges {
+pub(crate) fn settling_changes(trace: &Trace<'_>) -> SnapshotChanges {
     changes_in(trace, &trace.final_states[0])
 }
 
@@ -222,7 +222,7 @@ fn jobs_with_failures<'c, 'a: 'c>(
 const REPLACES_ANNOTATION: &str = "gpustack-ha/replaces";
 
 /// The end of every simulated replacement's name.
-pub const REPLACEMENT_SUFFIX: &str = " (its replacement)";
+pub(crate) const REPLACEMENT_SUFFIX: &str = " (its replacement)";
 
 /// Gives a simulated replacement a placeholder name that is based on the original pod's.
 fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
@@ -238,13 +238,13 @@ fn name_replacement(pod: &mut Pod, old: &Pod, failed_in: Option<&Job>) {
 }
 
 /// Returns the original pod's name if this pod is a simulated replacement.
-pub fn replaced_pod_name(pod: &Pod) -> Option<&str> {
+pub(crate) fn replaced_pod_name(pod: &Pod) -> Option<&str> {
     pod.metadata.annotations.get_str(REPLACES_ANNOTATION)
 }
 
 /// Returns the pod's name in the original snapshot. For a simulated replacement, that is the name
 /// of the pod that it replaces.
-pub fn original_name(pod: &Pod) -> &str {
+pub(crate) fn original_name(pod: &Pod) -> &str {
     replaced_pod_name(pod).unwrap_or(&pod.metadata.name)
 }
 

@@ -47,7 +47,7 @@ impl<'a> FinalState<'a> {
     }
 
     /// Returns the replacements of a workload.
-    pub fn replacements_of(
+    pub(crate) fn replacements_of(
         &self,
         workload: WorkloadId,
     ) -> impl Iterator<Item = (ReplacementId, &SimulatedPod)> {
@@ -126,11 +126,11 @@ pub fn settle<'a>(
 }
 
 /// Maximum number of preemption victims that are added to the model.
-pub const MAX_VICTIMS: usize = 64;
+pub(crate) const MAX_VICTIMS: usize = 64;
 
 /// Returns the namespace and name of each pod on other nodes that may be preempted. A victim's
 /// replacement may preempt in turn, so this repeats the simulation until no new victim appears.
-pub fn possible_victims(
+pub(crate) fn possible_victims(
     snapshot: &Snapshot,
     nodes: &[String],
     flags: &DrainFlags,
@@ -171,7 +171,7 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns how often a condition holds in the final states.
-    pub fn frequency(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Frequency {
+    pub(crate) fn frequency(&self, holds: impl Fn(&FinalState<'a>) -> bool) -> Frequency {
         let holding = self.final_states.iter().filter(|end| holds(end)).count();
         match holding {
             0 => Frequency::Never,
@@ -181,7 +181,7 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns the worst outcome for the node at `position`, and how often it occurs.
-    pub fn node_outcome(&self, position: usize) -> (DrainOutcome, Frequency) {
+    pub(crate) fn node_outcome(&self, position: usize) -> (DrainOutcome, Frequency) {
         let outcome_of = |end: &FinalState<'a>| {
             end.node_outcomes.get(position).copied().unwrap_or(DrainOutcome::NotReached)
         };
@@ -220,7 +220,7 @@ impl<'a> Trace<'a> {
 
     /// Returns whether a candidate remains because `--timeout` expired before its eviction was
     /// retried.
-    pub fn timed_out(&self, end: &RunState<'a>, candidate: CandidateId) -> bool {
+    pub(crate) fn timed_out(&self, end: &RunState<'a>, candidate: CandidateId) -> bool {
         let entry = &self.model.candidates[candidate];
         let failed = end
             .node_outcomes
@@ -233,17 +233,24 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns whether a replacement is Ready on a node that is not drained.
-    pub fn is_ready_elsewhere(&self, end: &RunState<'a>, replacement: &SimulatedPod) -> bool {
+    pub(crate) fn is_ready_elsewhere(
+        &self,
+        end: &RunState<'a>,
+        replacement: &SimulatedPod,
+    ) -> bool {
         end.is_ready(&self.model, replacement) && !self.is_on_drained_node(replacement)
     }
 
     /// Returns whether a replacement is placed on a drained node.
-    pub fn is_on_drained_node(&self, replacement: &SimulatedPod) -> bool {
+    pub(crate) fn is_on_drained_node(&self, replacement: &SimulatedPod) -> bool {
         matches!(replacement.progress, ReplacementStage::Placed { node, .. } if self.model.nodes.contains(&node))
     }
 
     /// Returns the first replacement of a workload that stays Pending, with its final state.
-    pub fn first_pending(&self, workload: WorkloadId) -> Option<(&FinalState<'a>, ReplacementId)> {
+    pub(crate) fn first_pending(
+        &self,
+        workload: WorkloadId,
+    ) -> Option<(&FinalState<'a>, ReplacementId)> {
         self.final_states.iter().find_map(|end| {
             let mut replacements = end.replacements_of(workload);
             let (position, _) = replacements.find(|(_, replacement)| {
@@ -269,12 +276,12 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns one settled state after the drained nodes are uncordoned.
-    pub fn first_after_uncordon(&self, end: &RunState<'a>) -> RunState<'a> {
+    pub(crate) fn first_after_uncordon(&self, end: &RunState<'a>) -> RunState<'a> {
         settled_after_uncordon(&Sampler::without_order_check(&self.model), end, 0)
     }
 
     /// Returns whether a gated replacement would find a node if its gate were removed.
-    pub fn placeable_once_admitted(&self, end: &RunState<'a>, index: ReplacementId) -> bool {
+    pub(crate) fn placeable_once_admitted(&self, end: &RunState<'a>, index: ReplacementId) -> bool {
         let Some(occupant) = end.as_occupant(&self.model, index) else {
             return false;
         };

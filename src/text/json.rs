@@ -39,7 +39,7 @@ impl Write for EscapingWriter<'_> {
 
 /// Escapes the characters in JSON text that could act on a terminal or a CI log. The parsed value
 /// stays the same.
-pub fn escape_json(json: &str) -> Cow<'_, str> {
+pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
     let plain =
         |(index, character)| character == '\n' || is_printable_at(json, index, character, false);
     if json.char_indices().all(plain) {

@@ -3,7 +3,7 @@
 
 /// A Markdown block.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MarkdownBlock<'a> {
+pub(crate) enum MarkdownBlock<'a> {
     Heading(&'a str),
     /// A paragraph, joined into one line.
     Text(String),
@@ -14,7 +14,7 @@ pub enum MarkdownBlock<'a> {
 }
 
 /// Parses Markdown into blocks.
-pub fn parse_blocks(text: &str) -> Vec<MarkdownBlock<'_>> {
+pub(crate) fn parse_blocks(text: &str) -> Vec<MarkdownBlock<'_>> {
     let mut blocks: Vec<MarkdownBlock<'_>> = Vec::new();
     let mut in_code = false;
     let mut in_paragraph = false;

@@ -8,12 +8,12 @@
 //! part of a source line, [`markdown`] parses the built-in Markdown, and [`scalar`] resolves YAML
 //! 1.1 scalars.
 
-pub mod excerpt;
+pub(crate) mod excerpt;
 pub mod json;
-pub mod markdown;
-pub mod scalar;
-pub mod shell;
-pub mod stderr;
+pub(crate) mod markdown;
+pub(crate) mod scalar;
+pub(crate) mod shell;
+pub(crate) mod stderr;
 
 use std::borrow::Cow;
 
@@ -23,7 +23,7 @@ use unicode_width::UnicodeWidthChar;
 ///
 /// Control characters act on the terminal. Direction marks, joiners and other zero-width characters
 /// change how their neighbors look. The listed ones behave like that despite having a width.
-pub fn is_printable(character: char) -> bool {
+pub(crate) fn is_printable(character: char) -> bool {
     !matches!(character, '\u{115f}' | '\u{2028}' | '\u{2029}' | '\u{fff9}'..='\u{fffb}')
         && character.width().is_some_and(|width| width > 0)
 }
@@ -46,7 +46,7 @@ fn starts_with_ci_command(text: &str) -> bool {
 }
 
 /// Returns whether the character at byte offset `index` can be printed without escaping.
-pub fn is_printable_at(text: &str, index: usize, character: char, ascii: bool) -> bool {
+pub(crate) fn is_printable_at(text: &str, index: usize, character: char, ascii: bool) -> bool {
     is_printable(character)
         && (!ascii || character.is_ascii())
         && !starts_with_ci_command(&text[index..])
@@ -104,7 +104,7 @@ fn fitting_prefix_len(text: &str, columns: usize) -> usize {
 
 /// Shortens text to `columns` by replacing its middle with an ellipsis. Both ends of a Kubernetes
 /// name matter: the start says what it is, and the end says which instance.
-pub fn truncate_middle(text: &str, columns: usize, ascii: bool) -> String {
+pub(crate) fn truncate_middle(text: &str, columns: usize, ascii: bool) -> String {
     if width(text) <= columns {
         return text.to_owned();
     }
@@ -165,7 +165,7 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
 
 /// Wraps a shell command to `columns` so that it can still be pasted. Lines break between arguments
 /// and end in a backslash. An argument that is too long is not split.
-pub fn wrap_command(command: &str, columns: usize) -> Vec<String> {
+pub(crate) fn wrap_command(command: &str, columns: usize) -> Vec<String> {
     const INDENT: &str = "  ";
     if width(command) <= columns {
         return vec![command.to_owned()];
@@ -211,7 +211,7 @@ fn unbreakable_parts(command: &str, columns: usize) -> Vec<String> {
 }
 
 /// Splits a command into its arguments, keeping quotes and backslashes as written.
-pub fn split_arguments(command: &str) -> Vec<&str> {
+pub(crate) fn split_arguments(command: &str) -> Vec<&str> {
     let mut arguments = Vec::new();
     let mut start = 0;
     let mut quote = None;

@@ -3,7 +3,7 @@
 
 /// The value of a plain (unquoted) scalar.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Scalar {
+pub(crate) enum Scalar {
     Null,
     /// A boolean.
     Bool(bool),
@@ -13,7 +13,7 @@ pub enum Scalar {
 }
 
 /// Resolves a plain scalar to its type and value.
-pub fn resolve(text: &str) -> Scalar {
+pub(crate) fn resolve(text: &str) -> Scalar {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Scalar::Null,
         "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => {

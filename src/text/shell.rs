@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::{escape, is_printable_at, split_arguments};
 
 /// Quotes a word for a POSIX shell, unless it is safe as it is.
-pub fn shell_quote(word: &str) -> String {
+pub(crate) fn shell_quote(word: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"_@%+=:,./-".contains(&byte);
     if !word.is_empty() && word.bytes().all(plain) {
         word.to_owned()
@@ -16,7 +16,7 @@ pub fn shell_quote(word: &str) -> String {
 
 /// Makes a command line safe to display. A word with unsafe characters is rewritten as `$'…'`,
 /// which bash and zsh decode, so the pasted command keeps its meaning.
-pub fn escape_command(command: &str, ascii: bool) -> Cow<'_, str> {
+pub(crate) fn escape_command(command: &str, ascii: bool) -> Cow<'_, str> {
     if let Cow::Borrowed(command) = escape(command, ascii) {
         return Cow::Borrowed(command);
     }
@@ -28,7 +28,7 @@ pub fn escape_command(command: &str, ascii: bool) -> Cow<'_, str> {
 }
 
 /// Reverses [`shell_quote`].
-pub fn shell_unquote(word: &str) -> String {
+pub(crate) fn shell_unquote(word: &str) -> String {
     let mut text = String::with_capacity(word.len());
     let (mut quoted, mut escaped) = (false, false);
     for character in word.chars() {

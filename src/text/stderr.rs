@@ -11,13 +11,13 @@ macro_rules! tell {
 }
 
 /// Writes a line to standard error, ignoring write errors.
-pub fn write_line(text: fmt::Arguments<'_>) {
+pub(crate) fn write_line(text: fmt::Arguments<'_>) {
     // Use a single write, so that lines from different threads do not interleave.
     let _ = io::stderr().write_all(format!("{text}\n").as_bytes());
 }
 
 /// Writes a prompt to standard error without a trailing newline.
-pub fn write_prompt(text: &str) {
+pub(crate) fn write_prompt(text: &str) {
     let mut out = io::stderr();
     let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
 }

@@ -75,7 +75,7 @@ pub struct ReleaseInfo {
 
 impl ChartKind {
     /// Identifies the chart from a name, URL or path.
-    pub fn from_name(text: &str) -> Option<Self> {
+    pub(crate) fn from_name(text: &str) -> Option<Self> {
         let has = |name: &str| text.contains(name);
         match () {
             () if has("gpustack-operator") => Some(Self::Operator),
@@ -87,7 +87,7 @@ impl ChartKind {
 
 /// Extracts the operator chart's values from a release's values, and updates `release` with what
 /// was detected.
-pub fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> YamlMap {
+pub(crate) fn extract_operator_values(mut root: YamlMap, release: &mut ReleaseInfo) -> YamlMap {
     let has_subchart = root.get(SUBCHART_KEY).is_some_and(|entry| entry.value.as_map().is_some());
     let is_gpustack = GPUSTACK_ONLY_KEYS.iter().any(|key| root.get(key).is_some());
     if release.chart == ChartKind::Unknown && !is_gpustack && !has_subchart {

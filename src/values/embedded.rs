@@ -19,7 +19,7 @@ struct LineMap {
 ///
 /// # Errors
 /// Fails if the string is not valid YAML.
-pub fn parse_embedded(
+pub(super) fn parse_embedded(
     source: &SourceFile,
     entry: &MapEntry,
     text: &str,

@@ -60,7 +60,7 @@ pub fn fix_all(
 
 /// Returns the faults whose fixes introduce no new harmful fault. Tries all fixes together first,
 /// and otherwise adds them greedily.
-pub fn safe_fixes<'f>(
+pub(crate) fn safe_fixes<'f>(
     sources: &[SourceFile],
     known: &ReleaseInfo,
     nodes: NodeInfo<'_>,

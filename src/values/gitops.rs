@@ -8,7 +8,7 @@ use crate::gpustack::setting::{ChartVersion, parse_chart_version};
 
 /// A Helm release that is declared in a manifest.
 #[derive(Clone, Debug, Default)]
-pub struct DeclaredRelease {
+pub(super) struct DeclaredRelease {
     /// The kind and name, which identify the release when a later file patches it.
     pub name: String,
     /// The name of the Helm release, if the manifest determines it.
@@ -31,7 +31,7 @@ pub struct DeclaredRelease {
 ///
 /// # Errors
 /// Fails if an embedded values string is not valid YAML.
-pub fn declared_releases(
+pub(super) fn declared_releases(
     source: &SourceFile,
     documents: &Documents,
 ) -> Result<Option<Vec<DeclaredRelease>>, ReadError> {

@@ -26,4 +26,4 @@ pub mod reader;
 pub mod releases;
 pub mod schema;
 pub mod source;
-pub mod unrendered;
+pub(crate) mod unrendered;

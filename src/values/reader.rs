@@ -94,7 +94,7 @@ pub struct Documents {
 
 impl YamlData {
     /// Returns the name of the type, for messages.
-    pub fn type_name(&self) -> &'static str {
+    pub(crate) fn type_name(&self) -> &'static str {
         match self {
             Self::Null => "nothing",
             Self::Bool(_) => "true or false",
@@ -108,7 +108,7 @@ impl YamlData {
 
 impl YamlNode {
     /// Returns the map, if this is one.
-    pub fn as_map(&self) -> Option<&YamlMap> {
+    pub(crate) fn as_map(&self) -> Option<&YamlMap> {
         match &self.data {
             YamlData::Map(map) => Some(map),
             _ => None,
@@ -132,7 +132,7 @@ impl YamlNode {
     }
 
     /// Returns the integer, if this is one.
-    pub fn as_integer(&self) -> Option<i64> {
+    pub(crate) fn as_integer(&self) -> Option<i64> {
         match self.data {
             #[expect(clippy::cast_possible_truncation)]
             YamlData::Number(number) if number.fract() == 0.0 && number.abs() < 1e15 => {
@@ -259,7 +259,7 @@ impl YamlMap {
 ///
 /// # Errors
 /// Fails if the first document is not valid YAML.
-pub fn parse_documents(source: &SourceFile, file: usize) -> Result<Documents, ReadError> {
+pub(crate) fn parse_documents(source: &SourceFile, file: usize) -> Result<Documents, ReadError> {
     let mut reader = YamlReader::new(source, file);
     let broken = reader.read().err();
     match broken {
@@ -277,7 +277,7 @@ pub fn parse_documents(source: &SourceFile, file: usize) -> Result<Documents, Re
 ///
 /// # Errors
 /// Fails if the root is not a map, as Helm does.
-pub fn root_map(source: &SourceFile, root: Option<YamlNode>) -> Result<YamlMap, ReadError> {
+pub(crate) fn root_map(source: &SourceFile, root: Option<YamlNode>) -> Result<YamlMap, ReadError> {
     match root {
         None | Some(YamlNode { data: YamlData::Null, .. }) => Ok(YamlMap::default()),
         Some(YamlNode { data: YamlData::Map(map), .. }) => Ok(map),
@@ -306,7 +306,7 @@ impl Values {
     ///
     /// # Errors
     /// Fails if the source is not a YAML map.
-    pub fn parse_plain(source: SourceFile) -> Result<Self, ReadError> {
+    pub(crate) fn parse_plain(source: SourceFile) -> Result<Self, ReadError> {
         let read = parse_documents(&source, 0)?;
         let root = root_map(&source, read.roots.into_iter().next())?;
         Ok(Self { sources: [source].into(), root, ..Self::default() })

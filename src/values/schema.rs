@@ -482,12 +482,12 @@ pub fn key_type(path: &str) -> Option<KeyType> {
 }
 
 /// Returns whether the chart reads the key at `path`.
-pub fn is_read(path: &str) -> bool {
+pub(crate) fn is_read(path: &str) -> bool {
     !matches!(key_type(path), None | Some(Misspelled(_) | Ignored(_)))
 }
 
 /// Returns the names of the keys that the chart reads in the map at `path`.
-pub fn child_keys(path: &str) -> Vec<&'static str> {
+pub(crate) fn child_keys(path: &str) -> Vec<&'static str> {
     let mut keys: Vec<&str> = KEYS
         .iter()
         .filter(|(_, kind)| !matches!(kind, Misspelled(_) | Ignored(_)))

@@ -91,7 +91,7 @@ impl SourceFile {
     }
 
     /// Returns a source with the same name and encoding, but different text.
-    pub fn with_text(&self, text: String) -> Self {
+    pub(crate) fn with_text(&self, text: String) -> Self {
         Self::new(&self.name, text, self.encoding)
     }
 
@@ -122,7 +122,7 @@ impl SourceFile {
     }
 
     /// Builds an error at a byte offset.
-    pub fn error_at(&self, offset: usize, message: impl Into<String>) -> ReadError {
+    pub(crate) fn error_at(&self, offset: usize, message: impl Into<String>) -> ReadError {
         ReadError {
             name: self.name.clone(),
             place: Some(Box::new(self.excerpt(offset, offset))),

@@ -10,7 +10,7 @@ use super::source::{ReadError, SourceFile, Span};
 
 /// A templated or encrypted file, with the command that turns it into plain values.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unrendered {
+pub(crate) struct Unrendered {
     /// A description of the file that completes "it is …".
     pub what: String,
     pub command: String,
@@ -27,7 +27,7 @@ const LINT_COMMAND: &str = "kubectl gpustack-ha values lint -";
 const SOPS_PREFIX: &str = "ENC[AES256_GCM,";
 
 /// Returns the preprocessing that a file needs, or `None` for plain YAML.
-pub fn detect_unrendered(source: &SourceFile) -> Option<Unrendered> {
+pub(crate) fn detect_unrendered(source: &SourceFile) -> Option<Unrendered> {
     detect_encryption(source).or_else(|| detect_template(source))
 }
 
@@ -126,7 +126,7 @@ fn describe_template(source: &SourceFile, mark: &str, offset: usize) -> Unrender
 
 impl Unrendered {
     /// Builds the error for `--fix` refusing to modify the file.
-    pub fn fix_refusal(&self, source: &SourceFile) -> ReadError {
+    pub(crate) fn fix_refusal(&self, source: &SourceFile) -> ReadError {
         ReadError {
             name: source.name.clone(),
             place: None,
@@ -136,7 +136,7 @@ impl Unrendered {
     }
 
     /// Builds the error for a file that cannot be linted without preprocessing.
-    pub fn to_read_error(&self, source: &SourceFile, at: Option<usize>) -> ReadError {
+    pub(crate) fn to_read_error(&self, source: &SourceFile, at: Option<usize>) -> ReadError {
         let message = format!("it is {}, and what stands here is not known", self.what);
         ReadError {
             hint: Some(format!("make it readable first: {}", self.command)),
@@ -149,7 +149,7 @@ impl Unrendered {
 ///
 /// # Errors
 /// Fails at the first such value.
-pub fn check_no_placeholders(values: &Values) -> Result<(), ReadError> {
+pub(crate) fn check_no_placeholders(values: &Values) -> Result<(), ReadError> {
     let Some(at) = first_relevant_placeholder("", &values.root) else { return Ok(()) };
     let source = &values.sources[at.file];
     detect_unrendered(source).map_or(Ok(()), |raw| Err(raw.to_read_error(source, Some(at.start))))

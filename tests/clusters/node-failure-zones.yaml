@@ -4,6 +4,7 @@ run:
   app/a1: {on: [a1]}
   app/a2: {on: [a2]}
   app/a3: {on: [a3]}
+  app/two: {on: [a1, a2]}
   app/spread: {on: [b1, c1], spec: {nodeSelector: {pool: one}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: spread}}}]}}
   app/honoring: {on: [b2, c2], spec: {nodeSelector: {pool: two}, topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: honoring}}, nodeTaintsPolicy: Honor}]}}
   app/apart:
@@ -47,6 +48,7 @@ cases:
       /workloads/0/cause: "evictions-paused"
       /workloads/0/certainty: "possible"
       /workloads/0/after: {"least": 0, "most": 1}
+      /workloads/3/after: {"least": 0, "most": 2}
   evictions go on if all of a zone fails:
     ask: [node-failure, -l, topology.kubernetes.io/zone=a]
     verdict: unsafe

@@ -202,8 +202,9 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     let times = watch.wait_for_recovery(Recovery::Automatic, shortest, longest.unwrap_or(0) + 90);
     let after = ready_pods(&api, failed);
     problems.extend(run_emergency_steps(&document, components).err());
-    // The garbage collector looks every 20 s.
-    watch.wait_for_recovery(Recovery::Manual, 25, 420);
+    // The garbage collector looks every 20 s. A replacement that tolerates every taint may attach its
+    // volume to a failed node, and then needs the forced detach after six minutes.
+    watch.wait_for_recovery(Recovery::Manual, 25, 540);
     let released = ready_pods(&api, failed);
 
     for predicted in predictions {

@@ -249,14 +249,14 @@ impl Drainer {
     }
 
     /// Replaces the advice to add a flag of kubectl with the drainer's own setting.
-    pub fn advise_on_refusal(&self, finding: &mut Finding) {
+    pub(crate) fn advise_on_refusal(&self, finding: &mut Finding) {
         if let Some(text) = self.refusal_remedy.filter(|_| finding.code == Code::DrainRefused) {
             finding.remedy = Remedy::new(text);
         }
     }
 
     /// Returns the title with its article capitalized, for the start of a sentence.
-    pub fn capitalized_title(&self) -> String {
+    pub(crate) fn capitalized_title(&self) -> String {
         match self.title.strip_prefix('a') {
             Some(rest) if rest.starts_with([' ', 'n']) => format!("A{rest}"),
             _ => self.title.to_owned(),
@@ -270,7 +270,7 @@ impl Drainer {
 
     /// Returns whether one run replaces all nodes of a pool, so that any node can delay or abort
     /// it.
-    pub fn replaces_pools(&self) -> bool {
+    pub(crate) fn replaces_pools(&self) -> bool {
         let creates_node = matches!(
             self.new_node,
             NewNodeTiming::First | NewNodeTiming::AllFirst | NewNodeTiming::Last
@@ -279,12 +279,12 @@ impl Drainer {
     }
 
     /// Returns whether a drained node loses its local data.
-    pub fn loses_local_data(&self) -> bool {
+    pub(crate) fn loses_local_data(&self) -> bool {
         self.old_node != OldNodeFate::Returns
     }
 
     /// Returns the description of this drainer that findings use.
-    pub fn to_drained_by(&self) -> DrainedBy {
+    pub(crate) fn drained_by(&self) -> DrainedBy {
         let node_fate = match self.old_node {
             OldNodeFate::Gone => NodeFate::Deleted,
             OldNodeFate::Wiped | OldNodeFate::Returns => NodeFate::Returns,

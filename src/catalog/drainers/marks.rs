@@ -78,14 +78,14 @@ impl NodeMark {
 
 impl Drainer {
     /// Returns the drainer's exclusion if the node carries it.
-    pub fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
+    pub(crate) fn exclusion_of(&self, snapshot: &Snapshot, node: &str) -> Option<Exclusion> {
         let (exclusion, meta) = (self.exclusion?, &snapshot.nodes.find("", node)?.metadata);
         let marks = if exclusion.is_label { &meta.labels } else { &meta.annotations };
         (marks.get_str(exclusion.key) == Some("true")).then_some(exclusion)
     }
 
     /// Returns the nodes that do not carry the drainer's exclusion.
-    pub fn eligible_nodes(&self, snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
+    pub(crate) fn eligible_nodes(&self, snapshot: &Snapshot, nodes: &[String]) -> Vec<String> {
         nodes.iter().filter(|node| self.exclusion_of(snapshot, node).is_none()).cloned().collect()
     }
 }

@@ -11,7 +11,7 @@ use super::{OPERATORS, owners};
 
 /// A PDB that is, or may be, managed by an operator.
 #[derive(Clone, Debug)]
-pub struct ManagedBudget<'a> {
+pub(crate) struct ManagedBudget<'a> {
     snapshot: &'a Snapshot,
     budget: &'a PodDisruptionBudget,
     operator: Option<&'static Operator>,
@@ -23,7 +23,7 @@ pub struct ManagedBudget<'a> {
 /// Identifies the operator that manages a PDB, or returns `None` if a user or a chart created it.
 /// The evidence is the PDB's owners, its name and selector, or that it selects only operator-owned
 /// pods.
-pub fn identify_manager<'a>(
+pub(crate) fn identify_manager<'a>(
     snapshot: &'a Snapshot,
     budget: &'a PodDisruptionBudget,
 ) -> Option<ManagedBudget<'a>> {
@@ -31,7 +31,7 @@ pub fn identify_manager<'a>(
 }
 
 /// Like `identify_manager`, for callers that already know which pods the PDB selects.
-pub fn identify_manager_with_pods<'a>(
+pub(crate) fn identify_manager_with_pods<'a>(
     snapshot: &'a Snapshot,
     budget: &'a PodDisruptionBudget,
     pods: &[&'a Pod],
@@ -135,13 +135,13 @@ fn is_installed_by_helm(budget: &PodDisruptionBudget) -> bool {
 
 impl<'a> ManagedBudget<'a> {
     /// Returns the operator's name, if known.
-    pub fn operator_name(&self) -> Option<&'static str> {
+    pub(crate) fn operator_name(&self) -> Option<&'static str> {
         self.operator.map(|operator| operator.name)
     }
 
     /// Returns whether the PDB is final, meaning that the operator neither lifts it nor moves the
     /// blocked pod. If it is not final, a hang on it is possible but never certain.
-    pub fn is_final(&self) -> bool {
+    pub(crate) fn is_final(&self) -> bool {
         match self.entry.map(|entry| entry.reaction) {
             Some(DrainReaction::Nothing) => true,
             Some(DrainReaction::UnblocksWithPeers(roles)) => {
@@ -166,7 +166,7 @@ impl<'a> ManagedBudget<'a> {
     }
 
     /// Describes what the operator does about the PDB during a drain, without a final period.
-    pub fn describe_behavior(&self) -> String {
+    pub(crate) fn describe_behavior(&self) -> String {
         match (self.operator, self.entry) {
             (Some(operator), Some(entry)) => format!("{} {}", operator.name, entry.behavior),
             (Some(operator), None) => {
@@ -177,23 +177,23 @@ impl<'a> ManagedBudget<'a> {
     }
 
     /// Returns the condition under which evictions are still rejected, if known.
-    pub fn blocking_condition(&self) -> Option<&'static str> {
+    pub(crate) fn blocking_condition(&self) -> Option<&'static str> {
         self.entry.map(|entry| entry.blocking_condition)
     }
 
     /// Returns whether the operator reverts manual changes to the PDB, which rules them out as a
     /// remedy.
-    pub fn reverts_manual_changes(&self) -> bool {
+    pub(crate) fn reverts_manual_changes(&self) -> bool {
         !self.entry.is_some_and(|entry| entry.keeps_manual_changes)
     }
 
     /// Returns whether the PDB protects work in progress.
-    pub fn protects_running_work(&self) -> bool {
+    pub(crate) fn protects_running_work(&self) -> bool {
         self.entry.is_some_and(|entry| !entry.protected_work.is_empty())
     }
 
     /// Explains why advice must not change the PDB, or returns `None` if it may.
-    pub fn why_change_is_forbidden(&self) -> Option<String> {
+    pub(crate) fn why_change_is_forbidden(&self) -> Option<String> {
         let name = &self.budget.metadata.name;
         match self.entry.map_or("", |entry| entry.protected_work) {
             "" => self.reverts_manual_changes().then(|| {
@@ -205,7 +205,7 @@ impl<'a> ManagedBudget<'a> {
 
     /// Returns at least one remedy for a pod that the PDB blocks, best first. Remedies change the
     /// operator's custom resource, never the PDB itself.
-    pub fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
+    pub(crate) fn remedy_steps(&self, blocked_pod: &Pod) -> Vec<RemedyStep> {
         let info = pods::identify_operator(self.snapshot, blocked_pod);
         let mut placeholders = info.as_ref().map(OperatorInfo::placeholders).unwrap_or_default();
         if let Some(resource) = &self.owning_resource {

@@ -9,7 +9,7 @@ use crate::cluster::objects::{OwnerReference, StringMap};
 use super::owners;
 
 /// Label requirements. An empty value matches any value, and `*` in a value is a wildcard.
-pub type LabelRequirements = &'static [(&'static str, &'static str)];
+pub(super) type LabelRequirements = &'static [(&'static str, &'static str)];
 
 /// Returns whether `labels` satisfies every requirement in `wanted`.
 pub(super) fn labels_match(labels: &StringMap, wanted: LabelRequirements) -> bool {
@@ -55,7 +55,7 @@ pub struct CustomResource {
 
 impl CustomResource {
     /// Returns whether the owner reference points to this kind.
-    pub fn matches_owner(&self, owner: &OwnerReference) -> bool {
+    pub(crate) fn matches_owner(&self, owner: &OwnerReference) -> bool {
         owner.kind.as_str() == self.kind && owner.group() == self.group
     }
 }
@@ -100,12 +100,12 @@ pub enum Recreation {
 
 impl Recreation {
     /// Returns whether the operator always creates a replacement that can run on any suitable node.
-    pub const fn can_run_elsewhere(self) -> bool {
+    pub(crate) const fn can_run_elsewhere(self) -> bool {
         matches!(self, Self::SameName | Self::AfterSwitchover | Self::NewName | Self::WholeGroup)
     }
 
     /// Returns whether the operator always creates a replacement, though perhaps on the same node.
-    pub const fn is_certain(self) -> bool {
+    pub(crate) const fn is_certain(self) -> bool {
         self.can_run_elsewhere() || matches!(self, Self::SameNode | Self::AfterUncordon)
     }
 
@@ -357,7 +357,7 @@ impl EvictionWebhook {
     }
 
     /// Returns whether kubectl retries the rejected eviction.
-    pub const fn is_retried(&self) -> bool {
+    pub(crate) const fn is_retried(&self) -> bool {
         self.status == 429
     }
 }

@@ -26,7 +26,7 @@ fn gitops_controller(object: &Meta) -> Option<&'static str> {
 }
 
 /// Returns the GitOps controller that may revert a change to the workload's replica count.
-pub fn replicas_reverted_by(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
+pub(crate) fn replicas_reverted_by(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
     gitops_controller(owners::find_by_name(
         snapshot,
         ("apps", &key.kind),
@@ -36,13 +36,16 @@ pub fn replicas_reverted_by(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'
 }
 
 /// Returns the GitOps controller that may revert a change to the PDB.
-pub fn budget_reverted_by(budget: &PodDisruptionBudget) -> Option<&'static str> {
+pub(crate) fn budget_reverted_by(budget: &PodDisruptionBudget) -> Option<&'static str> {
     gitops_controller(&budget.metadata)
 }
 
 /// Returns the field manager with which a manual change of a workload survives reconciliation.
 ///
 /// Flux removes fields that kubectl's own managers set. For a restart that means a second rollout.
-pub fn override_field_manager(snapshot: &Snapshot, key: &WorkloadKey) -> Option<&'static str> {
+pub(crate) fn override_field_manager(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+) -> Option<&'static str> {
     (replicas_reverted_by(snapshot, key) == Some(FLUX)).then_some("flux-client-side-apply")
 }

@@ -28,17 +28,17 @@ mod pods;
 mod step;
 mod storage;
 
-pub use budgets::{ManagedBudget, identify_manager, identify_manager_with_pods};
-pub use entry::{EvictionWebhook, Operator, Recreation, ScalingMethod};
-pub use gitops::{budget_reverted_by, override_field_manager, replicas_reverted_by};
-pub use pods::{OperatorInfo, identify_operator};
-pub use step::{OwningResource, RemedyStep};
+pub(crate) use budgets::{ManagedBudget, identify_manager, identify_manager_with_pods};
+pub(crate) use entry::{EvictionWebhook, Operator, Recreation};
+pub(crate) use gitops::{budget_reverted_by, override_field_manager, replicas_reverted_by};
+pub(crate) use pods::{OperatorInfo, identify_operator};
+pub(crate) use step::{OwningResource, RemedyStep};
 
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
 
 /// All known operators.
-pub static OPERATORS: &[&Operator] = &[
+pub(crate) static OPERATORS: &[&Operator] = &[
     &databases::CLOUD_NATIVE_PG,
     &databases::ZALANDO,
     &databases::CRUNCHY,
@@ -83,7 +83,7 @@ pub static OPERATORS: &[&Operator] = &[
 
 /// Returns the custom resource that reconciles an object. A workload that has one must not be
 /// scaled or patched directly.
-pub fn owning_resource_of<'a>(
+pub(crate) fn owning_resource_of<'a>(
     snapshot: &'a Snapshot,
     object: &'a Meta,
 ) -> Option<OwningResource<'a>> {
@@ -94,7 +94,7 @@ pub fn owning_resource_of<'a>(
 
 /// Returns the operator and its webhook entry if the named webhook, when available, rejects the
 /// pod's eviction. Returns `None` if it allows the eviction.
-pub fn rejecting_webhook(
+pub(crate) fn rejecting_webhook(
     webhook: &str,
     pod: &Pod,
 ) -> Option<(&'static Operator, &'static EvictionWebhook)> {
@@ -104,7 +104,7 @@ pub fn rejecting_webhook(
 }
 
 /// Returns the operator that removes this finalizer. Its pods stay Terminating while it is down.
-pub fn finalizer_owner(finalizer: &str) -> Option<&'static Operator> {
+pub(crate) fn finalizer_owner(finalizer: &str) -> Option<&'static Operator> {
     OPERATORS.iter().copied().find(|operator| operator.finalizers.contains(&finalizer))
 }
 

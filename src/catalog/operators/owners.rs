@@ -11,7 +11,7 @@ const MAX_CHAIN_LENGTH: usize = 8;
 
 /// Returns an object's owner chain, nearest first, as far as the snapshot contains it. Each step
 /// follows the controller reference, or the first owner if there is no controller.
-pub fn owner_chain<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
+pub(super) fn owner_chain<'a>(snapshot: &'a Snapshot, object: &'a Meta) -> Vec<&'a OwnerReference> {
     let namespace = object.namespace.as_str();
     let mut chain = Vec::new();
     let mut next = Some(object);
@@ -67,13 +67,13 @@ pub(super) fn find_by_name<'a>(
 }
 
 /// Returns whether the owner is a custom resource rather than a built-in kind.
-pub fn is_custom_resource(owner: &OwnerReference) -> bool {
+pub(super) fn is_custom_resource(owner: &OwnerReference) -> bool {
     owner.group().contains('.') && !owner.group().ends_with(".k8s.io")
 }
 
 /// Returns whether the owner is a built-in controller that replaces lost pods, or the node of a
 /// static pod.
-pub fn replaces_lost_pods(owner: &OwnerReference) -> bool {
+pub(super) fn replaces_lost_pods(owner: &OwnerReference) -> bool {
     workloads::is_built_in(owner) || (owner.group(), &owner.kind) == ("", &WorkloadKind::Node)
 }
 

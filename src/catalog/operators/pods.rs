@@ -11,7 +11,7 @@ use super::{OPERATORS, owners};
 
 /// A pod and its ownership beyond the built-in controllers.
 #[derive(Clone, Debug)]
-pub struct OperatorInfo<'a> {
+pub(crate) struct OperatorInfo<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     entry: Option<(&'static Operator, &'static PodClass)>,
@@ -26,7 +26,10 @@ pub struct OperatorInfo<'a> {
 /// fully describe the pod, or if nothing owns it.
 ///
 /// Check [`crate::gpustack::tenants`] first, which handles GPUStack's own pods.
-pub fn identify_operator<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Option<OperatorInfo<'a>> {
+pub(crate) fn identify_operator<'a>(
+    snapshot: &'a Snapshot,
+    pod: &'a Pod,
+) -> Option<OperatorInfo<'a>> {
     let owner_chain = owners::owner_chain(snapshot, &pod.metadata);
     let labels = &pod.metadata.labels;
     let entries = OPERATORS
@@ -102,12 +105,12 @@ pub(super) fn catalog_resource(owner: &OwnerReference) -> Option<&'static Custom
 
 impl<'a> OperatorInfo<'a> {
     /// Returns the operator's name, if known.
-    pub fn operator_name(&self) -> Option<&'static str> {
+    pub(crate) fn operator_name(&self) -> Option<&'static str> {
         self.entry.map(|(operator, _)| operator.name)
     }
 
     /// Returns how the pod is recreated.
-    pub fn recreation(&self) -> Recreation {
+    pub(crate) fn recreation(&self) -> Recreation {
         match self.entry {
             Some((_, class))
                 if !class.leader.is_empty()
@@ -129,7 +132,7 @@ impl<'a> OperatorInfo<'a> {
     }
 
     /// Describes how the pod is recreated and how long that may take, without a final period.
-    pub fn describe_recreation(&self) -> String {
+    pub(crate) fn describe_recreation(&self) -> String {
         let recreation = self.recreation();
         match (self.entry, self.owner_chain.first()) {
             (Some((_, class)), Some(owner)) if recreation == Recreation::Kubernetes => {
@@ -165,25 +168,25 @@ impl<'a> OperatorInfo<'a> {
     }
 
     /// Returns whether evicting the pod may lose in-progress work that nothing restarts.
-    pub fn loses_work(&self) -> bool {
+    pub(crate) fn loses_work(&self) -> bool {
         self.entry.is_some_and(|(_, class)| class.loses_work)
     }
 
     /// Returns whether evicting the pod stops a job that also runs on its peers.
-    pub fn stops_job(&self) -> bool {
+    pub(crate) fn stops_job(&self) -> bool {
         self.entry.is_some_and(|(_, class)| class.stops_job)
     }
 
     /// Returns what must happen before a replacement becomes Ready, if it does not become Ready on
     /// its own.
-    pub fn ready_precondition(&self) -> Option<&'static str> {
+    pub(crate) fn ready_precondition(&self) -> Option<&'static str> {
         let (_, class) = self.entry?;
         Some(class.ready_precondition).filter(|condition| !condition.is_empty())
     }
 
     /// Describes the impact of losing the pod, without a final period. Scans the namespace's pods
     /// for peers.
-    pub fn describe_loss(&self) -> String {
+    pub(crate) fn describe_loss(&self) -> String {
         match self.entry {
             Some((_, class)) if self.has_no_peer() == Some(true) => {
                 class.loss_without_peers.to_owned()
@@ -214,13 +217,13 @@ impl<'a> OperatorInfo<'a> {
 
     /// Returns whether the pod has no peer outside its own group, or `None` if the namespace's pods
     /// were not all read.
-    pub fn has_no_peer(&self) -> Option<bool> {
+    pub(crate) fn has_no_peer(&self) -> Option<bool> {
         let others = self.peers().ok()?;
         Some(others.iter().all(|other| self.is_in_same_group(other)))
     }
 
     /// Returns whether the operator restarts all pods of a group when it loses one.
-    pub fn restarts_whole_group(&self) -> bool {
+    pub(crate) fn restarts_whole_group(&self) -> bool {
         self.entry.is_some_and(|(_, class)| class.recreation == Recreation::WholeGroup)
     }
 
@@ -228,7 +231,7 @@ impl<'a> OperatorInfo<'a> {
     ///
     /// # Errors
     /// The namespace's pods were not read.
-    pub fn pods_lost_with_it(&self) -> Result<Vec<&'a Pod>, NotRead> {
+    pub(crate) fn pods_lost_with_it(&self) -> Result<Vec<&'a Pod>, NotRead> {
         match self.recreation() {
             Recreation::WholeGroup => {
                 Ok(self.peers()?.into_iter().filter(|other| self.is_in_same_group(other)).collect())
@@ -246,7 +249,7 @@ impl<'a> OperatorInfo<'a> {
     }
 
     /// Returns the pod's peers: pods with the same owner, or the same catalog entry and resource.
-    pub fn peers(&self) -> Result<Vec<&'a Pod>, NotRead> {
+    pub(crate) fn peers(&self) -> Result<Vec<&'a Pod>, NotRead> {
         let pods = self.snapshot.pods.in_namespace(&self.pod.metadata.namespace)?;
         Ok(pods.iter().filter(|other| self.is_peer(other)).collect())
     }
@@ -275,7 +278,7 @@ impl<'a> OperatorInfo<'a> {
     /// [`OperatorInfo::owning_resource`], in which case the workload is scaled directly. The step
     /// names a replica count only if all pods of the namespace were read, because an undercount
     /// would scale the workload down.
-    pub fn add_replica_step(&self) -> Option<RemedyStep> {
+    pub(crate) fn add_replica_step(&self) -> Option<RemedyStep> {
         let owning_resource = self.owning_resource.as_ref()?;
         let (_, class) = self.entry?;
         match class.scaling {
@@ -314,13 +317,13 @@ impl<'a> OperatorInfo<'a> {
     }
 
     /// Returns whether the operator is in the catalog.
-    pub fn is_known(&self) -> bool {
+    pub(crate) fn is_known(&self) -> bool {
         self.entry.is_some()
     }
 
     /// Returns remedies that use the operator's own resource, best first. For an owner that is not
     /// in the catalog, suggests inspecting it.
-    pub fn remedy_steps(&self) -> Vec<RemedyStep> {
+    pub(crate) fn remedy_steps(&self) -> Vec<RemedyStep> {
         let Some((_, class)) = self.entry else {
             return self.owning_resource.iter().map(inspect_owner_step).collect();
         };

@@ -6,7 +6,7 @@ use super::entry::{Advice, CustomResource};
 
 /// A suggested action for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RemedyStep {
+pub(crate) struct RemedyStep {
     /// Description of the action.
     pub text: String,
     /// The program and its unquoted arguments, or empty if there is no command. The program is
@@ -56,7 +56,7 @@ impl Placeholders<'_> {
 
 /// A custom resource that reconciles its workloads, PDBs and pods, so changes must be made in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwningResource<'a> {
+pub(crate) struct OwningResource<'a> {
     pub kind: &'a str,
     pub name: &'a str,
     pub namespace: &'a str,
@@ -94,7 +94,7 @@ impl<'a> OwningResource<'a> {
     }
 
     /// Builds the fallback step, which edits this resource with `kubectl edit`.
-    pub fn generic_edit_step(&self) -> RemedyStep {
+    pub(crate) fn generic_edit_step(&self) -> RemedyStep {
         self.edit_step(format!("change it in {self}, which writes it back"))
     }
 

@@ -20,7 +20,7 @@ pub(super) const CHECKS: &[DrainCheck] = &[check_leader_moves];
 
 /// A Lease holder on a drained node.
 #[derive(Clone, Debug)]
-pub struct DrainedLeader {
+pub(crate) struct DrainedLeader {
     /// The leader's row in the output document.
     pub row: LeaderRow,
     /// An evicted pod that holds, or may hold, the Lease.
@@ -38,7 +38,7 @@ struct ElectionParameters {
 }
 
 /// Returns the leaders that the drain may stop.
-pub fn drained_leaders(context: &CheckContext<'_>) -> Vec<DrainedLeader> {
+pub(crate) fn drained_leaders(context: &CheckContext<'_>) -> Vec<DrainedLeader> {
     let model = &context.trace.model;
     let pods = model.candidates.iter().map(|candidate| candidate.pod);
     model

@@ -12,7 +12,7 @@ use super::remaining::{count_not_evicted, count_running, ready_after_drain};
 use super::{CheckContext, leaders, outages};
 
 /// Returns the workloads that lose Ready pods, temporarily or not, sorted by fewest pods left.
-pub fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
+pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
     let (trace, leaders) = (context.trace, leaders::drained_leaders(context));
     let model = &trace.model;
     let mut losses = Vec::new();
@@ -126,7 +126,7 @@ fn ready_bounds_per_uncordon(
 }
 
 /// Returns how many replacements of evicted pods cannot be scheduled.
-pub fn pending_pod_count(trace: &Trace<'_>) -> CountRange {
+pub(crate) fn pending_pod_count(trace: &Trace<'_>) -> CountRange {
     let pending = trace.final_states.iter().map(|end| {
         let waiting = end.replacements.iter().filter(|replacement| {
             replacement.replaces.is_some() && replacement.progress.is_waiting()

@@ -20,7 +20,7 @@ use super::{CheckContext, DrainCheck};
 pub(super) const CHECKS: &[DrainCheck] = &[check_evicted_models];
 
 /// Returns the models on the drained nodes, in drain order.
-pub fn model_rows(context: &CheckContext<'_>) -> Vec<ServedModel> {
+pub(crate) fn model_rows(context: &CheckContext<'_>) -> Vec<ServedModel> {
     let candidates = context.trace.model.candidates.with_ids();
     let on_drained_nodes =
         candidates.filter(|(_, candidate)| !candidate.is_victim && !candidate.pod.is_finished());
@@ -188,7 +188,7 @@ fn is_non_gpustack_pod(candidate: &Candidate<'_>) -> bool {
 }
 
 /// Advises a drain that skips the model pods. It includes `--force` only if other pods need it.
-pub fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
+pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
     let model = &context.trace.model;
     let others = || model.candidates.iter().filter(|candidate| is_non_gpustack_pod(candidate));
     let mut flags: Vec<String> = context
@@ -230,12 +230,12 @@ pub fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Remedy {
 }
 
 /// Returns whether this is one of the controller-less pods that GPUStack creates.
-pub fn is_created_by_gpustack(candidate: &Candidate<'_>) -> bool {
+pub(crate) fn is_created_by_gpustack(candidate: &Candidate<'_>) -> bool {
     models::parse_model_pod(candidate.pod).is_some() || models::is_auxiliary_pod(candidate.pod)
 }
 
 /// Adds reboot findings for the models that are still, or again, on the drained nodes.
-pub fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Reboot {
+pub(crate) fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Reboot {
     let rows = model_rows(context);
     for position in 0..context.trace.model.nodes.len() {
         let node = context.trace.model.node_name(position);
@@ -276,7 +276,10 @@ pub fn add_reboot_findings(context: &CheckContext<'_>, mut reboot: Reboot) -> Re
 
 /// Returns the steps that move models without downtime, for the first node that hosts a model's
 /// only replica.
-pub fn migration_steps(context: &CheckContext<'_>, rows: &[ServedModel]) -> Vec<MigrationStep> {
+pub(crate) fn migration_steps(
+    context: &CheckContext<'_>,
+    rows: &[ServedModel],
+) -> Vec<MigrationStep> {
     let Some(row) = rows.iter().find(|row| row.is_only_replica()) else { return Vec::new() };
     let flags = context
         .flag_args

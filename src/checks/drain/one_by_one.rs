@@ -21,7 +21,7 @@ const MAX_SUCCESSOR_STATES: usize = 4;
 
 /// Assesses the drains in order, and stops after one that is certain not to finish. With `quick`,
 /// only one cluster state is carried over between drains.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     request: &DrainRequest,
     options: EvaluationOptions,

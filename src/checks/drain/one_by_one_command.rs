@@ -22,7 +22,7 @@ const WAIT_TIMEOUT: &str = "--timeout=30m";
 ///
 /// Between nodes it waits for the affected workloads to recover. Otherwise the next drain would
 /// take down more of their pods than predicted.
-pub fn command_line_for_nodes(
+pub(crate) fn command_line_for_nodes(
     kubectl: &CommandBuilder,
     nodes: &[String],
     flags: &[String],
@@ -61,7 +61,7 @@ struct WaitTargets {
 
 /// Builds the commands that wait for the evicted pods to be Ready again after the nodes in
 /// `drained` have been drained.
-pub fn wait_commands<'r>(
+pub(crate) fn wait_commands<'r>(
     kubectl: &CommandBuilder,
     drained: &[String],
     evictions: impl Iterator<Item = &'r EvictionRow>,

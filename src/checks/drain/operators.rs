@@ -25,13 +25,13 @@ pub(super) const CHECKS: &[DrainCheck] =
     &[check_lifted_budgets, check_operator_webhooks, check_manual_readiness, check_lost_work];
 
 /// Converts an operator's step into a remedy.
-pub fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
+pub(crate) fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
     let command = (!step.command.is_empty()).then(|| kubectl.script(PlanAction::Run(step.command)));
     Remedy::new(step.text + if command.is_some() { ":" } else { "" }).with_command(command)
 }
 
 /// Returns the first step recommended for the operator's pods as a remedy.
-pub fn first_step_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> Remedy {
+pub(crate) fn first_step_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> Remedy {
     info.remedy_steps()
         .into_iter()
         .next()
@@ -40,7 +40,7 @@ pub fn first_step_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> R
 }
 
 /// Returns the operator that manages a workload, based on its first candidate pod.
-pub fn workload_operator<'a>(
+pub(crate) fn workload_operator<'a>(
     context: &CheckContext<'a>,
     workload: WorkloadId,
 ) -> Option<OperatorInfo<'a>> {
@@ -51,7 +51,10 @@ pub fn workload_operator<'a>(
 
 /// Advises adding a replica through the custom resource that owns the workload. Returns `None` if
 /// the workload can be scaled directly.
-pub fn add_replica_remedy(kubectl: &CommandBuilder, info: &OperatorInfo<'_>) -> Option<Remedy> {
+pub(crate) fn add_replica_remedy(
+    kubectl: &CommandBuilder,
+    info: &OperatorInfo<'_>,
+) -> Option<Remedy> {
     info.owning_resource.as_ref()?;
     let advised = || info.remedy_steps().into_iter().next().filter(|_| info.is_known());
     Some(match info.add_replica_step().or_else(advised) {
@@ -189,7 +192,10 @@ fn operator_webhook_finding(context: &CheckContext<'_>, pods: &[CandidateId]) ->
 
 /// Explains that `--force` is harmless because operators recreate all pods that require it. Returns
 /// `None` unless that is known for every refused pod.
-pub fn explain_harmless_force(context: &CheckContext<'_>, position: usize) -> Option<String> {
+pub(crate) fn explain_harmless_force(
+    context: &CheckContext<'_>,
+    position: usize,
+) -> Option<String> {
     let candidates = context.trace.model.candidates.iter();
     let refused = candidates.filter(|candidate| {
         candidate.drain_position == position
@@ -252,7 +258,9 @@ fn check_lost_work(context: &CheckContext<'_>) -> Vec<Finding> {
 }
 
 /// Returns the pods whose replacement needs manual action to become Ready, with that condition.
-pub fn pods_needing_manual_action<'a>(context: &CheckContext<'a>) -> Vec<(&'a Pod, &'static str)> {
+pub(crate) fn pods_needing_manual_action<'a>(
+    context: &CheckContext<'a>,
+) -> Vec<(&'a Pod, &'static str)> {
     let candidates = context.trace.model.candidates.with_ids();
     let candidates = candidates.filter(|(id, _)| is_replaced(context, *id));
     candidates

@@ -13,7 +13,7 @@ use crate::simulation::trace::{FinalState, Frequency, Trace};
 use super::pods::pod_name;
 
 /// Finding codes that explain why a drain does not finish.
-pub const BLOCKING_CODES: &[Code] = &[
+pub(crate) const BLOCKING_CODES: &[Code] = &[
     Code::PodAwaited,
     Code::DrainRefused,
     Code::OrphanedDaemonSetPod,

@@ -60,7 +60,7 @@ pub struct DrainRequest {
 
 impl DrainRequest {
     /// Returns whether several nodes are drained, each uncordoned before the next.
-    pub fn is_one_by_one(&self) -> bool {
+    pub(crate) fn is_one_by_one(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
     }
 
@@ -103,7 +103,7 @@ pub struct EvaluationOptions {
 
 /// Simulates one drain. Returns its document, and the changes that lead to each possible cluster
 /// state after the uncordon.
-pub fn evaluate_drain(
+pub(crate) fn evaluate_drain(
     baseline: &Baseline<'_>,
     installations: &Installations<'_>,
     request: &DrainRequest,
@@ -191,7 +191,7 @@ pub fn evictions(baseline: &Baseline<'_>, request: &DrainRequest) -> Vec<Evictio
 }
 
 /// Simulates the drain and returns only the summary.
-pub fn summarize_drain(
+pub(crate) fn summarize_drain(
     baseline: &Baseline<'_>,
     installations: &Installations<'_>,
     request: &DrainRequest,

@@ -150,14 +150,14 @@ fn quorum_remedy(
 }
 
 /// Returns the name of the PDB that makes a drain evict one pod of the workload at a time.
-pub fn pacing_budget_name(workload: &WorkloadKey) -> String {
+pub(crate) fn pacing_budget_name(workload: &WorkloadKey) -> String {
     format!("{}-one-at-a-time", workload.name)
 }
 
 /// Returns labels with which a new PDB selects exactly the pods of a StatefulSet and their
 /// replacements. Returns `None` if there are none, or if another PDB selects one of the pods: the
 /// API server rejects every eviction of a pod that has two.
-pub fn pacing_selector(snapshot: &Snapshot, key: &WorkloadKey) -> Option<StringMap> {
+pub(crate) fn pacing_selector(snapshot: &Snapshot, key: &WorkloadKey) -> Option<StringMap> {
     let set = snapshot.stateful_sets.find(&key.namespace, &key.name)?;
     let budgets = snapshot.budgets.in_namespace(&key.namespace).ok()?;
     let pods = snapshot.pods.in_namespace(&key.namespace).ok()?;

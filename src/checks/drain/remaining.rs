@@ -8,7 +8,7 @@ use crate::simulation::model::Workload;
 use crate::simulation::trace::{FinalState, Frequency, Trace};
 
 /// Counts the workload's pods that are still or again running in this final state.
-pub fn count_running<'a>(
+pub(super) fn count_running<'a>(
     trace: &Trace<'a>,
     end: &FinalState<'a>,
     workload: WorkloadId,

@@ -169,7 +169,7 @@ const ORDINAL_WAIT_REASON: &str =
     "the StatefulSet waits for a pod with a lower ordinal to be Ready (OrderedReady)";
 
 /// Lists the reasons why the workload's replacements are not created.
-pub fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<String> {
+pub(super) fn not_created_reasons(trace: &Trace<'_>, workload: WorkloadId) -> Vec<String> {
     let mut why = Vec::new();
     for end in &trace.final_states {
         for (_, replacement) in end

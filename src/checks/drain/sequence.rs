@@ -20,7 +20,7 @@ use crate::simulation::successor::SnapshotChanges;
 use super::preflight::{self, DrainRequest, EvaluationOptions};
 
 /// The possible states of a cluster after the drains so far.
-pub struct DrainSequence<'a> {
+pub(crate) struct DrainSequence<'a> {
     arena: &'a Arena<Snapshot>,
     /// The most likely state.
     most_likely: Baseline<'a>,
@@ -30,28 +30,28 @@ pub struct DrainSequence<'a> {
 /// The cluster states that a drain may leave, each with the index of its starting state. Empty if
 /// the drain does not finish.
 #[derive(Debug, Default)]
-pub struct Successors(Vec<(usize, SnapshotChanges)>);
+pub(crate) struct Successors(Vec<(usize, SnapshotChanges)>);
 
 impl Successors {
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 }
 
 impl<'a> DrainSequence<'a> {
     /// Starts a sequence. Later states are allocated in `arena`.
-    pub fn new(start: Baseline<'a>, arena: &'a Arena<Snapshot>) -> Self {
+    pub(crate) fn new(start: Baseline<'a>, arena: &'a Arena<Snapshot>) -> Self {
         Self { arena, most_likely: start, others: Vec::new() }
     }
 
     /// Returns the most likely current state.
-    pub fn current_state(&self) -> &Baseline<'a> {
+    pub(crate) fn current_state(&self) -> &Baseline<'a> {
         &self.most_likely
     }
 
     /// Simulates a drain in every current state. Returns the result for the most likely state, the
     /// results for the others, and up to `options.max_successors` successors.
-    pub fn simulate_drain(
+    pub(crate) fn simulate_drain(
         &self,
         installations: &Installations<'_>,
         request: &DrainRequest,
@@ -75,7 +75,7 @@ impl<'a> DrainSequence<'a> {
     }
 
     /// Moves on to the states after a drain and its uncordon. Without successors, nothing changes.
-    pub fn advance(self, Successors(mut successors): Successors) -> Self {
+    pub(crate) fn advance(self, Successors(mut successors): Successors) -> Self {
         if successors.is_empty() {
             return self;
         }
@@ -92,7 +92,7 @@ impl<'a> DrainSequence<'a> {
 
 /// The findings and unknowns of several drains.
 #[derive(Debug, Default)]
-pub struct FindingCollector {
+pub(crate) struct FindingCollector {
     findings: Vec<Finding>,
     /// Position of each finding in `findings`.
     positions: BTreeMap<(Code, ObjectRef), usize>,
@@ -102,7 +102,7 @@ pub struct FindingCollector {
 
 impl FindingCollector {
     /// Adds findings. Of two with the same code and object, the more severe one is kept.
-    pub fn add_findings(&mut self, findings: impl IntoIterator<Item = Finding>) {
+    pub(crate) fn add_findings(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
             let next = self.findings.len();
             let key = (finding.code, finding.object.clone());
@@ -115,24 +115,24 @@ impl FindingCollector {
     }
 
     /// Adds what a drain could not assess.
-    pub fn add_unknowns(&mut self, document: &DrainPreflight) {
+    pub(crate) fn add_unknowns(&mut self, document: &DrainPreflight) {
         self.not_assessed.extend(document.not_assessed.iter().cloned());
         self.conditional_results.extend(document.header.provided.clone());
     }
 
     /// Returns the conditions of all drains, if they are what makes the verdict `unknown`.
-    pub fn conditional_result(&self, verdict: Verdict) -> Option<ConditionalResult> {
+    pub(crate) fn conditional_result(&self, verdict: Verdict) -> Option<ConditionalResult> {
         ConditionalResult::combine(self.conditional_results.iter())
             .filter(|_| verdict == Verdict::Unknown)
     }
 
     /// Returns what was not assessed, sorted.
-    pub fn not_assessed(&self) -> Vec<NotAssessed> {
+    pub(crate) fn not_assessed(&self) -> Vec<NotAssessed> {
         self.not_assessed.iter().cloned().collect()
     }
 
     /// Removes the findings, and returns them with the most severe first.
-    pub fn take_findings(&mut self) -> Vec<Finding> {
+    pub(crate) fn take_findings(&mut self) -> Vec<Finding> {
         self.positions.clear();
         let mut findings = std::mem::take(&mut self.findings);
         results::sort_findings(&mut findings);

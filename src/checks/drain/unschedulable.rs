@@ -12,7 +12,7 @@ use crate::simulation::trace::{FinalState, Trace};
 
 /// Returns the scheduler filters' rejections of a Pending replacement. The list is empty if
 /// something other than the filters keeps it Pending.
-pub fn filter_rejections(
+pub(super) fn filter_rejections(
     trace: &Trace<'_>,
     end: &RunState<'_>,
     index: ReplacementId,
@@ -45,7 +45,7 @@ pub fn filter_rejections(
 pub(super) struct ReasonsAfterUncordon(RefCell<BTreeMap<(usize, ReplacementId), Vec<NodeReason>>>);
 
 impl ReasonsAfterUncordon {
-    pub fn get_or_compute<'a>(
+    pub(super) fn get_or_compute<'a>(
         &self,
         trace: &Trace<'a>,
         end: &FinalState<'a>,
@@ -64,7 +64,7 @@ impl ReasonsAfterUncordon {
 }
 
 /// Returns the reasons why a replacement is Pending in this final state, most common first.
-pub fn pending_reasons(
+pub(super) fn pending_reasons(
     trace: &Trace<'_>,
     end: &RunState<'_>,
     index: ReplacementId,

@@ -26,7 +26,7 @@ const ZONE_LABELS: [&str; 2] =
     ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 
 /// Describes the pod's PVCs and their bound volumes, as evidence.
-pub fn volume_evidence(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
+pub(crate) fn volume_evidence(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
     let sources =
         pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
     sources
@@ -67,7 +67,7 @@ fn describe_topology(volume: &PersistentVolume) -> String {
 }
 
 /// Returns the remedy for a volume that keeps a replacement Pending.
-pub fn volume_remedy(
+pub(crate) fn volume_remedy(
     context: &CheckContext<'_>,
     entry: &Workload<'_>,
     uncordon_helps: bool,

@@ -110,7 +110,7 @@ fn explain_undeleted_pod<'a>(
     let node = context.model.node_of(candidate);
     let zone = context.failure.zones.iter().find(|zone| zone.failed.contains(&node));
     match zone.map(|zone| (zone, zone.tainting)) {
-        Some((zone, TaintTiming::Paused)) => explain(
+        Some((zone, TaintTiming::Paused { .. })) => explain(
             Cause::EvictionsPaused,
             format!("evictions pause with {} of {} nodes down", zone.not_ready, zone.size),
         ),

@@ -35,7 +35,7 @@ pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
 }
 
 /// Returns a node whose failure leaves no API server, or costs etcd its quorum.
-pub fn fatal_node(snapshot: &Snapshot) -> Option<&str> {
+pub(crate) fn fatal_node(snapshot: &Snapshot) -> Option<&str> {
     let plane = ControlPlane::find(snapshot).ok()?;
     let servers = plane.servers.iter().filter_map(|server| server.node);
     let mut nodes = servers.chain(plane.voters.iter().map(|voter| voter.node));
@@ -104,7 +104,7 @@ pub(super) fn unknown_members_gap(context: &FailureContext<'_>) -> Option<Gap> {
 }
 
 /// Reports that kube-vip moves the API's address when `nodes` stop. The move needs a working API.
-pub fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
+pub(crate) fn virtual_ip_finding(snapshot: &Snapshot, nodes: &[String]) -> Option<Finding> {
     let pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
     let running =
         pods.filter(|pod| is_kube_vip(pod) && snapshot.is_pod_running(pod)).filter_map(Pod::node);

@@ -19,13 +19,13 @@ use crate::simulation::model::{DeletionBlocker, FailureModel, Model, PodTemplate
 use super::emergency;
 
 /// Returns whether the node controller has marked the node as unreachable.
-pub fn has_failed(node: &Node) -> bool {
+pub(crate) fn has_failed(node: &Node) -> bool {
     node.status.conditions.iter().any(|it| it.kind == "Ready" && it.status == "Unknown")
 }
 
 /// Returns the pods of a failed node that are still to be replaced, with the steps that release
 /// them. Returns `None` if there are none.
-pub fn failed_node(
+pub(crate) fn failed_node(
     baseline: &Baseline<'_>,
     node: &str,
     kubectl: &CommandBuilder,
@@ -113,7 +113,7 @@ fn waiting_pod(
 }
 
 /// Returns a finding if any of the pods is not replaced without help.
-pub fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
+pub(crate) fn blocked_pods_finding(node: &str, waiting: &[WaitingPod]) -> Option<Finding> {
     let blocked = waiting.iter().filter(|pod| pod.needs_action);
     let facts =
         Vec::from_iter(blocked.map(|pod| format!("{}/{} {}", pod.namespace, pod.pod, pod.why)));

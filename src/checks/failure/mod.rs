@@ -8,10 +8,10 @@
 
 mod advice;
 mod causes;
-pub mod control_plane;
-pub mod current;
+pub(crate) mod control_plane;
+pub(crate) mod current;
 mod emergency;
-pub mod outlook;
+pub(crate) mod outlook;
 mod services;
 mod severity;
 mod unreplaced;
@@ -41,7 +41,7 @@ use super::{acceptance, object_ref};
 
 /// The options of `node-failure`.
 #[derive(Clone, Copy, Debug)]
-pub struct FailureOptions<'a> {
+pub(crate) struct FailureOptions<'a> {
     pub options: &'a results::ViewOptions,
     pub install: Option<&'a Install<'a>>,
     /// The longest outage that is only an `info`.
@@ -103,7 +103,7 @@ impl<'a> FailureContext<'a> {
 }
 
 /// Predicts what happens if `nodes` fail at the same moment.
-pub fn assess(
+pub(crate) fn assess(
     baseline: &Baseline<'_>,
     nodes: &[String],
     request: &FailureOptions<'_>,

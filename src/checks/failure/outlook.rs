@@ -21,13 +21,13 @@ const MAX_CLUSTER_NODES: usize = 500;
 const MAX_FAILURES: usize = 32;
 
 /// Returns whether the cluster is small enough to be simulated.
-pub fn is_simulated(snapshot: &Snapshot) -> bool {
+pub(crate) fn is_simulated(snapshot: &Snapshot) -> bool {
     snapshot.nodes.all().is_ok_and(|nodes| nodes.len() <= MAX_CLUSTER_NODES)
 }
 
 /// Adds the outlook to each loss of a node that takes a workload down. The nodes that take down the
 /// most workloads come first.
-pub fn add_outlooks(
+pub(crate) fn add_outlooks(
     components: &mut [ComponentPlacement],
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,

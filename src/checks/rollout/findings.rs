@@ -80,7 +80,7 @@ fn verb(certainty: Certainty, certain: &'static str, possible: &'static str) -> 
 }
 
 /// Describes a violated spread constraint.
-pub fn crowding(
+pub(crate) fn crowding(
     name: &str,
     replicas: usize,
     counts: &SpreadCounts,

@@ -16,7 +16,7 @@ use crate::simulation::trace::Frequency;
 
 /// A kind of patch, from mild to harsh.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Patch {
+pub(crate) enum Patch {
     Resume,
     /// Spread constraints count only the pods of one revision.
     SpreadByRevision,
@@ -29,7 +29,7 @@ pub enum Patch {
 
 /// A patch, and the rollout with it.
 #[derive(Clone, Debug)]
-pub struct Fix {
+pub(crate) struct Fix {
     pub patch: Patch,
     pub action: PlanAction,
     pub result: Predicted,
@@ -57,7 +57,7 @@ impl Patch {
     }
 
     /// Returns the command that applies the patch to a workload.
-    pub fn action(self, workload: &Workload) -> PlanAction {
+    pub(crate) fn action(self, workload: &Workload) -> PlanAction {
         let resource = match workload {
             Workload::Deployment(_) => "deployment",
             Workload::StatefulSet(_) => "statefulset",
@@ -69,7 +69,7 @@ impl Patch {
     }
 
     /// Returns a rollout whose workload has the patch.
-    pub fn apply(self, rollout: &Rollout) -> Option<Rollout> {
+    pub(crate) fn apply(self, rollout: &Rollout) -> Option<Rollout> {
         let patch = self.to_json(&rollout.workload);
         let workload = match &rollout.workload {
             Workload::Deployment(it) => Workload::Deployment(merged(it, &patch)?),
@@ -97,13 +97,13 @@ fn mixes_revisions(constraint: &TopologySpreadConstraint) -> bool {
 }
 
 /// Returns whether [`Patch::SpreadByRevision`] changes a workload.
-pub fn has_mixed_spread(workload: &Workload) -> bool {
+pub(crate) fn has_mixed_spread(workload: &Workload) -> bool {
     matches!(workload, Workload::Deployment(_))
         && workload.template().spec.topology_spread_constraints.iter().any(mixes_revisions)
 }
 
 /// Returns the spread constraints of a workload after [`Patch::SpreadByRevision`].
-pub fn spread_by_revision(workload: &Workload) -> Vec<TopologySpreadConstraint> {
+pub(crate) fn spread_by_revision(workload: &Workload) -> Vec<TopologySpreadConstraint> {
     let mut constraints = workload.template().spec.topology_spread_constraints.to_vec();
     for constraint in constraints.iter_mut().filter(|it| mixes_revisions(it)) {
         constraint.match_label_keys.push(TEMPLATE_HASH.to_owned());
@@ -146,7 +146,7 @@ fn candidates(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
 
 /// Finds patches with which the stalled rollouts of a group certainly finish, by index. Each result
 /// holds with all of the patches.
-pub fn for_stalls(
+pub(crate) fn for_stalls(
     simulator: &Simulator<'_>,
     rollouts: &[Rollout],
     predicted: &[Predicted],
@@ -185,7 +185,7 @@ fn harms_others(before: &[Predicted], after: &[Predicted]) -> bool {
 }
 
 /// Returns whether one rollout of a group finishes evenly spread with [`Patch::SpreadByRevision`].
-pub fn keeps_spread_by_revision(
+pub(crate) fn keeps_spread_by_revision(
     simulator: &Simulator<'_>,
     rollouts: &[Rollout],
     index: usize,

@@ -5,7 +5,7 @@
 //! `findings` grades the results.
 
 mod findings;
-pub mod fixes;
+pub(crate) mod fixes;
 #[cfg(test)]
 mod tests;
 
@@ -38,7 +38,7 @@ use crate::simulation::trace::Frequency;
 use super::results::{self, ViewOptions};
 use super::{acceptance, object_ref};
 
-pub use findings::crowding;
+pub(crate) use findings::crowding;
 use fixes::Fix;
 
 /// A change that the API server has stored, and that the controllers have yet to roll out.
@@ -73,7 +73,7 @@ impl Change {
 
 /// The arguments of a rollout preflight.
 #[derive(Debug)]
-pub struct Options<'a> {
+pub(crate) struct Options<'a> {
     /// The scope in which every other workload is restarted on its own.
     pub each: Option<Scope>,
     pub max_downtime: Option<Duration>,
@@ -94,7 +94,11 @@ struct Assessment<'a> {
 }
 
 /// Predicts the rollouts of a change of the cluster `original`.
-pub fn assess(original: &Snapshot, change: Change, options: &Options<'_>) -> RolloutPreflight {
+pub(crate) fn assess(
+    original: &Snapshot,
+    change: Change,
+    options: &Options<'_>,
+) -> RolloutPreflight {
     let Change { snapshot, rollouts, unchanged, rejected, not_created } = change;
     let simulator = Simulator::new(Placement::new(&snapshot));
     let installs = match install::find(original, None, None) {

@@ -26,7 +26,7 @@ use super::{new_remedy, redundancy_severity, workload_finding};
 
 /// The PDBs in scope, evaluated against the cluster's pods and workloads.
 #[derive(Debug)]
-pub struct BudgetAnalyses<'a> {
+pub(crate) struct BudgetAnalyses<'a> {
     /// The PDBs in the install's namespaces, or in all namespaces with `-A`.
     pub analyses: Vec<PdbAnalysis<'a>>,
     /// Lists that the evaluation needs but that were not read.
@@ -39,7 +39,7 @@ pub struct BudgetAnalyses<'a> {
 
 impl<'a> BudgetAnalyses<'a> {
     /// Evaluates each PDB in scope once.
-    pub fn new(facts: &ClusterFacts<'a>) -> Self {
+    pub(crate) fn new(facts: &ClusterFacts<'a>) -> Self {
         let listing = &facts.snapshot.budgets;
         let mut missing = Vec::new();
         let mut in_scope = Vec::new();
@@ -73,7 +73,7 @@ impl<'a> BudgetAnalyses<'a> {
     }
 
     /// Returns the PDBs that protect the workload.
-    pub fn protecting(
+    pub(crate) fn protecting(
         &self,
         workload: &WorkloadFacts<'_>,
     ) -> impl Iterator<Item = &PdbAnalysis<'a>> {
@@ -83,7 +83,7 @@ impl<'a> BudgetAnalyses<'a> {
 }
 
 /// Maps each pod that several PDBs select to the names of those PDBs.
-pub fn overlapping_budgets_by_pod<'a>(
+pub(crate) fn overlapping_budgets_by_pod<'a>(
     analyses: &[PdbAnalysis<'a>],
 ) -> BTreeMap<(&'a str, &'a str), Vec<&'a str>> {
     let mut by_pod: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
@@ -98,7 +98,7 @@ pub fn overlapping_budgets_by_pod<'a>(
 
 /// Explains how a percentage resolves to a pod count, for example `minAvailable 50% of 3 is 1.5,
 /// rounded up to 2`.
-pub fn explain_rounding(analysis: &PdbAnalysis<'_>) -> Option<String> {
+pub(crate) fn explain_rounding(analysis: &PdbAnalysis<'_>) -> Option<String> {
     let spec = &analysis.budget.spec;
     let IntOrPercent::Text(share) =
         spec.max_unavailable.as_ref().or(spec.min_available.as_ref())?
@@ -121,7 +121,7 @@ pub fn explain_rounding(analysis: &PdbAnalysis<'_>) -> Option<String> {
 }
 
 /// Explains how many evictions the PDB allows, now and at best.
-pub fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
+pub(crate) fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
     let mut parts = Vec::from_iter(explain_rounding(analysis));
     let status = &analysis.budget.status;
     let generation = analysis.budget.metadata.generation;
@@ -158,7 +158,7 @@ pub fn explain_allowance(analysis: &PdbAnalysis<'_>) -> String {
             Some(format!("{most} when all pods are Ready"))
         }
         BestCase::Allows(_) => None,
-        BestCase::AboveMinReplicas(_) => Some(format!(
+        BestCase::AboveMinReplicas => Some(format!(
             "none at the fewest replicas that {} may choose",
             autoscaler_names(analysis)
         )),
@@ -199,7 +199,7 @@ fn explain_empty_selection(analysis: &PdbAnalysis<'_>) -> &'static str {
 }
 
 /// Returns the protected workloads as `kind/name`, with `pods without a controller` for bare pods.
-pub fn workload_names(analysis: &PdbAnalysis<'_>) -> Vec<String> {
+pub(crate) fn workload_names(analysis: &PdbAnalysis<'_>) -> Vec<String> {
     analysis
         .covered
         .iter()
@@ -255,7 +255,7 @@ fn check_each_budget(
 }
 
 /// Reports replicated workloads that have no PDB.
-pub fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let budgets = facts.budgets();
     if !budgets.missing.is_empty() {
         return Vec::new();
@@ -311,7 +311,7 @@ fn needs_budget(workload: &WorkloadFacts<'_>) -> bool {
 }
 
 /// Reports PDBs that protect no pod or workload.
-pub fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
         if !analysis.covered.is_empty() {
             return None;
@@ -335,7 +335,7 @@ pub fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports PDBs that count the pods of several workloads together.
-pub fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
         if analysis.covered.len() < 2 {
             return None;
@@ -384,7 +384,7 @@ pub fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<Finding>
 }
 
 /// Reports PDBs that allow no eviction even when all their pods are Ready.
-pub fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_never_allows(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
         if !matches!(analysis.best_case, BestCase::Never) {
             return None;
@@ -497,7 +497,7 @@ fn relax_threshold_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) 
 }
 
 /// Reports PDBs whose status the disruption controller cannot compute.
-pub fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
         let BestCase::Uncomputable(why) = &analysis.best_case else { return None };
         let keep = largest_useful_min_available(analysis);
@@ -516,7 +516,7 @@ pub fn check_uncomputable(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports pods that are selected by more than one PDB.
-pub fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut groups: BTreeMap<(&str, Vec<&str>), Vec<String>> = BTreeMap::new();
     for ((namespace, pod), budgets) in overlapping_budgets_by_pod(&facts.budgets().analyses) {
         groups.entry((namespace, budgets)).or_default().push(pod.to_owned());
@@ -539,7 +539,7 @@ pub fn check_overlap(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports PDBs whose status is older than their spec.
-pub fn check_stale(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_stale(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
         // A failed sync leaves `observedGeneration` behind, and `check_uncomputable` reports that.
         let stale = analysis.stale && !matches!(analysis.best_case, BestCase::Uncomputable(_));
@@ -548,9 +548,9 @@ pub fn check_stale(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports PDBs that allow no eviction once an autoscaler has scaled down to its minimum.
-pub fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     check_each_budget(facts, |analysis| {
-        if !matches!(analysis.best_case, BestCase::AboveMinReplicas(_)) {
+        if !matches!(analysis.best_case, BestCase::AboveMinReplicas) {
             return None;
         }
         let meta = &analysis.budget.metadata;
@@ -572,7 +572,7 @@ pub fn check_autoscaler_minimum(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Returns whether PDBs count the pod as healthy.
-pub fn counts_as_healthy(pod: &Pod) -> bool {
+pub(crate) fn counts_as_healthy(pod: &Pod) -> bool {
     pod.is_ready() && !pod.metadata.is_terminating()
 }
 

@@ -13,7 +13,7 @@ use super::facts::{ClusterFacts, ResolvedElection, WorkloadFacts};
 use super::{at_risk_finding, new_remedy};
 
 /// Reports components that run several replicas without leader election.
-pub fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_disabled(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let Some(id) = workload.id.filter(|_| workload.desired.is_some_and(|desired| desired > 1))
@@ -104,7 +104,7 @@ fn view_logs_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> R
 }
 
 /// Reports elections that have no Lease although a replica is Ready.
-pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         if !matches!(election.lease, Ok(None))
@@ -154,7 +154,7 @@ pub fn check_missing_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports Leases that expired without being renewed or released.
-pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         let Ok(Some(lease)) = election.lease else { continue };
@@ -199,7 +199,7 @@ pub fn check_stale_lease(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports Leases whose holder is no longer running.
-pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (workload, election) in active_elections(facts) {
         let (Ok(Some(lease)), Some(holder)) = (&election.lease, &election.holder) else {
@@ -237,7 +237,7 @@ pub fn check_holder_gone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Explains why the holder is not running. Returns `None` if it is running or its state is unknown.
-pub fn why_holder_is_gone(
+pub(crate) fn why_holder_is_gone(
     facts: &ClusterFacts<'_>,
     workload: &WorkloadFacts<'_>,
     holder: &Holder<'_>,

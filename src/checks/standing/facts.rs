@@ -27,7 +27,7 @@ use super::rollout::{self, NextRollout};
 
 /// The data that all standing checks share. Expensive parts are computed on first use.
 #[derive(Debug)]
-pub struct ClusterFacts<'a> {
+pub(crate) struct ClusterFacts<'a> {
     pub snapshot: &'a Snapshot,
     /// The GPUStack install, if one was found.
     pub install: Option<&'a Install<'a>>,
@@ -54,7 +54,7 @@ pub struct ClusterFacts<'a> {
 
 /// A workload with its pods and leader elections.
 #[derive(Debug)]
-pub struct WorkloadFacts<'a> {
+pub(crate) struct WorkloadFacts<'a> {
     /// The workload's kind, namespace and name.
     pub key: WorkloadKey,
     pub id: Option<ComponentId>,
@@ -76,7 +76,7 @@ pub struct WorkloadFacts<'a> {
 
 /// A leader election with its Lease and current holder.
 #[derive(Debug)]
-pub struct ResolvedElection<'a> {
+pub(crate) struct ResolvedElection<'a> {
     pub rule: Election,
     /// The Lease: `Ok(None)` if it does not exist, `Err` if Leases were not read.
     pub lease: Result<Option<&'a Lease>, NotRead>,
@@ -87,7 +87,7 @@ pub struct ResolvedElection<'a> {
 impl<'a> ClusterFacts<'a> {
     /// Collects the facts for the install's components or, with `whole_cluster`, for every workload
     /// except DaemonSets and Jobs.
-    pub fn new(
+    pub(crate) fn new(
         snapshot: &'a Snapshot,
         install: Option<&'a Install<'a>>,
         kubectl: &'a CommandBuilder,
@@ -138,28 +138,28 @@ impl<'a> ClusterFacts<'a> {
     }
 
     /// Limits the facts to one namespace, if one is given.
-    pub fn within(mut self, only: Option<&str>) -> Self {
+    pub(crate) fn within(mut self, only: Option<&str>) -> Self {
         self.workloads.retain(|workload| only.is_none_or(|only| only == workload.key.namespace));
         Self { only: only.map(str::to_owned), ..self }
     }
 
     /// Returns the evaluated PDBs.
-    pub fn budgets(&self) -> &BudgetAnalyses<'a> {
+    pub(crate) fn budgets(&self) -> &BudgetAnalyses<'a> {
         self.budgets.get_or_init(|| BudgetAnalyses::new(self))
     }
 
     /// Predicts the next rollout of each workload that may stall or break its spread.
-    pub fn rollouts(&self) -> &BTreeMap<WorkloadKey, NextRollout> {
+    pub(crate) fn rollouts(&self) -> &BTreeMap<WorkloadKey, NextRollout> {
         self.rollouts.get_or_init(|| rollout::predict(self))
     }
 
     /// Returns the current assignment of pods to nodes.
-    pub fn placement(&self) -> &Placement<'a> {
+    pub(crate) fn placement(&self) -> &Placement<'a> {
         self.placement.get_or_init(|| Placement::new(self.snapshot))
     }
 
     /// Returns the install's DaemonSets, or all DaemonSets if the whole cluster is checked.
-    pub fn daemon_sets(&self) -> impl Iterator<Item = &'a DaemonSet> {
+    pub(crate) fn daemon_sets(&self) -> impl Iterator<Item = &'a DaemonSet> {
         let is_in_scope = |set: &&DaemonSet| {
             self.whole_cluster
                 || self.install.is_some_and(|install| belongs_to_install(install, set))
@@ -169,7 +169,7 @@ impl<'a> ClusterFacts<'a> {
     }
 
     /// Returns the namespaces of the install and its components.
-    pub fn namespaces(&self) -> BTreeSet<&'a str> {
+    pub(crate) fn namespaces(&self) -> BTreeSet<&'a str> {
         let Some(install) = self.install else { return BTreeSet::new() };
         let components =
             install.components.iter().map(|(_, deployment)| deployment.metadata.namespace.as_str());
@@ -177,12 +177,12 @@ impl<'a> ClusterFacts<'a> {
     }
 
     /// Returns the install's mode, if there is an install.
-    pub fn mode(&self) -> Option<InstallMode> {
+    pub(crate) fn mode(&self) -> Option<InstallMode> {
         self.install.map(|install| install.mode)
     }
 
     /// Returns the state of a replica and, if it is not Ready, the reason.
-    pub fn replica_state(&self, pod: &Pod) -> (ReplicaState, Option<String>) {
+    pub(crate) fn replica_state(&self, pod: &Pod) -> (ReplicaState, Option<String>) {
         if pod.metadata.is_terminating() {
             let until =
                 pod.metadata.deletion_timestamp.get().map(|time| format!("may take until {time}"));
@@ -218,12 +218,12 @@ impl<'a> ClusterFacts<'a> {
     }
 
     /// Returns whether the pod is Ready, is not terminating, and is on a responsive node.
-    pub fn is_ready(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_ready(&self, pod: &Pod) -> bool {
         pod.is_ready() && self.snapshot.is_pod_running(pod)
     }
 
     /// Finds a host port of the pod that another Ready pod on the same node already binds.
-    pub fn conflicting_host_port(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
+    pub(crate) fn conflicting_host_port(&self, pod: &Pod) -> Option<(BoundPort, &'a Pod)> {
         let node = pod.node()?;
         let wanted = host_ports::bound_ports(&pod.spec);
         if wanted.is_empty() {
@@ -246,7 +246,10 @@ impl<'a> ClusterFacts<'a> {
     /// # Errors
     ///
     /// Fails if the nodes were not read.
-    pub fn suitable_nodes(&self, workload: &WorkloadFacts<'_>) -> Result<Rc<[&'a Node]>, NotRead> {
+    pub(crate) fn suitable_nodes(
+        &self,
+        workload: &WorkloadFacts<'_>,
+    ) -> Result<Rc<[&'a Node]>, NotRead> {
         let nodes = self.snapshot.nodes.all()?;
         let Some((_, spec)) = workload.template else {
             return Ok(nodes.iter().collect());
@@ -261,13 +264,13 @@ impl<'a> ClusterFacts<'a> {
     }
 
     /// Returns the pod's node, if it was read.
-    pub fn node_of(&self, pod: &Pod) -> Option<&'a Node> {
+    pub(crate) fn node_of(&self, pod: &Pod) -> Option<&'a Node> {
         self.snapshot.nodes.find("", pod.node()?)
     }
 
     /// Returns the pods that serve the webhook or API at `index`, or `None` if they are
     /// unknown or it is not served by pods.
-    pub fn backend_pods(&self, index: usize) -> Option<&[&'a Pod]> {
+    pub(crate) fn backend_pods(&self, index: usize) -> Option<&[&'a Pod]> {
         match &self.extensions.get(index)?.1 {
             ExtensionBackends::Pods(_, pods) => Some(pods),
             ExtensionBackends::NotPods | ExtensionBackends::Unknown(_) => None,
@@ -278,7 +281,7 @@ impl<'a> ClusterFacts<'a> {
 impl<'a> WorkloadFacts<'a> {
     /// Returns a Helm values key for this component. `key` is typically one of the functions in
     /// [`crate::gpustack::values`].
-    pub fn values_key(
+    pub(crate) fn values_key(
         &self,
         facts: &ClusterFacts<'_>,
         key: impl FnOnce(ValuesLocation, ComponentId, &Deployment) -> Option<String>,
@@ -287,13 +290,13 @@ impl<'a> WorkloadFacts<'a> {
     }
 
     /// Returns `kind/name` for use in a kubectl command.
-    pub fn kubectl_ref(&self) -> String {
+    pub(crate) fn kubectl_ref(&self) -> String {
         self.key.kubectl_ref()
     }
 }
 
 /// Returns the node's zone label, falling back to the deprecated beta label.
-pub fn zone(node: &Node) -> Option<&str> {
+pub(crate) fn zone(node: &Node) -> Option<&str> {
     first_label_value(
         node,
         ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"],
@@ -301,7 +304,7 @@ pub fn zone(node: &Node) -> Option<&str> {
 }
 
 /// Returns the node's region label, falling back to the deprecated beta label.
-pub fn region(node: &Node) -> Option<&str> {
+pub(crate) fn region(node: &Node) -> Option<&str> {
     first_label_value(
         node,
         ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"],
@@ -313,7 +316,7 @@ fn first_label_value<'n>(node: &'n Node, keys: [&str; 2]) -> Option<&'n str> {
 }
 
 /// Formats a webhook or API as `webhook/NAME`, `apiservice/NAME` or `conversion/NAME`.
-pub fn extension_name(extension: &Extension<'_>) -> String {
+pub(crate) fn extension_name(extension: &Extension<'_>) -> String {
     let kind = match extension.kind {
         ExtensionKind::Webhook => "webhook",
         ExtensionKind::ApiService => "apiservice",

@@ -4,16 +4,16 @@
 //! related codes. A check is a function from [`ClusterFacts`] to findings, registered in [`CHECKS`]
 //! with the commands that report it.
 
-pub mod budgets;
-pub mod elections;
-pub mod facts;
-pub mod probes;
-pub mod replicas;
-pub mod rollout;
-pub mod server_replicas;
-pub mod serving;
-pub mod spread;
-pub mod taints;
+pub(crate) mod budgets;
+pub(crate) mod elections;
+pub(crate) mod facts;
+pub(crate) mod probes;
+pub(crate) mod replicas;
+pub(crate) mod rollout;
+pub(crate) mod server_replicas;
+pub(crate) mod serving;
+pub(crate) mod spread;
+pub(crate) mod taints;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
@@ -23,11 +23,11 @@ use self::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_finding, object_ref};
 
 /// The signature of a standing check.
-pub type StandingCheck = for<'a> fn(&ClusterFacts<'a>) -> Vec<Finding>;
+pub(crate) type StandingCheck = for<'a> fn(&ClusterFacts<'a>) -> Vec<Finding>;
 
 /// The command that reports a check's findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Topic {
+pub(crate) enum Topic {
     Placement,
     /// The `pdb` command.
     Budgets,
@@ -37,7 +37,7 @@ pub enum Topic {
 use Topic::{Budgets, Leases, Placement};
 
 /// All standing checks, each with the topics that it belongs to.
-pub const CHECKS: &[(&[Topic], StandingCheck)] = &[
+pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Budgets], budgets::check_never_allows),
     (&[Budgets], budgets::check_uncomputable),
     (&[Budgets], budgets::check_overlap),
@@ -70,7 +70,7 @@ pub const CHECKS: &[(&[Topic], StandingCheck)] = &[
 ];
 
 /// Runs the checks of one topic.
-pub fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn run_checks(topic: Topic, facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let checks = CHECKS.iter().filter(|(raised_by, _)| raised_by.contains(&topic));
     let mut findings: Vec<Finding> = checks.flat_map(|(_, check)| check(facts)).collect();
     if facts.install.is_some_and(|install| install.is_registered_remotely(facts.snapshot)) {

@@ -8,7 +8,7 @@ use super::facts::ClusterFacts;
 use super::{new_remedy, workload_finding};
 
 /// Reports components that have no readiness probe.
-pub fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_missing_probe(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let (Some(id), Some((_, spec))) = (workload.id, workload.template) else {

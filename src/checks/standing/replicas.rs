@@ -14,7 +14,7 @@ use super::{
 };
 
 /// Reports workloads with fewer Ready replicas than desired.
-pub fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_not_ready(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.unread.is_none()) {
         let ready = saturating_i64(workload.pods.iter().filter(|pod| facts.is_ready(pod)).count());
@@ -139,7 +139,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
 }
 
 /// Reports components that run a single replica.
-pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let Some(id) = workload

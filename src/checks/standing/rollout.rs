@@ -22,7 +22,7 @@ use super::{new_remedy, spread, workload_finding};
 
 /// The predicted restart of a workload.
 #[derive(Debug)]
-pub struct NextRollout {
+pub(crate) struct NextRollout {
     rollout: Rollout,
     predicted: Predicted,
     /// The stall, if the old pods cause it. A pod that cannot run at all is no rollout problem.
@@ -108,7 +108,7 @@ fn predict_one(
 }
 
 /// Returns whether a rollout may stop every replica before a new one is Ready.
-pub fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
+pub(crate) fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
     let Some(desired) = workload.desired else { return false };
     let Some(deployment) = workload.deployment else {
         return workload.key.kind == WorkloadKind::StatefulSet && desired == 1;
@@ -118,7 +118,7 @@ pub fn may_stop_all_replicas(workload: &WorkloadFacts<'_>) -> bool {
 }
 
 /// Reports Deployments with several replicas that use the `Recreate` strategy.
-pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let (Some(deployment), Some(desired)) = (workload.deployment, workload.desired) else {
@@ -186,7 +186,7 @@ pub fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports rollouts whose new pods would find their host port in use.
-pub fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let sets = running_daemon_sets(facts).filter(|set| conflicts_with_itself(set));
     let mut findings: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
     for (key, next) in facts.rollouts() {
@@ -268,7 +268,7 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Remedy {
 
 /// Reports rollouts that deadlock: the new pod does not start until an old one stops, and no old
 /// pod stops until the new one is Ready.
-pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (key, next) in facts.rollouts() {
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
@@ -301,7 +301,7 @@ pub fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports hard spread constraints that the next rollout can break.
-pub fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let next = facts.rollouts().get(&workload.key).filter(|it| it.needs_label_keys);

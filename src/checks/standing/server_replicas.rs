@@ -8,7 +8,7 @@ use super::facts::{ClusterFacts, WorkloadFacts};
 use super::{redundancy_severity, scale_command, workload_finding};
 
 /// Reports the GPUStack server and its supporting workloads if they run a single replica.
-pub fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_single_replica(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let single = facts.workloads.iter().filter(|workload| workload.desired == Some(1));
     single
         .filter_map(|workload| {

@@ -14,7 +14,7 @@ use super::facts::{ClusterFacts, extension_name};
 use super::{new_remedy, redundancy_severity, replicas};
 
 /// Reports fail-closed webhooks that are served by a single pod.
-pub fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_single_endpoint(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = check_external_worker(facts);
     for workload in &facts.workloads {
         let mut services: BTreeMap<(&str, &str), Vec<usize>> = BTreeMap::new();

@@ -48,7 +48,7 @@ fn are_interchangeable(workload: &WorkloadFacts<'_>) -> bool {
 }
 
 /// Reports replicas that share a node when they could be spread more widely.
-pub fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let nodes = pods_by_node(workload);
@@ -189,7 +189,7 @@ fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> 
 }
 
 /// Reports replicas that are all in one zone although nodes in another zone could run them.
-pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let placed: Vec<&&Pod> = workload.pods.iter().filter(|pod| facts.is_ready(pod)).collect();
@@ -227,7 +227,7 @@ pub fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports components that have more replicas than suitable nodes.
-pub fn check_too_few_nodes(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_too_few_nodes(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let (Ok(suitable), Some(desired), Some((_, spec))) =
@@ -321,7 +321,7 @@ pub(super) fn allows_one_replica_per_node(workload: &WorkloadFacts<'_>) -> bool 
 }
 
 /// Reports spread constraints that have no effect because their selector is missing or empty.
-pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let constraints =
@@ -372,7 +372,7 @@ pub fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports components whose replicas are not required to run on different nodes.
-pub fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let matters = workload.id.is_some_and(|id| id.info().loss != LossImpact::Housekeeping);
@@ -406,7 +406,7 @@ pub fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports hard spread constraints that the current placement violates.
-pub fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_skew(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let constrained = |workload: &&WorkloadFacts<'_>| {
         workload.template.is_some_and(|(_, spec)| !spec.topology_spread_constraints.is_empty())
     };

@@ -13,7 +13,7 @@ use super::facts::ClusterFacts;
 use super::{at_risk_finding, new_remedy};
 
 /// Reports components that tolerate every taint.
-pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };
@@ -49,7 +49,7 @@ pub fn check_tolerates_everything(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 
 /// Reports components that do not tolerate a taint on one of their nodes, or on any node while a
 /// replica is Pending.
-pub fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_untolerated_taints(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in facts.workloads.iter().filter(|workload| workload.id.is_some()) {
         let Some((_, spec)) = workload.template else { continue };

@@ -115,7 +115,7 @@ fn scoped_request(install: Option<&Install<'_>>, request: &ViewOptions) -> ViewO
 }
 
 /// Returns only the findings of [`assess`].
-pub fn findings(
+pub(crate) fn findings(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
@@ -126,7 +126,7 @@ pub fn findings(
 }
 
 /// Checks the install, or every workload if there is none.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,

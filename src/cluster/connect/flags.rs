@@ -128,7 +128,7 @@ impl ConnectionFlags {
     ///
     /// Suggested kubectl commands include them, so that they reach the same cluster as the same
     /// user. Secrets are replaced with `"$TOKEN"` and `"$PASSWORD"`.
-    pub fn to_shell_args(&self) -> Vec<String> {
+    pub(crate) fn to_shell_args(&self) -> Vec<String> {
         let mut words = Vec::new();
         for (flag, path) in [("--kubeconfig", &self.kubeconfig), ("--kuberc", &self.kuberc)] {
             if let Some(path) = path {
@@ -207,7 +207,7 @@ fn parse_request_timeout(text: &str) -> Result<RequestTimeout, String> {
 
 /// Parses a Go duration such as `1m30s` or `1.5h`. Returns `None` if it is invalid, negative or
 /// overflows.
-pub fn parse_go_duration(text: &str) -> Option<Duration> {
+pub(crate) fn parse_go_duration(text: &str) -> Option<Duration> {
     let mut rest = text.strip_prefix('+').unwrap_or(text);
     if rest == "0" {
         return Some(Duration::ZERO);

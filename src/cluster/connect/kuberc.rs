@@ -84,7 +84,7 @@ impl Kuberc {
     }
 
     /// Returns the configured defaults for `kubectl drain` as flag name and value.
-    pub fn drain_defaults(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub(crate) fn drain_defaults(&self) -> impl Iterator<Item = (&str, &str)> {
         let drain =
             self.settings.defaults.iter().filter(|defaults| defaults.command.trim() == "drain");
         drain

@@ -77,7 +77,7 @@ pub struct Environment {
 
 impl Environment {
     /// Reads the environment of the current process.
-    pub fn from_process() -> Self {
+    pub(crate) fn from_process() -> Self {
         let text = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
         let either = |upper: &str| text(upper).or_else(|| text(&upper.to_ascii_lowercase()));
         Self {

@@ -59,7 +59,7 @@ const EVENTS: &str = "EventList";
 
 /// Hint for files that lack objects. Unlike `kubectl get`, `snapshot` records what it could not
 /// read.
-pub const CAPTURE_HINT: &str =
+pub(crate) const CAPTURE_HINT: &str =
     "capture the whole cluster: pipe `kubectl gpustack-ha snapshot` into this command with `-f -`";
 
 /// Hint for syntax errors.

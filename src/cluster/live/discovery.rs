@@ -18,7 +18,7 @@ impl ApiReader {
     ///
     /// # Errors
     /// Fails if the server is unreachable or rejects the credentials.
-    pub async fn version(&self) -> Result<Option<ServerVersion>, ConnectError> {
+    pub(crate) async fn version(&self) -> Result<Option<ServerVersion>, ConnectError> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
         struct Version {

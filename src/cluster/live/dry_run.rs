@@ -20,7 +20,7 @@ const DRY_RUN_QUERY: &str = "dryRun=All";
 
 /// A write request that always has `dryRun=All`.
 #[derive(Clone, Debug)]
-pub struct DryRun {
+pub(crate) struct DryRun {
     method: Method,
     /// Path and query.
     path: String,
@@ -33,7 +33,7 @@ impl DryRun {
     }
 
     /// Builds the eviction request that `kubectl drain` sends.
-    pub fn eviction(namespace: &str, pod: &str) -> Self {
+    pub(crate) fn eviction(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::POST,
             &format!(
@@ -51,7 +51,7 @@ impl DryRun {
     }
 
     /// Builds the delete request that `kubectl drain --disable-eviction` sends.
-    pub fn deletion(namespace: &str, pod: &str) -> Self {
+    pub(crate) fn deletion(namespace: &str, pod: &str) -> Self {
         Self::new(
             Method::DELETE,
             &format!(
@@ -64,7 +64,7 @@ impl DryRun {
     }
 
     /// Builds a request that creates a pod.
-    pub fn creation(namespace: &str, pod: Value) -> Self {
+    pub(crate) fn creation(namespace: &str, pod: Value) -> Self {
         Self::new(Method::POST, &Kind::Pod.list_path(Some(&percent_encode(namespace))), pod)
     }
 }
@@ -110,7 +110,7 @@ impl ReadOnlyRequest<'_> {
 
 /// The result of a dry run.
 #[derive(Clone, Debug, PartialEq)]
-pub enum DryRunOutcome {
+pub(crate) enum DryRunOutcome {
     /// The request is admitted, with this response body.
     Admitted(Value),
     /// The request is blocked only temporarily, for example by a PDB or a quota.
@@ -127,7 +127,7 @@ pub enum DryRunOutcome {
 
 impl ApiReader {
     /// Sends a dry run, and retries transient failures.
-    pub async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
+    pub(crate) async fn dry_run(&self, dry_run: &DryRun) -> DryRunOutcome {
         let mut attempt = 0;
         loop {
             let response =
@@ -154,7 +154,12 @@ impl ApiReader {
     }
 
     /// Fetches an object with all of its fields. Returns `None` if it cannot be read.
-    pub async fn get_full_object(&self, kind: Kind, namespace: &str, name: &str) -> Option<Value> {
+    pub(crate) async fn get_full_object(
+        &self,
+        kind: Kind,
+        namespace: &str,
+        name: &str,
+    ) -> Option<Value> {
         let path = list_path(kind, &Scope::Namespace(namespace.to_owned()), None);
         let named = percent_encode(&format!("metadata.name={name}"));
         let path = format!("{path}&fieldSelector={named}");

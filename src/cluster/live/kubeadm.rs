@@ -18,7 +18,7 @@ struct ConfigMaps {
 
 impl ApiReader {
     /// Returns whether a GET request for `path` succeeds, without retries.
-    pub async fn responds_to(&self, path: &str) -> bool {
+    pub(crate) async fn responds_to(&self, path: &str) -> bool {
         self.send(ReadOnlyRequest::Get(path), BufferedJson::<serde::de::IgnoredAny>::default())
             .await
             .is_ok()
@@ -26,7 +26,7 @@ impl ApiReader {
 
     /// Returns kubeadm's `controlPlaneEndpoint`, or an empty string if it is unset. Returns `None`
     /// if the cluster does not use kubeadm, or if the ConfigMap cannot be read.
-    pub async fn control_plane_endpoint(&self) -> Option<String> {
+    pub(crate) async fn control_plane_endpoint(&self) -> Option<String> {
         let selector = percent_encode(&format!("metadata.name={CONFIG_MAP_NAME}"));
         let path = format!("/api/v1/namespaces/kube-system/configmaps?fieldSelector={selector}");
         let config_maps: ConfigMaps = self

@@ -21,7 +21,7 @@ use crate::cluster::snapshot::{NotRead, NotReadReason, Scope};
 /// (`k8s.io/apiserver/pkg/storage/cacher/store/store_btree.go`, ListPrefix), so 150,000 pods take
 /// twice as long with kubectl's `--chunk-size` of 500. Much larger pages need more client memory,
 /// and can exceed `--request-timeout` on a slow connection.
-pub const PAGE_SIZE: usize = 2000;
+pub(crate) const PAGE_SIZE: usize = 2000;
 
 /// Maximum number of restarts of a list whose continue token expired (after five minutes by
 /// default). A list that is this slow is unlikely to succeed on further attempts.
@@ -40,7 +40,7 @@ const MAX_EMPTY_PAGES: u32 = 100;
 
 /// An error from listing one kind.
 #[derive(Debug)]
-pub enum ListError {
+pub(crate) enum ListError {
     /// This list failed, but others may succeed.
     NotRead(NotRead),
     /// The server was never reached, so no list can succeed.
@@ -52,7 +52,7 @@ impl ApiReader {
     ///
     /// # Errors
     /// Fails if the list could not be read, or if the server was never reached.
-    pub async fn list(
+    pub(crate) async fn list(
         &self,
         kind: Kind,
         scope: &Scope,

@@ -19,36 +19,34 @@ mod background;
 mod binary;
 mod decode;
 mod discovery;
-pub mod dry_run;
+pub(crate) mod dry_run;
 mod fault;
 mod json;
 mod kubeadm;
 mod list;
 mod paths;
-pub mod release;
+pub(crate) mod release;
 mod request;
 mod snapshot;
 mod stats;
 
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock};
 use std::time::Instant;
 
 use jiff::Timestamp;
 
 use self::fault::{Backoff, DEFAULT_BACKOFF};
-pub use self::list::{ListError, PAGE_SIZE};
-pub use self::stats::RequestStats;
+pub(crate) use self::list::{ListError, PAGE_SIZE};
+pub(crate) use self::stats::RequestStats;
 use super::connect::Connection;
 
 /// Reads lists over a connection, and collects request statistics.
 #[derive(Debug)]
-pub struct ApiReader {
+pub(crate) struct ApiReader {
     connection: Connection,
     verbosity: u8,
     retry_backoff: Backoff,
-    request_count: AtomicU64,
-    bytes_received: AtomicU64,
     server_reached: AtomicBool,
     server_time: OnceLock<Timestamp>,
     created_at: Instant,
@@ -57,13 +55,11 @@ pub struct ApiReader {
 
 impl ApiReader {
     /// Creates a reader. If `verbose` is 1 or more, it logs each request to standard error.
-    pub fn new(connection: Connection, verbose: u8) -> Self {
+    pub(crate) fn new(connection: Connection, verbose: u8) -> Self {
         Self {
             connection,
             verbosity: verbose,
             retry_backoff: DEFAULT_BACKOFF,
-            request_count: AtomicU64::new(0),
-            bytes_received: AtomicU64::new(0),
             server_reached: AtomicBool::new(false),
             server_time: OnceLock::new(),
             created_at: Instant::now(),
@@ -72,16 +68,16 @@ impl ApiReader {
     }
 
     /// Returns the verbosity level. At 0, requests are not logged.
-    pub fn verbosity(&self) -> u8 {
+    pub(crate) fn verbosity(&self) -> u8 {
         self.verbosity
     }
 
-    pub fn connection(&self) -> &Connection {
+    pub(crate) fn connection(&self) -> &Connection {
         &self.connection
     }
 
     /// Returns the API server's time, from the `Date` header of its first response.
-    pub fn observed_at(&self) -> Option<Timestamp> {
+    pub(crate) fn observed_at(&self) -> Option<Timestamp> {
         self.server_time.get().copied()
     }
 

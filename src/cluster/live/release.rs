@@ -25,7 +25,7 @@ const MAX_RELEASE_BYTES: u64 = 64 << 20;
 
 /// An error from reading the values of a release.
 #[derive(Debug, thiserror::Error)]
-pub enum ReleaseError {
+pub(crate) enum ReleaseError {
     /// The server was never reached.
     #[error(transparent)]
     Connect(#[from] ConnectError),
@@ -84,7 +84,7 @@ impl ApiReader {
     ///
     /// # Errors
     /// Fails if the release Secret is missing or unreadable.
-    pub async fn release_values(
+    pub(crate) async fn release_values(
         &self,
         namespace: &str,
         release: &str,

@@ -55,8 +55,6 @@ impl ApiReader {
             None => exchange.await,
         };
         let (status, bytes) = seen;
-        self.request_count.fetch_add(1, Ordering::Relaxed);
-        self.bytes_received.fetch_add(bytes, Ordering::Relaxed);
         let (requests, time) = (1, started.elapsed());
         self.record_stats(path, &RequestStats { requests, bytes, time, ..RequestStats::default() });
         if self.verbosity > 0 {

@@ -21,7 +21,10 @@ impl ApiReader {
     ///
     /// # Errors
     /// Fails if the server is unreachable or rejects the credentials.
-    pub async fn start_snapshot(&self, first: &[(Kind, Scope)]) -> Result<Snapshot, ConnectError> {
+    pub(crate) async fn start_snapshot(
+        &self,
+        first: &[(Kind, Scope)],
+    ) -> Result<Snapshot, ConnectError> {
         let mut snapshot = Snapshot {
             source: SnapshotSource::Live,
             context: self.connection.context.clone(),
@@ -46,7 +49,7 @@ impl ApiReader {
     /// # Errors
     /// Fails if the server was never reached or rejects the credentials. All other failures are
     /// recorded in the snapshot.
-    pub async fn read(
+    pub(crate) async fn read(
         &self,
         wanted: &[(Kind, Scope)],
         into: &mut Snapshot,

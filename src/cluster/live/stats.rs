@@ -1,6 +1,5 @@
 //! Request statistics, per list and in total.
 
-use std::sync::atomic::Ordering;
 use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -9,7 +8,7 @@ use super::paths::without_pagination;
 
 /// Request statistics for one list or other resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RequestStats {
+pub(crate) struct RequestStats {
     /// Path and query, without pagination parameters.
     pub path: String,
     /// Number of requests, including retries.
@@ -24,7 +23,7 @@ pub struct RequestStats {
 
 impl ApiReader {
     /// Returns the statistics of each list, in order of first request.
-    pub fn request_stats(&self) -> Vec<RequestStats> {
+    pub(crate) fn request_stats(&self) -> Vec<RequestStats> {
         self.lock_stats().clone()
     }
 
@@ -46,15 +45,5 @@ impl ApiReader {
         list.objects += delta.objects;
         list.bytes += delta.bytes;
         list.time += delta.time;
-    }
-
-    /// Returns the total number of requests sent.
-    pub fn request_count(&self) -> u64 {
-        self.request_count.load(Ordering::Relaxed)
-    }
-
-    /// Returns the total response size after decompression.
-    pub fn bytes_received(&self) -> u64 {
-        self.bytes_received.load(Ordering::Relaxed)
     }
 }

@@ -164,8 +164,8 @@ async fn pages_are_followed_to_the_last() {
             "/api/v1/pods?limit=2000&continue=other"
         ]
     );
-    assert_eq!(reader.request_count(), 3);
-    assert!(reader.bytes_received() > 200);
+    assert_eq!(request_count(&reader), 3);
+    assert!(reader.request_stats().iter().any(|stats| stats.bytes > 200));
 }
 
 /// Returns the requested page of a list that has eight pages with one pod each.
@@ -675,7 +675,7 @@ async fn dropped_connection_is_detected() {
         let reader = socket_reader(raw_server(answer.clone().into_bytes(), false));
         let message = failure_message(&reader).await;
         assert!(message.contains("broke off"), "{answer}: {message}");
-        assert_eq!(reader.request_count(), u64::from(MAX_RETRIES) + 1);
+        assert_eq!(request_count(&reader), u64::from(MAX_RETRIES) + 1);
     }
     let reader = socket_reader(raw_server(
         format!("{head}Connection: close\r\n\r\n{whole}").into_bytes(),
@@ -708,4 +708,8 @@ async fn silent_server_and_endless_body_time_out() {
         }
         assert!(started.elapsed() < Duration::from_secs(20));
     }
+}
+
+fn request_count(reader: &ApiReader) -> u64 {
+    reader.request_stats().iter().map(|stats| stats.requests).sum()
 }

@@ -48,7 +48,7 @@ slim! {
 impl PodDisruptionBudget {
     /// Converts the PDB to `policy/v1` semantics. In `policy/v1beta1`, an empty selector matches no
     /// pods (`pkg/apis/policy/helper.go`).
-    pub fn upgrade_to_v1(&mut self) {
+    pub(crate) fn upgrade_to_v1(&mut self) {
         let empty = |selector: &LabelSelector| *selector == LabelSelector::default();
         if std::mem::take(&mut self.api_version) == "policy/v1beta1"
             && self.spec.selector.as_ref().is_some_and(empty)

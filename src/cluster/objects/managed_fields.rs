@@ -39,13 +39,13 @@ pub struct CordonRecord {
 
 impl ManagedFields {
     /// Returns the removed API version that a manager still uses, if any.
-    pub fn removed_api_version(&self) -> Option<&'static str> {
+    pub(crate) fn removed_api_version(&self) -> Option<&'static str> {
         REMOVED_HPA_VERSIONS.get(usize::from(self.0.as_ref()?.removed?)).copied()
     }
 
     /// Returns the pod spec fields, and `strategy`, that were set by managers other than the
     /// workload's creator. Returns `None` if that is not known.
-    pub fn edited_fields(&self) -> Option<&BTreeSet<String>> {
+    pub(crate) fn edited_fields(&self) -> Option<&BTreeSet<String>> {
         self.0.as_ref()?.edited.as_ref()
     }
 

@@ -13,19 +13,19 @@ use super::slim::{is_zero, map_only, nullable};
 
 /// The annotation in which `kubectl apply` stores the manifest. Its value is reduced to a removed
 /// autoscaler API version or to [`SETS_REPLICAS`], if it contains either.
-pub const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub(crate) const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// The substring that shows that an applied manifest sets `replicas`.
-pub const SETS_REPLICAS: &str = "\"replicas\":";
+pub(crate) const SETS_REPLICAS: &str = "\"replicas\":";
 
 /// The annotation on objects that OpenShift's cluster version operator applies from its release
 /// image. The operator reverts manual changes to them (openshift/cluster-version-operator:
 /// `docs/dev/operators.md`).
-pub const OPENSHIFT_RELEASE_ANNOTATION: &str =
+pub(crate) const OPENSHIFT_RELEASE_ANNOTATION: &str =
     "include.release.openshift.io/self-managed-high-availability";
 
 /// Finding codes that the owners of a workload or a namespace accept, separated by commas.
-pub const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
+pub(crate) const ACCEPT_ANNOTATION: &str = "gpustack-ha/accept";
 
 /// Annotations that the rules read. All others are dropped, because some contain whole manifests,
 /// including any sensitive values.
@@ -326,7 +326,7 @@ impl Meta {
     }
 
     /// Returns whether the object has a deletion timestamp.
-    pub fn is_terminating(&self) -> bool {
+    pub(crate) fn is_terminating(&self) -> bool {
         self.deletion_timestamp != Time::NONE
     }
 }

@@ -98,7 +98,7 @@ pub type StringMap = TextMap<CompactString>;
 ///
 /// # Errors
 /// Fails if a field has the wrong type.
-pub fn from_json<T: serde::de::DeserializeOwned>(
+pub(crate) fn from_json<T: serde::de::DeserializeOwned>(
     value: &impl serde::Serialize,
 ) -> serde_json::Result<T> {
     serde_json::from_str(&serde_json::to_string(value)?)

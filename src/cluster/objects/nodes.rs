@@ -154,7 +154,7 @@ impl Node {
     /// Returns whether the kubelet is reachable, even if it reports that the node is not Ready. The
     /// node controller sets the condition to `Unknown` when the kubelet stops reporting
     /// (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, monitorNodeHealth).
-    pub fn is_reachable(&self) -> bool {
+    pub(crate) fn is_reachable(&self) -> bool {
         let mut conditions = self.status.conditions.iter();
         conditions.any(|condition| condition.kind == "Ready" && condition.status != "Unknown")
     }

@@ -253,7 +253,7 @@ impl<'de> Deserialize<'de> for PullPolicy {
 
 impl Container {
     /// Returns whether this init container is a sidecar, which runs as long as the pod does.
-    pub fn is_sidecar(&self) -> bool {
+    pub(crate) fn is_sidecar(&self) -> bool {
         self.restart_policy.as_deref() == Some("Always")
     }
 }

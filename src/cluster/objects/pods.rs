@@ -120,7 +120,7 @@ impl Pod {
     ///
     /// The mirror annotation decides. Files may lack it, so a Node as the owner also counts, as do
     /// kubeadm's labels and naming scheme (`cmd/kubeadm/app/util/staticpod/utils.go`).
-    pub fn is_mirror(&self) -> bool {
+    pub(crate) fn is_mirror(&self) -> bool {
         self.metadata.annotations.contains_key("kubernetes.io/config.mirror")
             || match self.metadata.controller() {
                 Some(owner) => owner.kind == WorkloadKind::Node,
@@ -179,14 +179,14 @@ pub struct PodStatus {
 impl PodStatus {
     /// Returns an empty status for a simulated replacement of `old`. It keeps the start times, so
     /// that a later drain can still estimate how long the workload takes to start.
-    pub fn for_replacement(old: &Pod) -> Self {
+    pub(crate) fn for_replacement(old: &Pod) -> Self {
         let times =
             if old.status.has_restarted() { StartTimes::default() } else { old.status.times };
         Self { times, ..Self::default() }
     }
 
     /// Returns whether any container has been restarted.
-    pub fn has_restarted(&self) -> bool {
+    pub(crate) fn has_restarted(&self) -> bool {
         let mut statuses = self.container_statuses.iter().chain(&self.init_container_statuses);
         statuses.any(|status| status.restart_count > 0)
     }
@@ -252,7 +252,7 @@ impl std::ops::DerefMut for PodStatus {
 impl Pod {
     /// Interns the spec of a scheduled pod. An unscheduled pod gets its own allocation, because the
     /// identity of its spec is used to look up the pod.
-    pub fn intern_spec(spec: PodSpec, node_name: &str) -> Shared<PodSpec> {
+    pub(crate) fn intern_spec(spec: PodSpec, node_name: &str) -> Shared<PodSpec> {
         match node_name.is_empty() {
             true => Shared::unpooled(spec),
             false => Shared::new(spec),
@@ -311,7 +311,7 @@ impl<'de> Deserialize<'de> for BoundSpec {
 }
 
 /// The newtype name that tells a deserializer to split the node name from a pod's `spec`.
-pub const BOUND_SPEC_MARKER: &str = "BoundSpec";
+pub(crate) const BOUND_SPEC_MARKER: &str = "BoundSpec";
 
 impl Serialize for BoundSpec {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

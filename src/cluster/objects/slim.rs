@@ -7,20 +7,20 @@ use serde::ser::SerializeMap;
 use serde::{Deserialize, Deserializer, Serialize};
 
 /// Reads `null` as the zero value, as the API server does.
-pub fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
+pub(super) fn nullable<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     deserializer: D,
 ) -> Result<T, D::Error> {
     Ok(Option::<T>::deserialize(deserializer)?.unwrap_or_default())
 }
 
 /// Returns whether `value` is the zero value, which is also what a missing field gives.
-pub fn is_zero<T: Default + PartialEq>(value: &T) -> bool {
+pub(super) fn is_zero<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
 /// A deserializer adapter that accepts only maps. A derived struct also accepts a sequence of its
 /// field values, so `spec: []` would otherwise pass as an empty spec.
-pub struct MapOnly<D>(pub D);
+pub(super) struct MapOnly<D>(pub D);
 
 impl<'de, D: Deserializer<'de>> Deserializer<'de> for MapOnly<D> {
     type Error = D::Error;
@@ -54,7 +54,7 @@ macro_rules! map_only {
 }
 
 /// A struct declared by `slim!`.
-pub trait Slim {
+pub(super) trait Slim {
     /// The type name, for error messages.
     const NAME: &str;
     /// The serialized field names, at most 64.
@@ -65,7 +65,7 @@ pub trait Slim {
 }
 
 /// A visitor that fills a struct from a map.
-pub struct Fill<T>(pub T);
+pub(super) struct Fill<T>(pub T);
 
 impl<'de, T: Slim> Visitor<'de> for Fill<T> {
     type Value = T;
@@ -126,7 +126,7 @@ impl Visitor<'_> for KeyIndexSeed {
 }
 
 /// Reads the next value of `map` into `field`. A `null` leaves the field unchanged.
-pub fn read<'de, A: MapAccess<'de>, V: Deserialize<'de> + Into<T>, T>(
+pub(super) fn read<'de, A: MapAccess<'de>, V: Deserialize<'de> + Into<T>, T>(
     map: &mut A,
     field: &mut T,
 ) -> Result<(), A::Error> {
@@ -137,7 +137,7 @@ pub fn read<'de, A: MapAccess<'de>, V: Deserialize<'de> + Into<T>, T>(
 }
 
 /// Writes a field, unless it has the zero value.
-pub fn write<M: SerializeMap, T: Serialize + Default + PartialEq>(
+pub(super) fn write<M: SerializeMap, T: Serialize + Default + PartialEq>(
     map: &mut M,
     key: &str,
     field: &T,
@@ -146,10 +146,10 @@ pub fn write<M: SerializeMap, T: Serialize + Default + PartialEq>(
 }
 
 /// A field name converted to camelCase at compile time.
-pub struct CamelCase([u8; 64], usize);
+pub(super) struct CamelCase([u8; 64], usize);
 
 impl CamelCase {
-    pub const fn of(name: &str) -> Self {
+    pub(super) const fn of(name: &str) -> Self {
         let (mut rest, mut bytes, mut length) = (name.as_bytes(), [0; 64], 0);
         loop {
             (bytes[length], rest) = match rest {
@@ -161,7 +161,7 @@ impl CamelCase {
         }
     }
 
-    pub const fn as_str(&self) -> &str {
+    pub(super) const fn as_str(&self) -> &str {
         match str::from_utf8(self.0.split_at(self.1).0) {
             Ok(key) => key,
             Err(_) => "",

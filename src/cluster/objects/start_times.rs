@@ -22,7 +22,7 @@ use super::{
 };
 
 /// The newtype name by which the protobuf reader recognizes a list with times in it.
-pub const TIMED_LIST_MARKER: &str = "Timed";
+pub(crate) const TIMED_LIST_MARKER: &str = "Timed";
 
 /// Seconds since the Unix epoch, in four bytes because every pod has several.
 pub type UnixSeconds = Option<NonZeroU32>;

@@ -42,12 +42,12 @@ pub struct TemplateDigest {
 }
 
 impl TemplateDigest {
-    pub fn is_known(&self) -> bool {
+    pub(crate) fn is_known(&self) -> bool {
         !self.value.is_empty() && self.value != UNKNOWN
     }
 
     /// Returns whether both templates have a digest, and the two are not the same.
-    pub fn differs_from(&self, other: &Self) -> bool {
+    pub(crate) fn differs_from(&self, other: &Self) -> bool {
         !self.value.is_empty() && !other.value.is_empty() && self != other
     }
 
@@ -85,7 +85,7 @@ impl Serialize for TemplateDigest {
 
 impl Listings {
     /// Marks the digests that an older snapshot lacked as unknown.
-    pub fn forget_computed_digests(&mut self) {
+    pub(crate) fn forget_computed_digests(&mut self) {
         forget_computed(&mut self.deployments, |workload| &mut workload.spec.template);
         forget_computed(&mut self.stateful_sets, |workload| &mut workload.spec.template);
         forget_computed(&mut self.daemon_sets, |workload| &mut workload.spec.template);

@@ -99,7 +99,7 @@ fn write_unknown_field(field: u32, json: &Json, out: &mut Vec<u8>) {
 }
 
 /// Encodes an object, including the fields that its schema lacks.
-pub fn encode_object(message: &Message, json: &Json) -> Vec<u8> {
+pub(crate) fn encode_object(message: &Message, json: &Json) -> Vec<u8> {
     let nothing = Map::new();
     let json = json.as_object().unwrap_or(&nothing);
     let mut out = Vec::new();
@@ -141,7 +141,7 @@ fn has_inlined_field(message: &Message, name: &str) -> bool {
 }
 
 /// Encodes one page of a list as a response body.
-pub fn encode_page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
+pub(crate) fn encode_page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
     let (mut list, mut meta) = (Vec::new(), Vec::new());
     write_bytes_field(2, b"99", &mut meta);
     write_bytes_field(3, token.as_bytes(), &mut meta);
@@ -151,7 +151,7 @@ pub fn encode_page(kind: &str, token: &str, items: &[&[u8]]) -> Vec<u8> {
 }
 
 /// Wraps an encoded object in the `runtime.Unknown` envelope.
-pub fn wrap_in_envelope(kind: &str, object: &[u8]) -> Vec<u8> {
+pub(crate) fn wrap_in_envelope(kind: &str, object: &[u8]) -> Vec<u8> {
     let (mut out, mut type_meta) = (b"k8s\0".to_vec(), Vec::new());
     write_bytes_field(1, b"v1", &mut type_meta);
     write_bytes_field(2, kind.as_bytes(), &mut type_meta);

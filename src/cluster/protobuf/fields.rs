@@ -10,14 +10,15 @@ use super::Field::{
 use super::Message;
 
 /// The field number of `spec.nodeName`, which is decoded separately from the shared spec.
-pub const NODE_NAME_FIELD: u32 = 10;
+pub(crate) const NODE_NAME_FIELD: u32 = 10;
 
 macro_rules! messages {
     ($($(#[$meta:meta])* $constant:ident = $name:ident { $($number:literal $field:literal: $value:expr,)* })*) => {
-        $($(#[$meta])* pub static $constant: Message = Message { name: stringify!($name), fields: &[$(($number, $field, $value),)*] };)*
+        $($(#[$meta])* pub(crate) static $constant: Message = Message { #[cfg(test)] name: stringify!($name), fields: &[$(($number, $field, $value),)*] };)*
 
         /// All schemas in this module.
-        pub static ALL: &[&Message] = &[$(&$constant,)*];
+        #[cfg(test)]
+        pub(crate) static ALL: &[&Message] = &[$(&$constant,)*];
     };
 }
 

@@ -6,8 +6,8 @@
 //! JSON names, so the same Rust types deserialize from both encodings. Fields that are not in a
 //! table are skipped.
 
-pub mod fields;
-pub mod wire;
+pub(crate) mod fields;
+pub(crate) mod wire;
 
 #[cfg(test)]
 pub(in crate::cluster) mod encode;
@@ -26,12 +26,13 @@ use serde::de::{
 use self::wire::{Payload, read_field};
 
 /// The magic number that starts every protobuf response.
-pub const MAGIC: &[u8] = b"k8s\0";
+pub(crate) const MAGIC: &[u8] = b"k8s\0";
 
 /// The schema of a message: the fields to decode, sorted by number.
 #[derive(Debug)]
-pub struct Message {
+pub(crate) struct Message {
     /// The message name in Kubernetes' `generated.proto`.
+    #[cfg(test)]
     pub name: &'static str,
     /// Field number, JSON name and type.
     pub fields: &'static [(u32, &'static str, Field)],
@@ -51,7 +52,7 @@ impl Message {
 
 /// The type of a field.
 #[derive(Clone, Copy, Debug)]
-pub enum Field {
+pub(crate) enum Field {
     /// A string that JSON omits when it is empty.
     Text,
     /// A string that JSON keeps when it is empty.
@@ -78,7 +79,7 @@ pub enum Field {
 
 /// An encoded value and its type. Implements [`Deserializer`].
 #[derive(Clone, Copy)]
-pub struct EncodedValue<'de> {
+pub(crate) struct EncodedValue<'de> {
     value: Field,
     /// For a list or a map, the bytes of all its entries, including their tags.
     payload: Payload<'de>,
@@ -93,7 +94,10 @@ impl<'de> IntoDeserializer<'de, Error> for EncodedValue<'de> {
 }
 
 /// Returns a deserializer for an encoded message.
-pub fn message_deserializer<'de>(message: &'static Message, bytes: &'de [u8]) -> EncodedValue<'de> {
+pub(crate) fn message_deserializer<'de>(
+    message: &'static Message,
+    bytes: &'de [u8],
+) -> EncodedValue<'de> {
     EncodedValue { value: Field::Message(message), payload: Payload::Bytes(bytes) }
 }
 

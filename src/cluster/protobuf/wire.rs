@@ -5,7 +5,7 @@ use serde::de::value::Error;
 
 /// The raw value of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Payload<'de> {
+pub(crate) enum Payload<'de> {
     /// A varint: an integer or a boolean.
     Number(u64),
     /// A string, a message or a fixed-width number.
@@ -14,7 +14,7 @@ pub enum Payload<'de> {
 
 /// Consumes a varint. Returns `None` if it is incomplete or longer than ten bytes.
 #[inline]
-pub fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
+pub(crate) fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
     let mut number = 0;
     for (index, byte) in bytes.iter().take(10).enumerate() {
         number |= u64::from(byte & 0x7f) << (7 * index);
@@ -29,7 +29,9 @@ pub fn read_varint(bytes: &mut &[u8]) -> Option<u64> {
 /// Consumes one field, and returns its number and value. Returns `None` and consumes nothing if the
 /// field is incomplete.
 #[inline]
-pub fn try_read_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload<'de>)>, Error> {
+pub(crate) fn try_read_field<'de>(
+    bytes: &mut &'de [u8],
+) -> Result<Option<(u32, Payload<'de>)>, Error> {
     let mut rest = *bytes;
     let Some(key) = read_varint(&mut rest) else { return Ok(None) };
     let id = u32::try_from(key >> 3).map_err(Error::custom)?;
@@ -56,6 +58,6 @@ pub fn try_read_field<'de>(bytes: &mut &'de [u8]) -> Result<Option<(u32, Payload
 
 /// Consumes one field, and fails if it is incomplete.
 #[inline]
-pub fn read_field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
+pub(crate) fn read_field<'de>(bytes: &mut &'de [u8]) -> Result<(u32, Payload<'de>), Error> {
     try_read_field(bytes)?.ok_or_else(|| Error::custom("a field is cut off"))
 }

@@ -70,7 +70,7 @@ impl KubectlDrainFlags {
     ///
     /// # Errors
     /// Fails if the pod selector does not parse.
-    pub fn to_drain_flags(&self) -> Result<DrainFlags, Failure> {
+    pub(crate) fn to_drain_flags(&self) -> Result<DrainFlags, Failure> {
         Ok(DrainFlags {
             force: self.force,
             ignore_daemonsets: self.ignore_daemonsets,
@@ -92,12 +92,12 @@ impl KubectlDrainFlags {
     }
 
     /// Returns whether `--dry-run=server` was given.
-    pub fn is_server_dry_run(&self) -> bool {
+    pub(crate) fn is_server_dry_run(&self) -> bool {
         self.dry_run.as_deref() == Some("server")
     }
 
     /// Returns the flags as `kubectl drain` arguments, omitting those at kubectl's defaults.
-    pub fn to_args(&self) -> Vec<String> {
+    pub(crate) fn to_args(&self) -> Vec<String> {
         let mut words = Vec::new();
         let switches = [
             (self.force, "--force"),
@@ -132,7 +132,7 @@ impl KubectlDrainFlags {
 ///
 /// # Errors
 /// Fails on invalid selector syntax.
-pub fn parse_selector(text: &str) -> Result<LabelSelector, String> {
+pub(crate) fn parse_selector(text: &str) -> Result<LabelSelector, String> {
     selectors::parse(text).map_err(|error| error.to_string())
 }
 

@@ -16,7 +16,7 @@ const MAX_NODES_FOR_OTHER_DRAINERS: usize = 30;
 const MAX_OTHER_DRAINERS: usize = 2;
 
 /// Returns the parser for `--by`.
-pub fn drainer_parser() -> impl TypedValueParser<Value = &'static Drainer> {
+pub(crate) fn drainer_parser() -> impl TypedValueParser<Value = &'static Drainer> {
     let values = DRAINERS.iter().map(|drainer| {
         PossibleValue::new(drainer.name)
             .aliases(drainer.aliases.iter().copied())
@@ -27,13 +27,13 @@ pub fn drainer_parser() -> impl TypedValueParser<Value = &'static Drainer> {
 }
 
 /// Returns the requested drainer, unless it is kubectl.
-pub fn unless_kubectl(by: Option<&'static Drainer>) -> Option<&'static Drainer> {
+pub(crate) fn unless_kubectl(by: Option<&'static Drainer>) -> Option<&'static Drainer> {
     by.filter(|drainer| drainer.name != "kubectl")
 }
 
 /// Predicts the outcome for the drainers that usually manage these nodes. Returns nothing if `--by`
 /// was given.
-pub fn predict_other_drainers(
+pub(crate) fn predict_other_drainers(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,

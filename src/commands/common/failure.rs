@@ -25,13 +25,13 @@ impl Failure {
     }
 
     /// Creates an error for a cluster or file that cannot be read (exit code 3).
-    pub fn unreadable(message: impl Into<String>, hint: Option<String>) -> Self {
+    pub(crate) fn unreadable(message: impl Into<String>, hint: Option<String>) -> Self {
         Self { message: message.into(), causes: Vec::new(), hint, exit_code: 3 }
     }
 
     /// Adds the connection flags to the kubectl commands in the hint, so that they target the same
     /// cluster.
-    pub fn with_connection_flags(mut self, kubectl: &CommandBuilder) -> Self {
+    pub(crate) fn with_connection_flags(mut self, kubectl: &CommandBuilder) -> Self {
         for verb in ["auth", "config", "get"] {
             let plain = CommandBuilder::default().command_line([verb]);
             self.hint = self.hint.map(|hint| {
@@ -50,7 +50,7 @@ impl Failure {
     }
 
     /// Formats the failure as a warning, for a command that continues.
-    pub fn format_warning(&self) -> String {
+    pub(crate) fn format_warning(&self) -> String {
         self.format_with_label("warning")
     }
 

@@ -98,7 +98,7 @@ pub enum Format {
 impl Format {
     /// Returns whether the format shows remediations. Searching for them takes longer than the rest
     /// of the assessment.
-    pub fn shows_plans(self) -> bool {
+    pub(crate) fn shows_plans(self) -> bool {
         !matches!(self, Self::Name | Self::Prometheus)
     }
 }
@@ -130,17 +130,17 @@ pub enum FailOn {
 }
 
 /// Returns the `--fail-on` parser for commands that predict no drain and have no `--since`.
-pub fn view_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
+pub(crate) fn view_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
     fail_on_except(&[FailOn::New, FailOn::Blocked])
 }
 
 /// Returns the `--fail-on` parser for commands that predict a drain and have no `--since`.
-pub fn drain_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
+pub(crate) fn drain_fail_on_parser() -> impl TypedValueParser<Value = FailOn> {
     fail_on_except(&[FailOn::New])
 }
 
 /// Returns a `--fail-on` parser that rejects the given values.
-pub fn fail_on_except(rejected: &'static [FailOn]) -> impl TypedValueParser<Value = FailOn> {
+pub(crate) fn fail_on_except(rejected: &'static [FailOn]) -> impl TypedValueParser<Value = FailOn> {
     let values = FailOn::value_variants().iter().filter(|value| !rejected.contains(value));
     PossibleValuesParser::new(values.filter_map(FailOn::to_possible_value))
         .map(|word| FailOn::from_str(&word, false).unwrap_or(FailOn::AtRisk))
@@ -159,7 +159,7 @@ pub struct DowntimeFlags {
 
 impl DowntimeFlags {
     /// Returns the argument that repeats this flag.
-    pub fn to_arg(self) -> Option<String> {
+    pub(crate) fn to_arg(self) -> Option<String> {
         self.max_downtime.map(|limit| format!("--max-downtime={}s", limit.as_secs()))
     }
 }
@@ -238,7 +238,7 @@ impl ViewFlags {
 ///
 /// # Errors
 /// Fails if the code is unknown or cannot be accepted, or if the name is empty.
-pub fn parse_accept(text: &str) -> Result<AcceptRule, String> {
+pub(crate) fn parse_accept(text: &str) -> Result<AcceptRule, String> {
     let (code, name) = match text.split_once('=') {
         Some((code, name)) => (code, Some(name.to_owned())),
         None => (text, None),
@@ -257,7 +257,7 @@ pub fn parse_accept(text: &str) -> Result<AcceptRule, String> {
 ///
 /// # Errors
 /// Fails if the code is unknown. The message suggests similar codes.
-pub fn parse_code(text: &str) -> Result<Code, String> {
+pub(crate) fn parse_code(text: &str) -> Result<Code, String> {
     text.parse().map_err(|()| {
         let similar: Vec<&str> = Code::suggestions(text).into_iter().map(Code::as_str).collect();
         match similar.as_slice() {

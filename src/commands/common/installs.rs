@@ -11,7 +11,7 @@ use crate::commands::common::failure::Failure;
 ///
 /// # Errors
 /// Fails if there is no terminal or the user gives no answer.
-pub fn prompt_for_install(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
+pub(crate) fn prompt_for_install(mut installs: Vec<Install<'_>>) -> Result<Install<'_>, Failure> {
     let list: Vec<String> = installs
         .iter()
         .map(|install| format!("--release {} -n {}", install.release, install.namespace))

@@ -29,7 +29,11 @@ const MAX_ERROR_CHARS: usize = 300;
 ///
 /// # Errors
 /// Fails if the document has no metrics or delivery fails.
-pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Result<(), Failure> {
+pub(crate) async fn deliver(
+    document: &impl Report,
+    command: &str,
+    target: &str,
+) -> Result<(), Failure> {
     let Some(metrics) = document.metrics() else { return Err(no_metrics_error()) };
     let mut text = Vec::new();
     let failed = |error: String| {
@@ -48,7 +52,7 @@ pub async fn deliver(document: &impl Report, command: &str, target: &str) -> Res
 }
 
 /// Builds the error for a command that has no metrics.
-pub fn no_metrics_error() -> Failure {
+pub(crate) fn no_metrics_error() -> Failure {
     let hint = "ask `drain-preflight --each`, `verify` or `stuck`".to_owned();
     Failure::usage("there are no metrics of this", Some(hint))
 }

@@ -1,17 +1,17 @@
 //! Code shared by the subcommands: flags, errors, output, and the steps that every read-only
 //! command runs through ([`pipeline`]).
 
-pub mod drain_flags;
-pub mod drainer_flag;
-pub mod failure;
-pub mod flags;
-pub mod installs;
-pub mod metrics;
-pub mod nodes;
-pub mod older_kubectl;
+pub(crate) mod drain_flags;
+pub(crate) mod drainer_flag;
+pub(crate) mod failure;
+pub(crate) mod flags;
+pub(crate) mod installs;
+pub(crate) mod metrics;
+pub(crate) mod nodes;
+pub(crate) mod older_kubectl;
 pub mod output;
 pub mod pipeline;
-pub mod rbac;
-pub mod since;
-pub mod watch;
-pub mod with;
+pub(crate) mod rbac;
+pub(crate) mod since;
+pub(crate) mod watch;
+pub(crate) mod with;

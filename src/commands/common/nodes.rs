@@ -12,7 +12,7 @@ use crate::commands::common::failure::Failure;
 ///
 /// # Errors
 /// Fails if a name or the selector matches no node, or if no nodes could be read.
-pub fn resolve(
+pub(crate) fn resolve(
     names: &[String],
     selector: Option<&LabelSelector>,
     snapshot: &Snapshot,
@@ -93,7 +93,7 @@ pub fn resolve(
 }
 
 /// Strips the `node/`, `nodes/` or `no/` prefix from each name.
-pub fn strip_kind_prefixes(names: &[String]) -> Vec<String> {
+pub(crate) fn strip_kind_prefixes(names: &[String]) -> Vec<String> {
     let strip_prefix = |name: &String| {
         let mut prefixes = ["node/", "nodes/", "no/"].iter();
         prefixes.find_map(|prefix| name.strip_prefix(prefix)).unwrap_or(name).to_owned()

@@ -14,7 +14,7 @@ const DAEMON_SET_GROUP_CHECK_SINCE: u64 = 34;
 
 /// Warns on stderr if the installed kubectl would refuse to drain because a pod belongs to a
 /// DaemonSet of another API group. Older versions look for the controller in `apps/v1` and fail.
-pub fn warn_about_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
+pub(crate) fn warn_about_daemon_sets(snapshot: &Snapshot, nodes: &[String], force: bool) {
     let pods = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut others = pods.filter(|pod| {
         let owner = pod.metadata.controller();

@@ -30,7 +30,7 @@ pub fn print(document: &impl Report, flags: &OutputFlags) -> Result<(), Failure>
 }
 
 /// Warns about each `--accept` that matches no finding, because it is misspelled or obsolete.
-pub fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
+pub(crate) fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
     for accepted in accept {
         if !document.findings().into_iter().flatten().any(|finding| accepted.matches(finding)) {
             crate::tell!(
@@ -45,7 +45,7 @@ pub fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
 ///
 /// # Errors
 /// Fails on any write error except a broken pipe.
-pub fn check_write(outcome: io::Result<()>) -> Result<(), Failure> {
+pub(crate) fn check_write(outcome: io::Result<()>) -> Result<(), Failure> {
     match outcome {
         // The reader closed the pipe early, as `head` does.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
@@ -55,7 +55,7 @@ pub fn check_write(outcome: io::Result<()>) -> Result<(), Failure> {
 }
 
 /// Builds the error for output that cannot be written.
-pub fn write_error(error: &io::Error) -> Failure {
+pub(crate) fn write_error(error: &io::Error) -> Failure {
     Failure::unreadable(format!("cannot write the answer: {error}"), None)
 }
 

@@ -202,7 +202,7 @@ pub fn view_options<C: ReadOnlyCommand>(command: &C, connection: &ConnectionFlag
 ///
 /// # Errors
 /// Same as [`run`].
-pub async fn run_to_page<C: ReadOnlyCommand>(
+pub(crate) async fn run_to_page<C: ReadOnlyCommand>(
     command: &C,
     connection: &ConnectionFlags,
 ) -> Result<Page, Failure> {
@@ -255,7 +255,7 @@ pub type ChosenInstall = Option<(String, String)>;
 ///
 /// # Errors
 /// Same as [`run`].
-pub async fn read_and_assess<C: ReadOnlyCommand>(
+pub(crate) async fn read_and_assess<C: ReadOnlyCommand>(
     command: &C,
     connection: &ConnectionFlags,
     request: &ViewOptions,
@@ -365,7 +365,7 @@ fn check_completeness(contradiction: Option<InputError>, verdict: Verdict) -> Re
 }
 
 /// Builds the error for a missing GPUStack installation.
-pub fn no_install_error(release: Option<&str>, namespace: Option<&str>) -> Failure {
+pub(crate) fn no_install_error(release: Option<&str>, namespace: Option<&str>) -> Failure {
     let release = release.map(|release| format!(" of release {release}")).unwrap_or_default();
     let place = namespace.map_or_else(
         || "in the cluster".to_owned(),

@@ -80,7 +80,7 @@ fn dry_run_rules(permissions: &Permissions) -> Vec<Rule> {
 ///
 /// # Errors
 /// Fails if stdout cannot be written.
-pub fn print_roles(
+pub(crate) fn print_roles(
     command: &str,
     permissions: &Permissions,
     namespace: Option<&str>,
@@ -130,7 +130,7 @@ const RESTORE: [Grant; 6] = [
 ///
 /// # Errors
 /// Fails if stdout cannot be written.
-pub fn print_for_drain(
+pub(crate) fn print_for_drain(
     command: &str,
     flags: &DrainFlags,
     restores: bool,

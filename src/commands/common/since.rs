@@ -21,7 +21,7 @@ use crate::commands::reading;
 ///
 /// # Errors
 /// Fails if the file cannot be read, or is the output of another command or other drain flags.
-pub fn changes_since<C: ReadOnlyCommand>(
+pub(crate) fn changes_since<C: ReadOnlyCommand>(
     command: &C,
     connection: &ConnectionFlags,
     request: &ViewOptions,

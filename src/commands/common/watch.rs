@@ -23,7 +23,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 ///
 /// # Errors
 /// Fails if the first assessment fails or stdout cannot be written.
-pub async fn run(
+pub(crate) async fn run(
     command: &impl ReadOnlyCommand,
     connection: &ConnectionFlags,
     request: &ViewOptions,

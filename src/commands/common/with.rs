@@ -29,7 +29,7 @@ pub(super) fn check_stdin(source: &SourceFlags, changes: &[String]) -> Result<()
 }
 
 /// Returns the namespace defaults that kubectl would apply to the `--with` changes.
-pub fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
+pub(crate) fn invocation(snapshot: &Snapshot, connection: &ConnectionFlags) -> Invocation {
     let namespace = context_namespace(snapshot, connection, &Environment::from_process());
     Invocation::new(namespace, connection.namespace.clone())
 }

@@ -18,14 +18,14 @@ const PROGRAM: &str = "kubectl";
 
 /// A kubectl runner with fixed connection flags.
 #[derive(Clone, Debug)]
-pub struct KubectlRunner {
+pub(crate) struct KubectlRunner {
     flags: Vec<String>,
 }
 
 impl KubectlRunner {
     /// Creates a runner from the connection flags. Pins the resolved context, so that switching the
     /// kubeconfig's current context meanwhile has no effect.
-    pub fn new(connection: &ConnectionFlags, context: Option<&str>) -> Self {
+    pub(crate) fn new(connection: &ConnectionFlags, context: Option<&str>) -> Self {
         let mut flags: Vec<String> =
             connection.to_shell_args().iter().map(|word| shell_unquote(word)).collect();
         for (flag, secret) in
@@ -56,7 +56,7 @@ impl KubectlRunner {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn output<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
+    pub(crate) fn output<S: AsRef<str>>(&self, words: &[S]) -> Result<Output, Failure> {
         let words: Vec<String> = words.iter().map(|word| word.as_ref().to_owned()).collect();
         self.command(&words).output().map_err(|error| kubectl_missing_error(&error.to_string()))
     }
@@ -65,7 +65,7 @@ impl KubectlRunner {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started or exits with an error.
-    pub async fn run(&self, words: &[String]) -> Result<String, Failure> {
+    pub(crate) async fn run(&self, words: &[String]) -> Result<String, Failure> {
         let mut command = Command::from(self.command(words));
         let output = command.kill_on_drop(true).output().await;
         let output = output.map_err(|error| kubectl_missing_error(&error.to_string()))?;
@@ -82,7 +82,7 @@ impl KubectlRunner {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn spawn(&self, words: &[String]) -> Result<Child, Failure> {
+    pub(crate) fn spawn(&self, words: &[String]) -> Result<Child, Failure> {
         let mut command = Command::from(self.command(words));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
         let mut child =
@@ -102,7 +102,7 @@ impl KubectlRunner {
 ///
 /// # Errors
 /// Fails if kubectl is not on `PATH`.
-pub fn require_kubectl() -> Result<(), Failure> {
+pub(crate) fn require_kubectl() -> Result<(), Failure> {
     which::which(PROGRAM).map(|_| ()).map_err(|error| kubectl_missing_error(&error.to_string()))
 }
 
@@ -114,7 +114,7 @@ fn kubectl_missing_error(error: &str) -> Failure {
 }
 
 /// Converts process output to trimmed text.
-pub fn trimmed_output(bytes: &[u8]) -> String {
+pub(crate) fn trimmed_output(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).trim().to_owned()
 }
 

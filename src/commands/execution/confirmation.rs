@@ -16,7 +16,7 @@ const MAX_LISTED_PODS: usize = 6;
 
 /// Installs a signal handler that exits and reports that nothing was changed. It applies until
 /// [`crate::commands::execution::restore::RestoreGuard`] takes over.
-pub fn exit_unchanged_on_signal() {
+pub(crate) fn exit_unchanged_on_signal() {
     signals::set_handler(|signal| {
         progress::clear_line();
         crate::tell!("\nstopped by {}: nothing was changed", signal.as_str());
@@ -26,7 +26,7 @@ pub fn exit_unchanged_on_signal() {
 
 /// Prints the preflight's headline and one line per remaining warning or error. Returns the reason
 /// to refuse the drain if the verdict is `unsafe` or `unknown`.
-pub fn print_summary(document: &DrainPreflight) -> Option<String> {
+pub(crate) fn print_summary(document: &DrainPreflight) -> Option<String> {
     let page = document.page(false);
     let headline = page.headline()?;
     crate::tell!("{:<9}{}", headline.label(), escape(&headline.text, false));
@@ -47,7 +47,7 @@ pub fn print_summary(document: &DrainPreflight) -> Option<String> {
 }
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.
-pub fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
+pub(crate) fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
     let certain = unreplaced_pods(document, Certainty::Certain);
     let possible = unreplaced_pods(document, Certainty::Possible);
     let data = document.findings.iter().filter(|finding| finding.code == Code::LocalData).count();
@@ -84,7 +84,7 @@ fn describe_pods(names: &[String]) -> String {
 }
 
 /// Returns whether a terminal is available for prompting.
-pub fn can_prompt() -> bool {
+pub(crate) fn can_prompt() -> bool {
     io::stdin().is_terminal() && io::stderr().is_terminal()
 }
 
@@ -92,7 +92,7 @@ pub fn can_prompt() -> bool {
 ///
 /// # Errors
 /// Fails if there is no terminal and `--yes` was not given.
-pub fn confirm(lost: Option<&str>, question: &str, yes: bool) -> Result<bool, Failure> {
+pub(crate) fn confirm(lost: Option<&str>, question: &str, yes: bool) -> Result<bool, Failure> {
     let lost = lost.map(|lost| format!("{}\n", escape(lost, false))).unwrap_or_default();
     if yes {
         stderr::write_prompt(&lost);

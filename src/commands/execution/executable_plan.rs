@@ -13,11 +13,11 @@ use crate::gpustack::install;
 use crate::{inference, remediation};
 
 /// kubectl arguments, without connection flags.
-pub type KubectlArgs = Vec<String>;
+pub(crate) type KubectlArgs = Vec<String>;
 
 /// A remediation that consists only of kubectl commands.
 #[derive(Clone, Debug)]
-pub struct ExecutablePlan {
+pub(crate) struct ExecutablePlan {
     /// The drain request, with the flags that the remediation needs.
     pub drain: DrainRequest,
     /// Predicted verdict of that drain.
@@ -33,7 +33,7 @@ pub struct ExecutablePlan {
 impl ExecutablePlan {
     /// Returns the first remediation, if it is certain to let the drain finish and needs no manual
     /// step.
-    pub fn find(
+    pub(crate) fn find(
         snapshot: &Snapshot,
         request: &DrainRequest,
         document: &DrainPreflight,
@@ -68,7 +68,7 @@ impl ExecutablePlan {
     }
 
     /// Returns a cordoned node that the remediation opens for new pods.
-    pub fn uncordoned_node(&self) -> Option<&String> {
+    pub(crate) fn uncordoned_node(&self) -> Option<&String> {
         self.before.iter().find_map(|action| match action {
             PlanAction::Uncordon(nodes) => nodes.first(),
             _ => None,
@@ -76,7 +76,7 @@ impl ExecutablePlan {
     }
 
     /// Returns the commands to run before the drain, quoted for a shell.
-    pub fn preparation_commands(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn preparation_commands(&self) -> impl Iterator<Item = String> {
         self.before
             .iter()
             .filter_map(PlanAction::unattended_argv)
@@ -85,7 +85,7 @@ impl ExecutablePlan {
 
     /// Returns the undo commands for after the drain has started. They leave the drained nodes
     /// cordoned, and skip waits because pods may stay Pending until the uncordon.
-    pub fn undo_commands(&self) -> Vec<KubectlArgs> {
+    pub(crate) fn undo_commands(&self) -> Vec<KubectlArgs> {
         let needed = self.after.iter().filter(|action| match action {
             PlanAction::Wait { .. } => false,
             PlanAction::Uncordon(nodes) => *nodes != self.drain.nodes,
@@ -98,7 +98,7 @@ impl ExecutablePlan {
     ///
     /// # Errors
     /// Returns the message of the first command that fails.
-    pub async fn run_preparation(
+    pub(crate) async fn run_preparation(
         &self,
         guard: &RestoreGuard,
         cordoned: &[String],

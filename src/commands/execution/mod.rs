@@ -4,11 +4,11 @@
 //! runs the real kubectl, `watch` polls the cluster during the drain, and `restore` undoes the
 //! changes.
 
-pub mod child;
-pub mod confirmation;
-pub mod executable_plan;
-pub mod restore;
-pub mod watch;
+pub(crate) mod child;
+pub(crate) mod confirmation;
+pub(crate) mod executable_plan;
+pub(crate) mod restore;
+pub(crate) mod watch;
 
 use std::time::Duration;
 
@@ -22,12 +22,12 @@ use crate::render::page::Report;
 use crate::text::escape;
 
 /// Logs a timestamped progress message to stderr.
-pub fn log_progress(text: &str) {
+pub(crate) fn log_progress(text: &str) {
     crate::tell!("{} {}", Zoned::now().strftime("%H:%M:%S"), escape(text, false));
 }
 
 /// Rejects output formats that reports do not support. Call this before changing anything.
-pub fn check_report_format(output: &OutputFlags) -> Result<(), Failure> {
+pub(crate) fn check_report_format(output: &OutputFlags) -> Result<(), Failure> {
     if matches!(output.output, Format::Sh | Format::Prometheus) {
         let hint = "drain-preflight has scripts and metrics, and changes nothing".to_owned();
         return Err(Failure::usage("the report of what was done has no such format", Some(hint)));
@@ -36,7 +36,11 @@ pub fn check_report_format(output: &OutputFlags) -> Result<(), Failure> {
 }
 
 /// Prints the report and returns the exit code. A write error never overrides a nonzero `exit`.
-pub fn print_report(report: &impl Report, output: &OutputFlags, exit: u8) -> Result<u8, Failure> {
+pub(crate) fn print_report(
+    report: &impl Report,
+    output: &OutputFlags,
+    exit: u8,
+) -> Result<u8, Failure> {
     match print(report, output) {
         Err(failure) if exit != 0 => {
             crate::tell!("{}", failure.format_error());
@@ -47,7 +51,7 @@ pub fn print_report(report: &impl Report, output: &OutputFlags, exit: u8) -> Res
 }
 
 /// Parses a nonzero Go duration.
-pub fn parse_timeout(text: &str) -> Result<Duration, String> {
+pub(crate) fn parse_timeout(text: &str) -> Result<Duration, String> {
     let parsed = parse_go_duration(text).filter(|duration| !duration.is_zero());
     parsed.ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h30m"))
 }

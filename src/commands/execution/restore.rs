@@ -33,7 +33,7 @@ const PANIC_EXIT_CODE: u8 = 101;
 
 /// What happens to the cordon when the command ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CordonPolicy {
+pub(crate) enum CordonPolicy {
     /// The node stays cordoned for the maintenance that follows.
     Keep,
     /// The node is uncordoned.
@@ -42,7 +42,7 @@ pub enum CordonPolicy {
 
 /// A guard that records changes to the cluster and undoes them on drop.
 #[derive(Debug)]
-pub struct RestoreGuard {
+pub(crate) struct RestoreGuard {
     shared: Arc<GuardInner>,
     signal_receiver: watch::Receiver<Option<Signal>>,
 }
@@ -69,7 +69,7 @@ struct PendingRestore {
 
 impl RestoreGuard {
     /// Creates an empty guard, and installs its signal handler and panic hook.
-    pub fn install(
+    pub(crate) fn install(
         kubectl: KubectlRunner,
         display_kubectl: kubectl::CommandBuilder,
         cordon_policy: CordonPolicy,
@@ -93,7 +93,7 @@ impl RestoreGuard {
     }
 
     /// Waits for a termination signal.
-    pub async fn wait_for_signal(&self) -> Signal {
+    pub(crate) async fn wait_for_signal(&self) -> Signal {
         let mut signal_receiver = self.signal_receiver.clone();
         let received = signal_receiver.wait_for(Option::is_some).await.map(|signal| *signal);
         match received {
@@ -104,7 +104,7 @@ impl RestoreGuard {
     }
 
     /// Returns the termination signal, if one was received.
-    pub fn received_signal(&self) -> Option<Signal> {
+    pub(crate) fn received_signal(&self) -> Option<Signal> {
         *self.signal_receiver.borrow()
     }
 
@@ -112,7 +112,7 @@ impl RestoreGuard {
     ///
     /// # Errors
     /// Fails if a node is not cordoned afterwards.
-    pub fn cordon(&self, nodes: &[String]) -> Result<(), Failure> {
+    pub(crate) fn cordon(&self, nodes: &[String]) -> Result<(), Failure> {
         self.shared.state().cordoned = nodes.to_vec();
         let words = [&["cordon".to_owned(), REQUEST_TIMEOUT_FLAG.to_owned()], nodes].concat();
         let output = self.shared.kubectl.output(&words)?;
@@ -128,12 +128,12 @@ impl RestoreGuard {
     }
 
     /// Replaces the undo commands. Call this before making the changes that they undo.
-    pub fn set_undo(&self, undo: Vec<KubectlArgs>) {
+    pub(crate) fn set_undo(&self, undo: Vec<KubectlArgs>) {
         self.shared.state().undo = undo;
     }
 
     /// Keeps the remediation in place, and returns the command lines that would undo it.
-    pub fn keep_changes(&self) -> Vec<String> {
+    pub(crate) fn keep_changes(&self) -> Vec<String> {
         let undo = std::mem::take(&mut self.shared.state().undo);
         undo.iter().map(|words| self.shared.display_kubectl.command_line(words)).collect()
     }
@@ -142,7 +142,7 @@ impl RestoreGuard {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started or exits with an error.
-    pub async fn run(&self, words: &[String]) -> Result<String, Failure> {
+    pub(crate) async fn run(&self, words: &[String]) -> Result<String, Failure> {
         self.shared.kubectl.run(words).await
     }
 
@@ -150,14 +150,14 @@ impl RestoreGuard {
     ///
     /// # Errors
     /// Fails if kubectl cannot be started.
-    pub fn spawn_drain(&self, words: &[String]) -> Result<Child, Failure> {
+    pub(crate) fn spawn_drain(&self, words: &[String]) -> Result<Child, Failure> {
         let child = self.shared.kubectl.spawn(words)?;
         self.shared.state().child = child.id();
         Ok(child)
     }
 
     /// Records that `kubectl drain` has exited.
-    pub fn record_drain_exit(&self) {
+    pub(crate) fn record_drain_exit(&self) {
         self.shared.state().child = None;
     }
 
@@ -166,7 +166,7 @@ impl RestoreGuard {
     ///
     /// # Errors
     /// Fails if a change could not be undone.
-    pub fn restore(&self) -> Result<(), Failure> {
+    pub(crate) fn restore(&self) -> Result<(), Failure> {
         self.shared.restore()
     }
 }

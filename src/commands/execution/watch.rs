@@ -18,7 +18,7 @@ use crate::kubernetes::endpoints::PodRoute;
 const MAX_SEPARATE_NAMESPACES: usize = 8;
 
 /// The state tracked across polls of a running drain.
-pub struct DrainMonitor<'a> {
+pub(crate) struct DrainMonitor<'a> {
     reader: &'a ApiReader,
     baseline: &'a Snapshot,
     nodes: &'a [String],
@@ -37,7 +37,7 @@ pub struct DrainMonitor<'a> {
 
 /// The result of one poll.
 #[derive(Clone, Debug, Default)]
-pub struct PollResult {
+pub(crate) struct PollResult {
     /// Pods that kubectl has yet to remove, as `namespace/name`.
     pub remaining_pods: BTreeSet<String>,
     /// Services that have no ready endpoint although no outage was predicted.
@@ -50,7 +50,7 @@ pub struct PollResult {
 
 impl<'a> DrainMonitor<'a> {
     /// Creates a monitor whose baseline is a snapshot read just before the drain.
-    pub fn new(
+    pub(crate) fn new(
         reader: &'a ApiReader,
         snapshot: &'a Snapshot,
         document: &DrainPreflight,
@@ -89,7 +89,7 @@ impl<'a> DrainMonitor<'a> {
     ///
     /// # Errors
     /// Fails if the API server is unreachable, or listing nodes or pods fails.
-    pub async fn poll(&mut self) -> Result<PollResult, Failure> {
+    pub(crate) async fn poll(&mut self) -> Result<PollResult, Failure> {
         let mut wanted = vec![(Kind::Node, Scope::Cluster), (Kind::DaemonSet, Scope::Cluster)];
         let scopes = || self.namespaces.iter().cloned().map(Scope::Namespace);
         match self.namespaces.len() > MAX_SEPARATE_NAMESPACES {

@@ -24,7 +24,7 @@ use crate::kubernetes::workloads::{self, Owner, stateful_set};
 const MAX_CONCURRENT_REQUESTS: usize = 6;
 
 /// Returns the verb and resource of each permission that the dry runs need.
-pub fn permissions(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
+pub(crate) fn permissions(flags: &DrainFlags) -> &'static [(&'static str, &'static str)] {
     match flags.disable_eviction {
         true => &[("create", "pods"), ("delete", "pods")],
         false => &[("create", "pods"), ("create", "pods/eviction")],
@@ -33,7 +33,7 @@ pub fn permissions(flags: &DrainFlags) -> &'static [(&'static str, &'static str)
 
 /// Dry-runs the eviction and replacement of each pod that the drain removes. Stores the responses
 /// in the snapshot, along with what could not be checked.
-pub async fn dry_run_drain(
+pub(crate) async fn dry_run_drain(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
     nodes: &[String],

@@ -14,7 +14,7 @@ use crate::commands::reading::{
 };
 
 /// Returns the RBAC permissions needed to read every kind.
-pub fn permissions() -> Permissions {
+pub(crate) fn permissions() -> Permissions {
     Permissions {
         kinds: Kind::ALL.iter().copied().collect(),
         cluster_wide: &[Kind::Pod],
@@ -25,7 +25,7 @@ pub fn permissions() -> Permissions {
 }
 
 /// Returns all kinds but the rare ones, which are listed only if the cluster shows signs of them.
-pub fn common_kinds() -> impl Iterator<Item = Kind> {
+pub(crate) fn common_kinds() -> impl Iterator<Item = Kind> {
     let rare = [Kind::EtcdMember, Kind::NodeClaim, Kind::Machine];
     Kind::ALL.iter().copied().filter(move |kind| !rare.contains(kind))
 }
@@ -34,7 +34,7 @@ pub fn common_kinds() -> impl Iterator<Item = Kind> {
 ///
 /// # Errors
 /// Fails if the connection fails.
-pub async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
+pub(crate) async fn read(connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
     let all: Vec<_> = common_kinds().map(|kind| (kind, Scope::Cluster)).collect();
     let (reader, mut snapshot) = connect_and_read(connection, &all).await?;
     let forbidden: Vec<Kind> = Kind::ALL

@@ -7,7 +7,7 @@ use crate::commands::common::failure::Failure;
 use crate::kubernetes::control_plane;
 
 /// Returns the lists to request in the first batch, along with the nodes.
-pub fn initial_lists() -> [(Kind, Scope); 2] {
+pub(crate) fn initial_lists() -> [(Kind, Scope); 2] {
     [
         (Kind::Pod, Scope::Namespace("kube-system".to_owned())),
         (Kind::EndpointSlice, Scope::Namespace("default".to_owned())),
@@ -19,7 +19,10 @@ pub fn initial_lists() -> [(Kind, Scope); 2] {
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub async fn read_remaining(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<(), Failure> {
+pub(crate) async fn read_remaining(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+) -> Result<(), Failure> {
     if snapshot.namespaces.find("", "openshift-etcd").is_some()
         || snapshot.pods.loaded_in_namespace("kube-system").is_empty()
     {
@@ -33,7 +36,7 @@ pub async fn read_remaining(reader: &ApiReader, snapshot: &mut Snapshot) -> Resu
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub async fn read_installer_data(
+pub(crate) async fn read_installer_data(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
 ) -> Result<(), Failure> {

@@ -23,7 +23,7 @@ use crate::commands::reading::{
 };
 
 /// Returns the RBAC permissions needed to predict a drain.
-pub fn permissions() -> Permissions {
+pub(crate) fn permissions() -> Permissions {
     let kinds = [
         Kind::Node,
         Kind::Namespace,
@@ -80,7 +80,7 @@ const MAX_SEPARATE_NODES: usize = 8;
 
 /// The drain to read objects for.
 #[derive(Clone, Copy, Debug)]
-pub struct DrainQuery<'a> {
+pub(crate) struct DrainQuery<'a> {
     /// Node names from the command line.
     pub names: &'a [String],
     /// Whether each node is assessed on its own (`--each`).
@@ -94,7 +94,7 @@ pub struct DrainQuery<'a> {
 ///
 /// # Errors
 /// Fails if the connection or `choose` fails.
-pub async fn read(
+pub(crate) async fn read(
     connection: &ConnectionFlags,
     query: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
@@ -107,7 +107,7 @@ pub async fn read(
 ///
 /// # Errors
 /// Fails if the connection or `choose` fails.
-pub async fn read_with_reader(
+pub(crate) async fn read_with_reader(
     connection: &ConnectionFlags,
     query: &DrainQuery<'_>,
     choose: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,

@@ -4,11 +4,11 @@
 //! for the status commands, `all_kinds` reads everything, and `control_plane` adds the control
 //! plane's objects to any of them. This module has the helpers that they share.
 
-pub mod admission;
-pub mod all_kinds;
-pub mod control_plane;
-pub mod drain;
-pub mod views;
+pub(crate) mod admission;
+pub(crate) mod all_kinds;
+pub(crate) mod control_plane;
+pub(crate) mod drain;
+pub(crate) mod views;
 
 use std::collections::BTreeSet;
 use std::io;
@@ -42,7 +42,7 @@ const FALLBACK_NAMESPACE: &str = "gpustack-system";
 ///
 /// # Errors
 /// Fails if the kubeconfig is unusable, or the server is unreachable or rejects the credentials.
-pub async fn connect_and_read(
+pub(crate) async fn connect_and_read(
     flags: &ConnectionFlags,
     first: &[(Kind, Scope)],
 ) -> Result<(ApiReader, Snapshot), Failure> {
@@ -53,7 +53,7 @@ pub async fn connect_and_read(
 }
 
 /// Prints the size and duration of each list request to stderr, in verbose mode only.
-pub fn print_request_stats(reader: &ApiReader) {
+pub(crate) fn print_request_stats(reader: &ApiReader) {
     if reader.verbosity() == 0 {
         return;
     }
@@ -87,7 +87,7 @@ fn stats_row(stats: &RequestStats) -> Vec<Cell> {
 ///
 /// # Errors
 /// Fails if a file cannot be read or parsed, or if files declared complete are not.
-pub fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
+pub(crate) fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
     let mut snapshot = from_incomplete_files(source)?;
     match snapshot.contradiction.take() {
         Some(error) => Err(error.into()),
@@ -100,7 +100,7 @@ pub fn from_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
 ///
 /// # Errors
 /// Fails if a file cannot be read or parsed.
-pub fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
+pub(crate) fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Failure> {
     let names: Vec<String> = source
         .filename
         .iter()
@@ -126,12 +126,12 @@ pub fn from_incomplete_files(source: &SourceFlags) -> Result<Snapshot, Failure> 
 }
 
 /// Returns the namespace to use when cluster-wide lists are forbidden: `-n`, or GPUStack's default.
-pub fn fallback_namespace(flags: &ConnectionFlags) -> String {
+pub(crate) fn fallback_namespace(flags: &ConnectionFlags) -> String {
     flags.namespace.clone().unwrap_or_else(|| FALLBACK_NAMESPACE.to_owned())
 }
 
 /// Returns the namespaces of the Services behind webhooks and aggregated APIs.
-pub fn extension_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
+pub(crate) fn extension_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
     let webhooks =
         snapshot.mutating_webhooks.loaded().iter().chain(snapshot.validating_webhooks.loaded());
     let called = webhooks
@@ -145,7 +145,7 @@ pub fn extension_namespaces(snapshot: &Snapshot) -> BTreeSet<String> {
 }
 
 /// Kinds to list, and the namespaces to list them in.
-pub type NamespacedLists<'a> = (&'a [Kind], &'a BTreeSet<String>);
+pub(crate) type NamespacedLists<'a> = (&'a [Kind], &'a BTreeSet<String>);
 
 fn expand_scopes((kinds, namespaces): &NamespacedLists<'_>) -> Vec<(Kind, Scope)> {
     let scopes = || namespaces.iter().cloned().map(Scope::Namespace);
@@ -157,7 +157,7 @@ fn expand_scopes((kinds, namespaces): &NamespacedLists<'_>) -> Vec<(Kind, Scope)
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
-pub async fn read_lists(
+pub(crate) async fn read_lists(
     reader: &ApiReader,
     snapshot: &mut Snapshot,
     cluster_wide: &[Kind],

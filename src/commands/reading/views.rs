@@ -26,7 +26,7 @@ const ROLLOUT_LIMITS: [Kind; 4] =
 
 /// The objects that a status command needs.
 #[derive(Clone, Copy, Debug)]
-pub struct ReadSpec {
+pub(crate) struct ReadSpec {
     /// Cluster-scoped kinds.
     pub cluster: &'static [Kind],
     /// Kinds to list in the installation's namespaces.
@@ -54,7 +54,7 @@ impl ReadSpec {
     }
 
     /// Returns the RBAC permissions needed to read these objects.
-    pub fn permissions(&self) -> Permissions {
+    pub(crate) fn permissions(&self) -> Permissions {
         let kinds = self.cluster.iter().chain(self.namespaced).copied();
         Permissions {
             kinds: kinds
@@ -83,7 +83,7 @@ impl ReadSpec {
 ///
 /// # Errors
 /// Fails if the server is unreachable or rejects the credentials.
-pub async fn read(
+pub(crate) async fn read(
     connection: &ConnectionFlags,
     release: Option<&str>,
     spec: &ReadSpec,
@@ -196,7 +196,10 @@ fn port_conflict_lists(snapshot: &Snapshot, namespaces: &BTreeSet<String>) -> Ve
 
 /// Returns the namespace to search for the installation: `-n`, or GPUStack's default if a
 /// cluster-wide search is forbidden. `None` means all namespaces.
-pub fn search_namespace(snapshot: &Snapshot, connection: &ConnectionFlags) -> Option<String> {
+pub(crate) fn search_namespace(
+    snapshot: &Snapshot,
+    connection: &ConnectionFlags,
+) -> Option<String> {
     let everywhere = snapshot.deployments.all().is_ok();
     let usual = || {
         let namespace = fallback_namespace(connection);

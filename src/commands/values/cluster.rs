@@ -15,7 +15,7 @@ use crate::render::yaml;
 use crate::values::source::SourceFile;
 
 /// Kinds that the `values` commands list.
-pub const KINDS: [Kind; 4] = [
+pub(super) const KINDS: [Kind; 4] = [
     Kind::Node,
     Kind::Deployment,
     Kind::MutatingWebhookConfiguration,
@@ -26,7 +26,7 @@ pub const KINDS: [Kind; 4] = [
 ///
 /// # Errors
 /// Fails if the cluster is unreachable or the files cannot be read.
-pub async fn read(
+pub(super) async fn read(
     source: &SourceFlags,
     connection: &ConnectionFlags,
 ) -> Result<(Option<ApiReader>, Snapshot), Failure> {
@@ -46,7 +46,7 @@ pub async fn read(
 ///
 /// # Errors
 /// Fails if there are several and the user picks none.
-pub fn find_install<'a>(
+pub(super) fn find_install<'a>(
     snapshot: &'a Snapshot,
     release: Option<&str>,
     connection: &ConnectionFlags,
@@ -63,7 +63,7 @@ pub fn find_install<'a>(
 ///
 /// # Errors
 /// Fails if the release does not exist or its Secret cannot be read.
-pub async fn installed_values(
+pub(super) async fn installed_values(
     reader: &ApiReader,
     install: Option<&Install<'_>>,
     release: Option<&str>,

@@ -16,7 +16,7 @@ const MAX_FILE_BYTES: u64 = 64 << 20;
 ///
 /// # Errors
 /// Fails if the file cannot be read or is not text.
-pub fn read_source(path: &Path) -> Result<SourceFile, ReadError> {
+pub(super) fn read_source(path: &Path) -> Result<SourceFile, ReadError> {
     let (name, bytes) = if path.as_os_str() == "-" {
         ("standard input".to_owned(), read_limited(io::stdin().lock()))
     } else {
@@ -48,7 +48,7 @@ fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
 ///
 /// # Errors
 /// Fails if the file exists or cannot be written.
-pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub(super) fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let mut file = OpenOptions::new().write(true).create_new(true).open(path).map_err(|error| {
         if error.kind() == io::ErrorKind::AlreadyExists {
             let hint = "name another file, or write over this one with --force".to_owned();
@@ -64,7 +64,7 @@ pub fn create(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 ///
 /// # Errors
 /// Fails if the file cannot be written.
-pub fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+pub(super) fn replace_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
     write_and_rename(path, bytes).map_err(|error| write_error(path, &error))
 }
 

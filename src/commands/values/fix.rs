@@ -17,7 +17,7 @@ use crate::commands::values::files;
 ///
 /// # Errors
 /// Fails if a file cannot be written.
-pub fn offer_fixes(
+pub(super) fn offer_fixes(
     paths: &[PathBuf],
     old: &[SourceFile],
     new: &FixResult,

@@ -49,7 +49,7 @@ pub struct GenerateArgs {
 /// # Errors
 /// Fails if the nodes cannot be counted, the installation is not configured through values, or the
 /// output file exists or cannot be written.
-pub async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(super) async fn run(args: &GenerateArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
         return rbac::print_roles(

@@ -119,7 +119,7 @@ pub enum ChartName {
 ///
 /// # Errors
 /// Fails if no file is given, Helm would reject a file, or the cluster cannot be read.
-pub async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(super) async fn run(args: &LintArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     if args.source.explain_rbac {
         let kubectl = CommandBuilder::new(connection.to_shell_args());
         return rbac::print_roles(

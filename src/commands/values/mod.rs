@@ -38,7 +38,7 @@ pub enum ValuesCommand {
 ///
 /// # Errors
 /// Fails on invalid arguments, or an unreadable file or cluster.
-pub async fn run(args: &ValuesArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
+pub(crate) async fn run(args: &ValuesArgs, connection: &ConnectionFlags) -> Result<u8, Failure> {
     match &args.command {
         ValuesCommand::Lint(args) => lint::run(args, connection).await,
         ValuesCommand::Generate(args) => generate::run(args, connection).await,

@@ -9,10 +9,10 @@ const NODE_HEALTH_TAINTS: [&str; 2] =
     ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 /// The default of `--default-unreachable-toleration-seconds`, and of the same flag for `not-ready`.
-pub const DEFAULT_TOLERATION_SECONDS: u32 = 300;
+pub(crate) const DEFAULT_TOLERATION_SECONDS: u32 = 300;
 
 /// Adds each default toleration unless the template already covers that taint.
-pub fn add_defaults(spec: &mut PodSpec) {
+pub(crate) fn add_defaults(spec: &mut PodSpec) {
     for taint in NODE_HEALTH_TAINTS {
         if !spec.tolerations.iter().any(|toleration| covers_taint(toleration, taint)) {
             spec.tolerations.push(Toleration {

@@ -12,7 +12,7 @@ use crate::cluster::shared::Shared;
 use crate::kubernetes::quantity::Quantity;
 
 /// Adds to the template the containers and scheduling constraints that only the pod has.
-pub fn add_injected_fields(template: &mut PodSpec, pod: &PodSpec) {
+pub(crate) fn add_injected_fields(template: &mut PodSpec, pod: &PodSpec) {
     let containers = injected_containers(&pod.containers, &template.containers);
     if !containers.is_empty() {
         template.containers.extend(containers);
@@ -42,7 +42,7 @@ fn injected_containers(admitted: &[Container], declared: &[Container]) -> Vec<Co
 
 /// Where the differences between a pod's resources and its template's come from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ResourceOrigin {
+pub(crate) enum ResourceOrigin {
     /// Admission: the pod was created from this template and has not changed since.
     Admission,
     /// The pod may have been resized or created from another template, so the larger value is used.
@@ -51,7 +51,7 @@ pub enum ResourceOrigin {
 
 /// Copies to a new pod the requests and limits that admission gave the pod it replaces. `spec` must
 /// come from `apply_mutations`, and its current LimitRange defaults are kept.
-pub fn add_resources(
+pub(crate) fn add_resources(
     spec: &mut PodSpec,
     template: &PodSpec,
     pod: &PodSpec,

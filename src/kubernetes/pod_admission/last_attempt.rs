@@ -20,7 +20,7 @@ const SIMULATED_ERRORS: [&str; 6] = [
 
 /// Returns the error that rejected the ReplicaSet's last pod, unless the simulation re-evaluates
 /// its cause.
-pub fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
+pub(crate) fn obstacle(snapshot: &Snapshot, set: &ReplicaSet) -> Option<AdmissionObstacle> {
     let failed = set.status.conditions.iter().find(|condition| {
         condition.kind == "ReplicaFailure"
             && condition.status == "True"

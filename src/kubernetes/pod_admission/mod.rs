@@ -10,27 +10,27 @@
 //! Webhooks are matched in [`super::admission`].
 
 pub(super) mod default_tolerations;
-pub mod injected;
-pub mod last_attempt;
+pub(crate) mod injected;
+pub(crate) mod last_attempt;
 mod limit_range;
 mod pod_security;
 mod policies;
 mod priority;
-pub mod quota;
+pub(crate) mod quota;
 mod resources;
 mod runtime_class;
 mod service_account;
 
-pub use self::policies::{denying_policies, served_policy_kinds};
-pub use self::priority::default_class_read_error;
-pub use self::service_account::{lacks_accounts, uses_custom_account};
+pub(crate) use self::policies::{denying_policies, served_policy_kinds};
+pub(crate) use self::priority::default_class_read_error;
+pub(crate) use self::service_account::{lacks_accounts, uses_custom_account};
 
 use crate::cluster::objects::{PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
 /// A reason why creating a pod fails, or may fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AdmissionObstacle {
+pub(crate) enum AdmissionObstacle {
     /// The pod is rejected with this API server message.
     Refused(String),
     /// An object that was not read could reject the pod.
@@ -52,7 +52,7 @@ pub enum AdmissionObstacle {
 /// Returns the spec that the API server stores for a template. Applies requests defaulted from
 /// limits (`pkg/apis/core/v1/defaults.go`, SetDefaults_Pod), LimitRange defaults, priority,
 /// RuntimeClass settings and the default tolerations. Objects that were not read have no effect.
-pub fn apply_mutations(snapshot: &Snapshot, namespace: &str, template: &PodSpec) -> PodSpec {
+pub(crate) fn apply_mutations(snapshot: &Snapshot, namespace: &str, template: &PodSpec) -> PodSpec {
     let mut spec = template.clone();
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut()) {
         let own = &mut *container.resources;
@@ -69,7 +69,7 @@ pub fn apply_mutations(snapshot: &Snapshot, namespace: &str, template: &PodSpec)
 
 /// Returns what rejects, or may reject, a new pod until someone changes the cluster. `spec` must
 /// come from [`apply_mutations`].
-pub fn obstacles(
+pub(crate) fn obstacles(
     snapshot: &Snapshot,
     namespace: &str,
     labels: &StringMap,

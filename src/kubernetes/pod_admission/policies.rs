@@ -12,7 +12,7 @@ use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMat
 use crate::kubernetes::versions::{MUTATING_POLICIES, VALIDATING_POLICIES};
 
 /// Returns the policy and binding kinds that the cluster's version serves by default.
-pub fn served_policy_kinds(snapshot: &Snapshot) -> Vec<Kind> {
+pub(crate) fn served_policy_kinds(snapshot: &Snapshot) -> Vec<Kind> {
     let validating = [Kind::ValidatingAdmissionPolicy, Kind::ValidatingAdmissionPolicyBinding];
     let mutating = [Kind::MutatingAdmissionPolicy, Kind::MutatingAdmissionPolicyBinding];
     let kinds = [(VALIDATING_POLICIES, validating), (MUTATING_POLICIES, mutating)].into_iter();
@@ -38,7 +38,7 @@ pub(super) fn obstacles(
 }
 
 /// Returns the policies that may deny a request. `requested` describes the request in messages.
-pub fn denying_policies(
+pub(crate) fn denying_policies(
     snapshot: &Snapshot,
     request: &AdmissionRequest<'_>,
     requested: &str,

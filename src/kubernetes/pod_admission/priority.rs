@@ -34,7 +34,7 @@ pub(super) fn resolve_priority(snapshot: &Snapshot, spec: &mut PodSpec) {
 
 /// Returns the read error if the pod names no class and PriorityClasses were not read. The old
 /// pod's lack of a class proves little, because a default class may have been added since.
-pub fn default_class_read_error(snapshot: &Snapshot, spec: &PodSpec) -> Option<NotRead> {
+pub(crate) fn default_class_read_error(snapshot: &Snapshot, spec: &PodSpec) -> Option<NotRead> {
     snapshot.priority_classes.all().err().filter(|_| class_name(spec).is_none())
 }
 

@@ -38,7 +38,7 @@ impl QuotaUsage {
     }
 
     /// Subtracts a deleted pod's usage.
-    pub fn subtract(&mut self, other: &Self) {
+    pub(crate) fn subtract(&mut self, other: &Self) {
         for (name, amount) in &other.0 {
             let entry = self.0.entry(name.clone()).or_default();
             *entry = entry.minus(*amount);
@@ -49,7 +49,7 @@ impl QuotaUsage {
     ///
     /// # Errors
     /// Fails if a quantity cannot be parsed.
-    pub fn for_pod(spec: &PodSpec, finished: bool) -> Result<Self, QuantityError> {
+    pub(crate) fn for_pod(spec: &PodSpec, finished: bool) -> Result<Self, QuantityError> {
         let mut charge = Amounts::from([("count/pods".to_owned(), Quantity::ONE)]);
         if !finished {
             charge.extend(quota_usage(&requests(spec, true)?, &limits(spec, true)?));
@@ -92,7 +92,7 @@ pub struct Quota<'a> {
 ///
 /// # Errors
 /// Fails if the namespace's quotas were not read.
-pub fn pod_quotas<'a>(
+pub(crate) fn pod_quotas<'a>(
     snapshot: &'a Snapshot,
     namespace: &str,
 ) -> Result<Vec<&'a ResourceQuota>, NotRead> {
@@ -146,7 +146,7 @@ impl<'a> Quota<'a> {
     }
 
     /// Returns whether a pod is in all of the quota's scopes, or `None` if that is undecidable.
-    pub fn matches_scopes(&self, spec: &PodSpec) -> Option<bool> {
+    pub(crate) fn matches_scopes(&self, spec: &PodSpec) -> Option<bool> {
         let spec_scopes = self.quota.spec.scopes.iter().map(|name| ScopeRequirement {
             scope_name: name.clone(),
             operator: SelectorOperator::Exists,
@@ -167,7 +167,7 @@ impl<'a> Quota<'a> {
 
     /// Returns the rejection message if a container omits a resource that the quota tracks. This
     /// does not depend on current usage.
-    pub fn missing_resources(&self, spec: &PodSpec) -> Option<String> {
+    pub(crate) fn missing_resources(&self, spec: &PodSpec) -> Option<String> {
         // Upstream skips the per-container check for pods with pod-level resources.
         if !spec.resources.requests.is_empty() || !spec.resources.limits.is_empty() {
             return None;
@@ -191,7 +191,7 @@ impl<'a> Quota<'a> {
     }
 
     /// Returns the limits that the pod would exceed, each with the value needed to admit it.
-    pub fn limits_needed(
+    pub(crate) fn limits_needed(
         &self,
         usage_change: &QuotaUsage,
         pod: &QuotaUsage,
@@ -221,7 +221,11 @@ impl<'a> Quota<'a> {
 
     /// Returns the rejection message if the pod exceeds the quota. `usage_change` is the net change
     /// in usage since the quota was read.
-    pub fn rejection_message(&self, usage_change: &QuotaUsage, pod: &QuotaUsage) -> Option<String> {
+    pub(crate) fn rejection_message(
+        &self,
+        usage_change: &QuotaUsage,
+        pod: &QuotaUsage,
+    ) -> Option<String> {
         let over = self.exceeded_limits(usage_change, pod);
         if over.is_empty() {
             return None;
@@ -310,7 +314,7 @@ fn is_best_effort(spec: &PodSpec) -> bool {
 }
 
 /// Builds the obstacle for a quota that cannot be evaluated.
-pub fn undecided_obstacle(
+pub(crate) fn undecided_obstacle(
     namespace: &str,
     quota: &str,
     why: impl Into<String>,

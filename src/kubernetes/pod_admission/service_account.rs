@@ -7,13 +7,13 @@ use crate::cluster::objects::PodSpec;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot, SnapshotSource};
 
 /// Returns whether the account can be missing. `default` cannot, as it is recreated immediately.
-pub fn uses_custom_account(name: &str) -> bool {
+pub(crate) fn uses_custom_account(name: &str) -> bool {
     !name.is_empty() && name != "default"
 }
 
 /// Returns whether input files lack accounts of a namespace. Every namespace has `default`
 /// (`pkg/controller/serviceaccount/serviceaccounts_controller.go`).
-pub fn lacks_accounts(snapshot: &Snapshot, namespace: &str) -> bool {
+pub(crate) fn lacks_accounts(snapshot: &Snapshot, namespace: &str) -> bool {
     snapshot.source == SnapshotSource::Files
         && snapshot.service_accounts.find(namespace, "default").is_none()
 }

@@ -31,7 +31,7 @@ pub struct StartupObstacle {
 
 /// Returns the obstacles to running the pod, certain ones first. `ran_on` is the node of the pod
 /// that it replaces.
-pub fn obstacles(
+pub(crate) fn obstacles(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
     ran_on: &Node,

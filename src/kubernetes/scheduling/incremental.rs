@@ -14,7 +14,7 @@ use super::{NodeSet, Placement};
 impl<'a> Placement<'a> {
     /// Resets the placement to that of a later snapshot, keeping the caches that are still valid.
     /// The snapshots must differ only in `pods`, as far as scheduling is concerned.
-    pub fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
+    pub(crate) fn advance_to(&mut self, snapshot: &'a Snapshot, pods: &BTreeSet<PodId>) {
         let previous = self.snapshot;
         let mut left = NodeSet::default();
         let mut joined: BTreeMap<NodeId, Vec<&'a Pod>> = BTreeMap::new();

@@ -18,7 +18,7 @@ pub struct Load<'a> {
 
 impl<'a> Load<'a> {
     /// Returns the load of one pod.
-    pub fn for_pod(pod: &IncomingPod<'a>) -> Self {
+    pub(crate) fn for_pod(pod: &IncomingPod<'a>) -> Self {
         Self { pods: 1, requests: resources_fit::pod_requests(pod.spec, None) }
     }
 
@@ -78,7 +78,7 @@ const FAST_PATH_NODES: usize = 8;
 impl Placement<'_> {
     /// Returns whether each of these nodes has enough free capacity for the whole load. Returns
     /// false if that is unknown.
-    pub fn each_has_room_for(&self, nodes: &NodeSet, load: &Load<'_>) -> bool {
+    pub(crate) fn each_has_room_for(&self, nodes: &NodeSet, load: &Load<'_>) -> bool {
         load.required_capacity().all(|(resource, wanted)| {
             let Some(wanted) = wanted else { return nodes.is_empty() };
             let enough = |left: Option<i128>| left.is_some_and(|left| left >= wanted);
@@ -93,7 +93,7 @@ impl Placement<'_> {
     }
 
     /// Returns whether `pod` no longer fits on the node once the node also has the load `added`.
-    pub fn crowds_out(&self, node: NodeId, added: &Load<'_>, pod: &Load<'_>) -> bool {
+    pub(crate) fn crowds_out(&self, node: NodeId, added: &Load<'_>, pod: &Load<'_>) -> bool {
         let state = self.node(node);
         pod.required_capacity().any(|(resource, wanted)| {
             let taken = match resource {
@@ -116,7 +116,7 @@ impl Placement<'_> {
     /// least some fraction of their total request for one resource there. They have only 100% of
     /// each resource to spend. If the cheapest fractions of all nodes add up to more than that,
     /// they cannot fill every node. A result of false proves nothing.
-    pub fn keeps_room_for(
+    pub(crate) fn keeps_room_for(
         &self,
         pod: &Load<'_>,
         domains: &[NodeSet],

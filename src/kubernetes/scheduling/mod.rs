@@ -23,7 +23,7 @@ mod gates;
 mod incremental;
 mod inter_pod_affinity;
 mod label_keys;
-pub mod load;
+pub(crate) mod load;
 mod node_affinity;
 mod node_constraints;
 mod node_name;
@@ -101,7 +101,7 @@ fn combine_decisions(decisions: impl Iterator<Item = Decision>) -> Decision {
 
 /// Returns whether a pod has volumes or devices that constrain its placement or that of other pods,
 /// or is gang-scheduled.
-pub fn has_non_resource_needs(spec: &PodSpec) -> bool {
+pub(crate) fn has_non_resource_needs(spec: &PodSpec) -> bool {
     !spec.volumes.iter().all(is_unconstrained_volume)
         || !spec.resource_claims.is_empty()
         || is_gang_scheduled(spec)
@@ -121,7 +121,7 @@ fn is_unconstrained_volume(volume: &Volume) -> bool {
 
 /// Returns whether a pod has required affinity, anti-affinity or spread constraints, which make its
 /// placement depend on other pods beyond the capacity they use.
-pub fn depends_on_other_pods(spec: &PodSpec) -> bool {
+pub(crate) fn depends_on_other_pods(spec: &PodSpec) -> bool {
     let hard =
         |constraint: &TopologySpreadConstraint| constraint.when_unsatisfiable == "DoNotSchedule";
     has_required_affinity(spec)
@@ -143,7 +143,11 @@ fn without_transient_state(node: &Node) -> Node {
 
 /// Decides whether a node could run the pod if it were empty and uncordoned, from its taints and
 /// the pod's node constraints. Transient condition taints are ignored.
-pub fn could_ever_run(snapshot: &Snapshot, node: &Node, constraints: &NodeConstraints) -> Decision {
+pub(crate) fn could_ever_run(
+    snapshot: &Snapshot,
+    node: &Node,
+    constraints: &NodeConstraints,
+) -> Decision {
     if let Err(unread) = snapshot.nodes.all() {
         return Decision::Unknown(Undecided::from_unread(unread));
     }
@@ -159,7 +163,7 @@ pub fn could_ever_run(snapshot: &Snapshot, node: &Node, constraints: &NodeConstr
 }
 
 /// Returns the permanent taint that keeps such a pod off the node.
-pub fn blocking_taint(
+pub(crate) fn blocking_taint(
     snapshot: &Snapshot,
     node: &Node,
     constraints: &NodeConstraints,
@@ -200,12 +204,12 @@ pub fn decide_per_node(placement: &Placement<'_>, incoming: &IncomingPod<'_>) ->
 ///
 /// The first rejecting filter, in scheduler order, provides the message. A certain rejection takes
 /// precedence over an unknown result. Scheduling gates are ignored (see [`is_gated`]).
-pub fn decide_all(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Decisions {
+pub(crate) fn decide_all(placement: &Placement<'_>, incoming: &IncomingPod<'_>) -> Decisions {
     decide_all_prepared(placement, &PreparedPod::new(incoming))
 }
 
 /// Like [`decide_all`], for a [`PreparedPod`].
-pub fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
+pub(crate) fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions {
     match external_scheduler_decision(pod.incoming.spec) {
         Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
         None => match Filters::new(placement, pod) {
@@ -218,7 +222,7 @@ pub fn decide_all_prepared(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> 
 }
 
 /// Like [`decide_all`], but cached, and returns only the nodes that fit or may fit.
-pub fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
+pub(crate) fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<Decisions> {
     pod.cached_decisions(placement, || match external_scheduler_decision(pod.incoming.spec) {
         Some(decision) => Decisions::from([(decision, NodeSet::first_n(placement.node_count()))]),
         None => passing_nodes(placement, pod),
@@ -227,7 +231,7 @@ pub fn feasible_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Rc<De
 
 /// Returns the nodes that pass or may pass the default filters, regardless of the pod's scheduler.
 /// This shares its cache with [`feasible_nodes`], so call only one of the two for a given pod.
-pub fn feasible_nodes_any_scheduler(
+pub(crate) fn feasible_nodes_any_scheduler(
     placement: &Placement<'_>,
     pod: &PreparedPod<'_>,
 ) -> Rc<Decisions> {
@@ -241,13 +245,20 @@ fn passing_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> Decisions 
 
 /// Returns whether only node-local filters apply, so that volumes and pods on other nodes do not
 /// affect this pod.
-pub fn only_node_local_filters_apply(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> bool {
+pub(crate) fn only_node_local_filters_apply(
+    placement: &Placement<'_>,
+    pod: &PreparedPod<'_>,
+) -> bool {
     external_scheduler_decision(pod.incoming.spec).is_none()
         && Filters::new(placement, pod).is_ok_and(|filters| filters.affected_nodes().is_empty())
 }
 
 /// Returns the nodes in `nodes` that lack capacity for the pod only because of the pods on them.
-pub fn full_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>, nodes: &NodeSet) -> NodeSet {
+pub(crate) fn full_nodes(
+    placement: &Placement<'_>,
+    pod: &PreparedPod<'_>,
+    nodes: &NodeSet,
+) -> NodeSet {
     let classes = placement.snapshot.device_classes.loaded();
     let is_full = |node: &NodeId| {
         let decision = resources_fit::filter(placement.node(*node), &pod.requests, classes);
@@ -258,7 +269,11 @@ pub fn full_nodes(placement: &Placement<'_>, pod: &PreparedPod<'_>, nodes: &Node
 
 /// Returns whether [`decide_all`] would find a node for the pod, stopping at the first one. With
 /// `or_may`, unknown results count as fits.
-pub fn fits_anywhere(placement: &Placement<'_>, incoming: &IncomingPod<'_>, or_may: bool) -> bool {
+pub(crate) fn fits_anywhere(
+    placement: &Placement<'_>,
+    incoming: &IncomingPod<'_>,
+    or_may: bool,
+) -> bool {
     if let Some(decision) = external_scheduler_decision(incoming.spec) {
         return placement.node_count() > 0 && counts_as_fit(&decision, or_may);
     }
@@ -290,7 +305,7 @@ fn counts_as_fit(decision: &Decision, or_may: bool) -> bool {
 }
 
 /// Like [`decide_all`], for a single node.
-pub fn decide_on_node(
+pub(crate) fn decide_on_node(
     placement: &Placement<'_>,
     incoming: &IncomingPod<'_>,
     node: NodeId,

@@ -19,7 +19,7 @@ pub struct NodeConstraints {
 
 impl NodeConstraints {
     /// Extracts the node constraints from a pod or template spec.
-    pub fn from_spec(spec: &PodSpec) -> Self {
+    pub(crate) fn from_spec(spec: &PodSpec) -> Self {
         let affinity = &spec.affinity.node_affinity;
         Self {
             name: spec.node_name.clone(),

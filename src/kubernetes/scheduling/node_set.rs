@@ -13,7 +13,7 @@ const BITS: usize = u64::BITS as usize;
 
 impl NodeSet {
     /// Returns the set of the first `count` nodes.
-    pub fn first_n(count: usize) -> Self {
+    pub(crate) fn first_n(count: usize) -> Self {
         let mut words = vec![u64::MAX; count / BITS];
         words.extend((!count.is_multiple_of(BITS)).then(|| (1 << (count % BITS)) - 1));
         Self { words }
@@ -54,7 +54,7 @@ impl NodeSet {
     }
 
     /// Adds all nodes of another set.
-    pub fn union_with(&mut self, other: &Self) {
+    pub(crate) fn union_with(&mut self, other: &Self) {
         if self.words.len() < other.words.len() {
             self.words.resize(other.words.len(), 0);
         }
@@ -64,7 +64,7 @@ impl NodeSet {
     }
 
     /// Removes all nodes of another set.
-    pub fn subtract(&mut self, other: &Self) {
+    pub(crate) fn subtract(&mut self, other: &Self) {
         self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= !other);
         self.trim();
     }
@@ -83,7 +83,7 @@ impl NodeSet {
     }
 
     /// Keeps the nodes whose membership in `other` is the same as that of `node`.
-    pub fn retain_same_membership(mut self, node: NodeId, other: &Self) -> Self {
+    pub(crate) fn retain_same_membership(mut self, node: NodeId, other: &Self) -> Self {
         if other.contains(node) {
             self.words.truncate(other.words.len());
             self.words.iter_mut().zip(&other.words).for_each(|(word, other)| *word &= other);

@@ -184,12 +184,12 @@ impl<'a> NodeState<'a> {
     }
 
     /// Returns whether the node has failed in the simulation.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.health != NodeHealth::Unchanged
     }
 
     /// Returns the pods on the node.
-    pub fn occupants(&self) -> impl Iterator<Item = Occupant<'a>> {
+    pub(crate) fn occupants(&self) -> impl Iterator<Item = Occupant<'a>> {
         let newer = self.newer.iter().map(|(occupant, _)| *occupant);
         self.snapshot_pods.iter().map(|(pod, _)| Occupant::from_pod(pod)).chain(newer)
     }
@@ -211,7 +211,7 @@ impl<'a> NodeState<'a> {
     }
 
     /// Returns whether a pod on the node uses a PVC. Terminating pods count.
-    pub fn uses_claim(&self, namespace: &str, claim: &str) -> bool {
+    pub(crate) fn uses_claim(&self, namespace: &str, claim: &str) -> bool {
         let mut volumes = self
             .occupants()
             .filter(|occupant| occupant.namespace == namespace)
@@ -309,7 +309,7 @@ impl<'a> NodeState<'a> {
     }
 
     /// Marks a pod as terminating. Returns false if it is not on the node.
-    pub fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
+    pub(crate) fn set_terminating(&mut self, namespace: &str, name: &str) -> bool {
         let taken = self.take_occupant(namespace, name);
         let Some((occupant, usage)) = taken else { return false };
         let terminating = true;

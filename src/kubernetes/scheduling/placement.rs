@@ -174,7 +174,7 @@ impl<'a> Placement<'a> {
     }
 
     /// Builds a placement of a snapshot's nodes without any pods.
-    pub fn without_pods(snapshot: &'a Snapshot) -> Self {
+    pub(crate) fn without_pods(snapshot: &'a Snapshot) -> Self {
         Self::from_snapshot(snapshot, false)
     }
 
@@ -253,12 +253,12 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns the number of nodes.
-    pub fn node_count(&self) -> usize {
+    pub(crate) fn node_count(&self) -> usize {
         self.initial.nodes.len()
     }
 
     /// Returns the IDs of all nodes.
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         NodeId::all(self.node_count())
     }
 
@@ -280,37 +280,37 @@ impl<'a> Placement<'a> {
     }
 
     /// Returns the nodes that are Ready.
-    pub fn ready_nodes(&self) -> &NodeSet {
+    pub(crate) fn ready_nodes(&self) -> &NodeSet {
         &self.initial.ready
     }
 
     /// Returns whether every node's kubelet is reachable.
-    pub fn all_reachable(&self) -> bool {
+    pub(crate) fn all_reachable(&self) -> bool {
         self.initial.unreachable.is_empty()
     }
 
     /// Returns whether the named node exists and its kubelet is unreachable.
-    pub fn is_unreachable(&self, node: &str) -> bool {
+    pub(crate) fn is_unreachable(&self, node: &str) -> bool {
         self.initial.unreachable.contains(node)
     }
 
     /// Returns the nodes that are cordoned in the snapshot.
-    pub fn initially_cordoned(&self) -> &NodeSet {
+    pub(crate) fn initially_cordoned(&self) -> &NodeSet {
         &self.initial.cordoned
     }
 
     /// Returns the nodes with a `NoExecute` taint.
-    pub fn no_execute_nodes(&self) -> &NodeSet {
+    pub(crate) fn no_execute_nodes(&self) -> &NodeSet {
         &self.initial.no_execute
     }
 
     /// Returns the nodes that are being deleted.
-    pub fn deleting_nodes(&self) -> &NodeSet {
+    pub(crate) fn deleting_nodes(&self) -> &NodeSet {
         &self.initial.deleted
     }
 
     /// Returns the nodes on which a CSI driver is registered.
-    pub fn nodes_with_driver(&self, driver: &str) -> NodeSet {
+    pub(crate) fn nodes_with_driver(&self, driver: &str) -> NodeSet {
         let drivers = self.initial.drivers.get_or_init(|| {
             let mut drivers: HashMap<String, NodeSet> = HashMap::default();
             for node in self.snapshot.csi_nodes.loaded() {
@@ -518,7 +518,7 @@ impl<'a> Placement<'a> {
     ///
     /// # Errors
     /// Returns the reason if they were not.
-    pub fn check_nodes_read(&self) -> Result<(), NotRead> {
+    pub(crate) fn check_nodes_read(&self) -> Result<(), NotRead> {
         self.snapshot.nodes.all().map(|_| ())
     }
 
@@ -526,7 +526,7 @@ impl<'a> Placement<'a> {
     ///
     /// # Errors
     /// Returns the reason if they were not.
-    pub fn check_pods_read(&self) -> Result<(), NotRead> {
+    pub(crate) fn check_pods_read(&self) -> Result<(), NotRead> {
         self.snapshot.pods.all().map(|_| ())
     }
 
@@ -572,12 +572,17 @@ impl<'a> Placement<'a> {
     }
 
     /// Binds a pod to a node without parsing its requests again.
-    pub fn bind_with_requests(&mut self, node: NodeId, occupant: Occupant<'a>, load: &Load<'a>) {
+    pub(crate) fn bind_with_requests(
+        &mut self,
+        node: NodeId,
+        occupant: Occupant<'a>,
+        load: &Load<'a>,
+    ) {
         self.modify_node(node, |state| state.add_with_requests(occupant, load.requests.clone()));
     }
 
     /// Binds a namespace's pods to the nodes that they have in the snapshot.
-    pub fn bind_namespace(&mut self, namespace: &str) {
+    pub(crate) fn bind_namespace(&mut self, namespace: &str) {
         let snapshot = self.snapshot;
         for pod in
             snapshot.pods.loaded_in_namespace(namespace).iter().filter(|pod| !pod.is_finished())
@@ -600,7 +605,7 @@ impl<'a> Placement<'a> {
         self.modify_node(node, |state| state.set_terminating(namespace, name)).unwrap_or(false)
     }
 
-    pub fn set_health(&mut self, node: NodeId, health: NodeHealth) {
+    pub(crate) fn set_health(&mut self, node: NodeId, health: NodeHealth) {
         self.modify_node(node, |state| state.health = health);
     }
 

@@ -53,7 +53,7 @@ impl<'a> PreparedPod<'a> {
     }
 
     /// Like [`PreparedPod::new`], for a pod whose requests are already parsed.
-    pub fn with_requests(incoming: &IncomingPod<'a>, load: &Load<'a>) -> Self {
+    pub(crate) fn with_requests(incoming: &IncomingPod<'a>, load: &Load<'a>) -> Self {
         Self {
             incoming: *incoming,
             constraints: NodeConstraints::from_spec(incoming.spec),
@@ -65,12 +65,12 @@ impl<'a> PreparedPod<'a> {
     }
 
     /// Prepares the pod as if it requested no resources.
-    pub fn without_requests(incoming: &IncomingPod<'a>) -> Self {
+    pub(crate) fn without_requests(incoming: &IncomingPod<'a>) -> Self {
         Self { requests: SchedulerAmounts::new(), ..Self::new(incoming) }
     }
 
     /// Shares the node-local cache of the first pod in `others` that has the same requirements.
-    pub fn sharing_cache_with<'o>(self, others: impl Iterator<Item = &'o Self>) -> Self
+    pub(crate) fn sharing_cache_with<'o>(self, others: impl Iterator<Item = &'o Self>) -> Self
     where
         'a: 'o,
     {
@@ -81,7 +81,7 @@ impl<'a> PreparedPod<'a> {
 
     /// Returns whether node-local filters give both pods the same results. Host ports are rare, so
     /// pods that have any are simply treated as different.
-    pub fn has_same_requirements(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_requirements(&self, other: &Self) -> bool {
         let without_ports = self.ports.is_empty() && other.ports.is_empty();
         without_ports && self.requests == other.requests && self.constraints == other.constraints
     }

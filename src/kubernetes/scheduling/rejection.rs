@@ -105,22 +105,22 @@ impl FilterPlugin {
 
 impl Rejection {
     /// Returns whether a volume plugin rejected the node.
-    pub fn is_from_volume_plugin(&self) -> bool {
+    pub(crate) fn is_from_volume_plugin(&self) -> bool {
         self.plugin.checks_volumes
     }
 
     /// Returns whether a topology spread constraint counts too many pods in the node's domain.
-    pub fn is_spread_skew(&self) -> bool {
+    pub(crate) fn is_spread_skew(&self) -> bool {
         self.plugin == super::topology_spread::PLUGIN && self.resolvable
     }
 
     /// Returns whether the anti-affinity of existing pods caused the rejection.
-    pub fn is_existing_anti_affinity(&self) -> bool {
+    pub(crate) fn is_existing_anti_affinity(&self) -> bool {
         self.message == EXISTING_ANTI_AFFINITY
     }
 
     /// Returns whether the scheduler retries the pod when another pod is deleted.
-    pub fn is_retried_on_pod_deletion(&self) -> bool {
+    pub(crate) fn is_retried_on_pod_deletion(&self) -> bool {
         self.resolvable || self.plugin.retries_on_pod_deletion
     }
 }

@@ -258,7 +258,7 @@ impl ScoringInputs {
 
     /// Scores nodes that passed the filters. `placed_since` lists the nodes of replicas that were
     /// placed after these preferences were computed.
-    pub fn score_nodes(
+    pub(crate) fn score_nodes(
         &self,
         placement: &Placement<'_>,
         nodes: &[NodeId],

@@ -86,7 +86,7 @@ impl NodeState<'_> {
 impl Placement<'_> {
     /// Returns the first toleration that matches a taint, which is the one that the taint eviction
     /// controller uses (`pkg/apis/core/v1/helper/helpers.go`, GetMatchingTolerations).
-    pub fn first_matching_toleration<'t>(
+    pub(crate) fn first_matching_toleration<'t>(
         &self,
         tolerations: &'t [Toleration],
         taint: &Taint,

@@ -6,7 +6,7 @@ use crate::cluster::snapshot::Snapshot;
 use super::WorkloadKey;
 
 /// Returns the HPA that targets the workload. It would revert a manual change of the replica count.
-pub fn find_autoscaler<'a>(
+pub(crate) fn find_autoscaler<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> Option<&'a HorizontalPodAutoscaler> {

@@ -11,11 +11,11 @@ use super::ReplacementTiming;
 use crate::cluster::objects::{Job, OnExitCodes, Pod, PodFailurePolicyRule, SelectorOperator};
 
 /// The finalizer that a Job's pods carry until the Job controller has counted them.
-pub const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
+pub(crate) const TRACKING_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Annotation with the number of earlier failures of the pod's index, set with
 /// `backoffLimitPerIndex`.
-pub const INDEX_FAILURES_ANNOTATION: &str = "batch.kubernetes.io/job-index-failure-count";
+pub(crate) const INDEX_FAILURES_ANNOTATION: &str = "batch.kubernetes.io/job-index-failure-count";
 
 /// The `spec.managedBy` value of the built-in Job controller.
 const JOB_CONTROLLER: &str = "kubernetes.io/job-controller";
@@ -25,7 +25,7 @@ const TERMINATION_EXIT_CODES: [i64; 2] = [143, 137];
 
 /// Returns the desired number of active pods. Returns `None` for a Job without `completions` once a
 /// pod has succeeded, since it then lets running pods finish and creates no more.
-pub fn desired_pods(job: &Job) -> Option<i64> {
+pub(crate) fn desired_pods(job: &Job) -> Option<i64> {
     let parallelism = job.spec.parallelism.unwrap_or(1);
     match job.spec.completions {
         Some(completions) => Some(parallelism.min(completions - job.status.succeeded).max(0)),
@@ -37,7 +37,7 @@ pub fn desired_pods(job: &Job) -> Option<i64> {
 /// Returns when a pod is replaced: immediately by default, or only after it has failed
 /// (`onlyReplaceFailedPods`, `IsPodTerminating`). `supports_policy` is whether the server supports
 /// `podReplacementPolicy`.
-pub fn replacement_timing(job: &Job, supports_policy: bool) -> ReplacementTiming {
+pub(crate) fn replacement_timing(job: &Job, supports_policy: bool) -> ReplacementTiming {
     let waits_for_failure =
         supports_policy && job.spec.pod_replacement_policy.as_deref() == Some("Failed");
     if waits_for_failure || job.spec.pod_failure_policy.is_some() {
@@ -48,12 +48,12 @@ pub fn replacement_timing(job: &Job, supports_policy: bool) -> ReplacementTiming
 }
 
 /// Returns `spec.managedBy` if it names an external controller.
-pub fn external_controller(job: &Job) -> Option<&str> {
+pub(crate) fn external_controller(job: &Job) -> Option<&str> {
     job.spec.managed_by.as_deref().filter(|name| *name != JOB_CONTROLLER)
 }
 
 /// Returns the reason if the Job will create no more pods.
-pub fn inactive_reason(job: &Job) -> Option<&'static str> {
+pub(crate) fn inactive_reason(job: &Job) -> Option<&'static str> {
     if has_any_condition(job, ["Complete", "SuccessCriteriaMet"]) {
         Some("the Job is complete")
     } else if has_any_condition(job, ["Failed", "FailureTarget"]) {
@@ -76,7 +76,7 @@ fn has_any_condition(job: &Job, kinds: [&str; 2]) -> bool {
 
 /// The effect of losing a pod on its Job, from least to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum FailureEffect {
+pub(crate) enum FailureEffect {
     /// The failure is not counted.
     Ignored,
     /// The failure counts toward the backoff limit.
@@ -90,7 +90,7 @@ pub enum FailureEffect {
 /// Returns the likely and the worst-case effect of losing a pod. They differ if an exit code rule
 /// could match. `evicted` distinguishes an eviction, which sets the `DisruptionTarget` condition,
 /// from a plain deletion.
-pub fn failure_effects(job: &Job, evicted: bool) -> (FailureEffect, FailureEffect) {
+pub(crate) fn failure_effects(job: &Job, evicted: bool) -> (FailureEffect, FailureEffect) {
     let Some(policy) = &job.spec.pod_failure_policy else {
         return (FailureEffect::Counted, FailureEffect::Counted);
     };
@@ -143,7 +143,7 @@ fn matches_condition(rule: &PodFailurePolicyRule, evicted: bool) -> bool {
 }
 
 /// Returns how many more pods can fail without failing the Job.
-pub fn failures_left(job: &Job) -> i64 {
+pub(crate) fn failures_left(job: &Job) -> i64 {
     // `backoffLimit` defaults to 6, or to the maximum when `backoffLimitPerIndex` is set.
     let default_limit =
         if job.spec.backoff_limit_per_index.is_some() { i64::from(i32::MAX) } else { 6 };
@@ -151,7 +151,7 @@ pub fn failures_left(job: &Job) -> i64 {
 }
 
 /// Returns whether losing `lost` pods with this effect fails the Job.
-pub fn loss_fails_job(job: &Job, effect: FailureEffect, lost: i64) -> bool {
+pub(crate) fn loss_fails_job(job: &Job, effect: FailureEffect, lost: i64) -> bool {
     match effect {
         FailureEffect::Ignored => false,
         FailureEffect::FailsJob => lost > 0,
@@ -161,7 +161,7 @@ pub fn loss_fails_job(job: &Job, effect: FailureEffect, lost: i64) -> bool {
 
 /// Returns whether losing the pod fails its index. The pod is then not replaced, and the Job fails
 /// once the other indexes finish.
-pub fn loss_fails_index(job: &Job, pod: &Pod, effect: FailureEffect) -> bool {
+pub(crate) fn loss_fails_index(job: &Job, pod: &Pod, effect: FailureEffect) -> bool {
     let Some(limit) = job.spec.backoff_limit_per_index else {
         return false;
     };
@@ -170,7 +170,7 @@ pub fn loss_fails_index(job: &Job, pod: &Pod, effect: FailureEffect) -> bool {
 }
 
 /// Returns the number of earlier failures of the pod's index.
-pub fn index_failures(pod: &Pod) -> i64 {
+pub(crate) fn index_failures(pod: &Pod) -> i64 {
     pod.metadata
         .annotations
         .get(INDEX_FAILURES_ANNOTATION)

@@ -4,10 +4,10 @@
 //! workload. Each submodule models the replacement rules of one controller.
 
 mod autoscaler;
-pub mod job;
-pub mod replica_set;
+pub(crate) mod job;
+pub(crate) mod replica_set;
 mod spec;
-pub mod stateful_set;
+pub(crate) mod stateful_set;
 
 use crate::cluster::listing::Object;
 use crate::cluster::objects::WorkloadKind;
@@ -18,8 +18,8 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 
 use super::selectors;
 
-pub use autoscaler::find_autoscaler;
-pub use spec::{desired_replicas, pod_template};
+pub(crate) use autoscaler::find_autoscaler;
+pub(crate) use spec::{desired_replicas, pod_template};
 
 /// A pod's resolved controller.
 #[derive(Clone, Debug)]
@@ -71,7 +71,7 @@ impl WorkloadKey {
     }
 
     /// Returns the key of a Deployment.
-    pub fn from_deployment(deployment: &Deployment) -> Self {
+    pub(crate) fn from_deployment(deployment: &Deployment) -> Self {
         Self {
             kind: WorkloadKind::Deployment,
             namespace: deployment.metadata.namespace.to_string(),
@@ -80,7 +80,7 @@ impl WorkloadKey {
     }
 
     /// Returns `kind/name`, as kubectl accepts it.
-    pub fn kubectl_ref(&self) -> String {
+    pub(crate) fn kubectl_ref(&self) -> String {
         format!("{}/{}", self.kind.to_lowercase(), self.name)
     }
 }
@@ -92,13 +92,13 @@ impl std::fmt::Display for WorkloadKey {
 }
 
 /// Returns whether two pods were created from the same template.
-pub fn same_template(one: &Pod, other: &Pod) -> bool {
+pub(crate) fn same_template(one: &Pod, other: &Pod) -> bool {
     one.metadata.controller() == other.metadata.controller()
         && stateful_set::pod_revision(one) == stateful_set::pod_revision(other)
 }
 
 /// Returns whether a reference names one of the controllers that [`resolve_owner`] resolves.
-pub fn is_built_in(owner: &OwnerReference) -> bool {
+pub(crate) fn is_built_in(owner: &OwnerReference) -> bool {
     matches!(
         (owner.group(), &owner.kind),
         ("apps", WorkloadKind::ReplicaSet | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet)
@@ -108,7 +108,7 @@ pub fn is_built_in(owner: &OwnerReference) -> bool {
 }
 
 /// Resolves the controller of a pod.
-pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
+pub(crate) fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
     let Some(reference) = pod.metadata.controller() else {
         return Owner::Bare;
     };
@@ -147,7 +147,7 @@ pub fn resolve_owner<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> Owner<'a> {
 
 /// Returns a pod's top-level workload, or `None` for a bare pod. If ReplicaSets were not read, the
 /// Deployment is inferred from its selector and the ReplicaSet's name.
-pub fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
+pub(crate) fn workload_key(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     let namespace = pod.metadata.namespace.as_str();
     let owner = resolve_owner(snapshot, pod);
     let inferred_deployment = match &owner {
@@ -206,7 +206,7 @@ impl<'a> Owner<'a> {
 
     /// Returns whether the controller is being deleted, in which case it creates no more pods
     /// (`syncReplicaSet`, `updateStatefulSet`, `manageJob`).
-    pub fn is_terminating(&self) -> bool {
+    pub(crate) fn is_terminating(&self) -> bool {
         match self {
             Self::ReplicaSet { set, .. } => set.metadata.is_terminating(),
             Self::StatefulSet(set) => set.metadata.is_terminating(),
@@ -229,7 +229,7 @@ impl<'a> Owner<'a> {
 
     /// Returns the top-level workload's desired pod count, which is the Deployment's if there is
     /// one.
-    pub fn workload_desired_replicas(&self) -> Option<i64> {
+    pub(crate) fn workload_desired_replicas(&self) -> Option<i64> {
         match self {
             Self::ReplicaSet { deployment: Some(deployment), .. } => {
                 Some(deployment.spec.replicas.unwrap_or(1))
@@ -239,7 +239,7 @@ impl<'a> Owner<'a> {
     }
 
     /// Returns the controller's own desired pod count.
-    pub fn desired_replicas(&self) -> Option<i64> {
+    pub(crate) fn desired_replicas(&self) -> Option<i64> {
         match self {
             Self::ReplicaSet { set, .. } => Some(replica_set::desired_replicas(set)),
             Self::StatefulSet(set) => Some(stateful_set::desired_replicas(set)),

@@ -11,17 +11,20 @@ use crate::cluster::objects::{Deployment, Pod, ReplicaSet};
 use crate::cluster::snapshot::Snapshot;
 
 /// Returns the desired replica count.
-pub fn desired_replicas(set: &ReplicaSet) -> i64 {
+pub(crate) fn desired_replicas(set: &ReplicaSet) -> i64 {
     set.spec.replicas.unwrap_or(1)
 }
 
 /// Returns whether a pod counts as a replica: it is neither finished nor terminating.
-pub fn is_active(pod: &Pod) -> bool {
+pub(crate) fn is_active(pod: &Pod) -> bool {
     !pod.is_finished() && !pod.metadata.is_terminating()
 }
 
 /// Returns the ReplicaSet's parent Deployment, if it was read.
-pub fn parent_deployment<'a>(snapshot: &'a Snapshot, set: &ReplicaSet) -> Option<&'a Deployment> {
+pub(crate) fn parent_deployment<'a>(
+    snapshot: &'a Snapshot,
+    set: &ReplicaSet,
+) -> Option<&'a Deployment> {
     let parent = set
         .metadata
         .controller()

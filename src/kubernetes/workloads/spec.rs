@@ -7,7 +7,7 @@ use crate::cluster::snapshot::Snapshot;
 use super::WorkloadKey;
 
 /// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
-pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
+pub(crate) fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
     let (namespace, name) = (&key.namespace, &key.name);
     let replicas = match key.kind {
         WorkloadKind::Deployment => snapshot.deployments.find(namespace, name)?.spec.replicas,
@@ -22,7 +22,10 @@ pub fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
 }
 
 /// Returns the pod template of a workload.
-pub fn pod_template<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<&'a PodTemplate> {
+pub(crate) fn pod_template<'a>(
+    snapshot: &'a Snapshot,
+    key: &WorkloadKey,
+) -> Option<&'a PodTemplate> {
     let (namespace, name) = (&key.namespace, &key.name);
     match key.kind {
         WorkloadKind::Deployment => {

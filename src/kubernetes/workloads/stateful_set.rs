@@ -15,41 +15,41 @@ use crate::kubernetes::versions::UNREADY_UPDATED_FIRST;
 const REVISION_LABEL: &str = "controller-revision-hash";
 
 /// Returns the desired replica count.
-pub fn desired_replicas(set: &StatefulSet) -> i64 {
+pub(crate) fn desired_replicas(set: &StatefulSet) -> i64 {
     set.spec.replicas.unwrap_or(1)
 }
 
 /// Returns whether the policy is `OrderedReady`, under which a missing, terminating or unready pod
 /// blocks the creation of all higher ordinals.
-pub fn is_ordered(set: &StatefulSet) -> bool {
+pub(crate) fn is_ordered(set: &StatefulSet) -> bool {
     set.spec.pod_management_policy != "Parallel"
 }
 
 /// Parses the ordinal from a pod name.
-pub fn ordinal(pod: &str) -> Option<i64> {
+pub(crate) fn ordinal(pod: &str) -> Option<i64> {
     pod.rsplit_once('-').and_then(|(_, ordinal)| ordinal.parse().ok())
 }
 
 /// Returns an ordinal's offset from `spec.ordinals.start`.
-pub fn ordinal_offset(set: &StatefulSet, ordinal: i64) -> i64 {
+pub(crate) fn ordinal_offset(set: &StatefulSet, ordinal: i64) -> i64 {
     ordinal.saturating_sub(set.spec.ordinals.start)
 }
 
 /// Returns whether the named pod's ordinal is within the set's desired range.
-pub fn wants_pod(set: &StatefulSet, pod: &str) -> bool {
+pub(crate) fn wants_pod(set: &StatefulSet, pod: &str) -> bool {
     ordinal(pod)
         .is_some_and(|ordinal| (0..desired_replicas(set)).contains(&ordinal_offset(set, ordinal)))
 }
 
 /// Returns whether a rollout is incomplete, so that not all pods have the latest template.
-pub fn is_rolling_out(set: &StatefulSet) -> bool {
+pub(crate) fn is_rolling_out(set: &StatefulSet) -> bool {
     let StatefulSetStatus { current_revision, update_revision, .. } = &set.status;
     !update_revision.is_empty() && current_revision != update_revision
 }
 
 /// The template revision from which a pod is recreated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Revision {
+pub(crate) enum Revision {
     /// The template in the spec (`updateRevision`).
     Update,
     /// The previous template (`currentRevision`). It is not read, so only an existing pod shows it.
@@ -61,7 +61,7 @@ pub enum Revision {
 /// During a rollout, including a stuck one, only ordinals below the partition keep the old
 /// template. Without a partition, the cutoff is the number of other pods that still have the old
 /// template. With `OnDelete`, deleting a pod always updates it.
-pub fn replacement_revision(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Revision {
+pub(crate) fn replacement_revision(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) -> Revision {
     let strategy = &set.spec.update_strategy;
     if !is_rolling_out(set) || strategy.kind == "OnDelete" {
         return Revision::Update;
@@ -97,7 +97,7 @@ fn old_revision_pods_on_node(snapshot: &Snapshot, set: &StatefulSet, pod: &Pod) 
 }
 
 /// Returns whether a pod was created from the given revision.
-pub fn has_revision(set: &StatefulSet, revision: Revision, pod: &Pod) -> bool {
+pub(crate) fn has_revision(set: &StatefulSet, revision: Revision, pod: &Pod) -> bool {
     let hash = match revision {
         Revision::Update => &set.status.update_revision,
         Revision::Current => &set.status.current_revision,
@@ -106,13 +106,13 @@ pub fn has_revision(set: &StatefulSet, revision: Revision, pod: &Pod) -> bool {
 }
 
 /// Returns the revision from which a pod was created.
-pub fn pod_revision(pod: &Pod) -> Option<&str> {
+pub(crate) fn pod_revision(pod: &Pod) -> Option<&str> {
     pod.metadata.labels.get_str(REVISION_LABEL)
 }
 
 /// Adds the volumes for the named pod's `volumeClaimTemplates`. Each replaces any volume of the
 /// same name (`updateStorage` in `stateful_set_utils.go`).
-pub fn add_claims(set: &StatefulSet, pod: &str, spec: &mut PodSpec) {
+pub(crate) fn add_claims(set: &StatefulSet, pod: &str, spec: &mut PodSpec) {
     let claims = &set.spec.volume_claim_templates;
     spec.volumes.retain(|volume| !claims.iter().any(|claim| claim.metadata.name == volume.name));
     spec.volumes.extend(claims.iter().map(|claim| Volume {

@@ -7,7 +7,7 @@ use crate::simulation::apply::node_pool::HOSTNAME_LABEL;
 
 /// A PersistentVolumeClaim whose data is on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct LocalClaim {
+pub(super) struct LocalClaim {
     pub namespace: String,
     pub name: String,
     pub node: String,
@@ -17,7 +17,7 @@ pub struct LocalClaim {
 }
 
 /// Returns the claims with node-local data that pods on these nodes use.
-pub fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
+pub(super) fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<LocalClaim> {
     let mut claims = BTreeSet::new();
     for node in names {
         let host = snapshot

@@ -42,7 +42,7 @@ use crate::simulation::baseline::Baseline;
 
 /// Parameters of the run to simulate.
 #[derive(Clone, Copy, Debug)]
-pub struct RunOptions<'a> {
+pub(crate) struct RunOptions<'a> {
     pub drainer: &'a Drainer,
     /// The nodes and the user's connection options. Its drain flags are ignored.
     pub request: &'a DrainRequest,
@@ -53,7 +53,7 @@ pub struct RunOptions<'a> {
 }
 
 /// Simulates the run.
-pub fn assess(
+pub(crate) fn assess(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     options: &RunOptions<'_>,
@@ -108,7 +108,7 @@ pub fn assess(
 }
 
 /// Simulates a separate run for each node.
-pub fn assess_each_node(
+pub(crate) fn assess_each_node(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     options: &RunOptions<'_>,
@@ -199,7 +199,7 @@ impl<'a> DrainerSimulation<'a> {
             flags,
             flag_args: args.map(str::to_owned).to_vec(),
             one_by_one: false,
-            drained_by: options.drainer.to_drained_by(),
+            drained_by: options.drainer.drained_by(),
             ..options.request.clone()
         };
         let mut run = Self {

@@ -278,7 +278,7 @@ fn single_node_request(node: &str, options: &RunOptions<'_>) -> DrainRequest {
     DrainRequest {
         nodes: vec![node.to_owned()],
         one_by_one: false,
-        drained_by: options.drainer.to_drained_by(),
+        drained_by: options.drainer.drained_by(),
         ..options.request.clone()
     }
 }

@@ -60,7 +60,7 @@ type Score = (usize, (usize, usize, usize), usize);
 
 /// What the search optimizes for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Goal {
+pub(super) enum Goal {
     /// The drain finishes, with the least downtime.
     LeastDowntime,
     /// The drain finishes, with the fewest changes.
@@ -69,7 +69,7 @@ pub enum Goal {
 
 /// The result of simulating the drain with a set of changes.
 #[derive(Debug)]
-pub struct Evaluation {
+pub(super) struct Evaluation {
     pub document: DrainPreflight,
     /// The problems that remain.
     pub problems: Problems,
@@ -82,7 +82,7 @@ pub struct Evaluation {
 }
 
 /// The state of the search for one drain.
-pub struct Search<'a> {
+pub(super) struct Search<'a> {
     /// Builds the modified clusters to simulate.
     pub clusters: ClusterBuilder<'a>,
     /// The original drain request.
@@ -104,7 +104,7 @@ pub struct Search<'a> {
 
 impl<'a> Search<'a> {
     /// Creates a search with an empty cache and a full budget.
-    pub fn new(
+    pub(super) fn new(
         base: &'a Snapshot,
         installations: &'a Installations<'a>,
         request: &'a DrainRequest,
@@ -127,7 +127,7 @@ impl<'a> Search<'a> {
     }
 
     /// Seeds the cache with the existing result of the unchanged drain.
-    pub fn seed_cache(&mut self, document: &DrainPreflight) {
+    pub(super) fn seed_cache(&mut self, document: &DrainPreflight) {
         let evaluation = Evaluation {
             problems: problem::collect(document, self.clusters.base, self.request),
             document: document.clone(),
@@ -143,7 +143,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the number of drains that were simulated so far.
-    pub fn simulation_count(&self) -> usize {
+    pub(super) fn simulation_count(&self) -> usize {
         self.evaluations.values().flatten().count()
     }
 
@@ -153,7 +153,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the best set of changes found for the goal. Problems may remain.
-    pub fn solve(&mut self, goal: Goal) -> Vec<Change> {
+    pub(super) fn solve(&mut self, goal: Goal) -> Vec<Change> {
         let changes = self.solve_quickly(Vec::new(), goal);
         let quick = self.evaluate_quickly(&changes);
         let full = self.evaluate(&changes);
@@ -393,7 +393,7 @@ impl<'a> Search<'a> {
     }
 
     /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.
-    pub fn evaluate(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
+    pub(super) fn evaluate(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
         let was_quick = std::mem::replace(&mut self.quick, false);
         let evaluation = self.evaluate_in_current_mode(changes);
         self.quick = was_quick;
@@ -429,7 +429,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the change could add its pods, assuming that a node has room for them.
-    pub fn is_possible_given_capacity(&self, change: &Change) -> bool {
+    pub(super) fn is_possible_given_capacity(&self, change: &Change) -> bool {
         let baseline = &self.clusters.baseline;
         match change {
             Change::Scale(workload, more) => {
@@ -443,7 +443,12 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the result is no worse when new pods are placed with `seed`.
-    pub fn holds_for_seed(&self, changes: &[Change], evaluation: &Evaluation, seed: usize) -> bool {
+    pub(super) fn holds_for_seed(
+        &self,
+        changes: &[Change],
+        evaluation: &Evaluation,
+        seed: usize,
+    ) -> bool {
         self.evaluate_uncached(changes, seed, true)
             .is_ok_and(|other| !is_worse(&other.problems, &evaluation.problems))
     }
@@ -522,7 +527,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the drain request with the changes to its flags applied.
-    pub fn request_with(&self, changes: &[Change]) -> DrainRequest {
+    pub(super) fn request_with(&self, changes: &[Change]) -> DrainRequest {
         let mut request = self.request.clone();
         for change in changes {
             match change {

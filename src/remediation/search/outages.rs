@@ -30,7 +30,7 @@ impl Search<'_> {
     }
 
     /// Returns the restarts and scale-ups that prevent outages, without any other change.
-    pub fn extra_pod_changes(&mut self) -> Vec<Change> {
+    pub(crate) fn extra_pod_changes(&mut self) -> Vec<Change> {
         (self.quick, self.only_extra_pods) = (true, true);
         let mut changes = self.with_extra_pods(Vec::new());
         // The batch gives up on all workloads if one of them causes a regression.

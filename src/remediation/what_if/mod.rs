@@ -81,7 +81,7 @@ impl Invocation {
     }
 
     /// Makes the plugin's own `-n` the default namespace of commands, too.
-    pub fn for_workloads(self) -> Self {
+    pub(crate) fn for_workloads(self) -> Self {
         Self {
             context_namespace: self.manifest_namespace.clone().or(self.context_namespace),
             ..self

@@ -396,7 +396,7 @@ fn html_head(columns: &[Column<'_>], unit: ColumnUnit, markup: Markup) -> String
 
 impl TextGrid {
     /// Merges the header rows into one, such as `cp-1 (zone a)`.
-    pub fn single_header(&self) -> Vec<Cell> {
+    pub(crate) fn single_header(&self) -> Vec<Cell> {
         let mut header = self.headers.last().cloned().unwrap_or_default();
         if let [above, _] = self.headers.as_slice() {
             let columns = header.iter_mut().zip(above).skip(1);

@@ -4,11 +4,11 @@
 //! with the classes in `pictures.css`. A picture only arranges what the document says. Where the
 //! simulation leaves several outcomes open, it shows all of them or their range.
 
-pub mod grid;
-pub mod moves;
-pub mod steps;
-pub mod tiles;
-pub mod timeline;
+pub(crate) mod grid;
+pub(crate) mod moves;
+pub(crate) mod steps;
+pub(crate) mod tiles;
+pub(crate) mod timeline;
 
 use crate::render::markup::Markup;
 

@@ -13,7 +13,7 @@ use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 ///
 /// # Errors
 /// Names the webhook that rejects it.
-pub fn check_update(
+pub(crate) fn check_update(
     snapshot: &Snapshot,
     (group, resource): (&str, &str),
     meta: &Meta,
@@ -36,7 +36,7 @@ pub fn check_update(
 ///
 /// # Errors
 /// Names what rejects the pod.
-pub fn check_pod_creation(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
+pub(crate) fn check_pod_creation(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
     for obstacle in pod_admission::obstacles(snapshot, &meta.namespace, &meta.labels, &pod.spec) {
         if let AdmissionObstacle::Refused(why) = obstacle {
@@ -54,7 +54,7 @@ pub fn check_pod_creation(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> 
 /// # Errors
 /// Fails if the kubelet is unreachable, another finalizer may remain, or a webhook rejects the
 /// update.
-pub fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
+pub(crate) fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
     if !snapshot.is_kubelet_responsive(pod) {
         return Err("the kubelet of its node cannot stop its pods".to_owned());
@@ -75,7 +75,7 @@ pub fn check_termination(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
 ///
 /// # Errors
 /// Names the webhook that rejects it, or what keeps the pod Terminating.
-pub fn check_deletion(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
+pub(crate) fn check_deletion(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     let meta = &pod.metadata;
     check_request(
         snapshot,
@@ -84,7 +84,7 @@ pub fn check_deletion(snapshot: &Snapshot, pod: &Pod) -> Result<(), String> {
     check_termination(snapshot, pod)
 }
 
-pub fn rejection_message(why: &str) -> String {
+pub(crate) fn rejection_message(why: &str) -> String {
     format!("the API server rejects its new pods ({why})")
 }
 

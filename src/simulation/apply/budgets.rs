@@ -12,7 +12,7 @@ pub(super) fn recompute_all(snapshot: &mut Snapshot) {
 }
 
 /// Returns the PDB with the status that the disruption controller would write.
-pub fn with_recomputed_status(
+pub(crate) fn with_recomputed_status(
     snapshot: &Snapshot,
     mut budget: PodDisruptionBudget,
 ) -> PodDisruptionBudget {

@@ -9,7 +9,7 @@ use crate::kubernetes::workloads::WorkloadKey;
 
 /// The new state of an object.
 #[derive(Clone, Debug)]
-pub struct ObjectEdit {
+pub(crate) struct ObjectEdit {
     pub kind: Kind,
     /// Empty for a cluster-scoped object.
     pub namespace: String,
@@ -23,7 +23,7 @@ impl ObjectEdit {
     ///
     /// # Errors
     /// Fails if the object does not exist or was not read.
-    pub fn from_merge_patch(
+    pub(crate) fn from_merge_patch(
         snapshot: &Snapshot,
         kind: Kind,
         (namespace, name): (&str, &str),
@@ -36,7 +36,7 @@ impl ObjectEdit {
     }
 
     /// Returns the object's name as a workload.
-    pub fn workload_key(&self) -> WorkloadKey {
+    pub(crate) fn workload_key(&self) -> WorkloadKey {
         WorkloadKey {
             kind: self.kind.info().kind.into(),
             namespace: self.namespace.clone(),
@@ -45,14 +45,14 @@ impl ObjectEdit {
     }
 
     /// Returns the object as it is before this edit.
-    pub fn current_object(&self, snapshot: &Snapshot) -> Option<Value> {
+    pub(crate) fn current_object(&self, snapshot: &Snapshot) -> Option<Value> {
         snapshot.objects.to_json(self.kind, &self.namespace, &self.name)
     }
 
     /// Returns whether the pod template has a field that snapshots drop, such as `env` or the
     /// annotation of `kubectl rollout restart`. Only the edit can have set it, so it counts as a
     /// change of the template.
-    pub fn sets_unread_template_field(&self) -> bool {
+    pub(crate) fn sets_unread_template_field(&self) -> bool {
         let template = self.object.as_ref().and_then(|object| object.pointer("/spec/template"));
         template.is_some_and(|template| {
             read_template_fields(template).is_some_and(|read| !has_fields_of(&read, template))
@@ -61,7 +61,7 @@ impl ObjectEdit {
 }
 
 /// Returns a pod template without the fields that snapshots drop, or `None` if it is malformed.
-pub fn read_template_fields(template: &Value) -> Option<Value> {
+pub(crate) fn read_template_fields(template: &Value) -> Option<Value> {
     from_json(&from_json::<PodTemplate>(template).ok()?).ok()
 }
 
@@ -69,7 +69,7 @@ pub fn read_template_fields(template: &Value) -> Option<Value> {
 ///
 /// # Errors
 /// Fails if the object does not exist or was not read.
-pub fn existing_object(
+pub(crate) fn existing_object(
     snapshot: &Snapshot,
     kind: Kind,
     namespace: &str,
@@ -94,7 +94,7 @@ pub fn existing_object(
 
 /// Returns whether the snapshot has all objects of a kind in a namespace, or in the cluster if the
 /// namespace is empty.
-pub fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
+pub(crate) fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
     let scope = match namespace.is_empty() {
         true => Scope::Cluster,
         false => Scope::Namespace(namespace.to_owned()),
@@ -103,17 +103,17 @@ pub fn was_read(snapshot: &Snapshot, kind: Kind, namespace: &str) -> bool {
 }
 
 /// Returns the elements of a JSON array, or nothing for any other value.
-pub fn array_items(value: &Value) -> &[Value] {
+pub(crate) fn array_items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Returns a JSON string, or `""` for any other value.
-pub fn str_or_empty(value: &Value) -> &str {
+pub(crate) fn str_or_empty(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 /// Returns whether `value` has every field that is set in `other`, whatever their values.
-pub fn has_fields_of(value: &Value, other: &Value) -> bool {
+pub(crate) fn has_fields_of(value: &Value, other: &Value) -> bool {
     match other {
         Value::Object(fields) => fields.iter().all(|(key, it)| has_fields_of(&value[key], it)),
         Value::Array(list) => list.iter().enumerate().all(|(at, it)| has_fields_of(&value[at], it)),

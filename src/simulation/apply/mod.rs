@@ -9,19 +9,19 @@
 //! [`nodes`] and [`node_pool`] change nodes, [`pods`] scales workloads, [`rollout`] replaces their
 //! pods step by step, [`scheduler`] places Pending pods, and [`budgets`] recomputes a PDB.
 
-pub mod admission;
-pub mod budgets;
+pub(crate) mod admission;
+pub(crate) mod budgets;
 mod daemon_sets;
-pub mod edit;
-pub mod node_pool;
-pub mod nodes;
-pub mod normalize;
+pub(crate) mod edit;
+pub(crate) mod node_pool;
+pub(crate) mod nodes;
+pub(crate) mod normalize;
 mod ownership;
-pub mod pods;
-pub mod quotas;
-pub mod rollout;
+pub(crate) mod pods;
+pub(crate) mod quotas;
+pub(crate) mod rollout;
 mod scale_down;
-pub mod scheduler;
+pub(crate) mod scheduler;
 
 use std::collections::BTreeSet;
 
@@ -44,7 +44,11 @@ const MAX_REPLICAS: i64 = 2_000;
 ///
 /// # Errors
 /// Fails if the outcome cannot be simulated, for example because a rollout may stall.
-pub fn apply(old: Snapshot, edits: Vec<ObjectEdit>, seed: usize) -> Result<Snapshot, String> {
+pub(crate) fn apply(
+    old: Snapshot,
+    edits: Vec<ObjectEdit>,
+    seed: usize,
+) -> Result<Snapshot, String> {
     if edits.is_empty() {
         return Ok(old);
     }
@@ -72,7 +76,7 @@ pub fn apply(old: Snapshot, edits: Vec<ObjectEdit>, seed: usize) -> Result<Snaps
 
 /// Stores edits, and lets all controllers react except those of the affected workloads, which it
 /// returns.
-pub fn store_all(
+pub(crate) fn store_all(
     old: &Snapshot,
     edits: &[ObjectEdit],
 ) -> Result<(Snapshot, BTreeSet<WorkloadKey>), String> {
@@ -98,7 +102,7 @@ pub fn store_all(
 
 /// Settles a workload's number of replicas. With `scales`, it also gets that many pods of its
 /// previous template.
-pub fn prepare(
+pub(crate) fn prepare(
     old: &Snapshot,
     new: &mut Snapshot,
     key: &WorkloadKey,

@@ -4,14 +4,14 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Condition, CsiNode, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 
-pub const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
+pub(crate) const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// Taint that keeps all pods off a node that is going away, even if the node is uncordoned.
 const LEAVING_TAINT: &str = "gpustack-ha/leaves";
 
 /// Adds a copy of `old` with its DaemonSet and static pods, and returns the new node's name. Labels
 /// that no other node in the pool has are assumed to have been set manually, and are not copied.
-pub fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> String {
+pub(crate) fn add_node_like(snapshot: &mut Snapshot, old: &Node, pool: &[String]) -> String {
     let number = (1..).find(|number| snapshot.nodes.find("", &new_node_name(*number)).is_none());
     let name = new_node_name(number.unwrap_or(1));
     let mut node = old.clone();
@@ -78,7 +78,7 @@ fn new_node_name(number: usize) -> String {
 }
 
 /// Cordons and taints nodes that will be deleted.
-pub fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
+pub(crate) fn mark_leaving(snapshot: &mut Snapshot, names: &[String]) {
     let nodes = names.iter().filter_map(|name| snapshot.nodes.find("", name));
     let leaving = nodes.map(|node| {
         let mut node = node.clone();

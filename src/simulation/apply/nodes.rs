@@ -18,7 +18,7 @@ const CONDITION_TAINTS: [&str; 6] = [
 ];
 
 /// Cordons or uncordons the named nodes.
-pub fn set_cordoned(snapshot: &mut Snapshot, names: &[String], cordoned: bool) {
+pub(crate) fn set_cordoned(snapshot: &mut Snapshot, names: &[String], cordoned: bool) {
     let nodes = names.iter().filter_map(|name| snapshot.nodes.find("", name));
     let nodes = nodes.cloned().map(|mut node| {
         node.spec.unschedulable = cordoned;
@@ -38,7 +38,7 @@ fn sync_cordon_taint(node: &mut Node) {
 }
 
 /// Deletes the named nodes, and the pods on them as the garbage collector does.
-pub fn delete(snapshot: &mut Snapshot, names: &[String]) {
+pub(crate) fn delete(snapshot: &mut Snapshot, names: &[String]) {
     let pods = Vec::from_iter(names.iter().flat_map(|name| snapshot.pods.ids_on_node(name)));
     if !pods.is_empty() {
         snapshot.objects.pods.replace_pods(pods, Vec::new());

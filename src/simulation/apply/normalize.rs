@@ -8,7 +8,7 @@ use crate::kubernetes::quantity::Quantity;
 
 /// Returns a spec without default values and with canonical quantities, so that two specs are equal
 /// if the API server would store the same.
-pub fn normalize_spec(value: &Value) -> Value {
+pub(crate) fn normalize_spec(value: &Value) -> Value {
     match value {
         Value::Array(list) => list.iter().map(normalize_spec).collect(),
         Value::Object(fields) => {
@@ -40,6 +40,6 @@ fn is_default(field: &str, value: &Value) -> bool {
 }
 
 /// Parses a JSON string or number as a quantity.
-pub fn parse_quantity(value: &Value) -> Option<Quantity> {
+pub(crate) fn parse_quantity(value: &Value) -> Option<Quantity> {
     Quantity::try_from(&from_json::<QuantityText>(value).ok()?).ok()
 }

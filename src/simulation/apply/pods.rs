@@ -96,7 +96,7 @@ pub(super) fn delete(snapshot: &mut Snapshot, pods: &[Pod]) {
 
 /// Deletes pods and adds others, and updates the usage of quotas. This copies the list of all pods,
 /// so callers batch their changes.
-pub fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>) {
+pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>) {
     let namespaces = deleted.iter().chain(&added).map(|pod| pod.metadata.namespace.to_string());
     let namespaces = BTreeSet::from_iter(namespaces);
     let has_quota = |namespace: &String| !snapshot.quotas.loaded_in_namespace(namespace).is_empty();
@@ -113,7 +113,7 @@ pub fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>) {
 }
 
 /// Sets `spec.replicas` of a workload, without creating or deleting pods.
-pub fn set_replicas(snapshot: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
+pub(crate) fn set_replicas(snapshot: &mut Snapshot, key: &WorkloadKey, replicas: i64) {
     let (namespace, name) = (&key.namespace, &key.name);
     let objects = &mut snapshot.objects;
     match key.kind {
@@ -156,7 +156,12 @@ fn create(
 
 /// Returns up to `count` copies of `model` with unused names. A StatefulSet skips an ordinal whose
 /// name another pod still holds.
-pub fn new_pods(snapshot: &Snapshot, key: &WorkloadKey, model: &Pod, count: usize) -> Vec<Pod> {
+pub(crate) fn new_pods(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    model: &Pod,
+    count: usize,
+) -> Vec<Pod> {
     let set = snapshot.stateful_sets.find(&key.namespace, &key.name);
     let set = set.filter(|_| key.kind == WorkloadKind::StatefulSet);
     let owner = model.metadata.controller().map_or(&key.name, |owner| &owner.name);
@@ -189,7 +194,7 @@ pub(super) fn add_if_admitted(snapshot: &mut Snapshot, pods: Vec<Pod>) -> Result
 }
 
 /// Returns a pending pod like an existing one, which shows what webhooks add to the template.
-pub fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
+pub(crate) fn pending_copy(snapshot: &Snapshot, pod: &Pod) -> Pod {
     let mut copy = pod.clone();
     copy.metadata.name = String::new();
     // Admission may have changed since the existing pod was created.
@@ -268,7 +273,7 @@ pub(super) fn next_replica_set(snapshot: &Snapshot, key: &WorkloadKey) -> Option
 }
 
 /// Sets the size of each ReplicaSet of these Deployments to its number of active pods.
-pub fn resize_replica_sets(snapshot: &mut Snapshot, keys: &[WorkloadKey]) {
+pub(crate) fn resize_replica_sets(snapshot: &mut Snapshot, keys: &[WorkloadKey]) {
     let owners =
         keys.iter().map(|key| (key.namespace.as_str(), key.kind.as_str(), key.name.as_str()));
     let owners = BTreeSet::from_iter(owners);

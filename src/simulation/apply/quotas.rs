@@ -70,7 +70,7 @@ fn pod_usage(snapshot: &Snapshot, quota: &ResourceQuota) -> BTreeMap<String, Qua
 ///
 /// # Errors
 /// Returns the message of the quota that rejects one.
-pub fn check_room(
+pub(crate) fn check_room(
     snapshot: &Snapshot,
     key: &WorkloadKey,
     model: &Pod,

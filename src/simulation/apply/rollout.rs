@@ -20,7 +20,7 @@ use super::scheduler::PREEMPTION_MESSAGE;
 
 /// Returns the rollout that the edit of a workload asks for. `restart` means that the edit changed
 /// a template field that snapshots do not hold.
-pub fn requested(
+pub(crate) fn requested(
     old: &Snapshot,
     new: &Snapshot,
     key: &WorkloadKey,
@@ -37,7 +37,7 @@ pub fn requested(
 }
 
 /// Compares the fields of templates that snapshots hold, as the API server stores them.
-pub fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
+pub(crate) fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
     one == other || stored(one) == stored(other)
 }
 
@@ -59,14 +59,14 @@ fn has_outdated_pods(snapshot: &Snapshot, key: &WorkloadKey, template: &PodTempl
 
 /// A rollout that does not certainly finish.
 #[derive(Clone, Debug)]
-pub struct FailedRollout {
+pub(crate) struct FailedRollout {
     pub workload: WorkloadKey,
     pub cause: FailureCause,
 }
 
 /// Why a rollout does not certainly finish.
 #[derive(Clone, Debug)]
-pub enum FailureCause {
+pub(crate) enum FailureCause {
     Stalls(Stall),
     /// Its pods preempt others.
     Preempts,
@@ -87,7 +87,11 @@ impl fmt::Display for FailedRollout {
 
 /// Runs rollouts together, and stores the pods that their workloads end with. Returns the rollouts
 /// that do not certainly finish.
-pub fn run(snapshot: &mut Snapshot, rollouts: &[Rollout], seed: usize) -> Vec<FailedRollout> {
+pub(crate) fn run(
+    snapshot: &mut Snapshot,
+    rollouts: &[Rollout],
+    seed: usize,
+) -> Vec<FailedRollout> {
     if rollouts.is_empty() {
         return Vec::new();
     }

@@ -22,14 +22,14 @@ pub(super) const PREEMPTION_MESSAGE: &str = "new pods preempt others, which is n
 type ControllerKey<'a> = (&'a str, &'a str, &'a str);
 
 /// The cluster after the scheduler has run.
-pub struct Scheduled<'a> {
+pub(crate) struct Scheduled<'a> {
     pub baseline: Baseline<'a>,
     /// Whether a pod was preempted.
     pub preempted: bool,
 }
 
 /// Schedules all pods that fit. `seed` chooses among the nodes.
-pub fn schedule_pending<'a>(
+pub(crate) fn schedule_pending<'a>(
     mut baseline: Baseline<'a>,
     arena: &'a Arena<Snapshot>,
     seed: usize,
@@ -44,7 +44,7 @@ pub fn schedule_pending<'a>(
 }
 
 /// Schedules the Pending pods whose controller has a bound pod.
-pub fn schedule_replicas<'a>(
+pub(crate) fn schedule_replicas<'a>(
     baseline: Baseline<'a>,
     arena: &'a Arena<Snapshot>,
     seed: usize,

@@ -35,7 +35,7 @@ pub struct RemovalRequests<'a> {
 
 impl RemovalRequests<'_> {
     /// Returns whether a webhook may reject the eviction permanently.
-    pub fn may_be_denied(&self) -> bool {
+    pub(crate) fn may_be_denied(&self) -> bool {
         self.denied.is_some()
             || self.operator_webhook.is_some_and(|(_, webhook)| !webhook.is_retried())
     }
@@ -58,7 +58,7 @@ pub struct StartRequests {
 
 impl StartRequests {
     /// Returns whether both the creation and the binding call webhooks.
-    pub fn calls_webhooks_twice(&self) -> bool {
+    pub(crate) fn calls_webhooks_twice(&self) -> bool {
         !self.creation.webhooks.is_empty() && !self.binding.webhooks.is_empty()
     }
 }
@@ -80,7 +80,7 @@ pub(super) struct AdmissionPass<'p, 'a> {
 }
 
 impl<'p, 'a> AdmissionPass<'p, 'a> {
-    pub fn collect(
+    pub(super) fn collect(
         scope: &'p DrainScope<'a>,
         owners: &'p OwnerPass<'p, 'a>,
         serving: &'p BackendPass<'p, 'a>,

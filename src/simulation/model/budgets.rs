@@ -25,7 +25,7 @@ pub(super) struct BudgetPass<'p, 'a> {
 }
 
 impl<'p, 'a> BudgetPass<'p, 'a> {
-    pub fn collect(
+    pub(super) fn collect(
         scope: &'p DrainScope<'a>,
         owners: &'p OwnerPass<'p, 'a>,
         pod_templates: &'a PodTemplates,

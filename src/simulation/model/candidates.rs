@@ -107,29 +107,29 @@ impl<'a> DrainScope<'a> {
     }
 
     /// Returns whether the drain removes at least one pod.
-    pub fn removes_anything(&self) -> bool {
+    pub(crate) fn removes_anything(&self) -> bool {
         self.candidates.iter().any(|candidate| self.is_removal_requested(candidate))
     }
 
     /// Returns whether the pod is removed regardless of its PDBs, because the API server does not
     /// check them or because the pod ends when its machine is shut down.
-    pub fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
+    pub(crate) fn ignores_budgets(&self, candidate: &Candidate<'_>) -> bool {
         self.flags.ends_with_machine(candidate.pod) || eviction::ignores_budgets(candidate.pod)
     }
 
     /// Returns whether the drain requests the pod's removal, provided that kubectl does not refuse
     /// its node.
-    pub fn is_removal_requested(&self, candidate: &Candidate<'_>) -> bool {
+    pub(crate) fn is_removal_requested(&self, candidate: &Candidate<'_>) -> bool {
         candidate.filter_result == FilterResult::Remove && !candidate.is_victim
     }
 
     /// Returns whether the pod may be removed, by the drain or by preemption.
-    pub fn may_be_removed(&self, candidate: &Candidate<'_>) -> bool {
+    pub(crate) fn may_be_removed(&self, candidate: &Candidate<'_>) -> bool {
         candidate.filter_result == FilterResult::Remove
     }
 
     /// Returns whether a drainer other than kubectl waits for the pod to end without evicting it.
-    pub fn is_awaited(&self, candidate: &Candidate<'_>) -> bool {
+    pub(crate) fn is_awaited(&self, candidate: &Candidate<'_>) -> bool {
         matches!(candidate.filter_result, FilterResult::Keep(KeepReason::Awaited(_)))
     }
 
@@ -141,18 +141,18 @@ impl<'a> DrainScope<'a> {
     }
 
     /// Returns the pod names of `candidates`.
-    pub fn names_of(&self, candidates: &[CandidateId]) -> Vec<String> {
+    pub(crate) fn names_of(&self, candidates: &[CandidateId]) -> Vec<String> {
         let pods = candidates.iter().map(|candidate| self.candidates[*candidate].pod);
         pods.map(|pod| pod.metadata.name.clone()).collect()
     }
 
     /// Returns the name of the candidate's node.
-    pub fn node_of(&self, candidate: &Candidate<'_>) -> &'a str {
+    pub(crate) fn node_of(&self, candidate: &Candidate<'_>) -> &'a str {
         self.placement.node(candidate.node).name()
     }
 
     /// Returns whether kubectl's filters refuse to drain the node at `position`.
-    pub fn is_node_refused(&self, position: usize) -> bool {
+    pub(crate) fn is_node_refused(&self, position: usize) -> bool {
         self.candidates.iter().any(|candidate| {
             candidate.drain_position == position
                 && matches!(candidate.filter_result, FilterResult::Refuse(_))
@@ -160,7 +160,7 @@ impl<'a> DrainScope<'a> {
     }
 
     /// Returns the pod's candidate id, if it is a candidate.
-    pub fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
+    pub(crate) fn candidate_of(&self, pod: &Pod) -> Option<CandidateId> {
         self.candidates.find(|candidate| std::ptr::eq(candidate.pod, pod))
     }
 

@@ -39,7 +39,7 @@ pub enum DeletionBlocker {
 
 impl DeletionBlocker {
     /// Returns whether it is unknown if the blocker ever clears. Both cases are then simulated.
-    pub fn is_uncertain(&self) -> bool {
+    pub(crate) fn is_uncertain(&self) -> bool {
         match self {
             Self::UnknownFinalizer(_) | Self::Overdue => true,
             Self::JobTracking
@@ -62,7 +62,7 @@ pub(super) struct DeletionBlockerPass {
 }
 
 impl DeletionBlockerPass {
-    pub fn collect(
+    pub(super) fn collect(
         scope: &DrainScope<'_>,
         owners: &OwnerPass<'_, '_>,
         admission: &AdmissionPass<'_, '_>,

@@ -87,7 +87,7 @@ fn serves_extension(snapshot: &Snapshot, extension: &Extension<'_>, pod: &Pod) -
 
 impl<'a> Model<'a> {
     /// Builds the model for the failure of `nodes`, and returns it with its [`Model::failure`].
-    pub fn for_failure(
+    pub(crate) fn for_failure(
         baseline: &Baseline<'a>,
         pod_templates: &'a PodTemplates,
         nodes: &[String],

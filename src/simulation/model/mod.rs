@@ -124,17 +124,17 @@ impl Controller<'_> {
     }
 
     /// Returns whether the template sets `nodeName`, which bypasses the scheduler.
-    pub fn sets_node_name(&self) -> bool {
+    pub(crate) fn sets_node_name(&self) -> bool {
         self.template.is_some_and(|template| template.spec.node_name.is_some())
     }
 
     /// Returns whether the owner is a custom resource whose operator's behavior is unknown.
-    pub fn has_unknown_operator(&self) -> bool {
+    pub(crate) fn has_unknown_operator(&self) -> bool {
         self.replacement_unknown && matches!(self.owner, Owner::Custom(_))
     }
 
     /// Returns the first obstacle to running a replacement on `node`.
-    pub fn obstacle_on(&self, node: NodeId) -> Option<&StartupObstacle> {
+    pub(crate) fn obstacle_on(&self, node: NodeId) -> Option<&StartupObstacle> {
         self.obstacles.iter().find(|obstacle| obstacle.nodes.contains(node))
     }
 }
@@ -240,12 +240,12 @@ impl Backend<'_> {
     }
 
     /// Returns the number of endpoints before the drain.
-    pub fn initial_endpoints(&self) -> i64 {
+    pub(crate) fn initial_endpoints(&self) -> i64 {
         saturating_i64(self.others.len() + self.candidates.len())
     }
 
     /// Returns whether the backend was already unavailable before the drain.
-    pub fn was_already_down(&self) -> bool {
+    pub(crate) fn was_already_down(&self) -> bool {
         self.unknown.is_none() && (self.broken.is_some() || self.initial_endpoints() == 0)
     }
 }
@@ -432,12 +432,12 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the workload that a controller belongs to.
-    pub fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
+    pub(crate) fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
         &self.workloads[self.controllers[controller].workload]
     }
 
     /// Returns a workload's controllers. A Deployment has several during a rollout.
-    pub fn controllers_of(
+    pub(crate) fn controllers_of(
         &self,
         workload: WorkloadId,
     ) -> impl Iterator<Item = &Controller<'a>> + Clone {
@@ -454,13 +454,13 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the controller that recreates a candidate.
-    pub fn controller_of(&self, pod: CandidateId) -> Option<&Controller<'a>> {
+    pub(crate) fn controller_of(&self, pod: CandidateId) -> Option<&Controller<'a>> {
         self.candidates[pod].controller.map(|controller| &self.controllers[controller])
     }
 
     /// Returns whether the node has more pods to remove than kubectl's request burst, so that
     /// seconds pass between the first and the last request.
-    pub fn is_throttled(&self, position: usize) -> bool {
+    pub(crate) fn is_throttled(&self, position: usize) -> bool {
         let on_node =
             self.candidates.iter().filter(|candidate| candidate.drain_position == position);
         on_node.filter(|candidate| self.is_removal_requested(candidate)).count()
@@ -477,7 +477,7 @@ impl<'a> Model<'a> {
     /// Returns whether the result depends on how long the last pods of a webhook or controller keep
     /// working while they terminate. This can affect creating and binding replacements, and
     /// deleting evicted pods.
-    pub fn depends_on_termination_grace(&self) -> bool {
+    pub(crate) fn depends_on_termination_grace(&self) -> bool {
         let terminations = self.candidates.iter().map(|candidate| &candidate.removal.termination);
         let starts = self.controllers.iter().map(|controller| &controller.start_requests);
         let mut calls =
@@ -508,7 +508,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the drain positions of the nodes whose cordon a webhook rejects before any eviction.
-    pub fn failed_cordons(&self) -> Vec<usize> {
+    pub(crate) fn failed_cordons(&self) -> Vec<usize> {
         let start = super::state::RunState::new(self, true, super::state::TerminationGrace::No);
         (0..self.cordons.len())
             .filter(|position| !start.admits(self, &self.cordons[*position]))
@@ -516,7 +516,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns whether cordoning any of the nodes fails.
-    pub fn cordon_fails(&self) -> bool {
+    pub(crate) fn cordon_fails(&self) -> bool {
         !self.failed_cordons().is_empty()
     }
 

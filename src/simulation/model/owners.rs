@@ -40,7 +40,7 @@ pub(super) struct OwnerPass<'p, 'a> {
 }
 
 impl<'p, 'a> OwnerPass<'p, 'a> {
-    pub fn collect(scope: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
+    pub(super) fn collect(scope: &'p DrainScope<'a>, pod_templates: &'a PodTemplates) -> Self {
         let (controllers, workloads, waiting, gaps) = Default::default();
         let owned = scope.candidates.map(|_| None);
         let mut owners = Self { scope, controllers, workloads, waiting, owned, gaps };

@@ -45,7 +45,7 @@ pub struct Effort {
 
 impl PodTemplates {
     /// Sets the effort, and the nodes that are known to be drained afterwards.
-    pub fn with_later_drains(self, later: &[String], effort: Effort) -> Self {
+    pub(crate) fn with_later_drains(self, later: &[String], effort: Effort) -> Self {
         Self { later_nodes: later.to_vec(), effort, ..self }
     }
 

@@ -27,7 +27,7 @@ pub(super) struct BackendPass<'p, 'a> {
 }
 
 impl<'p, 'a> BackendPass<'p, 'a> {
-    pub fn collect(scope: &'p DrainScope<'a>, owners: &'p OwnerPass<'p, 'a>) -> Self {
+    pub(super) fn collect(scope: &'p DrainScope<'a>, owners: &'p OwnerPass<'p, 'a>) -> Self {
         let (backends, webhooks, apis, conversions, plain_services, gaps) = Default::default();
         let mut serving =
             Self { scope, owners, backends, webhooks, apis, conversions, plain_services, gaps };
@@ -182,7 +182,7 @@ impl<'p, 'a> BackendPass<'p, 'a> {
                 }
             }
             // A drain cannot remove an external endpoint.
-            Route::External(_) => backend.others.push(""),
+            Route::External => backend.others.push(""),
             Route::Broken(why) => backend.broken = Some(why),
             Route::Unknown(missing) => backend.unknown = Some(missing),
         }

@@ -33,7 +33,7 @@ pub(super) struct Controller {
 }
 
 impl Controller {
-    pub fn new(model: &Model<'_>, rollout: &RolloutModel<'_>, rng: &mut Rng) -> Self {
+    pub(super) fn new(model: &Model<'_>, rollout: &RolloutModel<'_>, rng: &mut Rng) -> Self {
         let mut controller = Self::default();
         let name = |pod: usize| model.pods[pod].pod.metadata.name.as_str();
         match &rollout.plan.rollout.workload {

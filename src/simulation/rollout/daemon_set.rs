@@ -19,7 +19,7 @@ const TOLERATED: [(&str, &str); 6] = [
 ];
 
 /// Returns whether the DaemonSet's node selector and node affinity match a node.
-pub fn selects(set: &DaemonSet, node: &Node) -> bool {
+pub(crate) fn selects(set: &DaemonSet, node: &Node) -> bool {
     let spec = &set.spec.template.spec;
     let required = &spec.affinity.node_affinity.required_during_scheduling_ignored_during_execution;
     selectors::contains_labels(&spec.node_selector, &node.metadata.labels)
@@ -27,7 +27,7 @@ pub fn selects(set: &DaemonSet, node: &Node) -> bool {
 }
 
 /// Returns whether the controller creates a pod on a node.
-pub fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> bool {
+pub(crate) fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Node) -> bool {
     let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     selects(set, node)
         && taints.all(|taint| {
@@ -51,7 +51,7 @@ pub(super) fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
 }
 
 /// Returns a copy of a pod that can run only on one node.
-pub fn pinned(model: &Pod, node: &str) -> Pod {
+pub(crate) fn pinned(model: &Pod, node: &str) -> Pod {
     let name = SelectorRequirement {
         key: "metadata.name".to_owned(),
         operator: SelectorOperator::In,

@@ -12,7 +12,7 @@
 //! scheduler picks, and in the old pods that a ReplicaSet deletes first.
 
 mod controllers;
-pub mod daemon_set;
+pub(crate) mod daemon_set;
 mod model;
 mod plan;
 mod run;
@@ -29,10 +29,10 @@ use crate::kubernetes::scheduling::SpreadCounts;
 
 use super::trace::Frequency;
 
-pub use model::Simulator;
-pub use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
-pub use run::likely_seed;
-pub use stall::{PortHolder, Stall};
+pub(crate) use model::Simulator;
+pub(crate) use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
+pub(crate) use run::likely_seed;
+pub(crate) use stall::Stall;
 
 use model::Model;
 use plan::Plan;
@@ -46,7 +46,7 @@ const MAX_SIMULATED_PODS: usize = 8_000;
 
 /// The results of all runs of some rollouts that happen together.
 #[derive(Debug)]
-pub struct Prediction<'a> {
+pub(crate) struct Prediction<'a> {
     /// One entry for each rollout, in the order given.
     pub rollouts: Vec<Predicted>,
     pub outages: Vec<ServiceOutage<'a>>,
@@ -55,7 +55,7 @@ pub struct Prediction<'a> {
 
 /// The results of all runs of one rollout. Counts are of Ready pods.
 #[derive(Clone, Debug)]
-pub struct Predicted {
+pub(crate) struct Predicted {
     pub strategy: Strategy,
     /// The number of pods that the workload should have.
     pub replicas: usize,
@@ -78,7 +78,7 @@ pub struct Predicted {
 
 /// The result of one rollout in one run.
 #[derive(Clone, Debug)]
-pub struct RunResult {
+pub(crate) struct RunResult {
     pub stall: Option<Stall>,
     pub lowest: usize,
     /// The node of each Ready pod at the end, sorted.
@@ -92,7 +92,7 @@ pub struct RunResult {
 
 /// A workload's Ready pods from some moment on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Step {
+pub(crate) struct Step {
     pub seconds: u64,
     pub ready: usize,
     /// The Ready pods that have the new template.
@@ -101,7 +101,7 @@ pub struct Step {
 
 /// A Service behind webhooks or aggregated APIs that loses its last endpoint.
 #[derive(Clone, Debug)]
-pub struct ServiceOutage<'a> {
+pub(crate) struct ServiceOutage<'a> {
     pub callers: Vec<Extension<'a>>,
     /// Indexes of the rollouts whose pods serve it.
     pub rollouts: Vec<usize>,
@@ -112,7 +112,7 @@ pub struct ServiceOutage<'a> {
 
 impl<'a> Simulator<'a> {
     /// Simulates rollouts that start together, often enough to tell certain from possible results.
-    pub fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
+    pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
         let plans = self.plans(rollouts);
         let model = Model::new(self, &plans);
         let (min_runs, max_runs) =
@@ -155,14 +155,14 @@ impl<'a> Simulator<'a> {
 
     /// Returns whether there is so much room that no choice of the scheduler can make a rollout
     /// stall or break its spread. This is much cheaper than [`Self::predict`].
-    pub fn is_roomy(&self, rollout: &Rollout) -> bool {
+    pub(crate) fn is_roomy(&self, rollout: &Rollout) -> bool {
         let plans = self.plans(std::slice::from_ref(rollout));
         Model::new(self, &plans).is_roomy()
     }
 
     /// Simulates rollouts once, and returns the result of each with the pods that it ends with,
     /// and what could not be decided.
-    pub fn run_once(
+    pub(crate) fn run_once(
         &self,
         rollouts: &[Rollout],
         seed: usize,

@@ -32,7 +32,7 @@ type PodsByWorkload = HashMap<WorkloadKey, Vec<PodId>>;
 
 /// A cluster in which rollouts are simulated.
 #[derive(Debug)]
-pub struct Simulator<'a> {
+pub(crate) struct Simulator<'a> {
     /// The pods on each node, without those that are about to be gone.
     pub(super) placement: Placement<'a>,
     pub(super) backends: Vec<Backend<'a>>,
@@ -60,7 +60,7 @@ pub(super) struct Backend<'a> {
 
 impl<'a> Simulator<'a> {
     /// Prepares simulations that start from a placement.
-    pub fn new(placement: Placement<'a>) -> Self {
+    pub(crate) fn new(placement: Placement<'a>) -> Self {
         let snapshot = placement.snapshot();
         let mut simulator = Self { room_only: false, ..Self::room_only(placement) };
         simulator.backends = backends(snapshot);
@@ -84,7 +84,7 @@ impl<'a> Simulator<'a> {
 
     /// Like [`Self::new`], but assumes that new pods are admitted and start, and that no other pod
     /// is waiting. This suits commands that do not read webhooks, policies and all pods.
-    pub fn room_only(mut placement: Placement<'a>) -> Self {
+    pub(crate) fn room_only(mut placement: Placement<'a>) -> Self {
         let snapshot = placement.snapshot();
         let leaving =
             Vec::from_iter(snapshot.pods.loaded().filter(|pod| is_leaving(snapshot, pod)));
@@ -115,7 +115,7 @@ impl<'a> Simulator<'a> {
     }
 
     /// Returns a workload's pods, except those that have finished or are about to be gone.
-    pub fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
+    pub(crate) fn pods_of(&self, key: &WorkloadKey) -> Vec<&'a Pod> {
         let snapshot = self.placement.snapshot();
         let mut cache = self.workloads.borrow_mut();
         let by_workload = cache.entry(key.namespace.clone()).or_insert_with(|| {
@@ -162,7 +162,7 @@ fn backends(snapshot: &Snapshot) -> Vec<Backend<'_>> {
                 }
                 Route::Slices(ready) => (None, ready.len()),
                 Route::Broken(_) => (None, 0),
-                Route::External(_) | Route::Unknown(_) => continue,
+                Route::External | Route::Unknown(_) => continue,
             };
         backends.push(Backend { callers: vec![caller], route, endpoints });
     }
@@ -245,7 +245,7 @@ pub(super) struct Disk<'a> {
 }
 
 impl<'a> Model<'a> {
-    pub fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
+    pub(super) fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
         let (rollouts, pods, quotas, gaps) = Default::default();
         let mut model = Self { simulator, rollouts, pods, quotas, gaps };
         let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
@@ -262,11 +262,11 @@ impl<'a> Model<'a> {
         model
     }
 
-    pub fn snapshot(&self) -> &'a Snapshot {
+    pub(super) fn snapshot(&self) -> &'a Snapshot {
         self.simulator.placement.snapshot()
     }
 
-    pub fn add_gap(&self, gap: Gap) {
+    pub(super) fn add_gap(&self, gap: Gap) {
         self.gaps.borrow_mut().insert(gap);
     }
 
@@ -443,7 +443,7 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the rollouts that have a pod behind a backend.
-    pub fn rollouts_behind(&self, backend: usize) -> Vec<usize> {
+    pub(super) fn rollouts_behind(&self, backend: usize) -> Vec<usize> {
         let pods = self.pods.iter().filter(|pod| pod.backends.contains(&backend));
         BTreeSet::from_iter(pods.filter_map(|pod| pod.rollout)).into_iter().collect()
     }
@@ -452,7 +452,7 @@ impl<'a> Model<'a> {
     ///
     /// Without constraints between pods, a pod can fill only the node that it is bound to. So it is
     /// enough that more nodes fit than there are pods to place.
-    pub fn is_roomy(&self) -> bool {
+    pub(super) fn is_roomy(&self) -> bool {
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
         self.rollouts.iter().all(|rollout| {
             rollout.ports.is_empty()

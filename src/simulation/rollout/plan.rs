@@ -17,7 +17,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set}
 use super::daemon_set;
 
 /// The label that tells the ReplicaSets of a Deployment apart.
-pub const TEMPLATE_HASH: &str = "pod-template-hash";
+pub(crate) const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// The label that tells the revisions of a StatefulSet apart.
 pub(super) const REVISION_HASH: &str = "controller-revision-hash";
@@ -51,7 +51,7 @@ pub struct Rollout {
 
 /// An update strategy, with percentages resolved to pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Strategy {
+pub(crate) enum Strategy {
     Rolling {
         surge: usize,
         unavailable: usize,
@@ -117,7 +117,7 @@ impl Workload {
         }
     }
 
-    pub fn is_paused(&self) -> bool {
+    pub(crate) fn is_paused(&self) -> bool {
         matches!(self, Self::Deployment(it) if it.spec.paused)
     }
 
@@ -135,7 +135,7 @@ impl Workload {
     }
 
     /// Returns whether the controller replaces pods when the template changes.
-    pub fn updates_pods(&self) -> bool {
+    pub(crate) fn updates_pods(&self) -> bool {
         !self.is_paused() && self.update_strategy().kind != "OnDelete"
     }
 
@@ -161,7 +161,7 @@ impl Rollout {
     }
 
     /// Builds the wait for the additional replicas of a workload, whose pods must already exist.
-    pub fn scale_up(workload: Workload) -> Self {
+    pub(crate) fn scale_up(workload: Workload) -> Self {
         Self { replaces_pods: false, ..Self::update(Some(workload.clone()), workload) }
     }
 
@@ -232,7 +232,7 @@ pub(super) struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    pub fn new(placement: &Placement<'_>, rollout: &'a Rollout, old: Vec<&'a Pod>) -> Self {
+    pub(super) fn new(placement: &Placement<'_>, rollout: &'a Rollout, old: Vec<&'a Pod>) -> Self {
         let template = template_pod(placement.snapshot(), rollout, &old);
         let owner = template.metadata.controller().map_or("", |owner| &owner.name);
         let new: Vec<_> = match &rollout.workload {
@@ -261,7 +261,7 @@ impl<'a> Plan<'a> {
         Self { rollout, strategy: rollout.strategy(replicas), replicas, old, template, new }
     }
 
-    pub fn startup_seconds(&self) -> u64 {
+    pub(super) fn startup_seconds(&self) -> u64 {
         self.rollout.startup_seconds.unwrap_or(DEFAULT_STARTUP_SECONDS)
     }
 }
@@ -284,7 +284,7 @@ fn stateful_pod(set: &StatefulSet, template: &Pod, number: i64) -> Pod {
 }
 
 /// Returns a template hash that none of a Deployment's ReplicaSets has.
-pub fn next_template_hash(snapshot: &Snapshot, key: &WorkloadKey) -> String {
+pub(crate) fn next_template_hash(snapshot: &Snapshot, key: &WorkloadKey) -> String {
     let name = |hash: &str| format!("{}-{hash}", key.name);
     let mut hashes = std::iter::once("new".to_owned()).chain((2..).map(|it| format!("new{it}")));
     let hash = hashes.find(|it| snapshot.replica_sets.find(&key.namespace, &name(it)).is_none());

@@ -24,7 +24,7 @@ const MAX_INTERLEAVED: usize = 24;
 const SEEDS_PER_CYCLE: usize = 8;
 
 /// Returns the seed of the `index`th run in which the scheduler picks a node with the best score.
-pub fn likely_seed(index: usize) -> usize {
+pub(crate) fn likely_seed(index: usize) -> usize {
     index * SEEDS_PER_CYCLE
 }
 
@@ -45,7 +45,7 @@ pub(super) enum Phase {
 
 impl Phase {
     /// Returns whether the pod counts toward the size of its controller.
-    pub fn is_active(self) -> bool {
+    pub(super) fn is_active(self) -> bool {
         !matches!(self, Self::Planned | Self::Terminating | Self::Gone)
     }
 
@@ -113,7 +113,7 @@ pub(super) struct Run<'a> {
 
 impl<'a> Run<'a> {
     /// Runs until nothing can happen any more.
-    pub fn simulate(model: &'a Model<'a>, seed: usize) -> Self {
+    pub(super) fn simulate(model: &'a Model<'a>, seed: usize) -> Self {
         let mut run = Self::new(model, seed);
         loop {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
@@ -188,16 +188,16 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the pods in a transient phase.
-    pub fn in_phase(&self, phase: Phase) -> Vec<usize> {
+    pub(super) fn in_phase(&self, phase: Phase) -> Vec<usize> {
         self.transient.iter().copied().filter(|pod| self.pods[*pod].phase == phase).collect()
     }
 
     /// Returns whether a pod is due for an attempt.
-    pub fn is_due(&self, pod: usize, backs_off: bool) -> bool {
+    pub(super) fn is_due(&self, pod: usize, backs_off: bool) -> bool {
         self.pods[pod].refused_at.is_none_or(|at| at != self.generation && !backs_off)
     }
 
-    pub fn refuse(&mut self, pod: usize) {
+    pub(super) fn refuse(&mut self, pod: usize) {
         self.pods[pod].refused_at = Some(self.generation);
         self.contended |= self.model.pods[pod].rollout.is_some();
     }
@@ -255,7 +255,7 @@ impl<'a> Run<'a> {
     }
 
     /// Deletes a pod, as its controller does. Returns false if a webhook prevents that.
-    pub fn delete(&mut self, index: usize) -> bool {
+    pub(super) fn delete(&mut self, index: usize) -> bool {
         let pod = &self.model.pods[index];
         if self.unavailable_webhook(index, PodRequest::Delete).is_some() {
             return false;
@@ -271,7 +271,7 @@ impl<'a> Run<'a> {
     }
 
     /// Frees everything that a pod holds.
-    pub fn remove(&mut self, index: usize) {
+    pub(super) fn remove(&mut self, index: usize) {
         let pod = &self.model.pods[index];
         if let Some(node) = self.pods[index].node.take() {
             self.placement.remove(node, &pod.pod.metadata.namespace, &pod.pod.metadata.name);
@@ -284,7 +284,7 @@ impl<'a> Run<'a> {
         self.set_phase(index, Phase::Gone);
     }
 
-    pub fn set_phase(&mut self, index: usize, phase: Phase) {
+    pub(super) fn set_phase(&mut self, index: usize, phase: Phase) {
         let pod = &self.model.pods[index];
         let state = &mut self.pods[index];
         let before = std::mem::replace(&mut state.phase, phase);
@@ -317,7 +317,7 @@ impl<'a> Run<'a> {
     }
 
     /// Returns a webhook that rejects a request about a pod because it has no endpoint.
-    pub fn unavailable_webhook(&self, pod: usize, request: PodRequest) -> Option<&'a str> {
+    pub(super) fn unavailable_webhook(&self, pod: usize, request: PodRequest) -> Option<&'a str> {
         let webhooks = &self.model.rollouts[self.model.pods[pod].rollout?].webhooks;
         let mut called = webhooks.iter().filter(|it| it.request == request);
         let unavailable = called.find(|it| {
@@ -329,7 +329,7 @@ impl<'a> Run<'a> {
         unavailable.map(|it| it.webhook)
     }
 
-    pub fn result(&self, index: usize) -> RunResult {
+    pub(super) fn result(&self, index: usize) -> RunResult {
         let rollout = &self.model.rollouts[index];
         let stall = self.stall(index);
         let ready = self.pods[rollout.old.start..rollout.new.end]
@@ -357,7 +357,7 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the pods that a workload has at the end.
-    pub fn final_pods(&self, index: usize) -> Vec<Pod> {
+    pub(super) fn final_pods(&self, index: usize) -> Vec<Pod> {
         let rollout = &self.model.rollouts[index];
         let mut pods = BTreeMap::new();
         for index in rollout.old.start..rollout.new.end {

@@ -14,7 +14,7 @@ use super::run::{Luck, Phase, Run};
 
 /// The reason why a rollout does not finish.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Stall {
+pub(crate) enum Stall {
     /// A new pod fits on no node.
     NoNode {
         /// The scheduler's messages, each with its nodes.
@@ -53,7 +53,7 @@ pub enum Stall {
 
 /// A pod that binds a host port which a new pod needs.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct PortHolder {
+pub(crate) struct PortHolder {
     pub node: String,
     /// `None` for another new pod, whose name is not known yet.
     pub pod: Option<String>,
@@ -94,7 +94,7 @@ impl fmt::Display for Stall {
 
 impl Stall {
     /// Returns the facts behind the stall that its message leaves out.
-    pub fn evidence(&self) -> Vec<String> {
+    pub(crate) fn evidence(&self) -> Vec<String> {
         match self {
             Self::NoNode { refusals, .. } => refusals
                 .iter()

@@ -83,9 +83,12 @@ impl<'a> Run<'_, 'a, '_> {
                 TaintTiming::Within(seconds) => times.extend(
                     nodes.map(|node| (node, failure.detection + DurationRange::new(0, seconds))),
                 ),
-                TaintTiming::Paused => {
-                    let first = nodes.clone().nth(self.chooser.pick(zone.failed.len() + 1));
-                    times.extend(first.map(|node| (node, failure.detection)));
+                TaintTiming::Paused { early } => {
+                    for _ in 0..early {
+                        let pick = self.chooser.pick(zone.failed.len() + 1);
+                        let Some(node) = nodes.clone().nth(pick) else { break };
+                        times.insert(node, failure.detection);
+                    }
                 }
                 TaintTiming::Never => {}
             }

@@ -57,7 +57,7 @@ impl<'a> RunState<'a> {
 
     /// Counts a workload's Ready pods that serve nothing, because their group lacks a member. With
     /// `only_certain`, replacements count only if they were certainly Ready in time.
-    pub fn ready_in_broken_groups(
+    pub(crate) fn ready_in_broken_groups(
         &self,
         model: &Model<'a>,
         workload: WorkloadId,
@@ -81,7 +81,7 @@ impl<'a> RunState<'a> {
 
     /// Returns the number of endpoints of a backend. With `only_certain`, replacements count only
     /// if they were certainly Ready in time.
-    pub fn count_endpoints(
+    pub(crate) fn count_endpoints(
         &self,
         model: &Model<'a>,
         backend: BackendId,
@@ -97,7 +97,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Recomputes the status of each PDB, as the disruption controller does.
-    pub fn recompute_budgets(&mut self, model: &Model<'a>) {
+    pub(crate) fn recompute_budgets(&mut self, model: &Model<'a>) {
         let mut by_controller: IdVec<ControllerId, Vec<&SimulatedPod>> =
             model.controllers.map(|_| Vec::new());
         self.replacements
@@ -212,7 +212,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Updates the minimum Ready and endpoint counts with the current ones.
-    pub fn record_minimums(&mut self, model: &Model<'a>) {
+    pub(crate) fn record_minimums(&mut self, model: &Model<'a>) {
         // Between drains that run in parallel, only a PDB gives a replacement time to become Ready.
         let at_best = |all, certain| if model.flags.in_parallel { certain } else { all };
         let ready = self.ready_by_workload(model);

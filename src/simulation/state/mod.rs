@@ -49,12 +49,12 @@ impl PodFate {
         }
     }
 
-    pub fn is_terminating(self) -> bool {
+    pub(crate) fn is_terminating(self) -> bool {
         matches!(self, Self::Terminating(_))
     }
 
     /// Returns whether the pod is still in place, neither terminating nor deleted.
-    pub fn is_in_place(self) -> bool {
+    pub(crate) fn is_in_place(self) -> bool {
         matches!(self, Self::InPlace | Self::Failed(_))
     }
 }
@@ -84,12 +84,12 @@ pub enum ReplacementStage {
 
 impl ReplacementStage {
     /// Returns whether the pod is Pending or nominated.
-    pub fn is_waiting(self) -> bool {
+    pub(crate) fn is_waiting(self) -> bool {
         matches!(self, Self::Pending | Self::Nominated { .. })
     }
 
     /// Returns whether the pod reserves capacity on a node.
-    pub fn occupies_node(self) -> bool {
+    pub(crate) fn occupies_node(self) -> bool {
         matches!(self, Self::Placed { .. } | Self::Nominated { .. })
     }
 }
@@ -254,7 +254,7 @@ impl PartialEq for RunState<'_> {
 
 impl<'a> RunState<'a> {
     /// Returns the number of replacements and previously Pending pods that are bound to a node.
-    pub fn count_placed(&self) -> usize {
+    pub(crate) fn count_placed(&self) -> usize {
         let has_node = |replacement: &&SimulatedPod| {
             matches!(replacement.progress, ReplacementStage::Placed { .. })
         };
@@ -317,7 +317,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether a controller's new pods become Ready once they run.
-    pub fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
+    pub(crate) fn becomes_ready(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let controller = &model.controllers[controller];
         controller.becomes_ready && !(self.new_templates_fail && controller.template_untried)
     }
@@ -338,7 +338,7 @@ impl<'a> RunState<'a> {
 
     /// Applies the pod status and EndpointSlice updates of placed replacements, unless a webhook
     /// rejects them. Returns whether anything changed.
-    pub fn publish_statuses(&mut self, model: &Model<'a>) -> bool {
+    pub(crate) fn publish_statuses(&mut self, model: &Model<'a>) -> bool {
         let mut any = false;
         let reportable = self.replacements.ids_where(|replacement| {
             !replacement.status_updated
@@ -410,7 +410,7 @@ impl<'a> RunState<'a> {
 
     /// Deletes terminating pods that are no longer blocked, and frees the capacity of those that
     /// have ended. Returns whether anything changed.
-    pub fn delete_unblocked_pods(&mut self, model: &Model<'a>) -> bool {
+    pub(crate) fn delete_unblocked_pods(&mut self, model: &Model<'a>) -> bool {
         // Evaluate all pods before deleting any, because a terminating backend serves every pod
         // that terminates along with it.
         let ending = self.fates.with_ids().filter_map(|(index, fate)| match fate {
@@ -558,7 +558,7 @@ impl<'a> RunState<'a> {
 
     /// Marks the unschedulable pods that the scheduler will not requeue when the terminating pods
     /// are deleted, because no filter that rejected them registers for that event.
-    pub fn mark_not_requeued(&mut self, model: &Model<'a>) {
+    pub(crate) fn mark_not_requeued(&mut self, model: &Model<'a>) {
         if !self.fates.iter().any(|fate| fate.is_terminating()) {
             return;
         }
@@ -587,7 +587,7 @@ impl<'a> RunState<'a> {
 
     /// Returns whether a replacement certainly fails on `node`, because of a port conflict or
     /// another obstacle.
-    pub fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: NodeId) -> bool {
+    pub(crate) fn crashes(&self, model: &Model<'a>, index: ReplacementId, node: NodeId) -> bool {
         let controller = &model.controllers[self.replacements[index].controller];
         controller.obstacle_on(node).is_some_and(|obstacle| obstacle.certain)
             || self.is_port_taken(&controller.ports, node)
@@ -604,7 +604,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns the subset of `nodes` on which a replacement certainly fails.
-    pub fn crashing_nodes(
+    pub(crate) fn crashing_nodes(
         &self,
         model: &Model<'a>,
         index: ReplacementId,
@@ -618,13 +618,21 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns a replacement as the scheduler's filters see a pod to be scheduled.
-    pub fn as_incoming(&self, model: &Model<'a>, index: ReplacementId) -> Option<IncomingPod<'a>> {
+    pub(crate) fn as_incoming(
+        &self,
+        model: &Model<'a>,
+        index: ReplacementId,
+    ) -> Option<IncomingPod<'a>> {
         let Occupant { namespace, labels, spec, .. } = self.as_occupant(model, index)?;
         Some(IncomingPod { namespace, labels, spec })
     }
 
     /// Returns a replacement as the scheduler's filters see a pod that is already on a node.
-    pub fn as_occupant(&self, model: &Model<'a>, index: ReplacementId) -> Option<Occupant<'a>> {
+    pub(crate) fn as_occupant(
+        &self,
+        model: &Model<'a>,
+        index: ReplacementId,
+    ) -> Option<Occupant<'a>> {
         let replacement = &self.replacements[index];
         if let Some(waiting) = replacement.waiting {
             let pod = model.waiting[waiting].pod;
@@ -651,7 +659,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns the feasible nodes, resolving unknown decisions by the current assumptions.
-    pub fn feasible_nodes(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
+    pub(crate) fn feasible_nodes(model: &Model<'a>, decisions: &Decisions) -> NodeSet {
         let mut feasible = NodeSet::default();
         for (_, nodes) in
             decisions.iter().filter(|(decision, _)| Self::is_feasible(model, decision))
@@ -662,7 +670,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether a decision means that the pod fits, under the current assumptions.
-    pub fn is_feasible(model: &Model<'a>, decision: &Decision) -> bool {
+    pub(crate) fn is_feasible(model: &Model<'a>, decision: &Decision) -> bool {
         match decision {
             Decision::Fits => true,
             Decision::Refused(_) => false,

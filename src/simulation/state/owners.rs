@@ -12,7 +12,7 @@ use super::{PodFate, ReplacementStage, RetryState, RunState, SimulatedPod};
 
 impl<'a> RunState<'a> {
     /// Creates the replacements that are due in this state. Returns whether anything changed.
-    pub fn create_replacements(&mut self, model: &Model<'a>) -> bool {
+    pub(crate) fn create_replacements(&mut self, model: &Model<'a>) -> bool {
         self.remove_failed_job_pods(model);
         let mut any = false;
         let mut replaced = model.candidates.map(|_| false);
@@ -77,14 +77,18 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether admission or a quota currently rejects a controller's new pod.
-    pub fn is_creation_rejected(&self, model: &Model<'a>, controller: ControllerId) -> bool {
+    pub(crate) fn is_creation_rejected(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let creation = &model.controllers[controller].start_requests.creation;
         !self.admits_during_grace(model, creation)
             || self.quota_rejection(model, controller).is_some()
     }
 
     /// Returns the reason if a quota currently rejects a controller's new pod.
-    pub fn quota_rejection(&self, model: &Model<'a>, controller: ControllerId) -> Option<String> {
+    pub(crate) fn quota_rejection(
+        &self,
+        model: &Model<'a>,
+        controller: ControllerId,
+    ) -> Option<String> {
         let mut quotas =
             model.quotas.iter().filter(|applied| applied.controllers.contains(&controller));
         let charge = &model.controllers[controller].start_requests.quota_usage;
@@ -94,7 +98,11 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns the net change in a quota's usage since the snapshot.
-    pub fn quota_usage_change(&self, model: &Model<'a>, applied: &AppliedQuota<'a>) -> QuotaUsage {
+    pub(crate) fn quota_usage_change(
+        &self,
+        model: &Model<'a>,
+        applied: &AppliedQuota<'a>,
+    ) -> QuotaUsage {
         let mut change = QuotaUsage::zero();
         for replacement in &self.replacements {
             if replacement.replaces.is_some()
@@ -217,7 +225,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether every lower ordinal of a StatefulSet pod has a Ready pod.
-    pub fn lower_ordinals_ready(
+    pub(crate) fn lower_ordinals_ready(
         &self,
         model: &Model<'a>,
         controller: ControllerId,

@@ -25,7 +25,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns the controller that a placed replacement needs for a readiness gate, if it is down.
-    pub fn unavailable_gate_controller<'m>(
+    pub(crate) fn unavailable_gate_controller<'m>(
         &self,
         model: &'m Model<'a>,
         replacement: &SimulatedPod,
@@ -37,7 +37,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether calls to a webhook currently fail.
-    pub fn is_webhook_down(&self, model: &Model<'a>, hook: WebhookId) -> bool {
+    pub(crate) fn is_webhook_down(&self, model: &Model<'a>, hook: WebhookId) -> bool {
         let hook = &model.webhooks[hook];
         match hook.backend {
             Some(backend) if model.backends[backend].unknown.is_some() => {
@@ -52,7 +52,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether a webhook that validates evictions rejects this candidate's eviction.
-    pub fn is_rejected_by_eviction_webhook(
+    pub(crate) fn is_rejected_by_eviction_webhook(
         &self,
         model: &Model<'a>,
         candidate: CandidateId,
@@ -62,7 +62,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether a deletion blocker of the candidate clears in this state.
-    pub fn blocker_clears(
+    pub(crate) fn blocker_clears(
         &self,
         model: &Model<'a>,
         candidate: CandidateId,
@@ -113,7 +113,7 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether the API server currently admits the binding of a controller's replacements.
-    pub fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
+    pub(crate) fn admits_binding(&self, model: &Model<'a>, controller: ControllerId) -> bool {
         let binding = &model.controllers[controller].start_requests.binding;
         match self.termination_grace {
             TerminationGrace::UntilCreated => self.admits(model, binding),

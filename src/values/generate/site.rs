@@ -81,7 +81,7 @@ impl TargetCluster {
     }
 
     /// Returns whether the installed chart supports a key. A future installation is assumed to.
-    pub fn supports_key(&self, path: &str) -> bool {
+    pub(crate) fn supports_key(&self, path: &str) -> bool {
         self.location.required_version(path).is_none()
     }
 }

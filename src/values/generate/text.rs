@@ -9,7 +9,7 @@ use super::CommentedSetting;
 const MAX_COMMENT_WIDTH: usize = 100;
 
 /// Renders settings as nested YAML. Settings with a common parent key must be adjacent in `lines`.
-pub fn render_values(
+pub(super) fn render_values(
     header: &[String],
     location: ValuesLocation,
     lines: &[CommentedSetting],

@@ -9,7 +9,7 @@ use super::spread::{Separation, node_separation, own_selector, term_mismatch};
 use super::{ConfiguredChart, Fault, join_path};
 
 /// Appends the affinity faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     if chart.is_enabled(ComponentId::Worker) {
         faults.extend(replaced_worker_default(chart));
     }

@@ -9,7 +9,7 @@ use crate::values::reader::{YamlData, YamlNode};
 use super::{ConfiguredChart, Fault, TextEdit};
 
 /// Appends the PDB faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     faults.extend(
         chart
             .enabled_components()

@@ -14,7 +14,7 @@ const CONFIG_KEY: &str = "kueue.managerConfig.controllerManagerConfigYaml";
 const FRAMEWORKS: [&str; 3] = ["pod", "deployment", "statefulset"];
 
 /// Appends the Kueue and leader election faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     if let Some(entry) = chart.get(CONFIG_KEY).filter(|_| chart.is_enabled(ComponentId::Kueue))
         && let Some(text) = entry.value.as_str()
     {

@@ -16,7 +16,7 @@ const OPERATOR_WORKER_KEYS: [&str; 4] =
     ["replicas", "podDisruptionBudget", "strategyType", "topologySpreadConstraints"];
 
 /// Returns the misplaced keys. Other parent charts are skipped, because their keys are unknown.
-pub fn misplaced_keys(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
+pub(super) fn misplaced_keys(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
     let release = &chart.values.release;
     if release.chart != ChartKind::Gpustack {
         return Vec::new();
@@ -50,7 +50,7 @@ pub fn misplaced_keys(chart: &ConfiguredChart<'_>) -> Vec<Fault> {
 }
 
 /// Reports values that have keys of both charts. Some have no effect, whichever chart is installed.
-pub fn ambiguous_chart(chart: &ConfiguredChart<'_>) -> Option<Fault> {
+pub(super) fn ambiguous_chart(chart: &ConfiguredChart<'_>) -> Option<Fault> {
     let ChartEvidence::Mixed { gpustack, at, operator } = &chart.values.release.evidence else {
         return None;
     };

@@ -12,7 +12,7 @@ use super::{ConfiguredChart, Fault, NodeInfo};
 const NFS: ComponentId = ComponentId::NfsController;
 
 /// Appends the replica faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components() {
         faults.extend(
             negative_replicas(chart, id)

@@ -23,7 +23,7 @@ const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const MAX_REPLICAS: usize = 20;
 
 /// Appends the faults of components that are updated by a rolling update.
-pub fn faults(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn faults(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components().filter(|id| uses_rolling_update(chart, *id)) {
         // The host port of the NFS controller decides its rollout, which is reported separately.
         if id.info().health_port_key.is_none() && node_separation(chart, id) == Separation::Enforced

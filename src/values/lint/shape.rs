@@ -46,7 +46,7 @@ const API_FIELDS: &[(&str, &[&str])] = &[
 ];
 
 /// Appends the key and type faults to `faults`. Returns whether the input is a values file at all.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) -> bool {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) -> bool {
     let root = &chart.values.root;
     if let (Some(first), Some(kind)) = (root.get("apiVersion"), root.get("kind")) {
         faults.push(manifest_fault(first, kind));

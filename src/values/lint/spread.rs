@@ -28,7 +28,7 @@ pub(super) enum Separation {
 }
 
 /// Appends the topology spread faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     for id in chart.enabled_components() {
         let Some(path) = id.info().spread_key else { continue };
         let mut seen: Vec<(&str, &str)> = Vec::new();

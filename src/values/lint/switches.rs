@@ -68,7 +68,7 @@ const SWITCHES: &[Switch] = &[
 ];
 
 /// Appends a fault for each disabled component to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     faults.extend(SWITCHES.iter().filter_map(|switch| disabled_component_fault(chart, switch)));
 }
 

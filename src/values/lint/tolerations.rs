@@ -64,7 +64,7 @@ fn check_node_agents(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
 }
 
 /// Appends the toleration faults to `faults`.
-pub fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
+pub(super) fn check(chart: &ConfiguredChart<'_>, faults: &mut Vec<Fault>) {
     check_node_agents(chart, faults);
     let mut seen = Vec::new();
     for id in chart.enabled_components() {

@@ -11,8 +11,8 @@ mod rows;
 mod services;
 mod webhooks;
 
-pub use outage::{BackendOutage, backend_outage};
-pub use rows::outage_rows;
+pub(crate) use outage::backend_outage;
+pub(crate) use rows::outage_rows;
 
 use super::DrainCheck;
 

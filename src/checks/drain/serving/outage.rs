@@ -10,7 +10,7 @@ use crate::simulation::trace::{FinalState, Frequency, Trace};
 
 /// An outage of a backend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BackendOutage {
+pub(crate) struct BackendOutage {
     /// When the outage ends, in the worst case.
     pub until: OutageEnd,
     /// How often the backend has no ready endpoint at some point.
@@ -24,7 +24,7 @@ pub struct BackendOutage {
 }
 
 /// Returns the backend's outage, or `None` if it stays available or its state is unknown.
-pub fn backend_outage(trace: &Trace<'_>, backend: BackendId) -> Option<BackendOutage> {
+pub(crate) fn backend_outage(trace: &Trace<'_>, backend: BackendId) -> Option<BackendOutage> {
     let entry = &trace.model.backends[backend];
     if entry.unknown.is_some() {
         return None;

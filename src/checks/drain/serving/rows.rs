@@ -13,7 +13,7 @@ use super::outage::backend_outage;
 use super::report::service_name;
 
 /// Builds one outage row per webhook configuration, APIService, CRD and Service.
-pub fn outage_rows(context: &CheckContext<'_>) -> Vec<UnservedRow> {
+pub(crate) fn outage_rows(context: &CheckContext<'_>) -> Vec<UnservedRow> {
     let model = &context.trace.model;
     let mut configurations: BTreeMap<(&str, bool, BackendId), Vec<&Webhook>> = BTreeMap::new();
     for hook in &model.webhooks {
