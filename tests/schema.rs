@@ -28,7 +28,7 @@ fn sample_document() -> Value {
 fn documents_are_valid() {
     for (_, document) in documents::all() {
         let mut json = Vec::new();
-        text::json::write(&document, &mut json).unwrap();
+        text::json::write_pretty_document(&document, &mut json).unwrap();
         let parsed: Value = serde_json::from_slice(&json).unwrap();
         schema::assert_valid(PREFLIGHT, &parsed);
         assert_eq!(parsed, serde_json::to_value(&document).unwrap());

@@ -59,7 +59,7 @@ impl BusyCluster {
         let teams = (0..self.team_count()).map(team_name).chain(["kube-system".to_owned()]);
         let objects = classes
             .into_iter()
-            .chain(teams.flat_map(|team| namespace(&team)))
+            .chain(teams.flat_map(|team| namespace_with_service_account(&team)))
             .chain((0..self.nodes).map(node))
             .chain(AGENTS.into_iter().flat_map(|name| self.daemon_set(name)))
             .chain(self.workloads().into_iter().flat_map(|workload| workload.objects()));
@@ -145,7 +145,10 @@ impl SingleReplicaCluster {
         }
         let workloads = (0..self.nodes * self.pods_per_node + self.pending)
             .flat_map(|index| self.workload(index));
-        write_list(nodes.into_iter().chain(namespace(&team_name(0))).chain(workloads), out)
+        write_list(
+            nodes.into_iter().chain(namespace_with_service_account(&team_name(0))).chain(workloads),
+            out,
+        )
     }
 
     fn workload(self, index: usize) -> Vec<Value> {
@@ -181,7 +184,7 @@ fn write_list(objects: impl Iterator<Item = Value>, mut out: impl Write) -> io::
     writeln!(out, "]}}")
 }
 
-fn namespace(name: &str) -> [Value; 2] {
+fn namespace_with_service_account(name: &str) -> [Value; 2] {
     [
         object("v1", "Namespace", "", name, json!({})),
         object("v1", "ServiceAccount", name, "default", json!({})),

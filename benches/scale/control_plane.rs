@@ -148,7 +148,7 @@ impl ControlPlane {
 
     /// Returns the URL of `path` with `pretty=false`. Otherwise curl gets indented JSON, which is
     /// twice as long.
-    fn url(&self, path: &str) -> String {
+    fn compact_json_url(&self, path: &str) -> String {
         let query = if path.contains('?') { '&' } else { '?' };
         format!("{}{path}{query}pretty=false", self.address)
     }
@@ -157,7 +157,7 @@ impl ControlPlane {
     pub fn download_command(&self, paths: &[String]) -> Command {
         let mut command = self.curl_command();
         for path in paths {
-            command.arg(self.url(path)).args(["--output", "/dev/null"]);
+            command.arg(self.compact_json_url(path)).args(["--output", "/dev/null"]);
         }
         command
     }
@@ -169,7 +169,7 @@ impl ControlPlane {
             let file = folder.path().join(format!("{}.json", kind.info().plural));
             let mut request = self.curl_command();
             // Ignore failures: the server may not serve every kind.
-            request.arg(self.url(&kind.list_path(None))).arg("--output").arg(file);
+            request.arg(self.compact_json_url(&kind.list_path(None))).arg("--output").arg(file);
             request.status().unwrap();
         }
         folder

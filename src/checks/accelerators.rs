@@ -131,7 +131,7 @@ fn workloads_using_accelerators(
         release: None,
         namespace: None,
     };
-    let evictions = preflight::evictions(baseline, &drain);
+    let evictions = preflight::simulate_eviction_rows(baseline, &drain);
     // Why the scheduler rejects nodes that have enough free accelerators, by workload.
     let mut obstacles: BTreeMap<(String, String), String> = BTreeMap::new();
     // Each row is paired with the number of its pods that fit nowhere else.
@@ -154,8 +154,8 @@ fn workloads_using_accelerators(
             Some(ReplacementOutcome::Pending | ReplacementOutcome::NotCreated) => "no",
             _ => "perhaps",
         };
-        if let Some(why) =
-            eviction.and_then(|row| describe_other_obstacle(baseline, (pod, row), &requested))
+        if let Some(why) = eviction
+            .and_then(|row| describe_rejection_despite_room(baseline, (pod, row), &requested))
         {
             obstacles.insert((namespace.to_owned(), owner.clone()), why);
         }
@@ -214,7 +214,7 @@ fn workloads_using_accelerators(
         .on_node(node)
         .with_evidence(describe_free_elsewhere(snapshot, node, &row.asks))
         .with_consequence(row.ends.clone())
-        .with_remedy(Remedy::new(remedy).with_command(kubectl.inspect([
+        .with_remedy(Remedy::new(remedy).with_command(kubectl.read_only_script([
             "get",
             "pods",
             "-n",
@@ -228,7 +228,7 @@ fn workloads_using_accelerators(
 }
 
 /// Names a node that has the accelerators free, with the scheduler's reason for rejecting it.
-fn describe_other_obstacle(
+fn describe_rejection_despite_room(
     baseline: &Baseline<'_>,
     (pod, row): (&Pod, &EvictionRow),
     requested: &BTreeMap<String, i64>,
@@ -416,7 +416,7 @@ fn check_autoscaler(
     let corrections = AutoscalerPatch::for_autoscaler(snapshot, autoscaler);
     if let Some(metric) = corrections.unserved_metric {
         findings.push(
-            autoscaler_finding(
+            hpa_finding(
                 autoscaler,
                 Code::HpaMetricUnsupported,
                 format!("HPA {name} waits for the resource metric {metric}, which nothing serves"),
@@ -431,14 +431,16 @@ fn check_autoscaler(
         meta.annotations.get_str(LAST_APPLIED_ANNOTATION).filter(|part| *part != SETS_REPLICAS);
     if let Some(version) = applied.or(meta.managed_fields.removed_api_version()) {
         let operations = [corrections.metrics.as_slice(), &corrections.replicas].concat();
-        findings.push(autoscaler_finding(
+        findings.push(hpa_finding(
             autoscaler,
             Code::HpaVersionRemoved,
             format!("HPA {name} was applied as {version}, which Kubernetes 1.26 no longer has"),
             "the next kubectl apply or helm upgrade with its manifest fails",
             "replace its manifest with the autoscaling/v2 form, which the command prints:",
             match operations.is_empty() {
-                true => Some(kubectl.inspect(["get", "hpa", name, "-n", namespace, "-o", "yaml"])),
+                true => Some(
+                    kubectl.read_only_script(["get", "hpa", name, "-n", namespace, "-o", "yaml"]),
+                ),
                 false => Some(patch_autoscaler_command(
                     kubectl,
                     autoscaler,
@@ -462,7 +464,7 @@ fn check_autoscaler(
         _ => false,
     };
     if missing {
-        findings.push(autoscaler_finding(
+        findings.push(hpa_finding(
             autoscaler,
             Code::HpaTargetMissing,
             format!(
@@ -472,7 +474,7 @@ fn check_autoscaler(
             ),
             "it does nothing",
             "correct its scaleTargetRef, or delete it:",
-            Some(kubectl.call(["delete", "hpa", name, "-n", namespace])),
+            Some(kubectl.kubectl_script(["delete", "hpa", name, "-n", namespace])),
         ));
     }
     if !corrections.replicas.is_empty() {
@@ -490,7 +492,7 @@ fn check_autoscaler(
                 Some(patch_autoscaler_command(kubectl, autoscaler, &corrections.replicas, &[])),
             ),
         };
-        findings.push(autoscaler_finding(
+        findings.push(hpa_finding(
             autoscaler,
             Code::HpaMinOne,
             format!("HPA {name} can scale down to one replica"),
@@ -502,7 +504,7 @@ fn check_autoscaler(
     findings
 }
 
-fn autoscaler_finding(
+fn hpa_finding(
     autoscaler: &HorizontalPodAutoscaler,
     code: Code,
     message: String,
@@ -528,5 +530,5 @@ fn patch_autoscaler_command(
         (autoscaler.metadata.name.as_str(), autoscaler.metadata.namespace.as_str());
     let patch = format!("[{}]", operations.join(","));
     let words = ["patch", "hpa", name, "-n", namespace, "--type=json", "-p", patch.as_str()];
-    kubectl.call(words.iter().chain(flags))
+    kubectl.kubectl_script(words.iter().chain(flags))
 }

@@ -18,33 +18,45 @@ pub(crate) fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
 }
 
 /// Returns the entries of `--accept`, followed by those that the cluster's annotations stand for.
-pub(crate) fn with_annotations(flags: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
+pub(crate) fn rules_from_flags_and_annotations(
+    flags: &[AcceptRule],
+    snapshot: &Snapshot,
+) -> Vec<AcceptRule> {
     let mut rules = flags.to_vec();
     for namespace in snapshot.namespaces.loaded() {
         let target = Target::Namespace(namespace.metadata.name.clone());
         rules.extend(
-            codes(&namespace.metadata).map(|code| AcceptRule { code, target: target.clone() }),
+            codes_in_annotation(&namespace.metadata)
+                .map(|code| AcceptRule { code, target: target.clone() }),
         );
     }
-    let objects = annotated("Deployment", snapshot.deployments.loaded())
-        .chain(annotated("StatefulSet", snapshot.stateful_sets.loaded()))
-        .chain(annotated("DaemonSet", snapshot.daemon_sets.loaded()))
-        .chain(annotated("ReplicaSet", snapshot.replica_sets.loaded()))
-        .chain(annotated("ReplicationController", snapshot.replication_controllers.loaded()))
-        .chain(annotated("Job", snapshot.jobs.loaded()))
-        .chain(annotated("PodDisruptionBudget", snapshot.budgets.loaded()))
-        .chain(annotated("Pod", snapshot.pods.loaded()));
+    let objects = annotated_objects("Deployment", snapshot.deployments.loaded())
+        .chain(annotated_objects("StatefulSet", snapshot.stateful_sets.loaded()))
+        .chain(annotated_objects("DaemonSet", snapshot.daemon_sets.loaded()))
+        .chain(annotated_objects("ReplicaSet", snapshot.replica_sets.loaded()))
+        .chain(annotated_objects(
+            "ReplicationController",
+            snapshot.replication_controllers.loaded(),
+        ))
+        .chain(annotated_objects("Job", snapshot.jobs.loaded()))
+        .chain(annotated_objects("PodDisruptionBudget", snapshot.budgets.loaded()))
+        .chain(annotated_objects("Pod", snapshot.pods.loaded()));
     for (kind, metadata) in objects {
         let own = object_ref(kind, &metadata.namespace, &metadata.name);
-        for covered in related_objects(snapshot, kind, metadata).into_iter().chain([own]) {
+        for covered in
+            workload_pods_services_and_budgets(snapshot, kind, metadata).into_iter().chain([own])
+        {
             let target = Target::Object(covered);
-            rules.extend(codes(metadata).map(|code| AcceptRule { code, target: target.clone() }));
+            rules.extend(
+                codes_in_annotation(metadata)
+                    .map(|code| AcceptRule { code, target: target.clone() }),
+            );
         }
     }
     rules
 }
 
-fn annotated<'a, T: Object + 'a>(
+fn annotated_objects<'a, T: Object + 'a>(
     kind: &'static str,
     objects: impl IntoIterator<Item = &'a T>,
 ) -> impl Iterator<Item = (&'static str, &'a Meta)> {
@@ -54,7 +66,7 @@ fn annotated<'a, T: Object + 'a>(
 
 /// Returns the codes in an object's annotation. An unknown code accepts nothing, and as with
 /// `--accept`, missing data cannot be accepted.
-fn codes(metadata: &Meta) -> impl Iterator<Item = Code> {
+fn codes_in_annotation(metadata: &Meta) -> impl Iterator<Item = Code> {
     let words = metadata
         .annotations
         .get_str(ACCEPT_ANNOTATION)
@@ -65,7 +77,11 @@ fn codes(metadata: &Meta) -> impl Iterator<Item = Code> {
 
 /// Returns a workload's pods, and the Services and PDBs that select no other pods. Some findings
 /// about a workload name one of those instead.
-fn related_objects(snapshot: &Snapshot, kind: &str, workload: &Meta) -> Vec<ObjectRef> {
+fn workload_pods_services_and_budgets(
+    snapshot: &Snapshot,
+    kind: &str,
+    workload: &Meta,
+) -> Vec<ObjectRef> {
     if matches!(kind, "Pod" | "PodDisruptionBudget") {
         return Vec::new();
     }

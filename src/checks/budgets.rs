@@ -46,7 +46,16 @@ pub(crate) fn patch_pdb_command(
     patch: &str,
 ) -> Script {
     let meta = &budget.metadata;
-    kubectl.call(["patch", "pdb", &meta.name, "-n", &meta.namespace, "--type=merge", "-p", patch])
+    kubectl.kubectl_script([
+        "patch",
+        "pdb",
+        &meta.name,
+        "-n",
+        &meta.namespace,
+        "--type=merge",
+        "-p",
+        patch,
+    ])
 }
 
 /// The severity and certainty of a finding.
@@ -134,7 +143,9 @@ fn keep_one_budget_remedy(
         pods => format!(", which leaves {} without a PDB", pluralize(pods, "pod")),
     };
     Remedy::new(format!("narrow their selectors, or delete all but PDB {kept}{cost}:"))
-        .with_command(kubectl.call([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()))
+        .with_command(
+            kubectl.kubectl_script([&["delete", "pdb"], &deleted[..], &["-n", namespace]].concat()),
+        )
 }
 
 /// Builds a `pdb-stale` finding.
@@ -155,7 +166,7 @@ pub(crate) fn stale_finding(
             Remedy::new(
                 "check again in a few seconds. If nothing changes, repair kube-controller-manager",
             )
-            .with_command(kubectl.inspect([
+            .with_command(kubectl.read_only_script([
                 "get",
                 "pdb",
                 &budget.metadata.name,

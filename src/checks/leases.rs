@@ -75,7 +75,7 @@ fn build_document(
     let known: BTreeSet<(String, String)> =
         rows.iter().map(|row| (row.namespace.clone(), row.name.clone())).collect();
     let is_shown = |namespace: &str| {
-        request.whole_cluster && request.shows(namespace)
+        request.whole_cluster && request.includes_namespace(namespace)
             || install.is_some_and(|install| install.uses_namespace(namespace))
     };
     rows.extend(
@@ -146,7 +146,7 @@ fn check_former_holders(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             ))
             .with_remedy(Remedy::new("read the logs of its pods:"));
             let reference = key.kubectl_ref();
-            finding.remedy.command = Some(facts.kubectl.inspect([
+            finding.remedy.command = Some(facts.kubectl.read_only_script([
                 "logs",
                 &reference,
                 "-n",

@@ -99,7 +99,7 @@ pub(crate) fn create_pdb_command(
     let selector = format!("--selector={}", pairs.join(","));
     let words =
         ["create", "poddisruptionbudget", name, "-n", namespace, &selector, "--max-unavailable=1"];
-    (!pairs.is_empty()).then(|| kubectl.call(words))
+    (!pairs.is_empty()).then(|| kubectl.kubectl_script(words))
 }
 
 /// Suggests raising the autoscaler's minimum to `replicas`.
@@ -122,7 +122,16 @@ pub(crate) fn raise_min_replicas_remedy(
     };
     let change = format!(r#"{{"spec":{{"{min}":{replicas},"{max}":{most}}}}}"#);
     Remedy::new(format!("let {name} run {replicas} replicas at least:")).with_command(
-        kubectl.call(["patch", kind, name, "-n", &meta.namespace, "--type=merge", "-p", &change]),
+        kubectl.kubectl_script([
+            "patch",
+            kind,
+            name,
+            "-n",
+            &meta.namespace,
+            "--type=merge",
+            "-p",
+            &change,
+        ]),
     )
 }
 

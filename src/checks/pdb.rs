@@ -121,7 +121,7 @@ fn selects_template(budget: &PodDisruptionBudget, workload: &WorkloadFacts<'_>) 
 
 /// Reduces the result to the PDBs with this name, the workloads that they guard, and the findings
 /// about those.
-pub(crate) fn keep_named(document: &mut BudgetView, name: &str) {
+pub(crate) fn retain_budgets_named(document: &mut BudgetView, name: &str) {
     let rows = &mut document.rows;
     rows.budgets.retain(|budget| budget.name == name);
     rows.components.retain(|component| component.budgets.iter().any(|budget| budget == name));

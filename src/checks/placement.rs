@@ -83,8 +83,8 @@ fn component_placement<'a>(
         .collect();
     let zone_of = |pod: &Pod| facts.node_of(pod).and_then(zone);
     let ready = workload.pods.iter().filter(|pod| facts.is_ready(pod)).count();
-    let on_nodes = count_ready_by(facts, workload, &|pod| pod.node());
-    let in_zones = count_ready_by(facts, workload, &zone_of);
+    let on_nodes = count_ready_by_domain(facts, workload, &|pod| pod.node());
+    let in_zones = count_ready_by_domain(facts, workload, &zone_of);
     ComponentPlacement {
         name: workload.key.name.clone(),
         kind: workload.key.kind.to_string(),
@@ -124,7 +124,7 @@ fn component_placement<'a>(
 
 /// Counts Ready replicas per node or zone, as given by `place`. One that has only unready replicas
 /// is included with a count of zero.
-fn count_ready_by<'f>(
+fn count_ready_by_domain<'f>(
     facts: &ClusterFacts<'f>,
     workload: &WorkloadFacts<'f>,
     place: &dyn Fn(&'f Pod) -> Option<&'f str>,

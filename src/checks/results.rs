@@ -42,7 +42,7 @@ pub struct ViewOptions {
 
 impl ViewOptions {
     /// Returns whether `only` leaves the namespace in the result.
-    pub fn shows(&self, namespace: &str) -> bool {
+    pub fn includes_namespace(&self, namespace: &str) -> bool {
         self.only.as_deref().is_none_or(|only| only == namespace)
     }
 }
@@ -138,7 +138,7 @@ impl GapGroup {
     pub fn conditions(groups: &[Self], evicted: &str) -> Vec<String> {
         let mut conditions: Vec<String> = Vec::new();
         for group in groups.iter().filter(|group| group.entry.affects_verdict) {
-            let condition = group.gap.harmless_condition(evicted);
+            let condition = group.gap.describe_when_harmless(evicted);
             if !conditions.contains(&condition) {
                 conditions.push(condition);
             }
@@ -193,7 +193,9 @@ pub(crate) fn build_view<T>(
     about: &ObjectRef,
     request: &ViewOptions,
 ) -> View<T> {
-    findings.retain(|it| it.object.namespace.as_deref().is_none_or(|it| request.shows(it)));
+    findings.retain(|it| {
+        it.object.namespace.as_deref().is_none_or(|it| request.includes_namespace(it))
+    });
     let (findings, not_assessed, provided) = finalize_findings(findings, gaps, about, request);
     let (header, verdict) = (Header { provided, ..header }, Verdict::from_findings(&findings));
     View { header, verdict, findings, rows, not_assessed }
@@ -322,7 +324,8 @@ fn incomplete_capture_finding(
         }
         None => capture.to_owned(),
     };
-    finding.remedy.command = Some(kubectl.script(PlanAction::Shell(kubectl.repeat_on_snapshot())));
+    finding.remedy.command =
+        Some(kubectl.script(PlanAction::Shell(kubectl.command_to_rerun_on_snapshot())));
     finding
 }
 
@@ -374,8 +377,9 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
         None => format!("check by hand {}", gap.what),
     };
     if gap.resolved_by_dry_run {
-        finding.remedy.command =
-            Some(kubectl.script(PlanAction::Shell(kubectl.repeat_with_dry_run(&about.name))));
+        finding.remedy.command = Some(
+            kubectl.script(PlanAction::Shell(kubectl.command_to_rerun_with_dry_run(&about.name))),
+        );
         return finding;
     }
     finding.remedy.command = entry.missing_right.as_ref().map(|right| {
@@ -389,12 +393,12 @@ fn gap_finding(group: &GapGroup, about: &ObjectRef, kubectl: &CommandBuilder) ->
             Some(namespace) => words.extend(["-n".to_owned(), namespace.clone()]),
             None => words.push("-A".to_owned()),
         }
-        kubectl.inspect(words)
+        kubectl.read_only_script(words)
     });
     if let Some((namespace, name)) = &gap.pod {
         finding.remedy.text = format!("check again when pod {name} is scheduled or deleted");
         finding.remedy.command =
-            Some(kubectl.inspect(["get", "pod", name, "-n", namespace, "-o", "wide"]));
+            Some(kubectl.read_only_script(["get", "pod", name, "-n", namespace, "-o", "wide"]));
     }
     finding
 }

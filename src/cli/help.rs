@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn help_starts_with_examples() {
+    fn top_level_help_starts_with_examples() {
         let text = build_command().render_help().to_string();
         let first: Vec<&str> = text.lines().skip(4).take(4).collect();
         assert!(

@@ -32,7 +32,7 @@ pub(crate) fn parse_command_line() -> Cli {
         })
         .and_then(|matches| Cli::from_arg_matches(&matches))
         .unwrap_or_else(|mut error| {
-            usage_errors::correct(&mut error, &words);
+            usage_errors::improve_error_tips(&mut error, &words);
             error.exit()
         })
 }

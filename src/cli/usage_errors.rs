@@ -10,7 +10,7 @@ use crate::text::escape;
 const FILE_FLAGS: [&str; 4] = ["-f", "--filename", "--complete", "--with"];
 
 /// Corrects the tips of a parse error. `words` is the whole command line.
-pub(super) fn correct(error: &mut Error, words: &[OsString]) {
+pub(super) fn improve_error_tips(error: &mut Error, words: &[OsString]) {
     let tip = match error.kind() {
         ErrorKind::UnknownArgument => {
             // clap builds the usage line from the given arguments, which yields an invalid

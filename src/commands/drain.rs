@@ -278,7 +278,7 @@ impl CurrentPreflight {
             one_by_one: false,
             later_nodes: Vec::new(),
             drained_by: DrainedBy::KUBECTL,
-            accept: acceptance::with_annotations(&args.accept, &snapshot),
+            accept: acceptance::rules_from_flags_and_annotations(&args.accept, &snapshot),
             max_downtime: args.downtime.max_downtime,
             kubectl: kubectl::CommandBuilder::new(connection.to_shell_args()),
             release: None,

@@ -120,7 +120,7 @@ pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Resul
         one_by_one: false,
         later_nodes: Vec::new(),
         drained_by: DrainedBy::KUBECTL,
-        accept: acceptance::with_annotations(&[], &snapshot),
+        accept: acceptance::rules_from_flags_and_annotations(&[], &snapshot),
         max_downtime: None,
         kubectl: kubectl::CommandBuilder::new(connection.to_shell_args()),
         release: None,

@@ -229,8 +229,8 @@ impl ReadOnlyCommand for NodeFailureArgs {
             return Ok((FailureOutput::One(Box::new(document)), verdict));
         }
         let domains = match self.each_zone {
-            true => each_failure::by_zone(snapshot, &nodes),
-            false => each_failure::by_node(nodes.clone()),
+            true => each_failure::failure_domain_per_zone(snapshot, &nodes),
+            false => each_failure::failure_domain_per_node(nodes.clone()),
         };
         if domains.is_empty() {
             let message = format!("no zone label on {}", join_names(&nodes));

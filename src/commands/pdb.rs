@@ -102,7 +102,7 @@ impl ReadOnlyCommand for PdbArgs {
         );
         if let Some(name) = &self.name {
             let others = Vec::from_iter(document.budgets.iter().map(|it| it.name.clone()));
-            pdb::keep_named(&mut document, name);
+            pdb::retain_budgets_named(&mut document, name);
             if document.budgets.is_empty() && document.verdict != Verdict::Unknown {
                 return Err(not_found(name, request.only.as_deref(), &others));
             }

@@ -82,8 +82,9 @@ impl RolloutPreflightArgs {
         if self.workloads.is_empty() {
             return Ok(Vec::new());
         }
-        let resolve =
-            |namespace: &str, words: &[String]| Invocation::workloads(snapshot, namespace, words);
+        let resolve = |namespace: &str, words: &[String]| {
+            Invocation::resolve_workloads(snapshot, namespace, words)
+        };
         let resolved = match self.all {
             false => resolve(namespace, &self.workloads),
             true => self.workloads.chunks(1).try_fold(Vec::new(), |mut resolved, word| {
@@ -172,7 +173,7 @@ impl ReadOnlyCommand for RolloutPreflightArgs {
         request: &ViewOptions,
         connection: &ConnectionFlags,
     ) -> Result<(RolloutPreflight, Verdict), Failure> {
-        let invocation = with::invocation(snapshot, connection).for_workloads();
+        let invocation = with::invocation(snapshot, connection).with_default_command_namespace();
         let namespace = invocation.namespace();
         let mut change = match self.with.with.as_slice() {
             [] => Change::none(snapshot),

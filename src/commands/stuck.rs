@@ -82,5 +82,5 @@ impl ReadOnlyCommand for StuckArgs {
 /// Returns the nodes that are out of service. Fails if the nodes were not read.
 fn select_held_nodes(snapshot: &Snapshot) -> Result<Vec<String>, Failure> {
     snapshot.nodes.all().map_err(|missing| Failure::unreadable(missing.to_string(), None))?;
-    Ok(stuck::held_nodes(snapshot))
+    Ok(stuck::closed_or_unreachable_nodes(snapshot))
 }

@@ -97,7 +97,7 @@ pub async fn run(args: &VersionArgs, connection: &ConnectionFlags) -> Result<u8,
     };
     let mut out = io::stdout().lock();
     let written = match args.output {
-        Some(VersionFormat::Json) => json::write(&version, &mut out),
+        Some(VersionFormat::Json) => json::write_pretty_document(&version, &mut out),
         Some(VersionFormat::Yaml) => yaml::write(&version, &mut out),
         None => out.write_all(version.to_text().as_bytes()),
     };

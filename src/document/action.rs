@@ -119,14 +119,14 @@ impl WorkloadTargets {
 }
 
 impl ActionObject {
-    fn argv(&self, verb: &str, rest: &[&str]) -> Vec<String> {
+    fn argv_for_verb(&self, verb: &str, rest: &[&str]) -> Vec<String> {
         let words = [verb, self.resource, &self.name, "-n", &self.namespace];
         words.iter().chain(rest).map(|word| (*word).to_owned()).collect()
     }
 }
 
 /// Returns the arguments of a command on cluster-scoped objects.
-fn named_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
+fn cluster_scoped_argv(verb: [&str; 2], names: &[String], rest: &[&str]) -> Vec<String> {
     let names = names.iter().map(String::as_str);
     verb.into_iter().chain(names).chain(rest.iter().copied()).map(str::to_owned).collect()
 }
@@ -147,7 +147,7 @@ impl PlanAction {
     }
 
     /// Adds the objects of `other` if it is the same command otherwise. Returns whether it was.
-    pub(crate) fn absorb(&mut self, other: &Self) -> bool {
+    pub(crate) fn try_merge_objects(&mut self, other: &Self) -> bool {
         match (self, other) {
             (Self::Uncordon(nodes), Self::Uncordon(more)) => nodes.extend_from_slice(more),
             (Self::Scale { targets, replicas }, Self::Scale { targets: more, replicas: count })
@@ -176,32 +176,37 @@ impl PlanAction {
                 targets.argv(&["scale"], &[&format!("--replicas={replicas}")])
             }
             Self::Patch { object, patch } => {
-                object.argv("patch", &["--type=merge", "-p", &patch.to_string()])
+                object.argv_for_verb("patch", &["--type=merge", "-p", &patch.to_string()])
             }
             Self::MarkOutOfService(nodes) => {
                 let taint = DisplayTaint(&OUT_OF_SERVICE).to_string();
-                named_argv(["taint", "node"], nodes, &[&taint, "--overwrite"])
+                cluster_scoped_argv(["taint", "node"], nodes, &[&taint, "--overwrite"])
             }
-            Self::ReturnToService(nodes) => {
-                named_argv(["taint", "node"], nodes, &[&format!("{}-", OUT_OF_SERVICE.key)])
-            }
+            Self::ReturnToService(nodes) => cluster_scoped_argv(
+                ["taint", "node"],
+                nodes,
+                &[&format!("{}-", OUT_OF_SERVICE.key)],
+            ),
             Self::StartDeletion(object) => {
-                object.argv("delete", &["--wait=false", "--ignore-not-found"])
+                object.argv_for_verb("delete", &["--wait=false", "--ignore-not-found"])
             }
-            Self::WaitDetached(names) => {
-                named_argv(["wait", "volumeattachment"], names, &["--for=delete", WAIT_TIMEOUT])
-            }
-            Self::DeleteNodes(nodes) => named_argv(["delete", "node"], nodes, &[]),
+            Self::WaitDetached(names) => cluster_scoped_argv(
+                ["wait", "volumeattachment"],
+                names,
+                &["--for=delete", WAIT_TIMEOUT],
+            ),
+            Self::DeleteNodes(nodes) => cluster_scoped_argv(["delete", "node"], nodes, &[]),
             Self::Annotate { object, key, value: Some(value) } => {
-                object.argv("annotate", &[&format!("{key}={value}")])
+                object.argv_for_verb("annotate", &[&format!("{key}={value}")])
             }
             Self::Annotate { object, key, value: None } => {
-                object.argv("annotate", &[&format!("{key}-")])
+                object.argv_for_verb("annotate", &[&format!("{key}-")])
             }
-            Self::CreateBudget { object, selector } => {
-                object.argv("create", &[&format!("--selector={selector}"), "--max-unavailable=1"])
-            }
-            Self::Delete(object) => object.argv("delete", &["--ignore-not-found"]),
+            Self::CreateBudget { object, selector } => object.argv_for_verb(
+                "create",
+                &[&format!("--selector={selector}"), "--max-unavailable=1"],
+            ),
+            Self::Delete(object) => object.argv_for_verb("delete", &["--ignore-not-found"]),
             Self::Wait { targets, condition: WaitCondition::ReadyReplicas(replicas) } => {
                 let until = format!("--for=jsonpath={{.status.readyReplicas}}={replicas}");
                 targets.argv(&["wait"], &[&until, WAIT_TIMEOUT])
@@ -223,7 +228,7 @@ impl PlanAction {
     ///
     /// A rollout is undone only here, and not with the rest of a plan: before the rollout has
     /// started, `kubectl rollout undo` would go back to the application's previous release.
-    pub(crate) fn on_failure(&self) -> Option<Self> {
+    pub(crate) fn cleanup_after_failure(&self) -> Option<Self> {
         match self {
             Self::Wait { targets, condition: WaitCondition::RolledOut } => {
                 Some(Self::UndoRollout(targets.clone()))
@@ -257,9 +262,9 @@ impl PlanCommand {
         matches!(self.action, PlanAction::Manual(_))
     }
 
-    /// See [`PlanAction::on_failure`].
-    pub(crate) fn on_failure(&self) -> Option<Self> {
-        self.action.on_failure().map(|action| Self::new(&self.kubectl, action))
+    /// See [`PlanAction::cleanup_after_failure`].
+    pub(crate) fn cleanup_after_failure(&self) -> Option<Self> {
+        self.action.cleanup_after_failure().map(|action| Self::new(&self.kubectl, action))
     }
 }
 
@@ -267,7 +272,9 @@ impl fmt::Display for PlanCommand {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let line = match &self.action {
             PlanAction::Drain(line) | PlanAction::Shell(line) => line.clone(),
-            PlanAction::Run(words) => self.kubectl.program_line(words).unwrap_or_default(),
+            PlanAction::Run(words) => {
+                self.kubectl.command_line_for_program(words).unwrap_or_default()
+            }
             // A name from a file may contain a line break, which would end the comment.
             PlanAction::Manual(text) => format!("# {}", escape(text, false)),
             action => self.kubectl.command_line(action.argv().unwrap_or_default()),

@@ -89,10 +89,10 @@ impl ResultDiff {
             !finding.accepted && finding.severity != Severity::Unknown
         };
         let appeared = now
-            .counted_findings()
+            .findings_above_info()
             .filter(is_actionable)
-            .filter(|finding| !before.has_at_least(finding));
-        let resolved = before.counted_findings().filter(|finding| {
+            .filter(|finding| !before.has_finding_as_severe(finding));
+        let resolved = before.findings_above_info().filter(|finding| {
             finding.severity != Severity::Unknown
                 && !now.has_same_cause(finding)
                 && now.proves_resolved(finding)
@@ -110,26 +110,26 @@ impl ResultDiff {
 }
 
 impl ComparableResult {
-    fn counted_findings(&self) -> impl Iterator<Item = &ComparableFinding> {
+    fn findings_above_info(&self) -> impl Iterator<Item = &ComparableFinding> {
         self.findings.iter().filter(|finding| finding.severity > Severity::Info)
     }
 
     /// Returns whether any finding has the severity `unknown`.
     pub(crate) fn has_unknowns(&self) -> bool {
-        self.counted_findings().any(|finding| finding.severity == Severity::Unknown)
+        self.findings_above_info().any(|finding| finding.severity == Severity::Unknown)
     }
 
     fn has_same_cause(&self, other: &ComparableFinding) -> bool {
-        self.counted_findings().any(|finding| finding.cause_key() == other.cause_key())
+        self.findings_above_info().any(|finding| finding.cause_key() == other.cause_key())
     }
 
     /// Returns whether this result has a finding with the same cause and at least the same
     /// severity.
-    fn has_at_least(&self, other: &ComparableFinding) -> bool {
+    fn has_finding_as_severe(&self, other: &ComparableFinding) -> bool {
         let as_bad = |finding: &ComparableFinding| {
             finding.severity >= other.severity && finding.severity != Severity::Unknown
         };
-        self.counted_findings()
+        self.findings_above_info()
             .any(|finding| finding.cause_key() == other.cause_key() && as_bad(finding))
     }
 
@@ -141,21 +141,21 @@ impl ComparableResult {
             _ => true,
         };
         let mut unknowns =
-            self.counted_findings().filter(|finding| finding.severity == Severity::Unknown);
+            self.findings_above_info().filter(|finding| finding.severity == Severity::Unknown);
         was_checked
             && !unknowns.any(|finding| finding.node.is_none() || finding.node == earlier.node)
     }
 
-    fn certain_row(&self, node: &str) -> Option<&ComparableNode> {
+    fn row_with_certain_outcome(&self, node: &str) -> Option<&ComparableNode> {
         self.nodes.iter().find(|row| row.node == node && row.certainty == "certain")
     }
 
     fn drain_finishes(&self, node: &str) -> bool {
-        self.certain_row(node).is_some_and(|row| row.outcome == "finishes")
+        self.row_with_certain_outcome(node).is_some_and(|row| row.outcome == "finishes")
     }
 
     fn drain_is_blocked(&self, node: &str) -> bool {
-        self.certain_row(node)
+        self.row_with_certain_outcome(node)
             .is_some_and(|row| ["hangs", "fails", "refused"].contains(&&*row.outcome))
     }
 }

@@ -26,7 +26,7 @@ macro_rules! codes {
 
             /// Returns the code's page: a line of severities, then Markdown. A code without a page
             /// does not compile.
-            const fn file(self) -> &'static str {
+            const fn page_source(self) -> &'static str {
                 match self { $(Self::$variant => include_str!(concat!("explain/", $name, ".md")),)* }
             }
         }
@@ -208,18 +208,18 @@ const SEVERITIES_PREFIX: &str = "Severity: ";
 impl Code {
     /// Returns the severities that findings with this code can have, the usual one first.
     pub fn severities(self) -> impl Iterator<Item = &'static str> {
-        let line = self.file().lines().next().unwrap_or_default();
+        let line = self.page_source().lines().next().unwrap_or_default();
         line.strip_prefix(SEVERITIES_PREFIX).unwrap_or_default().split(", ")
     }
 
     /// Returns the explanation as Markdown: when the code is reported and when not, an example, the
     /// fix, and the underlying rule.
     pub fn explanation(self) -> &'static str {
-        self.file().split_once('\n').map_or("", |(_, page)| page.trim())
+        self.page_source().split_once('\n').map_or("", |(_, page)| page.trim())
     }
 
     /// Returns the codes that contain `text`, or else the one with the closest name.
-    pub(crate) fn suggestions(text: &str) -> Vec<Self> {
+    pub(crate) fn similar_codes(text: &str) -> Vec<Self> {
         let text = text.trim().to_ascii_lowercase();
         let within = |code: &&Self| text.len() > 2 && code.as_str().contains(&text);
         let found: Vec<Self> = Self::ALL.iter().filter(within).copied().collect();
@@ -310,8 +310,9 @@ mod tests {
 
     #[test]
     fn typos_get_suggestions() {
-        let like =
-            |text: &str| Code::suggestions(text).into_iter().map(Code::as_str).collect::<Vec<_>>();
+        let like = |text: &str| {
+            Code::similar_codes(text).into_iter().map(Code::as_str).collect::<Vec<_>>()
+        };
         assert_eq!(like("pdb-block-drain"), ["pdb-blocks-drain"]);
         assert_eq!(like("Overlap"), ["pdb-overlap"]);
         assert!(like("pdb").len() > 3);

@@ -116,7 +116,7 @@ impl Downtime {
     }
 
     /// Returns whether it is the outage of this workload.
-    pub(crate) fn is_of(&self, workload: &ObjectRef) -> bool {
+    pub(crate) fn is_of_workload(&self, workload: &ObjectRef) -> bool {
         let ObjectRef { kind, namespace, name } = workload;
         let namespace = namespace.as_deref().unwrap_or_default();
         self.subject.ends_with(&format!("{} {name} ({namespace})", kind.to_lowercase()))
@@ -130,7 +130,7 @@ impl Downtime {
         (
             class,
             self.kind == OutageKind::RequestsFail,
-            !self.is_secondary(),
+            !self.follows_from_workload_outage(),
             is_certain,
             self.length,
             harm,
@@ -138,7 +138,7 @@ impl Downtime {
     }
 
     /// Returns its length for a table cell, such as `~2m`, or `None` if that is unknown.
-    pub(crate) fn short_length(&self) -> Option<String> {
+    pub(crate) fn format_short_duration(&self) -> Option<String> {
         let has_an_end = self.length > OutageLength::UntilReplaced || self.until != UNTIL_REPLACED;
         let end = has_an_end.then(|| self.until.clone()).filter(|until| !until.is_empty());
         self.harm.downtime.map(DurationRange::format_short).or(end)
@@ -154,7 +154,7 @@ impl Downtime {
         let until_back = by.describe_wait_for_nodes(NODE_PLACEHOLDER);
         let (length, until) = match loss.after {
             CountRange { most: 0, .. } if loss.after_uncordon.most == 0 => {
-                (OutageLength::Permanent, by.describe_lasting_wait(NODE_PLACEHOLDER))
+                (OutageLength::Permanent, by.describe_wait_without_return(NODE_PLACEHOLDER))
             }
             CountRange { least: 0, .. } if loss.gated => {
                 (OutageLength::UntilUncordoned, "until Kueue admits a replacement".to_owned())
@@ -212,7 +212,7 @@ impl Downtime {
     }
 
     /// Returns whether this outage is a consequence of a workload's outage.
-    pub(crate) fn is_secondary(&self) -> bool {
+    pub(crate) fn follows_from_workload_outage(&self) -> bool {
         self.kind == OutageKind::NoEndpoint
     }
 
@@ -269,7 +269,9 @@ pub(crate) fn sorted_by_harm<'a>(all: impl IntoIterator<Item = &'a Downtime>) ->
 }
 
 /// Describes the outages, worst first, with one clause for all of the same kind and length.
-pub(crate) fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -> Vec<String> {
+pub(crate) fn describe_grouped_outages<'a>(
+    all: impl IntoIterator<Item = &'a Downtime>,
+) -> Vec<String> {
     let mut groups: Vec<Vec<&Downtime>> = Vec::new();
     for down in sorted_by_harm(all) {
         match groups
@@ -285,7 +287,7 @@ pub(crate) fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -
     let mut clauses = Vec::new();
     for group in shown {
         let Downtime { kind, until, length, .. } = group[0];
-        let duration = common_duration(group);
+        let duration = describe_common_duration(group);
         let names = unique_names(group, duration.is_none());
         let subjects = match kind {
             OutageKind::NoEndpoint if names.len() > 1 => {
@@ -314,7 +316,7 @@ pub(crate) fn describe_groups<'a>(all: impl IntoIterator<Item = &'a Downtime>) -
 }
 
 /// Returns the duration in words, if it is known and about the same for the whole group.
-fn common_duration(group: &[&Downtime]) -> Option<String> {
+fn describe_common_duration(group: &[&Downtime]) -> Option<String> {
     let all: Vec<DurationRange> =
         group.iter().map(|down| down.harm.downtime).collect::<Option<_>>()?;
     let (shortest, longest) = (all.iter().min()?, all.iter().max()?);
@@ -355,7 +357,7 @@ pub(crate) fn describe_worst<'a>(all: impl IntoIterator<Item = &'a Downtime>) ->
         false => "may go",
     };
     let more = format!("{} {go} down", pluralize(distinct.len(), "more workload"));
-    let mut clauses = describe_groups([*worst]);
+    let mut clauses = describe_grouped_outages([*worst]);
     if worst.harm.class == HarmClass::DataLoss {
         clauses.iter_mut().for_each(|clause| clause.push_str(", and loses data"));
     }
@@ -387,9 +389,12 @@ mod tests {
         let [web, api, chat] = [("web", 10), ("api", 11), ("chat", 660)]
             .map(|(name, seconds)| outage_lasting(name, Some(seconds)));
         let unknown = outage_lasting("db", None);
-        assert_eq!(describe_groups([&web, &api]), ["api and web have no Ready pod for about 10 s"]);
         assert_eq!(
-            describe_groups([&web, &unknown, &chat]),
+            describe_grouped_outages([&web, &api]),
+            ["api and web have no Ready pod for about 10 s"]
+        );
+        assert_eq!(
+            describe_grouped_outages([&web, &unknown, &chat]),
             ["chat (~11m), db and web (~10s) have no Ready pod until a replacement is Ready"]
         );
         assert_eq!(
@@ -448,7 +453,7 @@ mod tests {
                     web has no Ready pod until then|-o wide shows 1 more",
             ),
         ] {
-            assert_eq!(describe_groups(all).join("|"), expected);
+            assert_eq!(describe_grouped_outages(all).join("|"), expected);
         }
     }
 }

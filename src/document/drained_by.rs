@@ -53,7 +53,7 @@ impl DrainedBy {
     }
 
     /// Describes how long a pod waits if it cannot return to these nodes.
-    pub(crate) fn describe_lasting_wait(self, nodes: &[&str]) -> String {
+    pub(crate) fn describe_wait_without_return(self, nodes: &[&str]) -> String {
         let (nodes, are) = subject_and_verb(nodes);
         match self.node_fate {
             NodeFate::Uncordoned => format!("even after you uncordon {nodes}"),

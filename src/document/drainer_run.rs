@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use crate::document::codes::Code;
-use crate::document::downtime::{Downtime, describe_groups};
+use crate::document::downtime::{Downtime, describe_grouped_outages};
 use crate::document::finding::{Certainty, Finding, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::no_fix_reason::NoFixReason;
@@ -279,7 +279,7 @@ impl DrainerRun {
             }
             _ if self.verdict == Verdict::Safe => {
                 // An outage that is accepted, or short and only possible, leaves the verdict safe.
-                if let Some(down) = describe_groups(&self.downtime()).first() {
+                if let Some(down) = describe_grouped_outages(&self.downtime()).first() {
                     return format!("{subject} {finishes}, but {down}");
                 }
                 let kept = "no workload loses its last Ready pod";

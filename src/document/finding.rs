@@ -188,14 +188,14 @@ impl Remedy {
     }
 
     /// Returns the command, unless it only shows objects.
-    pub(crate) fn fix_command(&self) -> Option<&Script> {
+    pub(crate) fn mutating_command(&self) -> Option<&Script> {
         self.command.as_ref().filter(|command| !command.is_read_only())
     }
 
     /// Returns the remedy as a sentence to print above its command.
-    pub(crate) fn instruction(&self) -> String {
-        let below = if self.fix_command().is_some() { " (command below)" } else { "" };
-        format!("{}{below}.", self.standalone_text())
+    pub(crate) fn sentence_above_command(&self) -> String {
+        let below = if self.mutating_command().is_some() { " (command below)" } else { "" };
+        format!("{}{below}.", self.text_without_final_punctuation())
     }
 
     /// Creates a remedy for a problem that has no fix.
@@ -209,7 +209,7 @@ impl Remedy {
     }
 
     /// Returns the text without its final colon or period.
-    pub(crate) fn standalone_text(&self) -> &str {
+    pub(crate) fn text_without_final_punctuation(&self) -> &str {
         self.text.trim_end_matches([':', '.'])
     }
 }
@@ -307,7 +307,7 @@ impl Finding {
     }
 
     /// Returns the code and object of each finding that counts against the verdict.
-    pub(crate) fn verdict_keys(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
+    pub(crate) fn codes_and_objects_affecting_verdict(findings: &[Self]) -> Vec<(Code, ObjectRef)> {
         let counting = findings.iter().filter(|finding| finding.affects_verdict());
         counting.map(|finding| (finding.code, finding.object.clone())).collect()
     }

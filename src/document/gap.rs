@@ -72,7 +72,7 @@ impl Gap {
 
     /// Returns the condition under which the gap is harmless, as a clause that follows "provided
     /// that". `evicted` names the affected workloads.
-    pub(crate) fn harmless_condition(&self, evicted: &str) -> String {
+    pub(crate) fn describe_when_harmless(&self, evicted: &str) -> String {
         let Some(missing) = &self.missing else {
             return match self.class {
                 Some(GapClass::Budgets) => format!("the PDBs allow the eviction of {evicted}"),

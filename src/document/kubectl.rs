@@ -24,7 +24,7 @@ impl CommandBuilder {
     ///
     /// Unlike `kubectl get`, `snapshot` records what it could not read, so a `Forbidden` error
     /// cannot turn into `safe`. The pipe overwrites no file.
-    pub(crate) fn repeat_on_snapshot(&self) -> String {
+    pub(crate) fn command_to_rerun_on_snapshot(&self) -> String {
         let arguments =
             Vec::from_iter(self.invocation.iter().map(|word| shell_quote(word))).join(" ");
         format!("{} | kubectl gpustack-ha {arguments} -f -", self.snapshot())
@@ -38,7 +38,7 @@ impl CommandBuilder {
 
     /// Returns a command line that repeats the current preflight with `--dry-run=server`. If the
     /// current command is not a preflight, the line runs one for `node`.
-    pub(crate) fn repeat_with_dry_run(&self, node: &str) -> String {
+    pub(crate) fn command_to_rerun_with_dry_run(&self, node: &str) -> String {
         const FLAG: &str = "--dry-run=server";
         let mut words = vec!["kubectl", "gpustack-ha", "drain-preflight"];
         match self.invocation.split_first() {
@@ -67,7 +67,7 @@ impl CommandBuilder {
 
     /// Returns a command line for the program in `words[0]`, or `None` if `words` is empty. A
     /// program other than kubectl gets the connection flags after its arguments.
-    pub(crate) fn program_line(&self, words: &[String]) -> Option<String> {
+    pub(crate) fn command_line_for_program(&self, words: &[String]) -> Option<String> {
         let (program, arguments) = words.split_first()?;
         if program == "kubectl" {
             return Some(self.command_line(arguments));

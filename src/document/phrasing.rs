@@ -94,7 +94,7 @@ pub(crate) fn format_object(object: &ObjectRef) -> String {
 }
 
 /// Formats a finding's object or location, and its certainty.
-pub(crate) fn finding_subject(finding: &Finding) -> String {
+pub(crate) fn format_finding_subject(finding: &Finding) -> String {
     let mut text = match (&finding.location, &finding.values_key) {
         (Some(place), Some(key)) => {
             format!("{}:{}:{}: {key}", place.file, place.line, place.column)
@@ -114,7 +114,7 @@ pub(crate) fn finding_subject(finding: &Finding) -> String {
 }
 
 /// Capitalizes a clause that starts a sentence. A leading name keeps its case.
-pub(crate) fn sentence_start(clause: &str) -> String {
+pub(crate) fn capitalize_clause(clause: &str) -> String {
     const COMMON_WORDS: &str = "a all an aggregated each every it its lease model models no \
         nothing one only pod pods replacements the there up webhook webhooks what where \
         whether which without your";
@@ -130,7 +130,7 @@ pub(crate) fn sentence_start(clause: &str) -> String {
 pub(crate) fn join_sentences(clauses: &[String]) -> String {
     let Some((first, rest)) = clauses.split_first() else { return String::new() };
     rest.iter().fold(with_period(first), |text, next| {
-        format!("{text} {}", with_period(&sentence_start(next)))
+        format!("{text} {}", with_period(&capitalize_clause(next)))
     })
 }
 

@@ -67,7 +67,7 @@ pub struct ComponentPlacement {
 
 impl ComponentPlacement {
     /// Returns the loss of the node that runs all Ready replicas, if there is such a node.
-    pub(crate) fn fatal_loss(&self) -> Option<&LossOfNode> {
+    pub(crate) fn node_loss_causing_outage(&self) -> Option<&LossOfNode> {
         self.loss_of_node.iter().find(|loss| self.ready > 0 && loss.left == 0)
     }
 }
@@ -206,7 +206,7 @@ pub struct OutageOutlook {
 
 impl OutageOutlook {
     /// Returns whether the workload may stay down.
-    pub(crate) fn lasts(&self) -> bool {
+    pub(crate) fn may_stay_down(&self) -> bool {
         self.ends != Recovery::Automatic
     }
 

@@ -17,7 +17,7 @@ pub(crate) const MAX_LISTED_COMMANDS: usize = 8;
 
 /// Describes what a drain costs apart from downtime: lost work and data, and pods that need manual
 /// action.
-pub(crate) fn side_effects(doc: &DrainPreflight) -> Vec<String> {
+pub(crate) fn describe_non_outage_costs(doc: &DrainPreflight) -> Vec<String> {
     let starts_over = |finding: &&Finding| {
         finding.code == Code::JobInterrupted && finding.severity == Severity::Info
     };
@@ -36,14 +36,14 @@ pub(crate) fn side_effects(doc: &DrainPreflight) -> Vec<String> {
     let others = doc
         .findings
         .iter()
-        .filter(|finding| is_side_effect(doc, finding))
+        .filter(|finding| is_non_outage_cost(doc, finding))
         .map(|finding| finding.message.clone());
     let stops = doc.losses.iter().filter(|loss| loss.lowest == 0).find_map(|loss| loss.stops);
     stops.map(str::to_owned).into_iter().chain(others.take(2)).chain(jobs).collect()
 }
 
 /// Returns whether the finding is a cost that counts against the verdict and is not an outage.
-fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
+fn is_non_outage_cost(doc: &DrainPreflight, finding: &Finding) -> bool {
     match (finding.code, finding.object.kind.as_str()) {
         (Code::ReplicaNeverReady, "Pod") => {
             finding.affects_verdict() && !is_reported_as_outage(doc, finding)
@@ -55,7 +55,7 @@ fn is_side_effect(doc: &DrainPreflight, finding: &Finding) -> bool {
 
 /// Describes what the plan's commands do.
 pub(crate) fn describe_steps(plan: &Plan) -> String {
-    let commands = match plan.command_count() {
+    let commands = match plan.command_count_through_drain() {
         1 => "command below".to_owned(),
         count if count > MAX_LISTED_COMMANDS => format!("{count} commands"),
         count => format!("{count} commands below"),
@@ -104,7 +104,7 @@ impl Serialize for FewerReplicas {
 
 impl Plan {
     /// Returns the number of commands up to and including the drain.
-    pub(crate) fn command_count(&self) -> usize {
+    pub(crate) fn command_count_through_drain(&self) -> usize {
         self.before.iter().filter(|command| !command.is_manual()).count() + 1
     }
 

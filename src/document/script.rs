@@ -48,7 +48,7 @@ impl Script {
         for script in scripts {
             let mut known = merged.iter_mut();
             let is_absorbed = known.any(|known| match (known.as_mut_slice(), script.commands()) {
-                ([known], [new]) => known.action.absorb(&new.action),
+                ([known], [new]) => known.action.try_merge_objects(&new.action),
                 _ => false,
             });
             if !is_absorbed {
@@ -66,21 +66,24 @@ impl CommandBuilder {
     }
 
     /// Returns a call of kubectl that only shows objects.
-    pub(crate) fn inspect(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
-        self.script(PlanAction::Inspect(owned(args)))
+    pub(crate) fn read_only_script(
+        &self,
+        args: impl IntoIterator<Item = impl AsRef<str>>,
+    ) -> Script {
+        self.script(PlanAction::Inspect(to_owned_strings(args)))
     }
 
     /// Returns a call of kubectl that has no [`PlanAction`] of its own.
-    pub fn call(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
-        self.script(PlanAction::Kubectl(owned(args)))
+    pub fn kubectl_script(&self, args: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
+        self.script(PlanAction::Kubectl(to_owned_strings(args)))
     }
 
     pub fn uncordon(&self, nodes: impl IntoIterator<Item = impl AsRef<str>>) -> Script {
-        self.script(PlanAction::Uncordon(owned(nodes)))
+        self.script(PlanAction::Uncordon(to_owned_strings(nodes)))
     }
 }
 
-fn owned(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
+fn to_owned_strings(words: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
     words.into_iter().map(|word| word.as_ref().to_owned()).collect()
 }
 
@@ -138,7 +141,7 @@ mod tests {
     #[test]
     fn an_object_named_like_a_verb_does_not_make_a_command_read_only() {
         let kubectl = CommandBuilder::default();
-        assert!(!kubectl.call(["delete", "pod", "web", "-n", "logs"]).is_read_only());
-        assert!(kubectl.inspect(["get", "pods"]).is_read_only());
+        assert!(!kubectl.kubectl_script(["delete", "pod", "web", "-n", "logs"]).is_read_only());
+        assert!(kubectl.read_only_script(["get", "pods"]).is_read_only());
     }
 }

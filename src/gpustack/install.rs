@@ -432,7 +432,7 @@ mod tests {
         )
     }
 
-    fn kueue(namespace: &str, release: &str) -> String {
+    fn kueue_deployment_yaml(namespace: &str, release: &str) -> String {
         let labels = format!(
             "{{app.kubernetes.io/name: kueue, app.kubernetes.io/instance: {release}, \
                 control-plane: controller-manager}}"
@@ -484,7 +484,7 @@ mod tests {
     fn finds_the_operator_chart() {
         let cluster = snapshot(
             &(worker("ai", "my-rel", "operator")
-                + &kueue("ai", "my-rel")
+                + &kueue_deployment_yaml("ai", "my-rel")
                 + &csi("ai", "csi-s3-controller", "my-rel")
                 + &csi("kube-system", "csi-nfs-controller", "nfs")),
         );
@@ -550,11 +550,15 @@ mod tests {
     #[test]
     fn standalone_kueue_is_not_an_install() {
         assert_eq!(
-            describe_installs(&snapshot(&kueue("kueue-system", "kueue")), None, None),
+            describe_installs(
+                &snapshot(&kueue_deployment_yaml("kueue-system", "kueue")),
+                None,
+                None
+            ),
             ["none"]
         );
         let with_worker = snapshot(
-            &(kueue("kueue-system", "kueue")
+            &(kueue_deployment_yaml("kueue-system", "kueue")
                 + &worker("gpustack-system", "gpustack-operator", "operator")),
         );
         assert_eq!(
@@ -565,7 +569,8 @@ mod tests {
 
     #[test]
     fn namespace_override_moves_only_the_worker() {
-        let cluster = snapshot(&(worker("other", "r", "operator") + &kueue("ai", "r")));
+        let cluster =
+            snapshot(&(worker("other", "r", "operator") + &kueue_deployment_yaml("ai", "r")));
         assert_eq!(
             describe_installs(&cluster, None, None),
             ["other/r Chart Worker@other Kueue@ai"]
@@ -580,9 +585,9 @@ mod tests {
     fn finds_several_installs() {
         let cluster = snapshot(
             &(worker("a", "r", "operator")
-                + &kueue("a", "r")
+                + &kueue_deployment_yaml("a", "r")
                 + &worker("b", "r", "operator")
-                + &kueue("b", "r")),
+                + &kueue_deployment_yaml("b", "r")),
         );
         assert_eq!(
             describe_installs(&cluster, None, None),
@@ -595,7 +600,7 @@ mod tests {
     fn finds_image_and_external_modes() {
         let image = snapshot(
             &(worker("gpustack-system", "x", "worker")
-                + &kueue("gpustack-system", WORKER_MANAGED_RELEASE)),
+                + &kueue_deployment_yaml("gpustack-system", WORKER_MANAGED_RELEASE)),
         );
         assert_eq!(
             describe_installs(&image, None, None),
@@ -606,7 +611,8 @@ mod tests {
 
         let fake = "{apiVersion: v1, kind: Service, metadata: {name: gpustack-operator-worker, \
             namespace: gpustack-system, labels: {gpustack.ai/fake-routing: 'true'}}}";
-        let outside = snapshot(&(kueue("gpustack-system", WORKER_MANAGED_RELEASE) + fake));
+        let outside =
+            snapshot(&(kueue_deployment_yaml("gpustack-system", WORKER_MANAGED_RELEASE) + fake));
         assert_eq!(
             describe_installs(&outside, None, None),
             [format!("gpustack-system/{WORKER_MANAGED_RELEASE} Outside Kueue@gpustack-system")]
@@ -623,8 +629,9 @@ mod tests {
 
     #[test]
     fn the_components_may_be_a_release_of_their_own() {
-        let cluster =
-            snapshot(&(worker("ai", "r", "operator") + &kueue("ai", WORKER_MANAGED_RELEASE)));
+        let cluster = snapshot(
+            &(worker("ai", "r", "operator") + &kueue_deployment_yaml("ai", WORKER_MANAGED_RELEASE)),
+        );
         assert_eq!(describe_installs(&cluster, None, None), ["ai/r Chart Worker@ai Kueue@ai"]);
     }
 
@@ -634,7 +641,7 @@ mod tests {
             labels: {app.kubernetes.io/part-of: gpustack-operator, app.kubernetes.io/component: \
             device-manager, app.kubernetes.io/instance: r}}}";
         assert_eq!(
-            describe_installs(&snapshot(&(kueue("ai", "r") + daemons)), None, None),
+            describe_installs(&snapshot(&(kueue_deployment_yaml("ai", "r") + daemons)), None, None),
             ["ai/r Chart Kueue@ai"]
         );
     }
@@ -646,7 +653,7 @@ mod tests {
         assert_eq!(describe_installs(&unread, None, Some("ai")), ["unknown deployments"]);
     }
 
-    fn kueue_service(name: &str) -> String {
+    fn kueue_service_yaml(name: &str) -> String {
         let selector = "{app.kubernetes.io/name: kueue, control-plane: controller-manager}";
         format!(
             "{{apiVersion: v1, kind: Service, metadata: {{name: {name}, namespace: ai}}, \
@@ -658,9 +665,9 @@ mod tests {
     fn services_of_kueue_and_the_worker() {
         let cluster = snapshot(
             &(worker("ai", "r", "operator")
-                + &kueue("ai", "r")
-                + &kueue_service("renamed")
-                + &kueue_service("kueue-visibility-server")),
+                + &kueue_deployment_yaml("ai", "r")
+                + &kueue_service_yaml("renamed")
+                + &kueue_service_yaml("kueue-visibility-server")),
         );
         let Installations::One(install) = find(&cluster, None, None) else { panic!() };
         let matches =

@@ -135,16 +135,16 @@ pub(crate) fn assess(
         flags: request.flag_args.clone(),
         kubectl: request.kubectl.prefix(),
         leader_moves: UpperBound {
-            at_most: leader_moves(&all_election_nodes(snapshot), &step_nodes),
+            at_most: max_leader_moves(&all_election_nodes(snapshot), &step_nodes),
         },
-        pod_moves: pod_moves(snapshot, request, &step_nodes),
-        baseline: node_baselines(snapshot, &request.nodes),
+        pod_moves: pod_move_bounds(snapshot, request, &step_nodes),
+        baseline: node_states_before_maintenance(snapshot, &request.nodes),
         never_together: planner.conflicts.into_iter().collect(),
         blocked: blocked
             .into_iter()
-            .map(|(node, document)| blocked_node(node, &document))
+            .map(|(node, document)| blocked_node_row(node, &document))
             .collect(),
-        estimate: window::total(steps.iter().map(|step| step.estimate)),
+        estimate: window::estimate_total_duration(steps.iter().map(|step| step.estimate)),
         steps,
         findings: collector.take_findings(),
         not_assessed: collector.not_assessed(),
@@ -238,7 +238,7 @@ impl Planner<'_> {
             verdict: document.verdict,
             accepted: accepted_findings(&document.findings).next().is_some(),
             may_block: document.drain.outcome.may_block(document.drain.certainty),
-            estimate: window::step(document, self.sequence.current_state()),
+            estimate: window::estimate_step_duration(document, self.sequence.current_state()),
             evictions: document.possibly_removed_pods().count(),
             moves: document.possibly_removed_pods().filter(|row| !is_finished(row)).count(),
             pending_pods: document.after.pending_pods,
@@ -257,7 +257,7 @@ impl Planner<'_> {
                 && nodes.iter().any(|node| self.is_control_plane(node)),
             commands: vec![document.drain_command.clone(), uncordon],
             expected_findings: plan.as_ref().map_or_else(
-                || Finding::verdict_keys(&document.findings),
+                || Finding::codes_and_objects_affecting_verdict(&document.findings),
                 |plan| plan.remaining_findings.clone(),
             ),
             plan,
@@ -295,7 +295,7 @@ impl Planner<'_> {
                 }
                 let combined = self.preflight(&pair);
                 if let Some(why) =
-                    combined_drain_problem(&combined, &[&singles[first], &singles[second]])
+                    describe_combined_drain_problem(&combined, &[&singles[first], &singles[second]])
                 {
                     self.conflicts.insert(NodeConflict { nodes: pair, why });
                 }
@@ -327,7 +327,7 @@ impl Planner<'_> {
             }
             let nodes = [step.as_slice(), std::slice::from_ref(&node)].concat();
             let (combined, next) = self.evaluate_with_successors(&nodes);
-            if let Some(why) = combined_drain_problem(&combined, &[&document, &single]) {
+            if let Some(why) = describe_combined_drain_problem(&combined, &[&document, &single]) {
                 self.conflicts.insert(NodeConflict { nodes, why });
                 continue;
             }
@@ -358,11 +358,13 @@ fn can_drain(document: &DrainPreflight) -> bool {
 }
 
 /// Describes a problem that the combined drain causes and none of the separate drains does.
-fn combined_drain_problem(
+fn describe_combined_drain_problem(
     combined: &DrainPreflight,
     separate: &[&DrainPreflight],
 ) -> Option<String> {
-    let known = |finding: &Finding| separate.iter().any(|document| has_finding(document, finding));
+    let known = |finding: &Finding| {
+        separate.iter().any(|document| has_finding_as_severe(document, finding))
+    };
     let mut findings = combined.findings.iter();
     if let Some(new_finding) =
         findings.find(|finding| finding.severity > Severity::Info && !known(finding))
@@ -378,7 +380,7 @@ fn combined_drain_problem(
 }
 
 /// Returns whether `document` has the same finding with at least the same severity.
-fn has_finding(document: &DrainPreflight, finding: &Finding) -> bool {
+fn has_finding_as_severe(document: &DrainPreflight, finding: &Finding) -> bool {
     document.findings.iter().any(|other| {
         (other.code, &other.object) == (finding.code, &finding.object)
             && other.severity >= finding.severity
@@ -403,7 +405,7 @@ fn planning_order(snapshot: &Snapshot, request: &DrainRequest) -> Vec<String> {
     nodes.sort_by_cached_key(|name| {
         let pods = count_removed_pods(snapshot, request, name);
         let leaders = leaders_per_node.get(name.as_str()).copied().unwrap_or(0);
-        (node_rank(snapshot, name), leaders, pods, name.clone())
+        (node_sort_key(snapshot, name), leaders, pods, name.clone())
     });
     match nodes.len() <= MAX_NODES_TO_OPTIMIZE {
         true => minimize_moves(snapshot, request, nodes),
@@ -424,8 +426,8 @@ fn minimize_moves(
         .map(|node| (node.clone(), count_removed_pods(snapshot, request, node)))
         .collect();
     let ranks: HashMap<String, (bool, bool)> =
-        order.iter().map(|node| (node.clone(), node_rank(snapshot, node))).collect();
-    let moves = |order: &[String]| move_bounds(order, &elections, &pods);
+        order.iter().map(|node| (node.clone(), node_sort_key(snapshot, node))).collect();
+    let moves = |order: &[String]| max_leader_and_pod_moves(order, &elections, &pods);
     let mut least = moves(&order);
     loop {
         let before = least;
@@ -448,18 +450,18 @@ fn minimize_moves(
 
 /// Returns upper bounds on leader moves and pod moves when nodes are drained one at a time in
 /// `order`.
-fn move_bounds(
+fn max_leader_and_pod_moves(
     order: &[String],
     elections: &[ElectionNodes],
     pods: &HashMap<String, usize>,
 ) -> (usize, usize) {
     let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
     let later = order.iter().rev().enumerate();
-    (leader_moves(elections, &steps), later.map(|(later, node)| pods[node] * (later + 1)).sum())
+    (max_leader_moves(elections, &steps), later.map(|(later, node)| pods[node] * (later + 1)).sum())
 }
 
 /// Returns the primary sort key: already cordoned nodes come first, then the control plane.
-fn node_rank(snapshot: &Snapshot, node: &str) -> (bool, bool) {
+fn node_sort_key(snapshot: &Snapshot, node: &str) -> (bool, bool) {
     let cordoned = snapshot.nodes.find("", node).is_some_and(|node| node.spec.unschedulable);
     (!cordoned, !control_plane::looks_like_control_plane(snapshot, node))
 }
@@ -516,14 +518,14 @@ fn election_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
 
 /// Returns an upper bound on leader moves. A leader moves when its node is drained, and again each
 /// time it lands on a node that is drained later.
-fn leader_moves(elections: &[ElectionNodes], steps: &[&[String]]) -> usize {
+fn max_leader_moves(elections: &[ElectionNodes], steps: &[&[String]]) -> usize {
     let steps = steps.iter().enumerate();
     let step_of_node: HashMap<&String, usize> =
         steps.flat_map(|(step, nodes)| nodes.iter().map(move |node| (node, step))).collect();
-    elections.iter().filter_map(|election| moves_of_leader(election, &step_of_node)).sum()
+    elections.iter().filter_map(|election| max_moves_of_leader(election, &step_of_node)).sum()
 }
 
-fn moves_of_leader(
+fn max_moves_of_leader(
     (leader, candidates): &ElectionNodes,
     step_of_node: &HashMap<&String, usize>,
 ) -> Option<usize> {
@@ -535,7 +537,7 @@ fn moves_of_leader(
 
 /// Returns bounds on pod moves. Each pod moves at least once, and at worst again in every later
 /// step.
-fn pod_moves(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -> MoveBounds {
+fn pod_move_bounds(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -> MoveBounds {
     let mut moves = MoveBounds::default();
     for (index, step) in steps.iter().enumerate() {
         let pods: usize = step.iter().map(|node| count_removed_pods(snapshot, request, node)).sum();
@@ -545,7 +547,7 @@ fn pod_moves(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -
     moves
 }
 
-fn node_baselines(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
+fn node_states_before_maintenance(snapshot: &Snapshot, nodes: &[String]) -> Vec<NodeBaseline> {
     let existing = nodes.iter().filter_map(|name| snapshot.nodes.find("", name));
     existing
         .map(|node| NodeBaseline {
@@ -567,7 +569,7 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapsh
         let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
         if arguments.iter().any(|argument| is_replacement(snapshot, namespace, argument)) {
             remedy.command = None;
-            remedy.text = remedy.standalone_text().to_owned();
+            remedy.text = remedy.text_without_final_punctuation().to_owned();
         }
     }
 }
@@ -584,7 +586,7 @@ fn is_replacement(snapshot: &Snapshot, namespace: Option<&str>, argument: &str) 
     pod.and_then(successor::replaced_pod_name).is_some()
 }
 
-fn blocked_node(node: String, document: &DrainPreflight) -> BlockedNode {
+fn blocked_node_row(node: String, document: &DrainPreflight) -> BlockedNode {
     let is_unsafe = |finding: &&Finding| {
         finding.severity == Severity::Unsafe && finding.code != Code::NotAssessed
     };

@@ -26,12 +26,12 @@ pub(crate) struct FailureDomain {
 }
 
 /// Returns one domain for each node.
-pub(crate) fn by_node(nodes: Vec<String>) -> Vec<FailureDomain> {
+pub(crate) fn failure_domain_per_node(nodes: Vec<String>) -> Vec<FailureDomain> {
     nodes.into_iter().map(|node| FailureDomain { zone: None, nodes: vec![node] }).collect()
 }
 
 /// Groups nodes by zone. Nodes without a zone label are left out.
-pub(crate) fn by_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
+pub(crate) fn failure_domain_per_zone(snapshot: &Snapshot, nodes: &[String]) -> Vec<FailureDomain> {
     let mut zones: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
     for node in nodes.iter().filter_map(|name| snapshot.nodes.find("", name)) {
         zones.entry(zone_key(node)).or_default().push(node.metadata.name.clone());

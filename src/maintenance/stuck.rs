@@ -43,7 +43,7 @@ const MAX_SEARCHED_NODES: usize = 5;
 const MAINTENANCE_GRACE_SECONDS: i64 = 3600;
 
 /// Returns the names of the nodes that are closed to new pods, being deleted or unreachable.
-pub(crate) fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
+pub(crate) fn closed_or_unreachable_nodes(snapshot: &Snapshot) -> Vec<String> {
     let nodes = snapshot.nodes.loaded().iter();
     let held = nodes.filter(|node| {
         drainers::current_hold(snapshot, node).is_some() || current::has_failed(node)
@@ -51,7 +51,7 @@ pub(crate) fn held_nodes(snapshot: &Snapshot) -> Vec<String> {
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Reports the pods left on each node from `held_nodes`, and why they cannot be evicted. The
+/// Reports the pods left on each node from `closed_or_unreachable_nodes`, and why they cannot be evicted. The
 /// `attach_plans` callback adds remediation plans to the result of a stuck drain.
 pub(crate) fn assess(
     snapshot: &Snapshot,
@@ -81,7 +81,12 @@ pub(crate) fn assess(
             drain.findings.iter_mut().for_each(|finding| by.advise_on_refusal(finding));
         } else if state == HeldState::Stuck && stuck_count < MAX_SEARCHED_NODES {
             attach_plans(&mut drain, &request);
-            drain.ways.extend(delete_awaited_plan(snapshot, installations, &request, &drain));
+            drain.ways.extend(plan_deleting_awaited_pods(
+                snapshot,
+                installations,
+                &request,
+                &drain,
+            ));
             strip_cordons(&mut drain, &hold, options);
         }
         if drain.drain.outcome == DrainOutcome::Unknown {
@@ -167,7 +172,7 @@ fn drain_request(
 
 /// Returns a plan that deletes the pods the drainer is waiting for, provided that nothing else
 /// blocks the drain.
-pub(crate) fn delete_awaited_plan(
+pub(crate) fn plan_deleting_awaited_pods(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,

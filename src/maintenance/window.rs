@@ -19,7 +19,10 @@ use crate::simulation::baseline::Baseline;
 const RETRY: DurationRange = DurationRange::new(0, 5);
 
 /// Estimates one step. Returns `None` if it replaces pods, and none of them shows its start time.
-pub(super) fn step(document: &DrainPreflight, cluster: &Baseline<'_>) -> Option<TimeEstimate> {
+pub(super) fn estimate_step_duration(
+    document: &DrainPreflight,
+    cluster: &Baseline<'_>,
+) -> Option<TimeEstimate> {
     let snapshot = cluster.snapshot();
     let mut starts = StartTimes { cluster, by_controller: HashMap::new() };
     let mut drains: HashMap<&str, DurationRange> = HashMap::new();
@@ -68,7 +71,9 @@ impl<'a> StartTimes<'a, '_> {
 }
 
 /// Adds up the steps. Returns `None` if there is no step, or if a step has no estimate.
-pub(super) fn total(steps: impl IntoIterator<Item = Option<TimeEstimate>>) -> Option<TimeEstimate> {
+pub(super) fn estimate_total_duration(
+    steps: impl IntoIterator<Item = Option<TimeEstimate>>,
+) -> Option<TimeEstimate> {
     let steps: Vec<TimeEstimate> = steps.into_iter().collect::<Option<_>>()?;
     steps.into_iter().reduce(|sum, step| TimeEstimate {
         seconds: sum.seconds + step.seconds,

@@ -42,7 +42,7 @@ pub(super) enum Change {
 
 impl Change {
     /// Returns the workload that gets an extra pod from a scale-up or a restart.
-    pub(super) fn adds_pod_to(&self) -> Option<&WorkloadKey> {
+    pub(super) fn workload_gaining_pod(&self) -> Option<&WorkloadKey> {
         match self {
             Self::Scale(workload, _) | Self::Restart(workload) => Some(workload),
             _ => None,

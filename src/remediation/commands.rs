@@ -17,7 +17,7 @@ use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::baseline::Baseline;
 
 use super::change::{Change, NamespacedName};
-use super::modified_cluster::cordoned_together;
+use super::modified_cluster::nodes_cordoned_together;
 use super::search::Evaluation;
 use super::{replicas, restart, tolerations};
 
@@ -56,7 +56,7 @@ pub(super) fn build_actions(
     let nodes = &request.nodes;
     let builder = ActionBuilder { snapshot, evaluation };
     let mut actions = Actions::default();
-    if !cordoned_together(request, changes).is_empty() {
+    if !nodes_cordoned_together(request, changes).is_empty() {
         // Without the cordon, a new pod could start on a node that is about to be drained.
         if changes.iter().any(Change::moves_pods) {
             actions.before.push(PlanAction::Cordon(nodes.clone()));
@@ -84,7 +84,7 @@ pub(super) fn build_actions(
     let budgets = builder.budget_actions(changes);
     actions.after.extend(budgets.after);
     if changes.iter().any(Change::undo_needs_webhooks) {
-        actions.after.extend(builder.wait_for_webhooks());
+        actions.after.extend(builder.webhook_wait_actions());
     }
     for change in changes {
         if let Change::Suspend(job) = change {
@@ -132,7 +132,7 @@ fn resync_action(budget: &NamespacedName, value: Option<&'static str>) -> PlanAc
 }
 
 /// Scales a workload through the bounds of its autoscaler, which would revert `kubectl scale`.
-fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &mut Actions) {
+fn add_hpa_scale_actions(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &mut Actions) {
     let (meta, spec) = (&scaler.metadata, &scaler.spec);
     let name = (meta.namespace.to_string(), meta.name.clone());
     let bounds = |min: Option<i64>, max: i64| {
@@ -146,7 +146,7 @@ fn raise_autoscaler(scaler: &HorizontalPodAutoscaler, replicas: i64, actions: &m
 
 impl ActionBuilder<'_> {
     /// Waits for the webhooks that the drain took down, because undoing a change calls them.
-    fn wait_for_webhooks(&self) -> Vec<PlanAction> {
+    fn webhook_wait_actions(&self) -> Vec<PlanAction> {
         let rows = self.evaluation.document.unserved.iter();
         let down =
             rows.filter(|row| row.what == ServedKind::Webhook && row.until != OutageEnd::Already);
@@ -194,7 +194,7 @@ impl ActionBuilder<'_> {
             let Change::Scale(workload, added) = change else { continue };
             let desired = workloads::desired_replicas(self.snapshot, workload).unwrap_or(1);
             match find_autoscaler(self.snapshot, workload) {
-                Some(scaler) => raise_autoscaler(scaler, desired + added, actions),
+                Some(scaler) => add_hpa_scale_actions(scaler, desired + added, actions),
                 None => {
                     let target = replicas::scale_target(self.snapshot, workload);
                     scaled.push((

@@ -66,7 +66,7 @@ pub(crate) fn drain_downtime(
     snapshot: &Snapshot,
     request: &DrainRequest,
 ) -> Vec<Downtime> {
-    problem::collect(document, snapshot, request).downtime
+    problem::collect_problems(document, snapshot, request).downtime
 }
 
 /// Adds plans to a drain's result, or the reasons why there are none. Returns the drain request of
@@ -101,7 +101,7 @@ fn add_plans(
     if matches!(document.verdict, Verdict::Safe | Verdict::Unknown) {
         return None;
     }
-    let problems = problem::collect(document, snapshot, request);
+    let problems = problem::collect_problems(document, snapshot, request);
     if problems.is_solved() {
         document.ways.extend(unchanged_plan(document, request, problems));
         if document.ways.is_empty() {
@@ -122,7 +122,7 @@ fn add_plans(
         search.may_restart = may_restart;
         plans = search_plans(document, search, installations, &problems);
         if plans.is_empty() {
-            plans.extend(fallback_plan(&permissive, installations, request));
+            plans.extend(unchanged_plan_after_search(&permissive, installations, request));
         }
         plans.iter_mut().for_each(|(plan, drain)| add_server_dry_run(plan, drain));
     }
@@ -176,8 +176,8 @@ fn search_plans(
             document.no_way_out = reasons::no_fix_reasons(&search, &evaluation);
         }
         // Reject a scale-up that leaves pods of other workloads without a node.
-        let crowds_out =
-            problems.unfinished == 0 && crowds_out_others(document, &evaluation, &changes);
+        let crowds_out = problems.unfinished == 0
+            && leaves_other_workloads_pending(document, &evaluation, &changes);
         if crowds_out {
             let why = "Additional replicas would use the capacity that other evicted pods need";
             document.no_way_out = vec![why.to_owned().into()];
@@ -189,7 +189,7 @@ fn search_plans(
             let plan = build_plan(&search, installations, &changes, &evaluation);
             chosen.extend(changes.iter().cloned());
             if !plans.iter().any(|(known, _)| known.before == plan.before) {
-                plans.push((plan, search.request_with(&changes)));
+                plans.push((plan, search.drain_request_with_changes(&changes)));
             }
         }
     }
@@ -214,8 +214,11 @@ fn unchanged_plan(
     let mut after = plain.after.clone();
     let remedies = document.findings.iter().map(|finding| &finding.remedy);
     for remedy in remedies.filter(|remedy| remedy.timing == RemedyTiming::After) {
-        let manual =
-            || request.kubectl.script(PlanAction::Manual(remedy.standalone_text().to_owned()));
+        let manual = || {
+            request
+                .kubectl
+                .script(PlanAction::Manual(remedy.text_without_final_punctuation().to_owned()))
+        };
         for command in remedy.command.clone().unwrap_or_else(manual).commands() {
             // The plan already uncordons all drained nodes.
             let uncordons = matches!(&command.action,
@@ -229,7 +232,7 @@ fn unchanged_plan(
         downtime: problems.downtime,
         fewer_replicas: summary::degraded_workloads(document, &[]),
         steps: vec!["accept this, and drain".to_owned()],
-        side_effects: plan::side_effects(document),
+        side_effects: plan::describe_non_outage_costs(document),
         is_unchanged_drain: true,
         after,
         ..plain
@@ -247,7 +250,7 @@ fn recommends_preparation(finding: &Finding) -> bool {
 }
 
 /// Returns whether the changes leave pods Pending in workloads that were not scaled up.
-fn crowds_out_others(
+fn leaves_other_workloads_pending(
     document: &DrainPreflight,
     evaluation: &Evaluation,
     changes: &[Change],
@@ -272,14 +275,14 @@ fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
 }
 
 /// Returns a plan that runs the drain unchanged, for use after the search found no helpful change.
-fn fallback_plan(
+fn unchanged_plan_after_search(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<(Plan, DrainRequest)> {
     let mut document = preflight::assess(snapshot, installations, request);
     retract_extra_pod_advice(&mut document.findings);
-    let problems = problem::collect(&document, snapshot, request);
+    let problems = problem::collect_problems(&document, snapshot, request);
     unchanged_plan(&document, request, problems).map(|plan| (plan, request.clone()))
 }
 
@@ -287,7 +290,7 @@ fn fallback_plan(
 fn add_server_dry_run(plan: &mut Plan, drain: &DrainRequest) {
     plan.certainty = Certainty::Possible;
     // Consecutive drains would each need their own dry run.
-    if plan.is_split_drain || drain.is_one_by_one() {
+    if plan.is_split_drain || drain.drains_nodes_one_by_one() {
         return;
     }
     (plan.dry_run, plan.is_unchanged_drain) = (true, false);
@@ -351,7 +354,7 @@ pub(crate) fn attach_to_drain_plan(
 }
 
 /// Returns the command with which a finding advises deleting a drained node whose machine is lost.
-fn advised_node_deletion(document: &DrainPreflight, nodes: &[String]) -> Option<String> {
+fn advised_node_deletion_command(document: &DrainPreflight, nodes: &[String]) -> Option<String> {
     let scripts = document.findings.iter().flat_map(|finding| &finding.remedy.command);
     let commands = scripts.flat_map(|script| script.commands());
     nodes.iter().find_map(|node| {
@@ -372,7 +375,8 @@ fn build_plan(
     let actions = commands::build_actions(search.request, snapshot, changes, evaluation);
     let moves = changes.iter().any(Change::moves_pods);
     let holds = !moves
-        || (1..VERIFICATION_SEEDS).all(|seed| search.holds_for_seed(changes, evaluation, seed));
+        || (1..VERIFICATION_SEEDS)
+            .all(|seed| search.is_no_worse_with_seed(changes, evaluation, seed));
     let document = &evaluation.document;
     let mut downtime = evaluation.problems.downtime.clone();
     if changes.contains(&Change::SkipModels) {
@@ -390,7 +394,7 @@ fn build_plan(
     let quorums =
         Vec::from_iter(downtime.iter().filter(|down| down.kind == OutageKind::MayLoseQuorum));
     fewer_replicas.retain(|fewer| quorums.iter().all(|down| down.name != fewer.name));
-    let mut side_effects = plan::side_effects(document);
+    let mut side_effects = plan::describe_non_outage_costs(document);
     // With unverified conditions, the reported losses are the worst case and may not occur.
     if let Some(provided) = &document.header.provided {
         side_effects.push(format!("This holds provided that {}", provided.describe_conditions()));
@@ -410,8 +414,8 @@ fn build_plan(
 
         is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
-        remaining_findings: Finding::verdict_keys(&document.findings),
-        delete_node: advised_node_deletion(document, nodes),
+        remaining_findings: Finding::codes_and_objects_affecting_verdict(&document.findings),
+        delete_node: advised_node_deletion_command(document, nodes),
         before: PlanCommand::from_actions(kubectl, actions.before),
         after: PlanCommand::from_actions(kubectl, actions.after),
         restarted: changes
@@ -433,7 +437,8 @@ fn retract_impossible_advice(
 ) {
     for finding in findings {
         let Some(advised) = advised_change(&finding.remedy, search.clusters.base) else { continue };
-        let same_workload = |change: &&Change| change.adds_pod_to() == advised.adds_pod_to();
+        let same_workload =
+            |change: &&Change| change.workload_gaining_pod() == advised.workload_gaining_pod();
         match chosen.iter().find(same_workload) {
             // A finding advises a scale-up only with evidence, so it stays valid beside a restart.
             Some(change) if *change == advised || change.restarted_workload().is_some() => {}

@@ -58,7 +58,7 @@ impl ClusterBuilder<'_> {
         seed: usize,
         arena: &'a Arena<Snapshot>,
     ) -> Result<Baseline<'a>, RejectedChanges> {
-        let cordoned = cordoned_together(self.request, changes);
+        let cordoned = nodes_cordoned_together(self.request, changes);
         let pod_changes = self.check_workload_changes(changes, cordoned)?;
         let mut snapshot = self.base.clone();
         if changes.iter().any(Change::moves_pods) {
@@ -88,7 +88,9 @@ impl ClusterBuilder<'_> {
                     replicas::added_pods(&self.baseline, workload, *more)
                         .map(|added| pods.added.extend(added.into_iter().map(|pod| (change, pod))))
                 }
-                Change::Restart(workload) => restart::check(&self.baseline, workload, cordoned),
+                Change::Restart(workload) => {
+                    restart::check_restart_moves_pod(&self.baseline, workload, cordoned)
+                }
                 Change::Suspend(job) => {
                     suspended_pods(self.base, job).map(|it| pods.deleted.extend(it))
                 }
@@ -160,7 +162,7 @@ fn replace_pods(
     if added.is_empty() {
         return Ok(snapshot);
     }
-    let scaled = added.iter().filter_map(|(change, _)| change.adds_pod_to());
+    let scaled = added.iter().filter_map(|(change, _)| change.workload_gaining_pod());
     pods::resize_replica_sets(&mut snapshot, &Vec::from_iter(scaled.cloned()));
     let scheduled = scheduler::schedule_replicas(Baseline::new(arena.alloc(snapshot)), arena, seed);
     if scheduled.preempted {
@@ -222,8 +224,11 @@ fn why_restart_fails(
 }
 
 /// Returns the nodes that are cordoned together, or none if they are drained one at a time.
-pub(super) fn cordoned_together<'r>(request: &'r DrainRequest, changes: &[Change]) -> &'r [String] {
-    if request.is_one_by_one() || changes.contains(&Change::OneByOne) {
+pub(super) fn nodes_cordoned_together<'r>(
+    request: &'r DrainRequest,
+    changes: &[Change],
+) -> &'r [String] {
+    if request.drains_nodes_one_by_one() || changes.contains(&Change::OneByOne) {
         &[]
     } else {
         &request.nodes

@@ -30,7 +30,7 @@ pub(super) fn operator_plan(
         moved.objects.budgets.remove(namespace, name);
     }
     let after = preflight::assess(&moved, installations, request);
-    let problems = problem::collect(&after, &moved, request);
+    let problems = problem::collect_problems(&after, &moved, request);
     if problems.unfinished > 0 {
         return None;
     }
@@ -46,7 +46,7 @@ pub(super) fn operator_plan(
         downtime: problems.downtime,
         fewer_replicas: summary::degraded_workloads(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
-        side_effects: plan::side_effects(&after),
+        side_effects: plan::describe_non_outage_costs(&after),
         before: plan_commands(kubectl, steps.into_values().map(|step| step.command)),
         after: undo,
         ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)

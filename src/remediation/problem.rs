@@ -102,7 +102,7 @@ impl Problems {
 }
 
 /// Collects the problems from the result of a drain of `snapshot`.
-pub(super) fn collect(
+pub(super) fn collect_problems(
     document: &DrainPreflight,
     snapshot: &Snapshot,
     request: &DrainRequest,
@@ -168,7 +168,8 @@ pub(super) fn collect(
         problems.list.push(Problem::Quorum(WorkloadKey { kind: kind.into(), namespace, name }));
     }
     problems.downtime.extend(document.preempted.iter().cloned());
-    let deployments = returning_workloads(document).filter(|object| object.kind == "Deployment");
+    let deployments =
+        workloads_returning_to_node(document).filter(|object| object.kind == "Deployment");
     for ObjectRef { kind, namespace, name } in deployments.cloned() {
         problems.returning.push(name.clone());
         let namespace = namespace.unwrap_or_default();
@@ -194,7 +195,9 @@ pub(super) fn collect(
 }
 
 /// Returns the workloads whose pods may be rescheduled onto the drained node.
-pub(super) fn returning_workloads(document: &DrainPreflight) -> impl Iterator<Item = &ObjectRef> {
+pub(super) fn workloads_returning_to_node(
+    document: &DrainPreflight,
+) -> impl Iterator<Item = &ObjectRef> {
     document
         .findings
         .iter()

@@ -26,7 +26,7 @@ pub(super) fn quorum_downtime(by: DrainedBy, loss: &WorkloadLoss) -> Option<Down
 
 /// Returns the change that makes the drain evict one pod of the workload at a time. Returns
 /// `None` unless every pod is Ready and is replaced, because the drain would otherwise hang.
-pub(super) fn pacing_change(
+pub(super) fn one_eviction_at_a_time_change(
     base: &Snapshot,
     document: &DrainPreflight,
     workload: &WorkloadKey,

@@ -71,7 +71,7 @@ fn why_cannot_scale(search: &Search<'_>, workload: &WorkloadKey) -> Option<Strin
     // A restart sorts before a scale-up. It passes more checks, so its reason is more specific.
     let mut impossible = search.impossible.iter();
     impossible
-        .find(|(change, _)| change.adds_pod_to() == Some(workload))
+        .find(|(change, _)| change.workload_gaining_pod() == Some(workload))
         .map(|(_, why)| why.clone())
 }
 

@@ -20,7 +20,7 @@ use crate::simulation::apply::admission;
 use super::replicas;
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
-pub(super) fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+pub(super) fn is_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     workloads::desired_replicas(snapshot, key) == Some(1)
         && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
@@ -29,7 +29,7 @@ pub(super) fn is_applicable(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
 ///
 /// # Errors
 /// Fails if the rollout would be rejected, or might leave a pod on the cordoned nodes.
-pub(super) fn check(
+pub(super) fn check_restart_moves_pod(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     cordoned: &[String],

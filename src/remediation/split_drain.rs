@@ -22,7 +22,7 @@ const DISTINGUISHING_LABELS: [&str; 4] = [NAME_LABEL, "app", "control-plane", "p
 
 /// Returns the workloads that the drain takes down and that other pods may need in order to
 /// terminate: webhook backends, and Kueue, which removes finalizers.
-pub(super) fn termination_dependencies(
+pub(super) fn workloads_needed_for_termination(
     snapshot: &Snapshot,
     document: &DrainPreflight,
 ) -> impl Iterator<Item = WorkloadKey> {

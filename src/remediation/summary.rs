@@ -8,7 +8,7 @@ use crate::document::preflight::{DrainPreflight, WorkloadLoss};
 use crate::kubernetes::workloads;
 
 use super::change::Change;
-use super::problem::returning_workloads;
+use super::problem::workloads_returning_to_node;
 
 /// Returns a short description of each step in execution order, ending with the drain.
 pub(super) fn describe_steps(
@@ -167,7 +167,7 @@ pub(super) fn degraded_workloads(
     let mut fewer: Vec<FewerReplicas> = degraded.collect();
     let down =
         |name: &str| document.losses.iter().any(|loss| loss.name == name && loss.after.least == 0);
-    for ObjectRef { name, .. } in returning_workloads(document) {
+    for ObjectRef { name, .. } in workloads_returning_to_node(document) {
         if !fewer.iter().any(|known| known.name == *name) && !down(name) {
             let description =
                 format!("a pod of {name} may start on the node again, and stop with the machine");

@@ -160,7 +160,11 @@ fn blocked_table(nodes: &[BlockedNode]) -> Table {
                 .ways
                 .first()
                 .map(|plan| format!(" {RESULT_LABEL}: {}", plans::describe_result(plan)));
-            notes.push(format!("fix: {}{}", node.remedy.instruction(), result.unwrap_or_default()));
+            notes.push(format!(
+                "fix: {}{}",
+                node.remedy.sentence_above_command(),
+                result.unwrap_or_default()
+            ));
         }
         table.push(vec![name, Cell::new(why_blocked(node, nodes))], notes);
     }
@@ -238,13 +242,13 @@ fn headline(doc: &DrainPlan) -> Headline {
     let result = doc.blocked.first().and_then(|node| node.ways.first()).map(plans::describe_result);
     let unread = doc.findings.iter().find(|finding| finding.code == Code::NotAssessed);
     let todo = match doc.blocked.first() {
-        Some(node) => node.remedy.instruction(),
+        Some(node) => node.remedy.sentence_above_command(),
         None if doc.steps.iter().any(|step| step.verdict == Verdict::Unsafe) => {
             "fix the unsafe steps first (below). The script from -o sh stops before them".to_owned()
         }
         None if doc.verdict == Verdict::Unknown => unread.map_or_else(
             || "see what was not checked".to_owned(),
-            |finding| finding.remedy.instruction(),
+            |finding| finding.remedy.sentence_above_command(),
         ),
         None => "follow the steps below, and wait after each until the evicted pods are Ready. \
             -o sh prints a script that does that"
@@ -293,7 +297,7 @@ fn other_outages(doc: &DrainPlan) -> Option<Prose> {
     let known = doc.steps.iter().filter(|step| step.verdict != Verdict::Unknown);
     let omitted = known
         .flat_map(|step| &step.down)
-        .filter(|down| in_headline.is_none_or(|it| !down.is_of(it)));
+        .filter(|down| in_headline.is_none_or(|it| !down.is_of_workload(it)));
     let clauses = downtime::describe_worst(omitted);
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }

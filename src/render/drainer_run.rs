@@ -96,7 +96,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
     } else if let Some(finding) = finding_to_fix(doc)
         && !finding.remedy.text.is_empty()
     {
-        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.instruction()));
+        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.sentence_above_command()));
     }
     if let Some((all, selector)) = &doc.whole_pool {
         let text = format!(

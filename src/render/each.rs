@@ -163,7 +163,7 @@ fn unread_data_finding(doc: &PerNodePreflights) -> Option<&Finding> {
 /// Returns the "To do" text, which points to the worst node and suggests a safe one to start with.
 fn to_do_text(doc: &PerNodePreflights) -> Option<String> {
     if let Some(unread) = unread_data_finding(doc) {
-        return Some(unread.remedy.instruction());
+        return Some(unread.remedy.sentence_above_command());
     }
     let worst = doc.nodes.first()?;
     if worst.verdict == Verdict::Safe {
@@ -267,7 +267,7 @@ pub(super) fn list_outages(all: &[Downtime], wide: bool) -> String {
 
 fn name_with_duration(down: &Downtime) -> String {
     let length = match down.length {
-        OutageLength::UntilReplaced => down.short_length(),
+        OutageLength::UntilReplaced => down.format_short_duration(),
         OutageLength::UntilUncordoned | OutageLength::Permanent => None,
     };
     let data = (down.harm.class == HarmClass::DataLoss).then(|| "loses data".to_owned());

@@ -164,8 +164,10 @@ fn reboot_warning_prefix(doc: &DrainPreflight) -> String {
             && finding.severity == Severity::Unsafe
             && finding.affects_verdict()
     });
-    lost.map(|lost| format!("{}. If you do not reboot, ", lost.remedy.standalone_text()))
-        .unwrap_or_default()
+    lost.map(|lost| {
+        format!("{}. If you do not reboot, ", lost.remedy.text_without_final_punctuation())
+    })
+    .unwrap_or_default()
 }
 
 fn to_do_text(doc: &DrainPreflight) -> String {
@@ -175,7 +177,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
     if let Some(finding) = finding_to_fix(doc) {
         return match lead_finding(doc).filter(|lead| lead.object != finding.object) {
             Some(lead) => to_do_for_other_object(lead, finding),
-            None => finding.remedy.instruction(),
+            None => finding.remedy.sentence_above_command(),
         };
     }
     accepted_reminder(&doc.findings).unwrap_or_else(|| {
@@ -195,7 +197,7 @@ fn to_do_text(doc: &DrainPreflight) -> String {
 /// Returns the "To do" text for a remedy that concerns another object than the first line does.
 fn to_do_for_other_object(lead: &Finding, other: &Finding) -> String {
     let unavoidable = format!("no command avoids that for {}", lead.object.name);
-    format!("{unavoidable}. For {}, {}", other.object.name, other.remedy.instruction())
+    format!("{unavoidable}. For {}, {}", other.object.name, other.remedy.sentence_above_command())
 }
 
 /// Returns the "Also" note: effects of the unchanged drain that the first line does not mention.
@@ -228,7 +230,7 @@ fn also_note(doc: &DrainPreflight, plan: Option<&Plan>, first: &str) -> Option<P
             || is_about_service
                 && matches!(down.kind, OutageKind::RequestsFail | OutageKind::NoEndpoint))
     });
-    let mut clauses = downtime::describe_groups(&down);
+    let mut clauses = downtime::describe_grouped_outages(&down);
     let fewer = plan.into_iter().flat_map(|plan| &plan.fewer_replicas);
     clauses.extend(plans::describe_fewer_replicas(fewer.filter(|fewer| !mentioned(&fewer.name))));
     match lead.map(|lead| lead.code) {
@@ -241,7 +243,9 @@ fn also_note(doc: &DrainPreflight, plan: Option<&Plan>, first: &str) -> Option<P
         Some(_) => {}
     }
     clauses.extend(
-        plan::side_effects(doc).into_iter().filter(|remark| !contains_clause(first, remark)),
+        plan::describe_non_outage_costs(doc)
+            .into_iter()
+            .filter(|remark| !contains_clause(first, remark)),
     );
     (!clauses.is_empty()).then(|| Prose::labelled("Also", join_sentences(&clauses)))
 }

@@ -17,10 +17,10 @@ pub(crate) const GROUPED_CODES: [Code; 3] =
 pub(crate) fn group_advice(doc: &DrainPreflight, finding: &Finding) -> &'static str {
     let mut group = doc.findings.iter().filter(|other| in_same_group(doc, finding, other));
     match recovers(doc, finding) {
-        true if group.clone().all(|finding| finding.remedy.fix_command().is_some()) => {
+        true if group.clone().all(|finding| finding.remedy.mutating_command().is_some()) => {
             "run a second replica of each on another node"
         }
-        true if group.all(|finding| finding.remedy.fix_command().is_none()) => {
+        true if group.all(|finding| finding.remedy.mutating_command().is_none()) => {
             "drain when the outage is acceptable"
         }
         true => "run a second replica on another node of those that can have one",
@@ -94,7 +94,7 @@ fn group_item(doc: &DrainPreflight, group: &[&Finding]) -> FindingItem {
     if first.code == Code::SingleReplica {
         item.why = "the drain evicts their only Ready pods.".to_owned();
         item.commands =
-            Script::merge(group.iter().filter_map(|finding| finding.remedy.fix_command()))
+            Script::merge(group.iter().filter_map(|finding| finding.remedy.mutating_command()))
                 .iter()
                 .map(Script::to_string)
                 .collect();
@@ -183,9 +183,9 @@ pub(crate) fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<S
                 && (loss.downtime_seconds.is_some() || loss.impact.ready_precondition.is_some())
         };
         let loss = own.find(has_a_length).filter(|_| worst.code == Code::SingleReplica)?;
-        return Some(phrasing::join_sentences(&downtime::describe_groups([&Downtime::from_loss(
-            loss,
-        )])));
+        return Some(phrasing::join_sentences(&downtime::describe_grouped_outages([
+            &Downtime::from_loss(loss),
+        ])));
     }
     let all = headline_workloads(doc, worst);
     let names = Vec::from_iter(all.iter().map(|loss| loss.title()));
@@ -202,7 +202,7 @@ pub(crate) fn describe_impact(doc: &DrainPreflight, worst: &Finding) -> Option<S
     let down = Vec::from_iter(
         all.iter().filter(|loss| loss.is_down()).map(|loss| Downtime::from_loss(loss)),
     );
-    let clauses = match downtime::describe_groups(&down) {
+    let clauses = match downtime::describe_grouped_outages(&down) {
         none if none.is_empty() && !all.is_empty() => {
             let run = if all.iter().all(|loss| loss.after.most < loss.before) {
                 "run"

@@ -9,7 +9,7 @@ use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause, WorkloadRecovery,
 };
 use crate::document::phrasing::{
-    self, MAX_LISTED_NAMES, abbreviated_list, pluralize, sentence_start, singular_or_plural,
+    self, MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
     with_period,
 };
 use crate::document::seconds::DurationRange;
@@ -91,7 +91,9 @@ fn headline(doc: &NodeFailure, wide: bool) -> Headline {
     let mut notes = Vec::new();
     let first = doc.findings.iter().find(|finding| finding.affects_verdict());
     match first {
-        Some(finding) => notes.push(Prose::labelled("To do now", finding.remedy.instruction())),
+        Some(finding) => {
+            notes.push(Prose::labelled("To do now", finding.remedy.sentence_above_command()))
+        }
         None => notes.extend(
             accepted_reminder(&doc.findings).map(|text| Prose::labelled(TO_DO_LABEL, text)),
         ),
@@ -249,8 +251,11 @@ fn preventive_commands(doc: &NodeFailure, wide: bool) -> Vec<Block> {
         let helm =
             remedy.values_key.as_ref().map(|key| format!(" (Helm: {key})")).unwrap_or_default();
         blocks.push(
-            Prose::text(format!("{}{helm}:", phrasing::capitalize(remedy.standalone_text())))
-                .into(),
+            Prose::text(format!(
+                "{}{helm}:",
+                phrasing::capitalize(remedy.text_without_final_punctuation())
+            ))
+            .into(),
         );
         blocks.push(plans::command_block(command.to_string()));
     }
@@ -387,7 +392,7 @@ fn each_headline(doc: &NodeFailures, noun: &str, wide: bool) -> Headline {
         accepted: accepted_findings(&doc.findings).next().is_some(),
         text: format!(
             "{}{}",
-            with_period(&sentence_start(&text)),
+            with_period(&capitalize_clause(&text)),
             describe_conditions(&doc.header)
         ),
         notes,

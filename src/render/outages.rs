@@ -45,7 +45,8 @@ pub(super) fn blocks(doc: &DrainPreflight, rows: usize) -> Vec<Block> {
 }
 
 fn duration_cell(loss: &WorkloadLoss) -> String {
-    let length = Downtime::from_loss(loss).short_length().unwrap_or_else(|| "unknown".to_owned());
+    let length =
+        Downtime::from_loss(loss).format_short_duration().unwrap_or_else(|| "unknown".to_owned());
     let possible = if loss.always_down { "" } else { " (possible)" };
     let data = if loss.impact.loses_data { ", loses data" } else { "" };
     format!("{length}{possible}{data}")

@@ -15,7 +15,8 @@ use crate::document::finding::{
 use crate::document::header::AssumptionBasis;
 use crate::document::header::{Assumption, Header};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, contains_clause, format_object, sentence_start, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, contains_clause, format_object,
+    with_period,
 };
 use crate::render::accepted;
 use crate::render::pictures::Picture;
@@ -542,7 +543,7 @@ fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
 }
 
 fn finding_item(finding: &Finding, shown_text: &str, wide: bool) -> FindingItem {
-    let subject = crate::document::phrasing::finding_subject(finding);
+    let subject = crate::document::phrasing::format_finding_subject(finding);
     let info = finding.severity == Severity::Info;
     let named = finding.message.contains(&finding.object.name) && !finding.accepted;
     let title = match info {
@@ -558,7 +559,7 @@ fn finding_item(finding: &Finding, shown_text: &str, wide: bool) -> FindingItem 
         && (wide || finding.code != Code::NotAssessed)
         && !contains_clause(shown_text, &finding.message)
     {
-        item.message = with_period(&sentence_start(&finding.message));
+        item.message = with_period(&capitalize_clause(&finding.message));
     }
     item.location.clone_from(&finding.location);
     item.remedy = finding.remedy.clone();

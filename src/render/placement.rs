@@ -272,7 +272,7 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
         if let Some(why) = standby {
             text.push_str(&format!("; another replica cannot start: {why}"));
         }
-        let lasts = first.outage.is_some_and(|outage| outage.lasts());
+        let lasts = first.outage.is_some_and(|outage| outage.may_stay_down());
         return (text, Some(if services.is_empty() && !lasts { Tint::Risk } else { Tint::Bad }));
     }
     let Some(left) = component.loss_of_node.iter().map(|loss| loss.left).min() else {

@@ -40,7 +40,7 @@ pub(crate) fn to_do_text(doc: &DrainPreflight, plan: &Plan) -> String {
     });
     let last = match later {
         Some(later) if plan.is_unchanged_drain => {
-            format!(" {}.", phrasing::capitalize(later.standalone_text()))
+            format!(" {}.", phrasing::capitalize(later.text_without_final_punctuation()))
         }
         _ if plan.dry_run && plan.before.len() > 1 => " If it fails, undo the changes.".to_owned(),
         _ => String::new(),
@@ -60,7 +60,10 @@ fn unavoided_outage_prefix(doc: &DrainPreflight, plan: &Plan) -> Option<String> 
     let worst =
         doc.deciding_finding().filter(|_| finishes && doc.drain.certainty == Certainty::Certain)?;
     if worst.code == Code::LocalData {
-        return Some(format!("{}. To avoid outages, ", worst.remedy.standalone_text()));
+        return Some(format!(
+            "{}. To avoid outages, ",
+            worst.remedy.text_without_final_punctuation()
+        ));
     }
     let now = Downtime::from_loss(
         doc.losses.iter().find(|loss| loss.matches_finding(worst) && loss.is_down())?,
@@ -74,12 +77,15 @@ fn unavoided_outage_prefix(doc: &DrainPreflight, plan: &Plan) -> Option<String> 
 pub(crate) fn repair_prefix<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<String> {
     let mut remedies = findings.into_iter().filter(|it| it.affects_verdict()).map(|it| &it.remedy);
     let repair = remedies.find(|remedy| remedy.timing == RemedyTiming::First)?;
-    Some(format!("{}, then check again. If that cannot wait, ", repair.standalone_text()))
+    Some(format!(
+        "{}, then check again. If that cannot wait, ",
+        repair.text_without_final_punctuation()
+    ))
 }
 
 /// Describes a plan's outcome: the remaining downtime and any other side effects.
 pub(crate) fn describe_result(plan: &Plan) -> String {
-    let mut clauses = downtime::describe_groups(&plan.downtime);
+    let mut clauses = downtime::describe_grouped_outages(&plan.downtime);
     if clauses.is_empty() {
         // The remarks may report deleted data or interrupted Jobs, so claim less if there are any.
         let clause = if plan.side_effects.is_empty() {
@@ -126,7 +132,7 @@ pub(crate) fn blocks(doc: &DrainPreflight, wide: bool) -> Vec<Block> {
             blocks.push(Prose::text("Or, with fewer commands:").into());
         }
         blocks.extend(describe_remaining_downtime(plan, wide));
-        if wide || plan.command_count() <= MAX_LISTED_COMMANDS {
+        if wide || plan.command_count_through_drain() <= MAX_LISTED_COMMANDS {
             blocks.extend(command_blocks(plan));
         } else {
             let text = "-o wide lists the commands, and -o sh prints them as a script that undoes its changes on failure.";
@@ -199,7 +205,7 @@ pub(crate) fn explain_no_plan<'a>(
     let lines = reasons
         .iter()
         .take(shown)
-        .map(|reason| phrasing::with_period(&phrasing::sentence_start(&reason.to_string())));
+        .map(|reason| phrasing::with_period(&phrasing::capitalize_clause(&reason.to_string())));
     let more = reasons.len().checked_sub(shown).filter(|more| *more > 0);
     let more = more.map(|more| format!("{more} more: -o wide shows each."));
     let lines = lines.chain(more).map(|line| Prose::text(line).indented(1).into());
@@ -268,7 +274,8 @@ pub(crate) fn script(doc: &DrainPreflight) -> Option<String> {
         text.push_str("[ -t 0 ] || read() { :; }\n\n");
     }
     for command in &plan.before {
-        let cleanup = command.on_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
+        let cleanup =
+            command.cleanup_after_failure().map(|undo| format!(" || {{ {undo}; exit 1; }}"));
         let line = format!("{command}{}", cleanup.unwrap_or_default());
         text.push_str(&format!("{}\n", escape_command(&line, false)));
     }

@@ -3,7 +3,8 @@
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_list, pluralize, sentence_start, singular_or_plural, with_period,
+    MAX_LISTED_NAMES, abbreviated_list, capitalize_clause, pluralize, singular_or_plural,
+    with_period,
 };
 use crate::document::rollout::{CountRange, RolloutOutcome, RolloutPreflight, RolloutRow};
 use crate::render::accepted::accepted_reminder;
@@ -106,14 +107,15 @@ impl RolloutPreflight {
         notes.extend(
             self.worst(is_other).map(|it| Prose::labelled("Also", with_period(&it.message))),
         );
-        let to_do =
-            worst.map(|it| it.remedy.instruction()).or_else(|| accepted_reminder(&self.findings));
+        let to_do = worst
+            .map(|it| it.remedy.sentence_above_command())
+            .or_else(|| accepted_reminder(&self.findings));
         notes.extend(to_do.map(|text| Prose::labelled(TO_DO_LABEL, text)));
         notes.extend(page::describe_source(&self.header, wide).map(Prose::text));
         Headline {
             verdict: self.verdict,
             accepted: self.findings.iter().any(|it| it.accepted && it.severity > Severity::Info),
-            text: with_period(&sentence_start(&text)),
+            text: with_period(&capitalize_clause(&text)),
             notes,
         }
     }

@@ -169,7 +169,7 @@ fn to_do_text(doc: &StuckNodes) -> Option<String> {
     }
     let open = doc.findings.iter().find(|finding| finding.severity > Severity::Info);
     if let Some(finding) = open {
-        return Some(finding.remedy.instruction());
+        return Some(finding.remedy.sentence_above_command());
     }
     let broken = nodes_in_state(doc, HeldState::BrokenOff);
     let node = broken.first()?;
@@ -297,7 +297,10 @@ fn fix_blocks(doc: &StuckNodes) -> Vec<Block> {
     let mut blocks = Vec::new();
     for finding in others {
         let (Some(line), Some(node)) = (&finding.remedy.command, &finding.node) else { continue };
-        blocks.push(Prose::text(format!("{node}: {}:", finding.remedy.standalone_text())).into());
+        blocks.push(
+            Prose::text(format!("{node}: {}:", finding.remedy.text_without_final_punctuation()))
+                .into(),
+        );
         blocks.push(command_block(line.to_string()));
     }
     if !forgotten.is_empty() {

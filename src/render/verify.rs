@@ -2,7 +2,7 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
-use crate::document::phrasing::{pluralize, sentence_start, with_period};
+use crate::document::phrasing::{capitalize_clause, pluralize, with_period};
 use crate::document::verify::Verification;
 use crate::render::page::{Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
@@ -42,7 +42,7 @@ impl Report for Verification {
             Some(finding) if !implied.contains(&finding.code) => {
                 format!(
                     "{} {}",
-                    with_period(&sentence_start(&finding.message)),
+                    with_period(&capitalize_clause(&finding.message)),
                     with_period(&self.survives)
                 )
             }

@@ -6,7 +6,7 @@ use crate::document::accepted::accepted_findings;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
-use crate::document::phrasing::{sentence_start, with_period};
+use crate::document::phrasing::{capitalize_clause, with_period};
 use crate::document::view::View;
 use crate::render::accepted::accepted_reminder;
 use crate::render::page::{self, Headline, Page, Prose, Report, TO_DO_LABEL};
@@ -92,7 +92,7 @@ pub(crate) fn headline(
         ));
     }
     if let Some(finding) = worst {
-        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.instruction()));
+        notes.push(Prose::labelled(TO_DO_LABEL, finding.remedy.sentence_above_command()));
     }
     if worst.is_none() {
         notes.extend(accepted_reminder(findings).map(|text| Prose::labelled(TO_DO_LABEL, text)));
@@ -101,7 +101,7 @@ pub(crate) fn headline(
     Headline {
         verdict,
         accepted: covered.is_some(),
-        text: with_period(&sentence_start(&match &header.provided {
+        text: with_period(&capitalize_clause(&match &header.provided {
             Some(provided) => format!(
                 "{}. This holds provided that {}",
                 provided.why.as_deref().unwrap_or(good).trim_end_matches('.'),

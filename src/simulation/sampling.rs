@@ -217,7 +217,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
     }
 
     /// Returns the filter decisions for the nodes that fit a controller's replacement, or might.
-    pub(super) fn filter_decisions(
+    pub(super) fn decisions_for_feasible_nodes(
         &self,
         placement: &Placement<'a>,
         controller: ControllerId,
@@ -239,7 +239,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
         self.initial_feasibility[controller].get_or_init(|| {
             RunState::feasible_nodes(
                 self.model,
-                &self.filter_decisions(&self.model.placement, controller, incoming),
+                &self.decisions_for_feasible_nodes(&self.model.placement, controller, incoming),
             )
         })
     }

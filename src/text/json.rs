@@ -12,7 +12,7 @@ use super::{is_harmless_ascii, is_printable_at};
 ///
 /// # Errors
 /// Fails if serializing or writing fails.
-pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
+pub fn write_pretty_document(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
     serde_json::to_writer_pretty(EscapingWriter(out), document)?;
     out.write_all(b"\n")
 }
@@ -22,7 +22,7 @@ pub fn write(document: &impl Serialize, out: &mut dyn Write) -> io::Result<()> {
 struct EscapingWriter<'a>(&'a mut dyn Write);
 
 impl Write for EscapingWriter<'_> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+    fn write_pretty_document(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if is_harmless_ascii(bytes) {
             self.0.write_all(bytes)?;
         } else {
@@ -67,7 +67,7 @@ mod tests {
         let document =
             json!({"name": "a\u{1b}[2J\u{9b}\u{202e}\u{e0041}\nb##[x]", "list": [1, null]});
         let mut out = Vec::new();
-        super::write(&document, &mut out).unwrap();
+        super::write_pretty_document(&document, &mut out).unwrap();
         let text = String::from_utf8(out).unwrap();
         assert_eq!(
             text,

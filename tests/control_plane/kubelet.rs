@@ -295,7 +295,7 @@ impl KubeletLoop {
                     + annotation_duration(pod, "stop-delay").unwrap_or(Duration::from_millis(500))
             });
             // The process keeps serving until it exits.
-            let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate(uid));
+            let ended = real_kueue.as_mut().is_none_or(|kueue| kueue.terminate_pod_process(uid));
             if Instant::now() < ending || !ended {
                 return;
             }

@@ -221,7 +221,7 @@ impl Processes {
     }
 
     /// Sends SIGTERM to the pod's process on the first call, and returns whether it has exited.
-    pub fn terminate(&mut self, uid: &str) -> bool {
+    pub fn terminate_pod_process(&mut self, uid: &str) -> bool {
         let Some(process) = self.running.get_mut(uid) else {
             return true;
         };

@@ -40,7 +40,7 @@ pub fn drain_flags(drainer: &Drainer, snapshot: &Snapshot) -> DrainFlags {
 
 /// Returns every value of a flag in the drainer's DaemonSet. The last one takes precedence.
 pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
-    let Some(set) = daemon_set(drainer, snapshot) else { return Vec::new() };
+    let Some(set) = find_drainer_daemon_set(drainer, snapshot) else { return Vec::new() };
     let words = command_line(set);
     let values =
         words.iter().enumerate().filter_map(|(index, word)| match word.strip_prefix(flag)? {
@@ -52,7 +52,7 @@ pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) ->
 
 /// Returns whether a boolean flag is on in the drainer's DaemonSet.
 pub(super) fn is_enabled(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> bool {
-    let Some(set) = daemon_set(drainer, snapshot) else { return false };
+    let Some(set) = find_drainer_daemon_set(drainer, snapshot) else { return false };
     let values =
         command_line(set).into_iter().filter_map(|word| match word.strip_prefix(flag)? {
             "" => Some("true"),
@@ -65,7 +65,10 @@ pub(super) fn is_enabled(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> 
 
 /// Returns the drainer's DaemonSet. Helpers such as `kured-sentinel` share a part of its name, so
 /// one with a container of that name is preferred.
-pub(super) fn daemon_set<'s>(drainer: &Drainer, snapshot: &'s Snapshot) -> Option<&'s DaemonSet> {
+pub(super) fn find_drainer_daemon_set<'s>(
+    drainer: &Drainer,
+    snapshot: &'s Snapshot,
+) -> Option<&'s DaemonSet> {
     let TimeoutSource::DaemonSet { name, .. } = drainer.timeout_source else { return None };
     let sets = snapshot.daemon_sets.loaded().iter().filter(|set| set.metadata.name.contains(name));
     sets.min_by_key(|set| set.spec.template.spec.containers.iter().all(|other| other.name != name))

@@ -9,7 +9,7 @@ use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{Scope, Snapshot};
 
 use super::entry::{Drainer, TimeoutAction, TimeoutSource};
-use super::flags::{daemon_set, flag_values, is_enabled};
+use super::flags::{find_drainer_daemon_set, flag_values, is_enabled};
 
 const MACHINE_ANNOTATION: &str = "cluster.x-k8s.io/machine";
 const MACHINE_NAMESPACE_ANNOTATION: &str = "cluster.x-k8s.io/cluster-namespace";
@@ -84,7 +84,7 @@ fn node_timeout(drainer: &Drainer, snapshot: &Snapshot, node: &Node) -> Option<D
             }
         }
         TimeoutSource::DaemonSet { flag, .. } => {
-            daemon_set(drainer, snapshot)?;
+            find_drainer_daemon_set(drainer, snapshot)?;
             parse_timeout(flag_values(drainer, snapshot, flag).last().unwrap_or(&""))
         }
     }

@@ -54,7 +54,7 @@ fn check_awaited_pods(context: &CheckContext<'_>) -> Vec<Finding> {
         Some(
             finding.with_remedy(
                 Remedy::new(text.to_owned())
-                    .with_command(context.kubectl.call(words.chain(["-n", namespace]))),
+                    .with_command(context.kubectl.kubectl_script(words.chain(["-n", namespace]))),
             ),
         )
     });

@@ -135,9 +135,11 @@ fn blocking_budget_finding(
         "blocks the next eviction unless a replacement becomes Ready"
     } else if untouched {
         "allows no eviction until more of its pods are Ready"
-    } else if has_replacement(end, entry, ReplacementStage::is_waiting) {
+    } else if any_replacement_matches(end, entry, ReplacementStage::is_waiting) {
         "allows no further eviction. The replacement fits on no other node"
-    } else if has_replacement(end, entry, |progress| progress == ReplacementStage::NotCreated) {
+    } else if any_replacement_matches(end, entry, |progress| {
+        progress == ReplacementStage::NotCreated
+    }) {
         "allows no further eviction. The replacement is not created"
     } else {
         "allows no further eviction. The replacement does not become Ready"
@@ -157,7 +159,7 @@ fn blocking_budget_finding(
             allowance.allowed
         ),
     }];
-    evidence.extend(why_not_refilled(context, end, index));
+    evidence.extend(why_budget_stays_exhausted(context, end, index));
     let mut message = format!("PDB {name} ({}) {problem}", format_threshold(budget));
     if let Some(why) = never_ready.filter(|_| !never_allows && !timed_out) {
         message.push_str(&format!(", as {}", why.reason));
@@ -196,7 +198,7 @@ fn refusal_consequence(context: &CheckContext<'_>, node: &str, pods: &[String]) 
 }
 
 /// Returns whether the progress of any replacement covered by the PDB matches `predicate`.
-fn has_replacement(
+fn any_replacement_matches(
     end: &RunState<'_>,
     budget: &Budget<'_>,
     predicate: fn(ReplacementStage) -> bool,
@@ -207,7 +209,7 @@ fn has_replacement(
 }
 
 /// Lists the reasons why the PDB does not regain healthy pods.
-fn why_not_refilled(
+fn why_budget_stays_exhausted(
     context: &CheckContext<'_>,
     end: &RunState<'_>,
     index: BudgetId,
@@ -392,8 +394,9 @@ fn blocking_budget_remedy(
         _ if entry.others.iter().all(|pod| pod.healthy) => {
             relax_budget_remedy(context, index, end, rejected)
         }
-        _ => fix_unready_pods_remedy(entry, workload)
-            .with_command(context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"])),
+        _ => fix_unready_pods_remedy(entry, workload).with_command(
+            context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"]),
+        ),
     }
 }
 

@@ -56,7 +56,7 @@ pub(super) fn workload_issues(
             replacement.progress == ReplacementStage::Gated
         })
         .map(|frequency| scheduling_gate_issue(context, index, entry, frequency)),
-        gate_controller_issue(context, index, entry),
+        readiness_gate_controller_issue(context, index, entry),
         no_standby_issue(context, index, entry, leaders),
         no_ready_pod_issue(context, index, entry),
         untried_template_issue(context, index, &entry.key),
@@ -97,7 +97,7 @@ fn replacement_crashes(trace: &Trace<'_>, replacement: &SimulatedPod, by_obstacl
 
 /// Builds the command that lists the pods in the workload's namespace.
 fn get_pods_command(context: &CheckContext<'_>, key: &WorkloadKey) -> Script {
-    context.kubectl.inspect(["get", "pods", "-n", &key.namespace, "-o", "wide"])
+    context.kubectl.read_only_script(["get", "pods", "-n", &key.namespace, "-o", "wide"])
 }
 
 const REMOVE_NODE_NAME_ADVICE: &str = "remove spec.nodeName from its template";
@@ -174,9 +174,13 @@ fn scheduling_gate_issue(
             Some(gate) => Remedy::new(format!(
                 "find out which controller removes gate {gate}, and whether it runs"
             ))
-            .with_command(context.kubectl.inspect(["get", "deployments", "-A"])),
+            .with_command(context.kubectl.read_only_script([
+                "get",
+                "deployments",
+                "-A",
+            ])),
             None => Remedy::no_fix("see whether its ClusterQueue has free quota:").with_command(
-                context.kubectl.inspect(["describe", "clusterqueues.kueue.x-k8s.io"]),
+                context.kubectl.read_only_script(["describe", "clusterqueues.kueue.x-k8s.io"]),
             ),
         },
     }
@@ -184,7 +188,7 @@ fn scheduling_gate_issue(
 
 /// Detects replacements that run but stay unready, because the drain also removes the controller
 /// that sets their readiness gate.
-fn gate_controller_issue(
+fn readiness_gate_controller_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
     entry: &Workload<'_>,
@@ -334,7 +338,7 @@ fn untried_template_issue(
         remedy: Remedy::new(
             "check that the new template works, or undo the rollout, before you drain:",
         )
-        .with_command(context.kubectl.inspect([
+        .with_command(context.kubectl.read_only_script([
             "rollout",
             "history",
             &format!("statefulset/{}", key.name),

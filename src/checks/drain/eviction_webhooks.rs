@@ -59,7 +59,7 @@ fn check_eviction_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
                 "see whether this dry run passes, which evicts nothing. If so, drain without \
                     --dry-run and --timeout:",
             )
-            .with_command(context.kubectl.call([
+            .with_command(context.kubectl.kubectl_script([
                 "drain",
                 node,
                 "--ignore-daemonsets",

@@ -80,7 +80,7 @@ fn interrupted_job_finding(
         .with_fact(evidence)
         .with_consequence(consequence)
         .with_remedy(Remedy::new("wait for the Job to finish, then drain").with_command(
-            context.kubectl.call([
+            context.kubectl.kubectl_script([
                 "wait",
                 "--for=condition=complete",
                 &format!("job/{}", meta.name),

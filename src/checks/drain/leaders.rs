@@ -211,7 +211,14 @@ fn check_leader_moves(context: &CheckContext<'_>) -> Vec<Finding> {
             .with_evidence(vec![format!("{} holds the lease, on {node}", row.holder)])
             .with_consequence("the controllers pause until then. Webhooks and APIs keep working")
             .with_remedy(Remedy::no_fix("nothing. To watch it:").with_command(
-                context.kubectl.inspect(["get", "lease", &row.lease, "-n", &row.namespace, "-w"]),
+                context.kubectl.read_only_script([
+                    "get",
+                    "lease",
+                    &row.lease,
+                    "-n",
+                    &row.namespace,
+                    "-w",
+                ]),
             ))
         })
         .collect()

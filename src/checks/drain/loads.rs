@@ -30,7 +30,7 @@ pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
     let scarcest =
         COMMON_RESOURCES.into_iter().max_by_key(|resource| requested_percent(before, resource));
     let Some(resource) = scarcest else { return Vec::new() };
-    let runs = trace.final_states.iter().map(|end| requests_after(trace, end, resource));
+    let runs = trace.final_states.iter().map(|end| node_requests_after_drain(trace, end, resource));
     let all_runs =
         runs.reduce(|all, run| all.into_iter().zip(run).map(|(a, b)| a.union(b)).collect());
     let loads = before.nodes().zip(all_runs.unwrap_or_default()).map(|(node, after)| {
@@ -48,7 +48,11 @@ pub(super) fn node_loads(trace: &Trace<'_>) -> Vec<NodeLoad> {
 }
 
 /// Returns the bounds of each node's requests in the runs that `end` stands for.
-fn requests_after(trace: &Trace<'_>, end: &FinalState<'_>, resource: &str) -> Vec<CountRange> {
+fn node_requests_after_drain(
+    trace: &Trace<'_>,
+    end: &FinalState<'_>,
+    resource: &str,
+) -> Vec<CountRange> {
     let usages = Vec::from_iter(end.placement.nodes().map(|node| node.usage(resource)));
     let mut ranges =
         Vec::from_iter(usages.iter().map(|(used, _)| CountRange { least: *used, most: *used }));

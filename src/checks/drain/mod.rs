@@ -149,14 +149,9 @@ impl CheckContext<'_> {
 
     /// Advises repairing the existing fault that keeps replacements from becoming Ready.
     fn repair_remedy(&self, why: &NeverReady) -> Remedy {
-        Remedy::repair(format!("repair {}", why.broken)).with_command(self.kubectl.inspect([
-            "get",
-            "pods",
-            "-n",
-            &why.namespace,
-            "-o",
-            "wide",
-        ]))
+        Remedy::repair(format!("repair {}", why.broken)).with_command(
+            self.kubectl.read_only_script(["get", "pods", "-n", &why.namespace, "-o", "wide"]),
+        )
     }
 
     /// Returns the remedy for a node whose kubelet is unresponsive.
@@ -172,7 +167,7 @@ impl CheckContext<'_> {
             "drain one node at a time, {first} first, and uncordon it before the next. To \
                 check that plan, add --one-by-one"
         ))
-        .with_command(self.kubectl.call([
+        .with_command(self.kubectl.kubectl_script([
             "drain",
             first,
             "--ignore-daemonsets",

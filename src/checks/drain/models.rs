@@ -226,7 +226,7 @@ pub(crate) fn skip_models_remedy(context: &CheckContext<'_>, node: &str) -> Reme
         "put {node} into maintenance mode in GPUStack, then drain all but its \
             models{lost}:"
     ))
-    .with_command(context.kubectl.call(words))
+    .with_command(context.kubectl.kubectl_script(words))
 }
 
 /// Returns whether this is one of the controller-less pods that GPUStack creates.

@@ -186,7 +186,7 @@ fn scale_remedy(
     let values_key = component_key.or(part_key.map(|path| format!("{path}: {replicas}")));
     let text = format!("{text}{}", gitops_reminder(replicas_reverted_by(snapshot, key)));
     let scale = context.kubectl.script(PlanAction::Scale { targets: key.into(), replicas });
-    let remedy = match replacements::full_quota(context, key) {
+    let remedy = match replacements::raise_exhausted_quota_command(context, key) {
         Some((name, raise)) => {
             Remedy::new(format!("raise quota {name}, which admits no other pod. Then {text}:"))
                 .with_command(raise.then(scale))

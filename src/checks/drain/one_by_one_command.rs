@@ -90,7 +90,7 @@ pub(crate) fn wait_commands<'r>(
             const READY_REPLICAS_JSONPATH: &str = "--for=jsonpath={.status.readyReplicas}";
             let until = match (
                 ready_after_uncordon(losses, &workload),
-                partial_ready_target(cluster, drained, &workload),
+                ready_count_to_wait_for(cluster, drained, &workload),
             ) {
                 (Some(0), _) | (None, Some(0)) => continue,
                 // The number that recover may depend on scheduling, so wait only for the field
@@ -181,7 +181,7 @@ fn ready_after_uncordon(losses: &[WorkloadLoss], workload: &WorkloadKey) -> Opti
 
 /// Returns the Ready count to wait for if `kubectl rollout status` may never finish, because a pod
 /// is not Ready or the rollout is paused.
-fn partial_ready_target(
+fn ready_count_to_wait_for(
     cluster: &Baseline<'_>,
     drained: &[String],
     workload: &WorkloadKey,

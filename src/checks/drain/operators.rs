@@ -21,8 +21,12 @@ use crate::simulation::trace::Trace;
 
 use super::{CheckContext, DrainCheck};
 
-pub(super) const CHECKS: &[DrainCheck] =
-    &[check_lifted_budgets, check_operator_webhooks, check_manual_readiness, check_lost_work];
+pub(super) const CHECKS: &[DrainCheck] = &[
+    check_budgets_awaiting_operator,
+    check_operator_webhooks,
+    check_manual_readiness,
+    check_lost_work,
+];
 
 /// Converts an operator's step into a remedy.
 pub(crate) fn remedy_from_step(kubectl: &CommandBuilder, step: RemedyStep) -> Remedy {
@@ -69,7 +73,7 @@ fn unblocked_by_operator(trace: &Trace<'_>, index: CandidateId) -> bool {
 }
 
 /// Reports PDBs that block an eviction until their operator has moved the pod.
-fn check_lifted_budgets(context: &CheckContext<'_>) -> Vec<Finding> {
+fn check_budgets_awaiting_operator(context: &CheckContext<'_>) -> Vec<Finding> {
     let budgets = context.trace.model.budgets.iter().filter(|entry| entry.operator_unblocks);
     budgets.filter_map(|entry| lifted_budget_finding(context, entry)).collect()
 }

@@ -143,7 +143,7 @@ fn has_attached_volume(context: &CheckContext<'_>, pod: &Pod) -> bool {
 }
 
 /// Gives each finding its harm and its duration, and lowers the outages within `limit` to `info`.
-pub(super) fn rate_findings(
+pub(super) fn assign_harm_and_duration(
     findings: &mut [Finding],
     losses: &[WorkloadLoss],
     limit: Option<Duration>,

@@ -38,7 +38,15 @@ pub(super) fn get_pod_command(
     output: &str,
 ) -> Script {
     let meta = &candidate.pod.metadata;
-    context.kubectl.inspect(["get", "pod", &meta.name, "-n", &meta.namespace, "-o", output])
+    context.kubectl.read_only_script([
+        "get",
+        "pod",
+        &meta.name,
+        "-n",
+        &meta.namespace,
+        "-o",
+        output,
+    ])
 }
 
 /// Reports `unmanaged-pod` and `orphaned-pod` for pods that no controller recreates.

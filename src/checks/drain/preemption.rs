@@ -94,7 +94,7 @@ pub(super) fn preemption_issue(
         Preempted::Candidate(index) => {
             let node = trace.model.node_of(&trace.model.candidates[index]);
             let selector = format!("spec.nodeName={node}");
-            Some(context.kubectl.inspect([
+            Some(context.kubectl.read_only_script([
                 "get",
                 "pods",
                 "-A",

@@ -60,7 +60,7 @@ pub struct DrainRequest {
 
 impl DrainRequest {
     /// Returns whether several nodes are drained, each uncordoned before the next.
-    pub(crate) fn is_one_by_one(&self) -> bool {
+    pub(crate) fn drains_nodes_one_by_one(&self) -> bool {
         self.one_by_one && self.nodes.len() > 1
     }
 
@@ -84,7 +84,7 @@ pub fn assess(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> DrainPreflight {
-    if request.is_one_by_one() {
+    if request.drains_nodes_one_by_one() {
         return super::one_by_one::assess(snapshot, request, EvaluationOptions::default());
     }
     evaluate_drain(&Baseline::new(snapshot), installations, request, EvaluationOptions::default()).0
@@ -184,7 +184,7 @@ pub struct DrainSummary {
 }
 
 /// Simulates the drain and returns only the per-pod rows.
-pub fn evictions(baseline: &Baseline<'_>, request: &DrainRequest) -> Vec<EvictionRow> {
+pub fn simulate_eviction_rows(baseline: &Baseline<'_>, request: &DrainRequest) -> Vec<EvictionRow> {
     with_traces(baseline, request, Effort::default(), |traces| {
         merge_rows(traces.iter().map(|trace| rows(trace, true)).collect())
     })
@@ -218,7 +218,7 @@ impl DrainSummary {
                 let mut findings: Vec<Finding> =
                     CHECKS.iter().copied().flatten().flat_map(|check| check(&context)).collect();
                 escalate_joint_causes(trace, &mut findings);
-                outages::rate_findings(&mut findings, &losses, request.max_downtime);
+                outages::assign_harm_and_duration(&mut findings, &losses, request.max_downtime);
                 acceptance::mark_accepted(&request.accept, &mut findings);
                 findings
             })
@@ -247,7 +247,7 @@ impl DrainSummary {
         let object = object_ref("Node", "", request.nodes.first().map_or("", String::as_str));
         findings.extend(not_assessed_findings(&gap_groups, &object, &request.kubectl));
         if let [best, _, ..] = traces {
-            include_best_case(
+            widen_losses_to_best_case(
                 &mut losses,
                 &losses::workload_losses(&check_context(best, installations, request)),
             );
@@ -397,7 +397,7 @@ pub(in crate::checks) fn common_findings(all: &[Vec<Finding>]) -> Vec<Finding> {
 
 /// Extends each loss's range of Ready pods after the uncordon to the best case, so that an
 /// undecided filter is never reported as a permanent outage.
-fn include_best_case(losses: &mut [WorkloadLoss], best: &[WorkloadLoss]) {
+fn widen_losses_to_best_case(losses: &mut [WorkloadLoss], best: &[WorkloadLoss]) {
     for loss in losses {
         let key = (&loss.kind, &loss.namespace, &loss.name, &loss.role);
         let same = best.iter().find(|it| (&it.kind, &it.namespace, &it.name, &it.role) == key);

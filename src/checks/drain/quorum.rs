@@ -118,7 +118,7 @@ fn quorum_remedy(
         } else {
             Remedy::repair(text)
         };
-        return remedy.with_command(kubectl.inspect([
+        return remedy.with_command(kubectl.read_only_script([
             "get",
             "pods",
             "-n",

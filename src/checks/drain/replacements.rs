@@ -272,7 +272,7 @@ pub(super) fn not_created_issue(
                 "get all pods of {} Ready before you drain, then check again",
                 entry.key.name
             ))
-            .with_command(context.kubectl.inspect([
+            .with_command(context.kubectl.read_only_script([
                 "get",
                 "pods",
                 "-n",
@@ -282,7 +282,7 @@ pub(super) fn not_created_issue(
             ])),
             (None, None) => {
                 Remedy::repair(format!("repair what rejects new pods of {}", entry.key.name))
-                    .with_command(context.kubectl.inspect([
+                    .with_command(context.kubectl.read_only_script([
                         "get",
                         "events",
                         "-n",
@@ -312,11 +312,12 @@ fn undo_rollout_remedy(context: &CheckContext<'_>, key: &WorkloadKey) -> Remedy 
     let pods = ordered.into_iter().flat_map(|set| unready_updated_pods(context, set));
     let pods: Vec<&str> = pods.map(|pod| pod.metadata.name.as_str()).collect();
     let set = format!("statefulset/{}", key.name);
-    let mut command = context.kubectl.call(["rollout", "undo", &set, "-n", &key.namespace]);
+    let mut command =
+        context.kubectl.kubectl_script(["rollout", "undo", &set, "-n", &key.namespace]);
     let mut text = format!("undo the rollout of {}", key.name);
     if !pods.is_empty() {
         let words = ["delete", "pod"].into_iter().chain(pods.iter().copied());
-        let delete = context.kubectl.call(words.chain(["-n", &key.namespace]));
+        let delete = context.kubectl.kubectl_script(words.chain(["-n", &key.namespace]));
         command = command.then(delete);
         text.push_str(&format!(", and delete its stuck pod {}", pods.join(", ")));
     }
@@ -353,7 +354,7 @@ fn raise_quota_command(
         let bounds: Vec<String> =
             bounds.iter().map(|(name, amount)| format!(r#""{name}":"{amount}""#)).collect();
         let name = applied.quota.name();
-        let command = context.kubectl.call([
+        let command = context.kubectl.kubectl_script([
             "patch",
             "resourcequota",
             name,
@@ -369,7 +370,7 @@ fn raise_quota_command(
 
 /// Like `raise_quota_command`, but for any of the workload's controllers in the state before the
 /// drain.
-pub(super) fn full_quota(
+pub(super) fn raise_exhausted_quota_command(
     context: &CheckContext<'_>,
     key: &WorkloadKey,
 ) -> Option<(String, Script)> {
@@ -503,7 +504,7 @@ pub(super) fn pending_issue(
             format!("{until_back}, and {after} after that")
         }
         UncordonRecovery::Partly | UncordonRecovery::No => {
-            context.drained_by.describe_lasting_wait(&context.drained_nodes())
+            context.drained_by.describe_wait_without_return(&context.drained_nodes())
         }
     };
     let another_node = format!("add or free a node that can run {}", entry.key.name);

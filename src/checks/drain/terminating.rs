@@ -6,7 +6,7 @@ use crate::catalog::operators;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::document::phrasing::sentence_start;
+use crate::document::phrasing::capitalize_clause;
 use crate::simulation::ids::CandidateId;
 use crate::simulation::model::{Candidate, DeletionBlocker};
 use crate::simulation::state::PodFate;
@@ -80,7 +80,7 @@ fn stuck_pod_finding(
             "pod {} {} Terminating. {}",
             pod_name(candidate),
             if certainty == Certainty::Certain { "stays" } else { "may stay" },
-            sentence_start(&why)
+            capitalize_clause(&why)
         ),
     )
     .on_node(trace.model.node_of(candidate))
@@ -139,7 +139,7 @@ fn explain_blocker(
             (
                 Code::FinalizerHoldsPod,
                 "Kueue has to remove its finalizer, and has no Ready pod".to_owned(),
-                Remedy::repair("repair Kueue").with_command(context.kubectl.inspect([
+                Remedy::repair("repair Kueue").with_command(context.kubectl.read_only_script([
                     "get",
                     "pods",
                     "-A",

@@ -60,8 +60,9 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
             None if namespace.is_empty() => format!("get webhook {webhook} running"),
             None => format!("get a pod behind Service {namespace}/{name} Ready"),
         };
-        let pods = (!namespace.is_empty())
-            .then(|| context.kubectl.inspect(["get", "pods", "-n", namespace, "-o", "wide"]));
+        let pods = (!namespace.is_empty()).then(|| {
+            context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"])
+        });
         Some(Remedy::repair(repair).with_command(pods))
     }
 
@@ -78,7 +79,11 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let configured = self.hooks.first().map(|hook| &hook.configured);
         let edit = configured.map(|configured| {
             let name = &configured.configuration.metadata.name;
-            context.kubectl.call(["edit", &configured.configuration_kind().to_lowercase(), name])
+            context.kubectl.kubectl_script([
+                "edit",
+                &configured.configuration_kind().to_lowercase(),
+                name,
+            ])
         });
         Remedy::new(format!(
             "set failurePolicy of webhook {} to Ignore, drain, and set it back:",

@@ -91,7 +91,7 @@ pub(crate) fn volume_remedy(
         ));
     }
     Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
-        .with_command(context.kubectl.inspect([
+        .with_command(context.kubectl.read_only_script([
             "describe",
             "persistentvolumeclaims",
             "-n",
@@ -207,7 +207,7 @@ fn detach_finding(
         ))
         .with_remedy(
             Remedy::new("wait until it is Ready before you drain the next node")
-                .with_command(context.kubectl.inspect(["get", "volumeattachments"])),
+                .with_command(context.kubectl.read_only_script(["get", "volumeattachments"])),
         ),
     )
 }
@@ -269,7 +269,7 @@ fn check_host_path_claims(context: &CheckContext<'_>) -> Vec<Finding> {
                     "drain if all nodes share that directory. Otherwise move the data to a \
                         network volume first",
                 )
-                .with_command(context.kubectl.inspect([
+                .with_command(context.kubectl.read_only_script([
                     "get",
                     "persistentvolume",
                     &volume.metadata.name,

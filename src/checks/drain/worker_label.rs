@@ -53,7 +53,7 @@ pub(super) fn explain_worker_anti_affinity(
         Some(node) => {
             format!(
                 "{}: GPUStack's worker takes {node} before it",
-                context.drained_by.describe_lasting_wait(NODE_PLACEHOLDER)
+                context.drained_by.describe_wait_without_return(NODE_PLACEHOLDER)
             )
         }
         None => {
@@ -83,7 +83,16 @@ pub(super) fn explain_worker_anti_affinity(
     ))
     .with_command(can_relabel.then(|| {
         let (kind, namespace) = ("deployment", entry.key.namespace.as_str());
-        context.kubectl.call(["patch", kind, name, "-n", namespace, "--type=merge", "-p", &change])
+        context.kubectl.kubectl_script([
+            "patch",
+            kind,
+            name,
+            "-n",
+            namespace,
+            "--type=merge",
+            "-p",
+            &change,
+        ])
     }));
 }
 

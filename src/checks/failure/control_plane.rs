@@ -35,7 +35,7 @@ pub(super) fn findings(context: &FailureContext<'_>) -> Vec<Finding> {
 }
 
 /// Returns a node whose failure leaves no API server, or costs etcd its quorum.
-pub(crate) fn fatal_node(snapshot: &Snapshot) -> Option<&str> {
+pub(crate) fn node_breaking_control_plane(snapshot: &Snapshot) -> Option<&str> {
     let plane = ControlPlane::find(snapshot).ok()?;
     let servers = plane.servers.iter().filter_map(|server| server.node);
     let mut nodes = servers.chain(plane.voters.iter().map(|voter| voter.node));
@@ -140,7 +140,9 @@ fn is_kube_vip(pod: &Pod) -> bool {
 }
 
 /// Returns the controller that manages a failed node's machine, and so may delete its Node.
-pub(super) fn node_deleted_by(context: &FailureContext<'_>) -> Option<&'static str> {
+pub(super) fn controller_that_may_delete_node(
+    context: &FailureContext<'_>,
+) -> Option<&'static str> {
     context.failure.nodes.iter().find_map(|node| {
         let meta = &context.model.placement.node(node).node().metadata;
         if meta.annotations.contains_key(CLUSTER_API) {

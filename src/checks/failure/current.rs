@@ -39,7 +39,7 @@ pub(crate) fn failed_node(
         waiting,
         emergency_steps: PlanCommand::from_actions(
             kubectl,
-            emergency::release_steps(&model, &nodes),
+            emergency::pod_removal_steps(&model, &nodes),
         ),
         after_repair: PlanCommand::from_actions(
             kubectl,

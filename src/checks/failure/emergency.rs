@@ -63,7 +63,7 @@ pub(super) fn emergency_steps(
         return (Vec::new(), Vec::new());
     }
     let nodes = context.nodes.to_vec();
-    let mut steps = release_steps(context.model, &nodes);
+    let mut steps = pod_removal_steps(context.model, &nodes);
     let after_repair = match context.stage {
         EmergencyStage::Taint => PlanAction::ReturnToService(nodes),
         EmergencyStage::Deletion => {
@@ -85,7 +85,7 @@ pub(super) fn emergency_steps(
 }
 
 /// Returns the steps that remove the pods of the failed nodes, but keep the Node objects.
-pub(super) fn release_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanAction> {
+pub(super) fn pod_removal_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanAction> {
     let is = singular_or_plural(nodes.len(), "is", "are");
     let mut steps = vec![
         PlanAction::Manual(format!(
@@ -94,7 +94,9 @@ pub(super) fn release_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanActi
         )),
         PlanAction::MarkOutOfService(nodes.to_vec()),
     ];
-    for candidate in model.candidates.iter().filter(|candidate| outlasts_taint(model, candidate)) {
+    for candidate in
+        model.candidates.iter().filter(|candidate| tolerates_out_of_service_taint(model, candidate))
+    {
         let (namespace, name) = candidate.pod.key();
         let (namespace, name) = (namespace.to_owned(), name.to_owned());
         steps.push(PlanAction::StartDeletion(ActionObject { resource: "pod", namespace, name }));
@@ -103,7 +105,7 @@ pub(super) fn release_steps(model: &Model<'_>, nodes: &[String]) -> Vec<PlanActi
 }
 
 /// Returns whether a pod that would be replaced tolerates the out-of-service taint.
-fn outlasts_taint(model: &Model<'_>, candidate: &Candidate<'_>) -> bool {
+fn tolerates_out_of_service_taint(model: &Model<'_>, candidate: &Candidate<'_>) -> bool {
     let controller = candidate.controller.map(|id| &model.controllers[id]);
     model.is_removal_requested(candidate)
         && replica_set::is_active(candidate.pod)

@@ -196,7 +196,7 @@ fn build_document(
             read: timers.read,
             detection_seconds: *detection,
             default_toleration_seconds: timers.default_toleration,
-            node_deleted_by: control_plane::node_deleted_by(context),
+            node_deleted_by: control_plane::controller_that_may_delete_node(context),
         },
         workloads,
         emergency_steps,

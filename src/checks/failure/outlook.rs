@@ -21,7 +21,7 @@ const MAX_CLUSTER_NODES: usize = 500;
 const MAX_FAILURES: usize = 32;
 
 /// Returns whether the cluster is small enough to be simulated.
-pub(crate) fn is_simulated(snapshot: &Snapshot) -> bool {
+pub(crate) fn is_small_enough_to_simulate(snapshot: &Snapshot) -> bool {
     snapshot.nodes.all().is_ok_and(|nodes| nodes.len() <= MAX_CLUSTER_NODES)
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn add_outlooks(
     options: &ViewOptions,
 ) {
     let nodes = nodes_by_outages(components);
-    if nodes.is_empty() || !is_simulated(snapshot) {
+    if nodes.is_empty() || !is_small_enough_to_simulate(snapshot) {
         return;
     }
     let baseline = Baseline::new(snapshot);
@@ -59,7 +59,7 @@ pub(crate) fn add_outlooks(
 /// first.
 fn nodes_by_outages(components: &[ComponentPlacement]) -> Vec<String> {
     let mut outages: BTreeMap<&str, usize> = BTreeMap::new();
-    for loss in components.iter().filter_map(ComponentPlacement::fatal_loss) {
+    for loss in components.iter().filter_map(ComponentPlacement::node_loss_causing_outage) {
         *outages.entry(&loss.node).or_default() += 1;
     }
     let mut nodes = Vec::from_iter(outages);

@@ -32,7 +32,7 @@ pub(super) fn findings(context: &FailureContext<'_>, rows: &[RecoveryRow]) -> Ve
             _ if recovery.cause == RecoveryCause::DaemonSet => grade_daemon_set(context, recovery),
             WorkloadKind::Job => Some(grade_job(recovery)),
             WorkloadKind::Pod => Some(grade_bare_pod(recovery)),
-            _ if recovery.stays_down() => Some(grade_lasting(context, row, one_stays_down)),
+            _ if recovery.stays_down() => Some(grade_lasting_loss(context, row, one_stays_down)),
             _ if recovery.goes_down() => Some(grade_outage(context, row)),
             _ => grade_fewer_replicas(context, recovery),
         };
@@ -61,7 +61,11 @@ fn certain_if(is_certain: bool) -> Certainty {
     if is_certain { Certainty::Certain } else { Certainty::Possible }
 }
 
-fn grade_lasting(context: &FailureContext<'_>, row: &RecoveryRow, one_stays_down: bool) -> Grade {
+fn grade_lasting_loss(
+    context: &FailureContext<'_>,
+    row: &RecoveryRow,
+    one_stays_down: bool,
+) -> Grade {
     let recovery = &row.recovery;
     let is_certain = recovery.after.most == 0 && !row.may_be_restored;
     let severity = match component_loss(context, recovery) {
@@ -99,7 +103,7 @@ fn describe_outage_end(context: &FailureContext<'_>, row: &WorkloadRecovery) -> 
 fn grade_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> Grade {
     let recovery = &row.recovery;
     let downtime = recovery.downtime_seconds.unwrap_or_default();
-    let is_timed = recovery.includes_startup || starts_ready(context, row);
+    let is_timed = recovery.includes_startup || is_ready_once_running(context, row);
     // GPUStack's components serve models again only some time after they are Ready.
     let is_tolerated = is_timed
         && downtime.is_within(context.max_downtime)
@@ -126,7 +130,7 @@ fn grade_outage(context: &FailureContext<'_>, row: &RecoveryRow) -> Grade {
 
 /// Returns whether a new pod is Ready as soon as its containers run, so that little is missing from
 /// a time without its start-up.
-fn starts_ready(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
+fn is_ready_once_running(context: &FailureContext<'_>, row: &RecoveryRow) -> bool {
     let controllers = row.id.into_iter().flat_map(|id| context.model.controllers_of(id));
     controllers.filter_map(|controller| controller.template).all(|template| {
         let mut containers = template.spec.containers.iter();

@@ -171,14 +171,14 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         includes_startup: context.failure.startup[id].is_some(),
         cause,
         why,
-        is_dependency: is_dependency(model, id),
+        is_dependency: serves_webhook_or_api(model, id),
     };
     let may_be_restored = model.controllers_of(id).any(|controller| controller.replacement_unknown);
     Some(RecoveryRow { recovery, id: Some(id), final_ready_counts: ends, may_be_restored })
 }
 
 /// Returns whether the workload serves a webhook or an aggregated API.
-fn is_dependency(model: &Model<'_>, id: WorkloadId) -> bool {
+fn serves_webhook_or_api(model: &Model<'_>, id: WorkloadId) -> bool {
     let hooks = model.webhooks.iter().filter_map(|hook| hook.backend);
     let mut backends = hooks.chain(model.apis.iter().map(|(_, backend)| *backend));
     backends.any(|backend| serves_backend(model, backend, id))

@@ -21,15 +21,15 @@ use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Stall, Strat
 use crate::simulation::trace::Frequency;
 
 use super::fixes::{self, Fix, Patch};
-use super::{Assessment, reference};
+use super::{Assessment, workload_ref};
 
-pub(super) fn rejected(key: &WorkloadKey, why: &str) -> Finding {
+pub(super) fn rejected_change_finding(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("the API server rejects the change: {why}");
     new_finding(
         Code::RolloutRejected,
         Severity::Unsafe,
         Certainty::Certain,
-        reference(key),
+        workload_ref(key),
         message,
     )
     .with_evidence(vec![why.to_owned()])
@@ -41,13 +41,13 @@ pub(super) fn rejected(key: &WorkloadKey, why: &str) -> Finding {
     ))
 }
 
-pub(super) fn not_created(key: &WorkloadKey, why: &str) -> Finding {
+pub(super) fn pods_not_created_finding(key: &WorkloadKey, why: &str) -> Finding {
     let message = format!("{} does not get its replicas: {why}", key.name);
     new_finding(
         Code::ReplacementNotCreated,
         Severity::AtRisk,
         Certainty::Certain,
-        reference(key),
+        workload_ref(key),
         message,
     )
     .with_evidence(vec![why.to_owned()])
@@ -55,7 +55,7 @@ pub(super) fn not_created(key: &WorkloadKey, why: &str) -> Finding {
     .with_remedy(Remedy::new("remove the cause, or keep the number of replicas"))
 }
 
-pub(super) fn preemption(rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
+pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
     let (outcomes, victims) = predicted.preempts.as_ref()?;
     let (severity, certainty) = grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
     let victims =
@@ -63,7 +63,7 @@ pub(super) fn preemption(rollout: &Rollout, predicted: &Predicted) -> Option<Fin
     let (key, verb) = (rollout.key(), verb(certainty, "preempts", "may preempt"));
     let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
     Some(
-        new_finding(Code::ReplacementPreempts, severity, certainty, reference(&key), message)
+        new_finding(Code::ReplacementPreempts, severity, certainty, workload_ref(&key), message)
             .with_fact(format!("possible victims: {}", join_names(&victims)))
             .with_consequence("the scheduler deletes them, even against their PDBs")
             .with_remedy(Remedy::new(
@@ -80,7 +80,7 @@ fn verb(certainty: Certainty, certain: &'static str, possible: &'static str) -> 
 }
 
 /// Describes a violated spread constraint.
-pub(crate) fn crowding(
+pub(crate) fn describe_spread_violation(
     name: &str,
     replicas: usize,
     counts: &SpreadCounts,
@@ -94,7 +94,7 @@ pub(crate) fn crowding(
     format!("{most} of the {replicas} pods of {name} {} {place}", verb(certainty, "end", "may end"))
 }
 
-fn duration(downtime: Option<DurationRange>, lasts: bool) -> String {
+fn describe_duration(downtime: Option<DurationRange>, lasts: bool) -> String {
     match downtime {
         _ if lasts => "until you fix the rollout".to_owned(),
         Some(seconds) => format!("for {}", seconds.format_long()),
@@ -140,7 +140,7 @@ impl Assessment<'_> {
         })
     }
 
-    pub(super) fn stall(
+    pub(super) fn stall_finding(
         &self,
         rollout: &Rollout,
         predicted: &Predicted,
@@ -155,7 +155,7 @@ impl Assessment<'_> {
             key.name,
             verb(certainty, "stalls", "may stall")
         );
-        let mut finding = new_finding(Code::RolloutStalls, severity, certainty, reference(&key), message)
+        let mut finding = new_finding(Code::RolloutStalls, severity, certainty, workload_ref(&key), message)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
                 "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",
@@ -190,7 +190,7 @@ impl Assessment<'_> {
             Frequency::Never => {
                 format!("keeps {} of {} pods Ready", result.lowest, result.replicas)
             }
-            _ => format!("is down {}", duration(self.downtime(rollout), false)),
+            _ => format!("is down {}", describe_duration(self.downtime(rollout), false)),
         };
         let key = rollout.key();
         let values_key = self.component(&key).and_then(|(location, id)| match patch {
@@ -210,7 +210,11 @@ impl Assessment<'_> {
             .with_values_key(values_key)
     }
 
-    pub(super) fn outage(&self, rollout: &Rollout, predicted: &Predicted) -> Option<Finding> {
+    pub(super) fn outage_finding(
+        &self,
+        rollout: &Rollout,
+        predicted: &Predicted,
+    ) -> Option<Finding> {
         let lasting = grade_by_frequency(predicted.stays_down, Severity::Unsafe, Severity::AtRisk);
         let (mut severity, certainty) = lasting.or_else(|| {
             grade_by_frequency(predicted.goes_down, Severity::AtRisk, Severity::Info)
@@ -220,8 +224,11 @@ impl Assessment<'_> {
             severity = Severity::Info;
         }
         let verb = verb(certainty, "has", "may have");
-        let message =
-            format!("{} {verb} no Ready pod {}", key.name, duration(downtime, lasting.is_some()));
+        let message = format!(
+            "{} {verb} no Ready pod {}",
+            key.name,
+            describe_duration(downtime, lasting.is_some())
+        );
         let cause = match predicted.strategy {
             Strategy::Recreate => {
                 "strategy Recreate: all old pods stop before a new one starts".to_owned()
@@ -241,7 +248,7 @@ impl Assessment<'_> {
             None => self.outage_remedy(&key, Code::SingleReplica),
         };
         Some(
-            new_finding(Code::SingleReplica, severity, certainty, reference(&key), message)
+            new_finding(Code::SingleReplica, severity, certainty, workload_ref(&key), message)
                 .with_fact(cause)
                 .with_consequence(
                     "it serves nothing during that time. PDBs do not hold back a rollout",
@@ -257,7 +264,7 @@ impl Assessment<'_> {
         })
     }
 
-    pub(super) fn broken_spread(
+    pub(super) fn broken_spread_finding(
         &self,
         rollouts: &[Rollout],
         index: usize,
@@ -268,7 +275,7 @@ impl Assessment<'_> {
             grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
         let rollout = &rollouts[index];
         let key = rollout.key();
-        let message = crowding(&key.name, predicted.replicas, counts, certainty);
+        let message = describe_spread_violation(&key.name, predicted.replicas, counts, certainty);
         let remedy = match fixes::keeps_spread_by_revision(self.simulator, rollouts, index) {
             true => {
                 let action = Patch::SpreadByRevision.action(&rollout.workload);
@@ -281,20 +288,26 @@ impl Assessment<'_> {
             ),
         };
         Some(
-            new_finding(Code::RolloutBreaksSpread, severity, certainty, reference(&key), message)
-                .with_fact(format!(
-                    "maxSkew {} over {}, which counts old and new pods together",
-                    counts.max_skew, counts.topology_key
-                ))
-                .with_consequence(
-                    "the scheduler moves no running pod, so they stay there and fail together",
-                )
-                .with_remedy(remedy),
+            new_finding(
+                Code::RolloutBreaksSpread,
+                severity,
+                certainty,
+                workload_ref(&key),
+                message,
+            )
+            .with_fact(format!(
+                "maxSkew {} over {}, which counts old and new pods together",
+                counts.max_skew, counts.topology_key
+            ))
+            .with_consequence(
+                "the scheduler moves no running pod, so they stay there and fail together",
+            )
+            .with_remedy(remedy),
         )
     }
 
     /// Reports the webhooks and APIs behind a Service that loses its last endpoint.
-    pub(super) fn unserved(
+    pub(super) fn unserved_backend_findings(
         &self,
         rollouts: &[Rollout],
         outage: &ServiceOutage<'_>,
@@ -315,7 +328,7 @@ impl Assessment<'_> {
             .iter()
             .any(|it| is_kueue_or_worker_service(self.original, it, namespace, service));
         let blocks_pods = webhooks.iter().any(|it| admission::blocks_all_pods(self.snapshot, it));
-        let when = duration(self.downtime(rollout), outage.lasts != Frequency::Never);
+        let when = describe_duration(self.downtime(rollout), outage.lasts != Frequency::Never);
         let key = rollout.key();
         let mut findings = Vec::new();
         for (kind, code, object_kind, noun) in [

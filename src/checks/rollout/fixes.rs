@@ -97,7 +97,7 @@ fn mixes_revisions(constraint: &TopologySpreadConstraint) -> bool {
 }
 
 /// Returns whether [`Patch::SpreadByRevision`] changes a workload.
-pub(crate) fn has_mixed_spread(workload: &Workload) -> bool {
+pub(crate) fn spread_counts_all_revisions(workload: &Workload) -> bool {
     matches!(workload, Workload::Deployment(_))
         && workload.template().spec.topology_spread_constraints.iter().any(mixes_revisions)
 }
@@ -112,7 +112,7 @@ pub(crate) fn spread_by_revision(workload: &Workload) -> Vec<TopologySpreadConst
 }
 
 /// Returns the patches that may free a stalled rollout, from mild to harsh.
-fn candidates(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
+fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
     let is_deployment = matches!(rollout.workload, Workload::Deployment(_));
     let Some(stall) = predicted.worst.stall.as_ref().filter(|_| rollout.previous.is_some()) else {
         return Vec::new();
@@ -133,7 +133,7 @@ fn candidates(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
             vec![Patch::Recreate]
         }
         (Strategy::Rolling { surge, .. }, _) => [
-            has_mixed_spread(&rollout.workload).then_some(Patch::SpreadByRevision),
+            spread_counts_all_revisions(&rollout.workload).then_some(Patch::SpreadByRevision),
             (surge > 0).then_some(Patch::StopFirst(1)),
             is_deployment.then_some(Patch::Recreate),
         ]
@@ -146,7 +146,7 @@ fn candidates(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
 
 /// Finds patches with which the stalled rollouts of a group certainly finish, by index. Each result
 /// holds with all of the patches.
-pub(crate) fn for_stalls(
+pub(crate) fn find_fixes_for_stalls(
     simulator: &Simulator<'_>,
     rollouts: &[Rollout],
     predicted: &[Predicted],
@@ -158,7 +158,7 @@ pub(crate) fn for_stalls(
         if patches.contains_key(&index) {
             continue;
         }
-        for patch in candidates(&rollouts[index], &results[index]) {
+        for patch in candidate_patches(&rollouts[index], &results[index]) {
             let Some(rollout) = patch.apply(&rollouts[index]) else { continue };
             let previous = std::mem::replace(&mut patched[index], rollout);
             let next = simulator.predict(&patched).rollouts;
@@ -190,7 +190,7 @@ pub(crate) fn keeps_spread_by_revision(
     rollouts: &[Rollout],
     index: usize,
 ) -> bool {
-    let rollout = Some(&rollouts[index]).filter(|it| has_mixed_spread(&it.workload));
+    let rollout = Some(&rollouts[index]).filter(|it| spread_counts_all_revisions(&it.workload));
     rollout.and_then(|it| Patch::SpreadByRevision.apply(it)).is_some_and(|rollout| {
         let mut patched = rollouts.to_vec();
         patched[index] = rollout;

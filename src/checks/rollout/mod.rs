@@ -38,7 +38,7 @@ use crate::simulation::trace::Frequency;
 use super::results::{self, ViewOptions};
 use super::{acceptance, object_ref};
 
-pub(crate) use findings::crowding;
+pub(crate) use findings::describe_spread_violation;
 use fixes::Fix;
 
 /// A change that the API server has stored, and that the controllers have yet to roll out.
@@ -125,16 +125,16 @@ pub(crate) fn assess(
     }
     assessment
         .findings
-        .extend(not_created.iter().map(|(key, why)| findings::not_created(key, why)));
+        .extend(not_created.iter().map(|(key, why)| findings::pods_not_created_finding(key, why)));
     if let Some(scope) = &options.each {
         for key in assessment.workloads_in(scope).iter().filter(|key| !taken.contains(key)) {
             assessment.add_group(Vec::from_iter(Rollout::restart(&snapshot, key)));
         }
     }
-    assessment.into_document(unchanged.iter().map(reference).collect())
+    assessment.into_document(unchanged.iter().map(workload_ref).collect())
 }
 
-fn reference(key: &WorkloadKey) -> ObjectRef {
+fn workload_ref(key: &WorkloadKey) -> ObjectRef {
     object_ref(&key.kind, &key.namespace, &key.name)
 }
 
@@ -159,7 +159,7 @@ impl Assessment<'_> {
         keys
     }
 
-    fn startup(&self, key: &WorkloadKey) -> Option<DurationRange> {
+    fn startup_duration(&self, key: &WorkloadKey) -> Option<DurationRange> {
         startup::estimate(self.simulator.pods_of(key)).map(DurationRange::from)
     }
 
@@ -167,7 +167,7 @@ impl Assessment<'_> {
     fn downtime(&self, rollout: &Rollout) -> Option<DurationRange> {
         let template = rollout.previous.as_ref()?.template();
         Some(
-            self.startup(&rollout.key())?
+            self.startup_duration(&rollout.key())?
                 + DurationRange::new(0, startup::shutdown_seconds(&template.spec)),
         )
     }
@@ -177,11 +177,11 @@ impl Assessment<'_> {
             return;
         }
         for rollout in &mut rollouts {
-            let startup = self.startup(&rollout.key());
+            let startup = self.startup_duration(&rollout.key());
             rollout.startup_seconds = startup.map(|it| it.least.midpoint(it.most).into());
         }
         let prediction = self.simulator.predict(&rollouts);
-        let fixes = fixes::for_stalls(self.simulator, &rollouts, &prediction.rollouts);
+        let fixes = fixes::find_fixes_for_stalls(self.simulator, &rollouts, &prediction.rollouts);
         for (index, (rollout, predicted)) in rollouts.iter().zip(&prediction.rollouts).enumerate() {
             self.add_gaps(rollout, predicted);
             if !rollout.replaces_pods && predicted.stalls == Frequency::Never {
@@ -190,15 +190,15 @@ impl Assessment<'_> {
             let fix = fixes.get(&index);
             self.rows.push(self.row(rollout, predicted, fix));
             let new_findings = [
-                self.stall(rollout, predicted, fix),
-                self.outage(rollout, predicted),
-                self.broken_spread(&rollouts, index, predicted),
-                findings::preemption(rollout, predicted),
+                self.stall_finding(rollout, predicted, fix),
+                self.outage_finding(rollout, predicted),
+                self.broken_spread_finding(&rollouts, index, predicted),
+                findings::preemption_finding(rollout, predicted),
             ];
             self.findings.extend(new_findings.into_iter().flatten());
         }
         for outage in &prediction.outages {
-            let new_findings = self.unserved(&rollouts, outage);
+            let new_findings = self.unserved_backend_findings(&rollouts, outage);
             self.findings.extend(new_findings);
         }
         self.gaps.extend(prediction.gaps);
@@ -245,7 +245,7 @@ impl Assessment<'_> {
 
     /// Returns the node of each of a workload's Ready pods before the change, which may have scaled
     /// it down since.
-    fn ready_before(&self, key: &WorkloadKey) -> Vec<String> {
+    fn ready_pod_nodes_before_change(&self, key: &WorkloadKey) -> Vec<String> {
         let pods = self.original.pods.loaded_in_namespace(&key.namespace);
         let ready = pods.filter(|pod| pod.is_ready() && self.original.is_pod_running(pod));
         let own =
@@ -270,13 +270,17 @@ impl Assessment<'_> {
             certainty: predicted.stalls.certainty().unwrap_or(Certainty::Certain),
             why: predicted.worst.stall.as_ref().map(ToString::to_string),
             replicas: predicted.replicas,
-            before: if was_scaled { self.ready_before(&key).len() } else { predicted.before },
+            before: if was_scaled {
+                self.ready_pod_nodes_before_change(&key).len()
+            } else {
+                predicted.before
+            },
             lowest: predicted.lowest,
             after: count_range(&predicted.after),
             node_count: count_range(&predicted.nodes),
             nodes: predicted.worst.nodes.clone(),
             downtime_seconds: self.downtime(rollout).filter(|_| ends),
-            startup_seconds: self.startup(&key),
+            startup_seconds: self.startup_duration(&key),
             timeline: predicted.worst.timeline.iter().map(point).collect(),
             fix: fix.map(|fix| RolloutFix {
                 command: PlanCommand::new(&self.options.request.kubectl, fix.action.clone()),
@@ -292,14 +296,14 @@ impl Assessment<'_> {
     }
 
     fn add_rejected(&mut self, key: &WorkloadKey, why: &str) {
-        self.findings.push(findings::rejected(key, why));
+        self.findings.push(findings::rejected_change_finding(key, why));
         if !matches!(
             key.kind,
             WorkloadKind::Deployment | WorkloadKind::StatefulSet | WorkloadKind::DaemonSet
         ) {
             return;
         }
-        let nodes = self.ready_before(key);
+        let nodes = self.ready_pod_nodes_before_change(key);
         let (ready, distinct) = (nodes.len(), BTreeSet::from_iter(&nodes).len());
         self.rows.push(RolloutRow {
             kind: key.kind.to_string(),

@@ -327,7 +327,13 @@ pub(crate) fn check_selects_nothing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         .with_consequence("the pods that it was written for are not protected")
         .with_remedy(new_remedy(
             "give it the labels of the pods that it should protect, or delete it",
-            Some(facts.kubectl.inspect(["get", "pods", "-n", &meta.namespace, "--show-labels"])),
+            Some(facts.kubectl.read_only_script([
+                "get",
+                "pods",
+                "-n",
+                &meta.namespace,
+                "--show-labels",
+            ])),
             None,
         ));
         Some(finding)
@@ -368,7 +374,7 @@ pub(crate) fn check_selects_several_workloads(facts: &ClusterFacts<'_>) -> Vec<F
                 )
                 .with_remedy(new_remedy(
                     "write one PDB for each workload, with the labels of its selector",
-                    Some(facts.kubectl.inspect([
+                    Some(facts.kubectl.read_only_script([
                         "get",
                         "poddisruptionbudget",
                         &meta.name,
@@ -462,7 +468,7 @@ fn allow_eviction_remedy(facts: &ClusterFacts<'_>, analysis: &PdbAnalysis<'_>) -
         });
         return new_remedy(
             format!("run {replicas} replicas of {}:", key.name),
-            Some(facts.kubectl.call([
+            Some(facts.kubectl.kubectl_script([
                 "scale",
                 &key.kubectl_ref(),
                 "-n",

@@ -150,7 +150,7 @@ impl<'a> ClusterFacts<'a> {
 
     /// Predicts the next rollout of each workload that may stall or break its spread.
     pub(crate) fn rollouts(&self) -> &BTreeMap<WorkloadKey, NextRollout> {
-        self.rollouts.get_or_init(|| rollout::predict(self))
+        self.rollouts.get_or_init(|| rollout::predict_next_rollouts(self))
     }
 
     /// Returns the current assignment of pods to nodes.

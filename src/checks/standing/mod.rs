@@ -58,7 +58,7 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Placement], rollout::check_recreate_strategy),
     (&[Placement], rollout::check_surge_port_collision),
     (&[Placement], rollout::check_stalled_rollout),
-    (&[Placement], rollout::breaks_spread),
+    (&[Placement], rollout::check_rollout_breaks_spread),
     (&[Placement], taints::check_tolerates_everything),
     (&[Placement], taints::check_untolerated_taints),
     (&[Placement], serving::check_single_endpoint),
@@ -119,7 +119,13 @@ fn redundancy_severity(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -
 /// Builds the `kubectl scale` command for the workload.
 fn scale_command(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, replicas: u32) -> Script {
     let (reference, namespace) = (workload.kubectl_ref(), &workload.key.namespace);
-    facts.kubectl.call(["scale", &reference, "-n", namespace, &format!("--replicas={replicas}")])
+    facts.kubectl.kubectl_script([
+        "scale",
+        &reference,
+        "-n",
+        namespace,
+        &format!("--replicas={replicas}"),
+    ])
 }
 
 /// Builds a remedy with an optional command and an optional Helm values key.

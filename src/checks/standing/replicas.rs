@@ -103,17 +103,23 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
     let Some(((state, _), pod)) = worst else {
         return new_remedy(
             "fix what keeps it from creating pods",
-            Some(facts.kubectl.inspect(["describe", &workload.kubectl_ref(), "-n", namespace])),
+            Some(facts.kubectl.read_only_script([
+                "describe",
+                &workload.kubectl_ref(),
+                "-n",
+                namespace,
+            ])),
             None,
         );
     };
     let name = pod.metadata.name.as_str();
-    let describe = || Some(facts.kubectl.inspect(["describe", "pod", name, "-n", namespace]));
+    let describe =
+        || Some(facts.kubectl.read_only_script(["describe", "pod", name, "-n", namespace]));
     if state == ReplicaState::CrashLoops && facts.conflicting_host_port(pod).is_some() {
         let key = workload.values_key(facts, values::spread_advice);
         return new_remedy(
             "keep its replicas on different nodes, and delete the one that cannot start:",
-            Some(facts.kubectl.call(["delete", "pod", name, "-n", namespace])),
+            Some(facts.kubectl.kubectl_script(["delete", "pod", name, "-n", namespace])),
             key,
         );
     }
@@ -124,7 +130,7 @@ fn unready_replica_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>
         }
         (ReplicaState::CrashLoops, _) => new_remedy(
             "fix what makes its pod crash",
-            Some(facts.kubectl.inspect([
+            Some(facts.kubectl.read_only_script([
                 "logs",
                 name,
                 "-n",

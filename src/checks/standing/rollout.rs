@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::checks::rollout::crowding;
+use crate::checks::rollout::describe_spread_violation;
 use crate::checks::rollout::fixes::{self, Fix, Patch};
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::WorkloadKind;
@@ -36,14 +36,16 @@ pub(crate) struct NextRollout {
 
 /// Simulates a restart of each Deployment and DaemonSet that starts new pods beside the old ones,
 /// or has a spread to lose.
-pub(super) fn predict(facts: &ClusterFacts<'_>) -> BTreeMap<WorkloadKey, NextRollout> {
+pub(super) fn predict_next_rollouts(
+    facts: &ClusterFacts<'_>,
+) -> BTreeMap<WorkloadKey, NextRollout> {
     let deployments = facts.workloads.iter().filter_map(|workload| workload.deployment);
-    let sets = running_daemon_sets(facts).filter(|set| !conflicts_with_itself(set));
+    let sets = running_daemon_sets(facts).filter(|set| !surge_collides_on_host_port(set));
     let workloads = (deployments.cloned().map(rollout::Workload::Deployment))
         .chain(sets.cloned().map(rollout::Workload::DaemonSet));
     let mut simulators = BTreeMap::new();
     let mut predictions = BTreeMap::new();
-    for workload in workloads.filter(|it| it.surges() || fixes::has_mixed_spread(it)) {
+    for workload in workloads.filter(|it| it.surges() || fixes::spread_counts_all_revisions(it)) {
         let key = workload.key();
         let has_ports = !host_ports::bound_ports(&workload.template().spec).is_empty();
         // Without -A, the pods of other namespaces are read only to find ports.
@@ -91,9 +93,9 @@ fn predict_one(
         Stall::Quota(_) | Stall::Volume { .. } => surges && facts.whole_cluster,
         _ => false,
     });
-    let fix = stall
-        .as_ref()
-        .and_then(|_| fixes::for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0));
+    let fix = stall.as_ref().and_then(|_| {
+        fixes::find_fixes_for_stalls(simulator, rollouts, &prediction.rollouts).remove(&0)
+    });
     let needs_label_keys = predicted.breaks_spread.is_some()
         && facts.placement().check_nodes_read().is_ok()
         && fixes::keeps_spread_by_revision(simulator, rollouts, 0);
@@ -187,8 +189,9 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
 
 /// Reports rollouts whose new pods would find their host port in use.
 pub(crate) fn check_surge_port_collision(facts: &ClusterFacts<'_>) -> Vec<Finding> {
-    let sets = running_daemon_sets(facts).filter(|set| conflicts_with_itself(set));
-    let mut findings: Vec<Finding> = sets.map(|set| own_port_conflict(facts, set)).collect();
+    let sets = running_daemon_sets(facts).filter(|set| surge_collides_on_host_port(set));
+    let mut findings: Vec<Finding> =
+        sets.map(|set| own_port_conflict_finding(facts, set)).collect();
     for (key, next) in facts.rollouts() {
         let Some(stall @ Stall::HostPort { .. }) = &next.stall else { continue };
         let workload = facts.workloads.iter().find(|workload| workload.key == *key);
@@ -214,12 +217,12 @@ fn running_daemon_sets<'a>(facts: &ClusterFacts<'a>) -> impl Iterator<Item = &'a
 
 /// Returns whether a DaemonSet starts a new pod on the node where the old one has its host port.
 /// The spec proves that, so it is reported even if the pods were not read.
-fn conflicts_with_itself(set: &DaemonSet) -> bool {
+fn surge_collides_on_host_port(set: &DaemonSet) -> bool {
     !host_ports::bound_ports(&set.spec.template.spec).is_empty()
         && rollout::Workload::DaemonSet(set.clone()).surges()
 }
 
-fn own_port_conflict(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Finding {
+fn own_port_conflict_finding(facts: &ClusterFacts<'_>, set: &DaemonSet) -> Finding {
     let (name, namespace) = (&set.metadata.name, &set.metadata.namespace);
     let ports = host_ports::bound_ports(&set.spec.template.spec);
     let fate = if ports.iter().any(|port| port.declared) { "stays Pending" } else { "crash-loops" };
@@ -301,7 +304,7 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 }
 
 /// Reports hard spread constraints that the next rollout can break.
-pub(crate) fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+pub(crate) fn check_rollout_breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let next = facts.rollouts().get(&workload.key).filter(|it| it.needs_label_keys);
@@ -310,8 +313,12 @@ pub(crate) fn breaks_spread(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         else {
             continue;
         };
-        let crowding =
-            crowding(&workload.key.name, next.predicted.replicas, counts, Certainty::Possible);
+        let crowding = describe_spread_violation(
+            &workload.key.name,
+            next.predicted.replicas,
+            counts,
+            Certainty::Possible,
+        );
         let message = format!("without matchLabelKeys, {crowding} after a rollout");
         let action = Patch::SpreadByRevision.action(&next.rollout.workload);
         let mut finding = workload_finding(

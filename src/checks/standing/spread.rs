@@ -111,7 +111,11 @@ pub(crate) fn check_shared_node(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 fn append_pod_deletion(uncordon: Remedy, moved: &Remedy) -> Remedy {
     let both = uncordon.command.clone().zip(moved.command.clone());
     let command = both.map(|(uncordon, delete)| uncordon.then(delete));
-    new_remedy(format!("{}, then delete one:", uncordon.standalone_text()), command, None)
+    new_remedy(
+        format!("{}, then delete one:", uncordon.text_without_final_punctuation()),
+        command,
+        None,
+    )
 }
 
 /// Builds the fallback advice for when no command moves a replica off `node`.
@@ -154,7 +158,13 @@ fn delete_one_pod_remedy(
     new_remedy(
         "delete one, so that its replacement is scheduled on another node:",
         chosen.map(|pod| {
-            facts.kubectl.call(["delete", "pod", &pod.metadata.name, "-n", &workload.key.namespace])
+            facts.kubectl.kubectl_script([
+                "delete",
+                "pod",
+                &pod.metadata.name,
+                "-n",
+                &workload.key.namespace,
+            ])
         }),
         key,
     )
@@ -183,7 +193,7 @@ fn add_spread_remedy(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> 
     let words = ["patch", &reference, "-n", namespace, "--type=merge", "-p", &patch];
     Some(new_remedy(
         "spread them over the nodes, which replaces all its pods:",
-        Some(facts.kubectl.call(words)),
+        Some(facts.kubectl.kubectl_script(words)),
         None,
     ))
 }
@@ -295,7 +305,7 @@ pub(super) fn is_spread_enforced(snapshot: &Snapshot, workload: &WorkloadFacts<'
 }
 
 /// Returns whether the replicas have preferred anti-affinity and the chart offers nothing stronger.
-fn has_best_available_preference(workload: &WorkloadFacts<'_>) -> bool {
+fn uses_strongest_chart_anti_affinity(workload: &WorkloadFacts<'_>) -> bool {
     let chart_can = workload.id.is_none_or(|id| id.info().spread_key.is_some());
     let Some((labels, spec)) = workload.template.filter(|_| !chart_can) else { return false };
     let terms =
@@ -357,7 +367,7 @@ pub(crate) fn check_missing_selector(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         } else {
             new_remedy(
                 "give the constraint the selector of its own pods:",
-                Some(facts.kubectl.call([
+                Some(facts.kubectl.kubectl_script([
                     "edit",
                     &workload.kubectl_ref(),
                     "-n",
@@ -376,8 +386,8 @@ pub(crate) fn check_spread_not_enforced(facts: &ClusterFacts<'_>) -> Vec<Finding
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let matters = workload.id.is_some_and(|id| id.info().loss != LossImpact::Housekeeping);
-        let is_enforced =
-            is_spread_enforced(facts.snapshot, workload) || has_best_available_preference(workload);
+        let is_enforced = is_spread_enforced(facts.snapshot, workload)
+            || uses_strongest_chart_anti_affinity(workload);
         if !matters || workload.desired.is_none_or(|desired| desired < 2) || is_enforced {
             continue;
         }

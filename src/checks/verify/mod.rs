@@ -145,7 +145,7 @@ pub(crate) fn assess(
     }
     let mut checks = Vec::new();
     for workload in workloads {
-        let objects = related_objects(&facts, workload);
+        let objects = workload_budgets_leases_and_services(&facts, workload);
         let indexes =
             BTreeSet::from_iter(objects.iter().filter_map(|it| by_object.get(it)).flatten());
         let related = Vec::from_iter(indexes.into_iter().map(|index| &findings[*index]));
@@ -220,14 +220,19 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<VerifyCheck>
     // An external control plane was not checked, so it gets no row.
     let mut checks = Vec::new();
     if matches!(store.kind, "etcd" | "unknown") {
-        checks.push(check_row("control plane".to_owned(), ETCD_CHECK, etcd, findings.iter()));
+        checks.push(build_checklist_row(
+            "control plane".to_owned(),
+            ETCD_CHECK,
+            etcd,
+            findings.iter(),
+        ));
     }
     for (component, check) in
         [("control plane", API_ADDRESS_CHECK), ("autoscalers", AUTOSCALER_CHECK)]
     {
         // These checks do not apply to most clusters, so they get a row only if there is a finding.
         if findings.iter().any(|finding| check.1.contains(&finding.code)) {
-            checks.push(check_row(
+            checks.push(build_checklist_row(
                 component.to_owned(),
                 check,
                 Ok("accepted".to_owned()),
@@ -240,7 +245,7 @@ fn cluster_checks(snapshot: &Snapshot, findings: &[Finding]) -> Vec<VerifyCheck>
 
 /// Builds a checklist row from the worst matching finding. Without one, `fallback` supplies either
 /// the evidence that the check passes or the reason why its result is unknown.
-fn check_row<'f>(
+fn build_checklist_row<'f>(
     component: String,
     (what, codes): (&'static str, &[Code]),
     fallback: Result<String, String>,
@@ -344,8 +349,8 @@ fn evaluate_check(
         true => Ok(passing_evidence(facts, workload, codes[0])),
         false => Err("not all of it was read".to_owned()),
     };
-    let check =
-        applies.then(|| check_row(component, (what, codes), fallback, findings.iter().copied()));
+    let check = applies
+        .then(|| build_checklist_row(component, (what, codes), fallback, findings.iter().copied()));
     check.filter(|check| !check.passed() || !is_waived(facts, workload, codes[0]))
 }
 
@@ -362,7 +367,10 @@ fn is_waived(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>, code: Code)
 }
 
 /// Returns the workload, and its PDBs, Leases and Services.
-fn related_objects(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Vec<ObjectRef> {
+fn workload_budgets_leases_and_services(
+    facts: &ClusterFacts<'_>,
+    workload: &WorkloadFacts<'_>,
+) -> Vec<ObjectRef> {
     let key = &workload.key;
     let budgets =
         facts.budgets().protecting(workload).map(|analysis| &analysis.budget.metadata.name);

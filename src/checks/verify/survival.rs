@@ -44,11 +44,12 @@ pub(super) fn summarize_workloads(placement: &PlacementStatus, is_fully_read: bo
             )
         }
     };
-    let outages = on_one_node.iter().filter_map(|component| component.fatal_loss()?.outage);
+    let outages =
+        on_one_node.iter().filter_map(|component| component.node_loss_causing_outage()?.outage);
     match (
         on_one_node.len(),
         outages.clone().next(),
-        outages.filter(|outage| outage.lasts()).count(),
+        outages.filter(|outage| outage.may_stay_down()).count(),
     ) {
         (1, Some(outage), _) => format!("{summary}. It would be down {}", outage.describe()),
         (.., 0) => summary,
@@ -73,13 +74,14 @@ pub(super) fn summarize_install(
     let collector = facts.workloads.iter().find(|it| it.id == Some(ComponentId::NfdGc));
     let needed =
         placement.components.iter().filter(|it| collector.is_none_or(|gc| gc.key.name != it.name));
-    let losses = Vec::from_iter(needed.clone().filter_map(|it| Some((it, it.fatal_loss()?))));
+    let losses =
+        Vec::from_iter(needed.clone().filter_map(|it| Some((it, it.node_loss_causing_outage()?))));
     let down = Vec::from_iter(needed.filter(|it| it.ready == 0).map(|it| it.name.clone()));
     let problem = if let Some(sentence) = describe_worst_loss(&losses) {
         sentence
     } else if !down.is_empty() {
         format!("is down in part: no pod of {} is Ready", join_names(&down))
-    } else if let Some(node) = failure::control_plane::fatal_node(facts.snapshot) {
+    } else if let Some(node) = failure::control_plane::node_breaking_control_plane(facts.snapshot) {
         format!("does not survive the loss of {node}. The API server stops with that node")
     } else {
         return (Some(true), "This installation survives the loss of any one node".to_owned());
@@ -89,7 +91,7 @@ pub(super) fn summarize_install(
 
 /// Describes the first loss whose outage does not end by itself, or else the first loss.
 fn describe_worst_loss(losses: &[(&ComponentPlacement, &LossOfNode)]) -> Option<String> {
-    let lasting = losses.iter().find(|(_, loss)| loss.outage.is_some_and(|it| it.lasts()));
+    let lasting = losses.iter().find(|(_, loss)| loss.outage.is_some_and(|it| it.may_stay_down()));
     let (component, worst) = lasting.or(losses.first())?;
     let on_node = losses.iter().filter(|(_, loss)| loss.node == worst.node);
     let names = Vec::from_iter(on_node.map(|(component, _)| component.name.clone()));

@@ -259,7 +259,7 @@ pub(crate) fn parse_accept(text: &str) -> Result<AcceptRule, String> {
 /// Fails if the code is unknown. The message suggests similar codes.
 pub(crate) fn parse_code(text: &str) -> Result<Code, String> {
     text.parse().map_err(|()| {
-        let similar: Vec<&str> = Code::suggestions(text).into_iter().map(Code::as_str).collect();
+        let similar: Vec<&str> = Code::similar_codes(text).into_iter().map(Code::as_str).collect();
         match similar.as_slice() {
             [] => format!(
                 "there is no finding code `{text}`; `kubectl gpustack-ha explain` lists all"

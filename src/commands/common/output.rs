@@ -71,7 +71,7 @@ pub fn write(document: &impl Report, flags: &OutputFlags, out: &mut dyn Write) -
     };
     let style = Style::detect(color, flags.ascii, !flags.no_headers);
     match flags.output {
-        Format::Json => json::write(&OutputDocument::wrap(document), out),
+        Format::Json => json::write_pretty_document(&OutputDocument::wrap(document), out),
         Format::Yaml => yaml::write(&OutputDocument::wrap(document), out),
         Format::Name => names::write(&document.names(), out),
         Format::Markdown => markdown::write(&document.page(false), style.ascii, out),

@@ -319,7 +319,7 @@ fn assess_install<C: ReadOnlyCommand>(
         true => install::find(snapshot, release, namespace.as_deref()),
         false => Installations::None,
     };
-    let accept = acceptance::with_annotations(&request.accept, snapshot);
+    let accept = acceptance::rules_from_flags_and_annotations(&request.accept, snapshot);
     let mut request = ViewOptions { accept, ..request.clone() };
     if let Installations::Several(installs) = installations {
         let install = installs::prompt_for_install(installs)?;

@@ -113,7 +113,8 @@ impl ExecutablePlan {
         for action in &self.before {
             let Some(argv) = action.unattended_argv() else { continue };
             // A rollout is undone only while it is being waited for.
-            let cleanup = action.on_failure().and_then(|cleanup| cleanup.unattended_argv());
+            let cleanup =
+                action.cleanup_after_failure().and_then(|cleanup| cleanup.unattended_argv());
             guard.set_undo(cleanup.into_iter().chain(undo.clone()).collect());
             log_progress(&self.drain.kubectl.command_line(&argv));
             guard.run(&argv).await.map_err(|failure| failure.message)?;

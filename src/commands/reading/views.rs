@@ -161,7 +161,7 @@ async fn read_for_failures(
     snapshot: &mut Snapshot,
     spec: &ReadSpec,
 ) -> Result<(), Failure> {
-    if !outlook::is_simulated(snapshot) {
+    if !outlook::is_small_enough_to_simulate(snapshot) {
         return Ok(());
     }
     let missing =

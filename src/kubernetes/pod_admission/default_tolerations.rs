@@ -35,7 +35,7 @@ fn covers_taint(toleration: &Toleration, taint: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn tolerations_after_defaulting(tolerations: &str) -> Vec<String> {
+    fn added_toleration_keys(tolerations: &str) -> Vec<String> {
         let mut spec: PodSpec =
             serde_saphyr::from_str(&format!("{{tolerations: {tolerations}}}")).unwrap();
         let before = spec.tolerations.len();
@@ -53,16 +53,16 @@ mod tests {
 
     #[test]
     fn existing_tolerations_are_not_duplicated() {
-        assert_eq!(tolerations_after_defaulting("[]"), NODE_HEALTH_TAINTS);
+        assert_eq!(added_toleration_keys("[]"), NODE_HEALTH_TAINTS);
         assert_eq!(
-            tolerations_after_defaulting("[{operator: Exists, effect: NoSchedule}]"),
+            added_toleration_keys("[{operator: Exists, effect: NoSchedule}]"),
             NODE_HEALTH_TAINTS
         );
         assert_eq!(
-            tolerations_after_defaulting("[{key: node.kubernetes.io/not-ready, operator: Exists}]"),
+            added_toleration_keys("[{key: node.kubernetes.io/not-ready, operator: Exists}]"),
             NODE_HEALTH_TAINTS[1..]
         );
-        assert!(tolerations_after_defaulting("[{operator: Exists, effect: NoExecute}]").is_empty());
-        assert!(tolerations_after_defaulting("[{operator: Exists}]").is_empty());
+        assert!(added_toleration_keys("[{operator: Exists, effect: NoExecute}]").is_empty());
+        assert!(added_toleration_keys("[{operator: Exists}]").is_empty());
     }
 }

@@ -93,7 +93,7 @@ fn count_moves(
     let steps: Vec<&[String]> = order.iter().map(std::slice::from_ref).collect();
     let pods: usize =
         order.iter().rev().enumerate().map(|(later, node)| pods[node] * (later + 1)).sum();
-    (leader_moves(elections, &steps), pods)
+    (max_leader_moves(elections, &steps), pods)
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn planned_order_is_nearly_optimal() {
         let pods: BTreeMap<&String, usize> =
             nodes.iter().map(|node| (node, count_removed_pods(&cluster, &request, node))).collect();
         let moves = |order: &[String]| count_moves(order, &elections, &pods);
-        let rank = |node: &String| node_rank(&cluster, node);
+        let rank = |node: &String| node_sort_key(&cluster, node);
         let allowed = |order: &&Vec<String>| order.is_sorted_by_key(rank);
         let least = permutations(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
         optimal += usize::from(Some(moves(&planning_order(&cluster, &request))) == least);

@@ -40,14 +40,14 @@ impl ExcludedNode<'_> {
     }
 
     /// Returns whether skipping the node leaves a part of the drainer's work undone.
-    pub(super) fn is_left_behind(&self) -> bool {
+    pub(super) fn leaves_work_undone(&self) -> bool {
         self.exclusion.misses.is_some()
     }
 
     pub(super) fn result(&self) -> NodeResult {
         NodeResult {
             node: self.name.to_owned(),
-            outcome: if self.is_left_behind() {
+            outcome: if self.leaves_work_undone() {
                 DrainOutcome::Fails
             } else {
                 DrainOutcome::Finishes
@@ -58,7 +58,7 @@ impl ExcludedNode<'_> {
     }
 
     pub(super) fn finding(&self, options: &RunOptions<'_>) -> Finding {
-        let severity = if self.is_left_behind() { Severity::AtRisk } else { Severity::Info };
+        let severity = if self.leaves_work_undone() { Severity::AtRisk } else { Severity::Info };
         let verb = if self.exclusion.is_label { "label" } else { "annotate" };
         let removal = format!("{}-", self.exclusion.key);
         let object = object_ref("Node", "", self.name);
@@ -69,7 +69,7 @@ impl ExcludedNode<'_> {
             .with_remedy(
                 Remedy::new("if the node may be drained, remove the mark and check again:")
                     .with_command(
-                        options.request.kubectl.call([verb, "node", self.name, &removal]),
+                        options.request.kubectl.kubectl_script([verb, "node", self.name, &removal]),
                     ),
             )
     }
@@ -77,7 +77,7 @@ impl ExcludedNode<'_> {
 
 /// Reports the workloads whose only Ready pods are not selected by the drain, and so stop with the
 /// reboot. `snapshot` is the cluster before the run, since such pods never move.
-pub(super) fn stopped_by_reboot(
+pub(super) fn reboot_outage_findings(
     options: &RunOptions<'_>,
     snapshot: &Snapshot,
     batch: &BatchDrain,
@@ -89,7 +89,7 @@ pub(super) fn stopped_by_reboot(
     let pods = batch.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut seen = BTreeSet::new();
     pods.filter(|pod| pod.is_ready() && is_skipped(snapshot, pod, flags))
-        .filter(|pod| !belongs_to_its_node(snapshot, pod))
+        .filter(|pod| !serves_only_its_node(snapshot, pod))
         .filter(|pod| workloads::workload_key(snapshot, pod).is_none_or(|key| seen.insert(key)))
         .filter(|pod| !has_ready_replica_outside(snapshot, pod, &batch.nodes))
         .map(|pod| reboot_finding(options.drainer, snapshot, pod))
@@ -102,7 +102,7 @@ fn is_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
 }
 
 /// Returns whether the pod serves only its own node, so that stopping with it is no outage.
-fn belongs_to_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
+fn serves_only_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.is_mirror()
         || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
         || operators::identify_operator(snapshot, pod).is_some_and(|info| {

@@ -102,7 +102,7 @@ pub(crate) fn assess(
     };
     let mut document = summary::build_document(options, batches, refusing, &end);
     if !options.skip_plan_search {
-        preparation::add_plan(&mut document, snapshot, installations, options);
+        preparation::search_and_attach_plan(&mut document, snapshot, installations, options);
     }
     document
 }
@@ -226,7 +226,7 @@ impl<'a> DrainerSimulation<'a> {
         }
     }
 
-    fn with_pending_scheduled(&self) -> Baseline<'a> {
+    fn baseline_with_pending_scheduled(&self) -> Baseline<'a> {
         let baseline = Baseline::new(self.arena.alloc(self.current.clone()));
         scheduler::schedule_pending(baseline, self.arena, 0).baseline
     }
@@ -246,7 +246,7 @@ impl<'a> DrainerSimulation<'a> {
                 node_pool::mark_leaving(&mut self.current, nodes);
             }
         }
-        let baseline = self.with_pending_scheduled();
+        let baseline = self.baseline_with_pending_scheduled();
         let snapshot = baseline.snapshot();
         let sequence = DrainSequence::new(baseline, self.arena);
         let (mut document, successors) = self.evaluate(&sequence, nodes, false);
@@ -315,7 +315,7 @@ impl<'a> DrainerSimulation<'a> {
             apply::nodes::delete(&mut self.current, nodes);
             if self.options.drainer.new_node == NewNodeTiming::Last {
                 self.add_nodes_like(nodes);
-                self.current = self.with_pending_scheduled().snapshot().clone();
+                self.current = self.baseline_with_pending_scheduled().snapshot().clone();
             } else if self.options.drainer.cordons_all {
                 // Every old node has a replacement by the end of the run.
                 let missing = self.options.request.nodes.iter();

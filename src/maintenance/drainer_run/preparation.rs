@@ -17,7 +17,7 @@ use crate::document::plan::Plan;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::maintenance::stuck::delete_awaited_plan;
+use crate::maintenance::stuck::plan_deleting_awaited_pods;
 use crate::remediation::{self, what_if};
 
 use crate::maintenance::drainer_run::RunOptions;
@@ -29,7 +29,7 @@ const MAX_SEARCH_ROUNDS: usize = 3;
 const MAX_SEARCHED_NODES: usize = 50;
 
 /// Adds a remediation plan to `run`, or the reasons why there is none.
-pub(super) fn add_plan(
+pub(super) fn search_and_attach_plan(
     run: &mut DrainerRun,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
@@ -113,7 +113,7 @@ impl CandidatePlan {
                     NodeFix::NotNeeded => {}
                     NodeFix::Plan(plan) => self.apply_plan(*plan)?,
                     NodeFix::Interrupt(plan, workloads) => {
-                        self.interrupt_workloads(*plan, workloads)?
+                        self.add_workload_interruptions(*plan, workloads)?
                     }
                     NodeFix::Blocked(reasons) => return Err(reasons),
                 }
@@ -175,7 +175,7 @@ impl CandidatePlan {
     ///
     /// Fails if one of the workloads already blocked another node. Its replacement pod would block
     /// the run too, and no command can name that pod yet.
-    fn interrupt_workloads(
+    fn add_workload_interruptions(
         &mut self,
         plan: Plan,
         workloads: BTreeSet<WorkloadKey>,
@@ -261,7 +261,7 @@ fn find_node_fix(
         return NodeFix::NotNeeded;
     }
     remediation::attach_plans_for_run(&mut document, snapshot, installations, &request);
-    let awaited = delete_awaited_plan(snapshot, installations, &request, &document);
+    let awaited = plan_deleting_awaited_pods(snapshot, installations, &request, &document);
     let plan = document.ways.into_iter().next().map(|plan| strip_drain_commands(plan, &request));
     let pods = document.findings.into_iter().filter(|finding| finding.code == Code::PodAwaited);
     let pods = pods.filter_map(|it| snapshot.pods.find(&it.object.namespace?, &it.object.name));

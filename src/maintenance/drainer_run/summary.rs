@@ -81,7 +81,7 @@ pub(super) fn build_document(
     let excluded = exclusions::excluded_nodes(options, end.snapshot);
     findings.extend(excluded.iter().map(|node| node.finding(options)));
     for batch in &batches {
-        findings.extend(exclusions::stopped_by_reboot(options, end.snapshot, batch));
+        findings.extend(exclusions::reboot_outage_findings(options, end.snapshot, batch));
         findings.extend(
             batch
                 .forced
@@ -98,7 +98,7 @@ pub(super) fn build_document(
                 .findings
                 .iter()
                 .filter(is_reported)
-                .map(|finding| adapt_advice(options, finding)),
+                .map(|finding| replace_kubectl_only_advice(options, finding)),
         );
         collector.add_unknowns(&batch.document);
     }
@@ -120,12 +120,12 @@ pub(super) fn build_document(
     let verdict = Verdict::from_findings(&findings);
     let stopped: Vec<&BatchDrain> =
         batches.iter().filter(|batch| batch.blocked.is_some()).collect();
-    let drain = run_result(drainer, &batches, &refusing, &excluded, &findings);
+    let drain = overall_drain_result(drainer, &batches, &refusing, &excluded, &findings);
     let held = !stopped.is_empty() || !refusing.is_empty();
     let held = held || batches.iter().any(|batch| !batch.forced.is_empty());
     let (pending, more_nodes) = match options.skip_plan_search {
         true => (Vec::new(), None),
-        false => pending_summary(options, end),
+        false => pending_pods_and_extra_nodes(options, end),
     };
     let nodes = |batches: &[&BatchDrain]| {
         saturating_i64(batches.iter().map(|batch| batch.nodes.len()).sum())
@@ -157,11 +157,13 @@ pub(super) fn build_document(
         node_type: first
             .and_then(|node| node.metadata.labels.get_str("node.kubernetes.io/instance-type"))
             .map(str::to_owned),
-        whole_pool: whole_pool(options, end.snapshot),
-        wait_expires: stopped.iter().all(|batch| wait_expires(options, batch, end.snapshot)),
+        whole_pool: partly_requested_pool(options, end.snapshot),
+        wait_expires: stopped
+            .iter()
+            .all(|batch| all_blocking_protections_expire(options, batch, end.snapshot)),
         pending,
         more_nodes,
-        steps: batches.iter().map(run_step).collect(),
+        steps: batches.iter().map(build_run_step).collect(),
         losses: batches.iter().flat_map(|batch| batch.document.losses.clone()).collect(),
         // Suggest no settings if data is lost: one that bypasses PDBs would lose even more.
         settings: match first.filter(|_| held && lost.is_empty()) {
@@ -187,7 +189,11 @@ pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header 
 }
 
 /// Returns whether every pod that blocks the batch has a protection that expires.
-fn wait_expires(options: &RunOptions<'_>, batch: &BatchDrain, snapshot: &Snapshot) -> bool {
+fn all_blocking_protections_expire(
+    options: &RunOptions<'_>,
+    batch: &BatchDrain,
+    snapshot: &Snapshot,
+) -> bool {
     let rows = batch.document.evictions.iter();
     let mut held =
         rows.filter(|row| matches!(row.action, PodAction::Stuck | PodAction::Fail)).peekable();
@@ -203,7 +209,7 @@ fn wait_expires(options: &RunOptions<'_>, batch: &BatchDrain, snapshot: &Snapsho
         })
 }
 
-fn run_step(batch: &BatchDrain) -> RunStep {
+fn build_run_step(batch: &BatchDrain) -> RunStep {
     let drain = &batch.document.drain;
     RunStep {
         nodes: batch.nodes.clone(),
@@ -218,7 +224,7 @@ fn run_step(batch: &BatchDrain) -> RunStep {
 }
 
 /// Returns the outcome of the whole run and of each node.
-fn run_result(
+fn overall_drain_result(
     drainer: &Drainer,
     batches: &[BatchDrain],
     refusing: &[&PodDisruptionBudget],
@@ -255,7 +261,9 @@ fn run_result(
             batch.blocked.unwrap_or(Certainty::Certain),
             batch.document.drain.why.clone(),
         ),
-        (None, None) if batches.is_empty() || excluded.iter().any(ExcludedNode::is_left_behind) => {
+        (None, None)
+            if batches.is_empty() || excluded.iter().any(ExcludedNode::leaves_work_undone) =>
+        {
             let first = excluded.first();
             let outcome = first.map_or(DrainOutcome::Finishes, |node| node.result().outcome);
             (outcome, Certainty::Certain, first.map(ExcludedNode::reason).unwrap_or_default())
@@ -303,7 +311,7 @@ fn count_repeated_evictions(batches: &[BatchDrain]) -> usize {
 
 /// Returns the size and label selector of the node pool, if the drainer replaces whole pools and
 /// the request names only part of one.
-fn whole_pool(options: &RunOptions<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
+fn partly_requested_pool(options: &RunOptions<'_>, snapshot: &Snapshot) -> Option<(usize, String)> {
     let label = options.drainer.pool_label.filter(|_| options.drainer.replaces_pools())?;
     let first = snapshot.nodes.find("", options.request.nodes.first()?)?;
     let pool = first.metadata.labels.get_str(label)?;
@@ -404,7 +412,7 @@ fn describe_protection(drainer: &Drainer) -> String {
 }
 
 /// Copies a finding, replacing advice that works only for kubectl.
-fn adapt_advice(options: &RunOptions<'_>, finding: &Finding) -> Finding {
+fn replace_kubectl_only_advice(options: &RunOptions<'_>, finding: &Finding) -> Finding {
     let mut finding = finding.clone();
     if options.drainer.old_node == OldNodeFate::Gone && finding.remedy.timing == RemedyTiming::After
     {
@@ -416,7 +424,7 @@ fn adapt_advice(options: &RunOptions<'_>, finding: &Finding) -> Finding {
 
 /// Returns the pods that the run leaves Pending, and how many extra nodes they need if adding nodes
 /// helps.
-fn pending_summary(
+fn pending_pods_and_extra_nodes(
     options: &RunOptions<'_>,
     end: &RunEndState<'_>,
 ) -> (Vec<String>, Option<usize>) {

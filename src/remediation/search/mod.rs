@@ -129,7 +129,7 @@ impl<'a> Search<'a> {
     /// Seeds the cache with the existing result of the unchanged drain.
     pub(super) fn seed_cache(&mut self, document: &DrainPreflight) {
         let evaluation = Evaluation {
-            problems: problem::collect(document, self.clusters.base, self.request),
+            problems: problem::collect_problems(document, self.clusters.base, self.request),
             document: document.clone(),
             first_drain: None,
             budgets: self.clusters.base.budgets.loaded().to_vec(),
@@ -226,7 +226,7 @@ impl<'a> Search<'a> {
     ) -> Option<Vec<Change>> {
         let mut best: Option<(Score, Vec<Change>)> = None;
         let mut options = self.candidate_changes(problem, current);
-        options.retain(|change| !self.only_extra_pods || change.adds_pod_to().is_some());
+        options.retain(|change| !self.only_extra_pods || change.workload_gaining_pod().is_some());
         for option in options {
             if self.is_exhausted() {
                 break;
@@ -282,7 +282,7 @@ impl<'a> Search<'a> {
                     tolerates.map(|_| Change::DropCordonToleration(workload.clone())),
                 );
             }
-            Problem::Quorum(workload) => Vec::from_iter(quorum::pacing_change(
+            Problem::Quorum(workload) => Vec::from_iter(quorum::one_eviction_at_a_time_change(
                 self.clusters.base,
                 &current.document,
                 workload,
@@ -304,8 +304,11 @@ impl<'a> Search<'a> {
         if matches!(problem, Problem::NotRemoved { .. }) {
             options.push(Change::SkipTerminating);
             options.extend(
-                split_drain::termination_dependencies(self.clusters.base, &current.document)
-                    .map(Change::EvictLast),
+                split_drain::workloads_needed_for_termination(
+                    self.clusters.base,
+                    &current.document,
+                )
+                .map(Change::EvictLast),
             );
         }
         options
@@ -314,8 +317,8 @@ impl<'a> Search<'a> {
     /// Returns a restart of the workload, if that is a candidate.
     fn restart_change(&self, workload: &WorkloadKey) -> Option<Change> {
         // Unless all nodes are cordoned first, the new pod may start on one that is drained next.
-        let possible = self.may_restart && !self.request.is_one_by_one();
-        (possible && restart::is_applicable(self.clusters.base, workload))
+        let possible = self.may_restart && !self.request.drains_nodes_one_by_one();
+        (possible && restart::is_worth_simulating(self.clusters.base, workload))
             .then(|| Change::Restart(workload.clone()))
     }
 
@@ -429,21 +432,21 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the change could add its pods, assuming that a node has room for them.
-    pub(super) fn is_possible_given_capacity(&self, change: &Change) -> bool {
+    pub(super) fn is_possible_ignoring_capacity(&self, change: &Change) -> bool {
         let baseline = &self.clusters.baseline;
         match change {
             Change::Scale(workload, more) => {
                 replicas::added_pods(baseline, workload, *more).is_ok()
             }
             Change::Restart(workload) => {
-                restart::check(baseline, workload, &self.request.nodes).is_ok()
+                restart::check_restart_moves_pod(baseline, workload, &self.request.nodes).is_ok()
             }
             _ => false,
         }
     }
 
     /// Returns whether the result is no worse when new pods are placed with `seed`.
-    pub(super) fn holds_for_seed(
+    pub(super) fn is_no_worse_with_seed(
         &self,
         changes: &[Change],
         evaluation: &Evaluation,
@@ -462,8 +465,8 @@ impl<'a> Search<'a> {
         // A cluster with added pods copies every pod, so free it when this evaluation ends.
         let arena = Arena::new();
         let mut baseline = self.clusters.build(changes, seed, &arena)?;
-        let request = self.request_with(changes);
-        let ready = self.ready_counts(&baseline, changes);
+        let request = self.drain_request_with_changes(changes);
+        let ready = self.increased_ready_counts(&baseline, changes);
         let options = EvaluationOptions { max_successors: 0, brief: true, quick };
         let mut first = None;
         if let Some(change @ Change::EvictLast(workload)) =
@@ -475,13 +478,13 @@ impl<'a> Search<'a> {
 
             let document =
                 preflight::evaluate_drain(&baseline, self.installations, &others, options).0;
-            let problems = problem::collect(&document, baseline.snapshot(), &others);
+            let problems = problem::collect_problems(&document, baseline.snapshot(), &others);
             let drained =
                 split_drain::cluster_after_drain(baseline.snapshot(), &document).map_err(reject)?;
             first = Some((problems, document.drain_command.clone()));
             baseline = Baseline::new(arena.alloc(drained));
         }
-        let document = match request.is_one_by_one() {
+        let document = match request.drains_nodes_one_by_one() {
             true => one_by_one::assess(
                 baseline.snapshot(),
                 &request,
@@ -489,7 +492,7 @@ impl<'a> Search<'a> {
             ),
             false => preflight::evaluate_drain(&baseline, self.installations, &request, options).0,
         };
-        let mut problems = problem::collect(&document, baseline.snapshot(), &request);
+        let mut problems = problem::collect_problems(&document, baseline.snapshot(), &request);
         let first_drain = first.map(|(more, command)| {
             problems.merge(more);
             command
@@ -505,7 +508,11 @@ impl<'a> Search<'a> {
 
     /// Returns the Ready count of each workload that gains Ready pods, either from a scale-up or
     /// because its Pending pods fit on an uncordoned node.
-    fn ready_counts(&self, modified: &Baseline<'_>, changes: &[Change]) -> Vec<(WorkloadKey, i64)> {
+    fn increased_ready_counts(
+        &self,
+        modified: &Baseline<'_>,
+        changes: &[Change],
+    ) -> Vec<(WorkloadKey, i64)> {
         let mut workloads: BTreeSet<WorkloadKey> = BTreeSet::new();
         for change in changes {
             match change {
@@ -527,7 +534,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns the drain request with the changes to its flags applied.
-    pub(super) fn request_with(&self, changes: &[Change]) -> DrainRequest {
+    pub(super) fn drain_request_with_changes(&self, changes: &[Change]) -> DrainRequest {
         let mut request = self.request.clone();
         for change in changes {
             match change {

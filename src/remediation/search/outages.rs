@@ -9,7 +9,7 @@ use super::{Goal, MAX_RETRIES, Score, Search, score};
 use crate::document::downtime::OutageLength;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::change::{Change, with_change};
-use crate::remediation::crowds_out_others;
+use crate::remediation::leaves_other_workloads_pending;
 use crate::remediation::problem::Outage;
 
 impl Search<'_> {
@@ -45,7 +45,7 @@ impl Search<'_> {
     /// run an extra pod is down until its replacement is Ready, regardless of capacity.
     fn capacity_may_help(&self, (workload, length): &Outage) -> bool {
         *length > OutageLength::UntilReplaced
-            || self.is_possible_given_capacity(&self.extra_pod_change(workload, &[]))
+            || self.is_possible_ignoring_capacity(&self.extra_pod_change(workload, &[]))
     }
 
     /// Returns the least disruptive change that gives the workload a pod on another node.
@@ -76,7 +76,7 @@ impl Search<'_> {
         let count = [more.len(), more.len() / 3].into_iter().find(harmless);
         more.truncate(count.unwrap_or(0));
         for (workload, _) in self.remaining_outages(&all(&more)).intersection(&before) {
-            more.retain(|change| change.adds_pod_to() != Some(workload));
+            more.retain(|change| change.workload_gaining_pod() != Some(workload));
         }
         self.pick_better(changes.clone(), all(&more))
     }
@@ -92,7 +92,7 @@ impl Search<'_> {
         let lengths = BTreeMap::from_iter(before.problems.outages());
         let longer = |(workload, length): Outage| Some(&length) > lengths.get(&workload);
         after.problems.unfinished > before.problems.unfinished
-            || crowds_out_others(&before.document, &after, further)
+            || leaves_other_workloads_pending(&before.document, &after, further)
             || after.problems.outages().any(longer)
     }
 

@@ -22,7 +22,7 @@ pub fn apply_actions<'c>(
 ) -> Result<Snapshot, String> {
     let (invocation, mut skipped) = (Invocation::default(), SkippedObjects::default());
     for command in commands.into_iter().filter(|command| !command.is_manual()) {
-        snapshot = parse(&command.action)
+        snapshot = parse_kubectl_command(&command.action)
             .and_then(|parsed| invocation.run_command(snapshot, parsed, seed, &mut skipped))
             .map_err(|why| format!("cannot assume `{command}`: {why}"))?;
     }
@@ -40,14 +40,18 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
 }
 
 fn has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
-    let edits = match kubectl::evaluate(snapshot, parse(action)?, &Invocation::default())? {
+    let edits = match kubectl::evaluate(
+        snapshot,
+        parse_kubectl_command(action)?,
+        &Invocation::default(),
+    )? {
         Effect::Edits(edits) => edits,
         Effect::Apply(manifests) => manifests.to_edits(snapshot, OmittedFields::Kept)?,
     };
     Ok(!edits.is_empty())
 }
 
-fn parse(action: &PlanAction) -> Result<KubectlCommand, String> {
+fn parse_kubectl_command(action: &PlanAction) -> Result<KubectlCommand, String> {
     KubectlCommand::from_args(action.argv().ok_or("it is not a kubectl command")?)
 }
 

@@ -109,14 +109,16 @@ fn read_file(path: &str) -> Result<Vec<Value>, String> {
     let source =
         SourceFile::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.message))?;
     let mut objects = Vec::new();
-    for mut document in parse(&source.text).map_err(|why| format!("cannot read {name}: {why}"))? {
+    for mut document in
+        parse_yaml_documents(&source.text).map_err(|why| format!("cannot read {name}: {why}"))?
+    {
         match document.get_mut("items").map(Value::take) {
             Some(Value::Array(items)) => objects.extend(items),
             _ if document.is_null() => {}
             // The release that `helm upgrade --dry-run -o json` prints.
             _ if document["kind"].is_null() && document["manifest"].is_string() => {
                 objects.extend(
-                    release_objects(&document)
+                    helm_release_objects(&document)
                         .map_err(|why| format!("cannot read {name}: {why}"))?,
                 );
             }
@@ -132,8 +134,8 @@ fn read_file(path: &str) -> Result<Vec<Value>, String> {
 }
 
 /// Returns the objects in the manifest of a Helm release, in the release's namespace.
-fn release_objects(release: &Value) -> Result<Vec<Value>, String> {
-    let mut objects = parse(str_or_empty(&release["manifest"]))?;
+fn helm_release_objects(release: &Value) -> Result<Vec<Value>, String> {
+    let mut objects = parse_yaml_documents(str_or_empty(&release["manifest"]))?;
     objects.retain(|object| !object.is_null());
     set_default_namespace(&mut objects, str_or_empty(&release["namespace"]));
     Ok(objects)
@@ -174,7 +176,7 @@ fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
 }
 
 /// Parses YAML documents, or the manifest in the output of `helm upgrade --dry-run`.
-fn parse(text: &str) -> Result<Vec<Value>, String> {
+fn parse_yaml_documents(text: &str) -> Result<Vec<Value>, String> {
     let (header, yaml) = match text.split_once("\nMANIFEST:\n") {
         Some((header, rest)) if header.lines().any(|line| line.starts_with("REVISION: ")) => {
             (header.lines().count() + 1, rest.split("\nNOTES:\n").next().unwrap_or(rest))

@@ -107,12 +107,12 @@ impl Manifests {
         snapshot: &Snapshot,
         omitted: OmittedFields,
     ) -> Result<Vec<ObjectEdit>, String> {
-        let edits = self.merged(snapshot, omitted)?.into_iter();
+        let edits = self.to_unvalidated_edits(snapshot, omitted)?.into_iter();
         edits.map(|edit| validation::admit(snapshot, edit)).collect()
     }
 
     /// Like [`Self::to_edits`], without validation.
-    pub(super) fn merged(
+    pub(super) fn to_unvalidated_edits(
         &self,
         snapshot: &Snapshot,
         omitted: OmittedFields,
@@ -201,7 +201,7 @@ fn merge_with_current(
         let read = match omitted {
             OmittedFields::Kept => read_template_fields(template),
             OmittedFields::Removed if has_whole_template(edit) => {
-                with_digest_of(template, &manifest["spec"]["template"])
+                template_with_manifest_digest(template, &manifest["spec"]["template"])
             }
             OmittedFields::Removed => None,
         };
@@ -213,7 +213,7 @@ fn merge_with_current(
 }
 
 /// Returns the fields of a merged template that snapshots hold, with the digest of a manifest's.
-fn with_digest_of(template: &Value, manifest: &Value) -> Option<Value> {
+fn template_with_manifest_digest(template: &Value, manifest: &Value) -> Option<Value> {
     let mut template: PodTemplate = from_json(template).ok()?;
     let manifest = PodTemplate::from(from_json::<DigestedTemplate>(manifest).ok()?);
     template.metadata.digest = manifest.metadata.digest;

@@ -81,7 +81,7 @@ impl Invocation {
     }
 
     /// Makes the plugin's own `-n` the default namespace of commands, too.
-    pub(crate) fn for_workloads(self) -> Self {
+    pub(crate) fn with_default_command_namespace(self) -> Self {
         Self {
             context_namespace: self.manifest_namespace.clone().or(self.context_namespace),
             ..self
@@ -136,15 +136,15 @@ fn apply_manifests(
     // If this rollout stalls, the old pods stay, which is the outcome of `OmittedFields::Kept`.
     if seed % 2 == 1
         && let Ok(changed) =
-            apply_in_order(snapshot.clone(), manifests, OmittedFields::Removed, seed)
+            apply_with_webhooks_last(snapshot.clone(), manifests, OmittedFields::Removed, seed)
     {
         return Ok(changed);
     }
-    apply_in_order(snapshot, manifests, OmittedFields::Kept, seed)
+    apply_with_webhooks_last(snapshot, manifests, OmittedFields::Kept, seed)
 }
 
 /// Applies webhooks last, as Helm does, because they would reject the pods that serve them.
-fn apply_in_order(
+fn apply_with_webhooks_last(
     snapshot: Snapshot,
     manifests: &Manifests,
     omitted: OmittedFields,

@@ -35,7 +35,9 @@ impl Invocation {
             }
             for line in kubectl::split_commands(given) {
                 let staged = KubectlCommand::from_line(&line)
-                    .and_then(|command| kubectl::effect(&staging.snapshot, command, self))
+                    .and_then(|command| {
+                        kubectl::unvalidated_effect(&staging.snapshot, command, self)
+                    })
                     .and_then(|it| match it {
                         Effect::Edits(edits) => staging.store(edits),
                         Effect::Apply(manifests) => staging.apply(&manifests),
@@ -70,7 +72,7 @@ impl<'a> Staging<'a> {
         self.skipped.add(&manifests.skipped);
         let whole = manifests.objects.iter().filter(|it| manifest::has_whole_template(it));
         self.replaced.extend(whole.map(ObjectEdit::workload_key));
-        let mut edits = manifests.merged(&self.snapshot, OmittedFields::Removed)?;
+        let mut edits = manifests.to_unvalidated_edits(&self.snapshot, OmittedFields::Removed)?;
         // Helm creates new webhooks last, when the pods that serve them exist.
         edits.retain(|it| {
             !manifest::intercepts_requests(it.kind) || it.current_object(&self.snapshot).is_some()
@@ -148,12 +150,12 @@ impl<'a> Staging<'a> {
             }
         }
         let notes = [
-            note_about(
+            format_assumption_for_names(
                 &may_not_restart,
                 "a restart of {}",
                 "the snapshot is too old to compare whole pod templates",
             ),
-            note_about(
+            format_assumption_for_names(
                 &may_keep_fields,
                 "the fields that the manifest of {} omits are removed",
                 "without managedFields, it is not known whether a later edit set them",
@@ -169,7 +171,11 @@ impl<'a> Staging<'a> {
 }
 
 /// Returns `what`, with the names in place of its `{}`, and `why`. Returns `None` without names.
-fn note_about(names: &[String], what: &str, why: &str) -> Option<(String, String)> {
+fn format_assumption_for_names(
+    names: &[String],
+    what: &str,
+    why: &str,
+) -> Option<(String, String)> {
     (!names.is_empty())
         .then(|| (what.replace("{}", &abbreviated_list(names, MAX_LISTED_NAMES)), why.to_owned()))
 }
@@ -179,12 +185,12 @@ impl Invocation {
     ///
     /// # Errors
     /// Fails if an object does not exist, or cannot be rolled out.
-    pub fn workloads(
+    pub fn resolve_workloads(
         snapshot: &Snapshot,
         namespace: &str,
         words: &[String],
     ) -> Result<Vec<WorkloadKey>, String> {
-        let edits = kubectl::named(snapshot, namespace, words)?;
+        let edits = kubectl::resolve_named_objects(snapshot, namespace, words)?;
         let rolls = |kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
         match edits.iter().find(|edit| !rolls(edit.kind)) {
             Some(edit) => Err(format!(

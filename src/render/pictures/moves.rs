@@ -335,7 +335,7 @@ mod tests {
         picture(doc).unwrap().html(Markup { ascii: false })
     }
 
-    fn cpu_load(node: &str, least: i64, most: i64) -> NodeLoad {
+    fn cpu_load_fixture(node: &str, least: i64, most: i64) -> NodeLoad {
         NodeLoad {
             node: node.to_owned(),
             resource: "cpu",
@@ -355,7 +355,7 @@ mod tests {
     #[test]
     fn only_nodes_that_can_change_have_a_bar() {
         let mut doc = documents::safe_drain();
-        doc.node_loads = vec![cpu_load("idle", 50, 50), cpu_load("target", 50, 80)];
+        doc.node_loads = vec![cpu_load_fixture("idle", 50, 50), cpu_load_fixture("target", 50, 80)];
         let html = render_html(&doc);
         assert!(html.contains("<b>50 to 80 %</b>") && !html.contains("idle"), "{html}");
     }

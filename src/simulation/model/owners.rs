@@ -152,7 +152,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     }
 
     /// Returns whether a pod of the workload's owner has the workload's role.
-    fn has_role(&self, workload: &Workload<'a>, pod: &Pod) -> bool {
+    fn shares_workload_role(&self, workload: &Workload<'a>, pod: &Pod) -> bool {
         let first = workload.members.first().map(|id| self.scope.candidates[*id].pod);
         first.is_none_or(|first| roles::pod_role(first) == roles::pod_role(pod))
     }
@@ -565,7 +565,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 for group in self.scope.baseline.workload_pods(&workload.key).iter() {
                     let controller = self.scaled_controller(index, &group.controller);
                     let pods = group.pods.iter().filter(|member| {
-                        self.has_role(workload, self.scope.baseline.pod(member.index))
+                        self.shares_workload_role(workload, self.scope.baseline.pod(member.index))
                     });
                     members.extend(pods.map(|member| (*member, index, controller)));
                 }

@@ -222,7 +222,11 @@ impl<'a> Run<'_, 'a, '_> {
                     |template| {
                         RunState::feasible_nodes(
                             self.model,
-                            &self.sampler.filter_decisions(&state.placement, target, &template),
+                            &self.sampler.decisions_for_feasible_nodes(
+                                &state.placement,
+                                target,
+                                &template,
+                            ),
                         )
                     },
                 );
@@ -330,9 +334,11 @@ impl<'a> Run<'_, 'a, '_> {
         let decisions = match replacement.waiting {
             // A pod that was already Pending has its own spec, so the cache does not apply.
             Some(_) => scheduling::feasible_nodes(&state.placement, &PreparedPod::new(incoming)),
-            None => {
-                self.sampler.filter_decisions(&state.placement, replacement.controller, incoming)
-            }
+            None => self.sampler.decisions_for_feasible_nodes(
+                &state.placement,
+                replacement.controller,
+                incoming,
+            ),
         };
         let key = &self.model.workload_of(state.replacements[index].controller).key;
         let mut unknown = false;

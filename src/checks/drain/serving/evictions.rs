@@ -113,7 +113,7 @@ pub(super) fn check_eviction_policies(context: &CheckContext<'_>) -> Vec<Finding
             context.drained_by.name()
         ))
         .with_remedy(Remedy::new("read the policy:").with_command(
-            context.kubectl.inspect(["get", "validatingadmissionpolicies", "-o", "yaml"]),
+            context.kubectl.read_only_script(["get", "validatingadmissionpolicies", "-o", "yaml"]),
         ));
         findings.push(finding);
     }

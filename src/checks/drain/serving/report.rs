@@ -125,7 +125,7 @@ pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId
             "get a pod behind Service {} Ready on another node, then check again",
             service_name(context, backend)
         ))
-        .with_command(context.kubectl.inspect([
+        .with_command(context.kubectl.read_only_script([
             "get",
             "endpointslices",
             "-n",

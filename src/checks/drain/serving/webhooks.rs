@@ -8,7 +8,7 @@ use crate::checks::{describe_first_request, grade_by_frequency, new_finding, obj
 use crate::cluster::objects::Webhook;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
-use crate::document::phrasing::sentence_start;
+use crate::document::phrasing::capitalize_clause;
 use crate::document::preflight::OutageEnd;
 use crate::gpustack::install::is_worker_configuration;
 use crate::kubernetes::admission;
@@ -115,7 +115,7 @@ fn webhook_outage_findings(
                 format!(
                     "{rejects} new pods{place} {}. {} until then",
                     describe_outage_period(context, outage),
-                    sentence_start(&webhooks)
+                    capitalize_clause(&webhooks)
                 )
             }
             None => format!("{webhooks} {}", describe_outage_period(context, outage)),

@@ -39,7 +39,7 @@ pub(super) fn split_commands(script: &str) -> Vec<String> {
     let joined = script.replace("\\\n", " ");
     let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
     let mut lines =
-        Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(split_chain));
+        Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(split_at_and_operator));
     if let Some(drain) = lines.iter().position(|line| is_drain(line)).filter(|at| *at > 0) {
         lines.truncate(drain);
     }
@@ -53,7 +53,7 @@ fn is_drain(line: &str) -> bool {
 }
 
 /// Splits a line at `&&`.
-fn split_chain(line: &str) -> Vec<String> {
+fn split_at_and_operator(line: &str) -> Vec<String> {
     let words = split_arguments(line);
     let commands = words.split(|word| *word == "&&").filter(|command| !command.is_empty());
     commands.map(|command| command.join(" ")).collect()
@@ -82,7 +82,7 @@ pub(super) fn evaluate(
     command: KubectlCommand,
     invocation: &Invocation,
 ) -> Result<Effect, String> {
-    match effect(snapshot, command, invocation)? {
+    match unvalidated_effect(snapshot, command, invocation)? {
         Effect::Edits(edits) => {
             let admitted = edits.into_iter().map(|edit| validation::admit(snapshot, edit));
             admitted.collect::<Result<_, _>>().map(Effect::Edits)
@@ -92,7 +92,7 @@ pub(super) fn evaluate(
 }
 
 /// Returns the existing objects that `KIND/NAME…` or `KIND NAME…` refers to.
-pub(super) fn named(
+pub(super) fn resolve_named_objects(
     snapshot: &Snapshot,
     namespace: &str,
     words: &[String],
@@ -102,7 +102,7 @@ pub(super) fn named(
 }
 
 /// Returns the effect of a command, without the API server's validation.
-pub(super) fn effect(
+pub(super) fn unvalidated_effect(
     snapshot: &Snapshot,
     command: KubectlCommand,
     invocation: &Invocation,
@@ -127,7 +127,7 @@ pub(super) fn effect(
             targets
                 .edit_each(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
         }
-        Verb::Set(set) => set::edits(&targets, &set)?,
+        Verb::Set(set) => set::edits_for_set_command(&targets, &set)?,
         Verb::Label(pairs) => pairs::set_metadata(&targets, &pairs, "labels")?,
         Verb::Annotate(pairs) => pairs::set_metadata(&targets, &pairs, "annotations")?,
         Verb::Taint(pairs) => pairs::taint(&targets, &pairs)?,
