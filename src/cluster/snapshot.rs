@@ -59,9 +59,9 @@ impl Assumption {
 /// Why an assumption is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum AssumptionBasis {
-    /// The objects that would tell were not read.
+    /// The objects that record the fact were not read.
     Unread,
-    /// No object tells.
+    /// No Kubernetes object records the fact, so reading more would not settle it.
     Unknowable,
     /// The user asked for it.
     Given,

@@ -125,7 +125,8 @@ fn has_recovered(api: &Api, missing_before: &BTreeMap<String, usize>) -> bool {
             .all(|(key, count)| missing_before.get(key).copied().unwrap_or(0) >= *count)
 }
 
-/// Returns whether a pod is expected to become Ready. An annotation marks those that never do.
+/// Returns whether a pod is active and bound but not Ready yet, and is neither crashing nor
+/// annotated as never Ready.
 fn is_starting(pod: &Value) -> bool {
     let annotated = pod["metadata"]["annotations"]["test.gpustack-ha/never-ready"].is_string();
     settling::is_active(pod)

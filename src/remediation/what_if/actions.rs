@@ -29,8 +29,8 @@ pub fn apply_actions<'c>(
     Ok(snapshot)
 }
 
-/// Returns whether a script changes the cluster in a way that can be simulated. An uncordon does
-/// not count, because it follows every maintenance anyway.
+/// Returns whether every action of a script is a change that can be simulated. A read-only action
+/// makes it false, and so does an uncordon, which follows every maintenance anyway.
 pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
     script.actions().all(|action| {
         !action.is_read_only()
