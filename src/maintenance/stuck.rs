@@ -51,8 +51,8 @@ pub(crate) fn closed_or_unreachable_nodes(snapshot: &Snapshot) -> Vec<String> {
     held.map(|node| node.metadata.name.clone()).collect()
 }
 
-/// Reports the pods left on each node from `closed_or_unreachable_nodes`, and why they cannot be evicted. The
-/// `attach_plans` callback adds remediation plans to the result of a stuck drain.
+/// Reports the pods left on each node from `closed_or_unreachable_nodes`, and why they cannot be
+/// evicted. The `attach_plans` callback adds remediation plans to the result of a stuck drain.
 pub(crate) fn assess(
     snapshot: &Snapshot,
     installations: &Installations<'_>,

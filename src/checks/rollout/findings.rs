@@ -155,7 +155,8 @@ impl Assessment<'_> {
             key.name,
             verb(certainty, "stalls", "may stall")
         );
-        let mut finding = new_finding(Code::RolloutStalls, severity, certainty, workload_ref(&key), message)
+        let object = workload_ref(&key);
+        let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
             .with_evidence(stall.evidence())
             .with_consequence(format!(
                 "it stops with {} of {} pods Ready, and is not rolled back. Helm notices that only with --wait",

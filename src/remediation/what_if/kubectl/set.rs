@@ -29,7 +29,10 @@ pub(super) fn edits_for_set_command(
             })
         }
         Set::Resources { objects, containers, requests, limits } => {
-            let amounts = json!({"resources": {"requests": parse_resource_amounts(requests)?, "limits": parse_resource_amounts(limits)?}});
+            let amounts = json!({"resources": {
+                "requests": parse_resource_amounts(requests)?,
+                "limits": parse_resource_amounts(limits)?,
+            }});
             targets.edit_each(objects, None, |_, object| {
                 edit_matching_containers(object, containers, |it| json_patch::merge(it, &amounts))
             })
