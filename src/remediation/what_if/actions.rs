@@ -22,15 +22,15 @@ pub fn apply_actions<'c>(
 ) -> Result<Snapshot, String> {
     let (invocation, mut skipped) = (Invocation::default(), SkippedObjects::default());
     for command in commands.into_iter().filter(|command| !command.is_manual()) {
-        snapshot = parse(&command.action)
+        snapshot = parse_kubectl_command(&command.action)
             .and_then(|parsed| invocation.run_command(snapshot, parsed, seed, &mut skipped))
             .map_err(|why| format!("cannot assume `{command}`: {why}"))?;
     }
     Ok(snapshot)
 }
 
-/// Returns whether a script changes the cluster in a way that can be simulated. An uncordon does
-/// not count, because it follows every maintenance anyway.
+/// Returns whether every action of a script is a change that can be simulated. A read-only action
+/// makes it false, and so does an uncordon, which follows every maintenance anyway.
 pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
     script.actions().all(|action| {
         !action.is_read_only()
@@ -40,14 +40,18 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
 }
 
 fn has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
-    let edits = match kubectl::evaluate(snapshot, parse(action)?, &Invocation::default())? {
+    let edits = match kubectl::evaluate(
+        snapshot,
+        parse_kubectl_command(action)?,
+        &Invocation::default(),
+    )? {
         Effect::Edits(edits) => edits,
         Effect::Apply(manifests) => manifests.to_edits(snapshot, OmittedFields::Kept)?,
     };
     Ok(!edits.is_empty())
 }
 
-fn parse(action: &PlanAction) -> Result<KubectlCommand, String> {
+fn parse_kubectl_command(action: &PlanAction) -> Result<KubectlCommand, String> {
     KubectlCommand::from_args(action.argv().ok_or("it is not a kubectl command")?)
 }
 
