@@ -116,6 +116,21 @@ fn main() {
             );
         }
     }
+    // Each has twice the limit of `drain-preflight --each`.
+    for (row, words) in
+        [("rollouts", ["rollout-preflight", "-A"]), ("failures", ["node-failure", "--each"])]
+    {
+        if is_selected(row) {
+            let label = format!("`{}`, 300 nodes", words.join(" "));
+            print_row(row, &label, median_times(&words, &ordinary(300)), 2.0, "");
+        }
+    }
+    if is_selected("verify") {
+        for (nodes, limit) in [(300, 0.6), (3000, 6.0)] {
+            let took = median_times(&["verify"], &ordinary(nodes));
+            print_row("verify", &format!("`verify`, {nodes} nodes"), took, limit, "");
+        }
+    }
     for view in ["placement", "pdb"].into_iter().filter(|view| is_selected(view)) {
         for (nodes, limit) in [(300, 0.2), (3000, 2.0)] {
             let took = median_times(&[view, "-A"], &ordinary(nodes));

@@ -25,7 +25,7 @@ pub struct ControlPlaneArgs {
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 
-    /// Flags of every view.
+    /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
 }

@@ -81,7 +81,7 @@ pub struct DrainPlanArgs {
     #[command(flatten)]
     pub source: SourceFlags,
 
-    /// What is assumed.
+    /// The changes that `--with` assumes.
     #[command(flatten)]
     pub with: WithFlags,
 

@@ -104,7 +104,7 @@ pub struct DrainPreflightArgs {
     #[command(flatten)]
     pub source: SourceFlags,
 
-    /// What is assumed.
+    /// The changes that `--with` assumes.
     #[command(flatten)]
     pub with: WithFlags,
 

@@ -24,7 +24,7 @@ pub struct LeasesArgs {
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 
-    /// Flags of every view.
+    /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
 }

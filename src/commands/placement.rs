@@ -26,7 +26,7 @@ pub struct PlacementArgs {
     #[arg(short = 'A', long, visible_alias = "all-namespaces")]
     pub all: bool,
 
-    /// Flags of every view.
+    /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
 }

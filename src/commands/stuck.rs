@@ -25,7 +25,7 @@ use crate::commands::reading;
 /// Arguments of `stuck`.
 #[derive(Args, Clone, Debug)]
 pub struct StuckArgs {
-    /// Flags of every view.
+    /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
 

@@ -28,11 +28,11 @@ use crate::commands::reading::views::{self, ReadSpec};
     mut_arg("metrics_to", |arg| arg.conflicts_with("watch")),
 )]
 pub struct VerifyArgs {
-    /// What is done each day.
+    /// Flags for scheduled checks.
     #[command(flatten)]
     pub routine: RoutineFlags,
 
-    /// Flags of every view.
+    /// Flags shared by the status commands.
     #[command(flatten)]
     pub view: ViewFlags,
 }

@@ -156,8 +156,8 @@ pub struct Plan {
     /// What the commands do, a few words each.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<String>,
-    /// The plan's other costs, one clause each.
-    #[serde(skip)]
+    /// The plan's other costs, such as interrupted Jobs and deleted data, one clause each.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub side_effects: Vec<String>,
     /// Whether this is the requested drain, because no change helps.
     #[serde(skip)]

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use serde::Serialize;
 
 use crate::cluster::objects::Pod;
-use crate::cluster::objects::WorkloadKind;
+pub(crate) use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanCommand;
@@ -306,9 +306,9 @@ pub struct LeaderRow {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, schemars(rename = "Span"))]
 pub struct CountRange {
-    /// The minimum.
+    /// The lowest count in any simulated outcome.
     pub least: i64,
-    /// The maximum.
+    /// The highest count in any simulated outcome.
     pub most: i64,
 }
 

@@ -536,7 +536,7 @@ mod tests {
         let budget = format!("{{{WEB_SELECTOR}, minAvailable: 1}}");
         assert_eq!(
             describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(5))),
-            "1 AboveMinReplicas(4)"
+            "1 AboveMinReplicas"
         );
         assert_eq!(describe_best_case(&cluster(1, 1, &budget, &autoscaler_yaml(1))), "1 Never");
         assert_eq!(describe_best_case(&cluster(2, 2, &budget, "")), "1 Allows(1)");

@@ -1,10 +1,10 @@
 //! Groups the findings about workloads that lose pods into one entry per cause.
 
-use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::phrasing::{self, abbreviated_sentence_list, pluralize};
+use crate::document::preflight::WorkloadKind;
 use crate::document::preflight::{CountRange, DrainPreflight, WorkloadLoss};
 use crate::document::script::Script;
 use crate::render::page::FindingItem;

@@ -22,7 +22,7 @@ pub fn write_pretty_document(document: &impl Serialize, out: &mut dyn Write) -> 
 struct EscapingWriter<'a>(&'a mut dyn Write);
 
 impl Write for EscapingWriter<'_> {
-    fn write_pretty_document(&mut self, bytes: &[u8]) -> io::Result<usize> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if is_harmless_ascii(bytes) {
             self.0.write_all(bytes)?;
         } else {

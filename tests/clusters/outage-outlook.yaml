@@ -8,8 +8,9 @@ run:
 cases:
   placement says how each outage ends:
     ask: [placement, -A]
-    verdict: safe
+    verdict: at-risk
     exit: 0
+    findings: [rollout-stalls]
     document:
       /components/0/lossOfNode/0/outage: {ends: manual, certainty: certain, cause: tolerates-failure}
       /components/1/lossOfNode/0/outage: {ends: node-returns, certainty: certain, cause: unschedulable}
@@ -24,8 +25,9 @@ cases:
       /components/3/lossOfNode/0: {node: n3, left: 0, unserved: []}
   verify counts the workloads that may stay down:
     ask: [verify]
-    verdict: safe
-    exit: 0
+    verdict: at-risk
+    exit: 1
+    findings: [rollout-stalls]
     document:
       /survives: "3 of 4 workloads have only one replica: app/forever, app/pinned, app/stored. At least 3 of them may stay down"
 ---

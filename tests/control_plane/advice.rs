@@ -113,9 +113,9 @@ impl AdviceTrial<'_> {
             let reasons = document["noWayOut"].as_array().into_iter().flatten();
             let reasons: Vec<&str> = reasons.filter_map(Value::as_str).collect();
             if verdict == "unsafe" && reasons.is_empty() {
-                problems.push(format!("neither a way out nor a reason: {}", document["drain"]));
+                problems.push(format!("neither a plan nor a reason: {}", document["drain"]));
             }
-            return format!("{prediction}; no way out: {reasons:?}");
+            return format!("{prediction}; no plan: {reasons:?}");
         };
         println!("{}", serde_json::to_string_pretty(plan).expect("JSON"));
         let specs = self.mutable_specs();
@@ -136,7 +136,7 @@ impl AdviceTrial<'_> {
         if let Err(why) = &drain_result
             && !why.contains("--dry-run=server")
         {
-            problems.push(format!("the way out: {why}"));
+            problems.push(format!("the plan: {why}"));
         }
         let named: Vec<&str> = strings(&plan["downtime"]).collect();
         for workload in &down {
@@ -144,7 +144,10 @@ impl AdviceTrial<'_> {
             let name = name.rsplit('/').next().expect("a name");
             let start = format!("{kind} {name} ").to_lowercase();
             let is_named = named.iter().any(|named| named.to_lowercase().starts_with(&start));
-            if !(is_named || kind == "Job" && has_finding(&document, kind, name)) {
+            let is_side_effect = strings(&plan["sideEffects"]).any(|clause| clause.contains(name));
+            if !(is_named
+                || kind == "Job" && (is_side_effect || has_finding(&document, kind, name)))
+            {
                 problems.push(format!("{workload} went down, which was not named: {named:?}"));
             }
         }
@@ -157,7 +160,7 @@ impl AdviceTrial<'_> {
         self.check_specs_restored(&specs, "putting back", problems);
         self.check_drain_restore(plan, &specs, problems);
         format!(
-            "{prediction}; the way out {}",
+            "{prediction}; the plan {}",
             if drain_result.is_ok() { "finishes" } else { "fails" }
         )
     }

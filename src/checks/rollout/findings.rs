@@ -181,7 +181,7 @@ impl Assessment<'_> {
                 "let its spread count only the pods of one revision".to_owned()
             }
             Patch::SurgeFirst => {
-                "if two of its pods may overlap, start the new one first".to_owned()
+                "if two of its pods may overlap, start the new one first. Change that before the rollout".to_owned()
             }
             Patch::StopFirst(1) => "stop an old pod before a new one starts".to_owned(),
             Patch::StopFirst(pods) => format!("let {pods} pods be unavailable"),

@@ -164,7 +164,7 @@ impl DowntimeFlags {
     }
 }
 
-/// What a daily check needs.
+/// Flags for scheduled checks.
 #[derive(Args, Clone, Debug)]
 #[command(next_help_heading = "Every day")]
 pub struct RoutineFlags {
@@ -179,7 +179,7 @@ pub struct RoutineFlags {
     pub metrics_to: Option<String>,
 }
 
-/// Flags of every view.
+/// Flags shared by the status commands.
 #[derive(Args, Clone, Debug)]
 #[command(
     after_help = "Exit codes: 0 answered (with --fail-on: nothing that bad found); 1 --fail-on \
@@ -204,7 +204,7 @@ pub struct ViewFlags {
     #[command(flatten)]
     pub source: SourceFlags,
 
-    /// What is assumed.
+    /// The changes that `--with` assumes.
     #[command(flatten)]
     pub with: WithFlags,
 

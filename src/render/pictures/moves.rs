@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::cluster::objects::WorkloadKind;
 use crate::document::finding::{Certainty, Verdict};
 use crate::document::phrasing::{self, pluralize};
+use crate::document::preflight::WorkloadKind;
 use crate::document::preflight::{
     CountRange, DrainPreflight, EvictionRow, NodeLoad, PodAction, ReplacementOutcome, WorkloadLoss,
 };

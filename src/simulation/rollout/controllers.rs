@@ -272,7 +272,8 @@ impl Run<'_> {
             }
             Strategy::Ordered { partition, .. } => {
                 let kept = slots.iter().take(partition);
-                rollout.new.len() - kept.filter(|slot| slot.old.is_some()).count()
+                // `kubectl rollout status` also waits for the pods below the partition.
+                rollout.new.len() - kept.filter(|slot| self.phase(slot.old) == Phase::Ready).count()
             }
             _ => rollout.new.len(),
         };
