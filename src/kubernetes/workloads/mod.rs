@@ -6,7 +6,6 @@
 mod autoscaler;
 pub(crate) mod job;
 pub(crate) mod replica_set;
-mod spec;
 pub(crate) mod stateful_set;
 
 use crate::cluster::listing::Object;
@@ -19,7 +18,6 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use super::selectors;
 
 pub(crate) use autoscaler::find_autoscaler;
-pub(crate) use spec::{desired_replicas, pod_template};
 
 /// A pod's resolved controller.
 #[derive(Clone, Debug)]
@@ -246,6 +244,45 @@ impl<'a> Owner<'a> {
             Self::Job(job) => job::desired_pods(job),
             _ => None,
         }
+    }
+}
+
+/// Returns `spec.replicas` of a workload, or `None` if `kubectl scale` does not apply to it.
+pub(crate) fn desired_replicas(snapshot: &Snapshot, key: &WorkloadKey) -> Option<i64> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    let replicas = match key.kind {
+        WorkloadKind::Deployment => snapshot.deployments.find(namespace, name)?.spec.replicas,
+        WorkloadKind::StatefulSet => snapshot.stateful_sets.find(namespace, name)?.spec.replicas,
+        WorkloadKind::ReplicaSet => snapshot.replica_sets.find(namespace, name)?.spec.replicas,
+        WorkloadKind::ReplicationController => {
+            snapshot.replication_controllers.find(namespace, name)?.spec.replicas
+        }
+        _ => return None,
+    };
+    Some(replicas.unwrap_or(1))
+}
+
+/// Returns the pod template of a workload.
+pub(crate) fn pod_template<'a>(
+    snapshot: &'a Snapshot,
+    key: &WorkloadKey,
+) -> Option<&'a PodTemplate> {
+    let (namespace, name) = (&key.namespace, &key.name);
+    match key.kind {
+        WorkloadKind::Deployment => {
+            Some(&snapshot.deployments.find(namespace, name)?.spec.template)
+        }
+        WorkloadKind::ReplicaSet => {
+            Some(&snapshot.replica_sets.find(namespace, name)?.spec.template)
+        }
+        WorkloadKind::ReplicationController => {
+            Some(&snapshot.replication_controllers.find(namespace, name)?.spec.template)
+        }
+        WorkloadKind::StatefulSet => {
+            Some(&snapshot.stateful_sets.find(namespace, name)?.spec.template)
+        }
+        WorkloadKind::Job => Some(&snapshot.jobs.find(namespace, name)?.spec.template),
+        _ => None,
     }
 }
 
