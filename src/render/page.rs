@@ -496,7 +496,7 @@ pub(crate) fn finding_items(
                 rest.iter().map(|finding| format_object(&finding.object)).collect();
             let subject = match shown {
                 0 => format!(
-                    "{} (and {} more)",
+                    "{} (-o wide has {} more)",
                     finding_item(first, shown_text, wide).subject,
                     rest.len() - 1
                 ),
@@ -530,8 +530,11 @@ fn merge_by_fix(all: Vec<FindingItem>) -> Vec<FindingItem> {
                     item.code.as_str(),
                     item.sentence.trim_end_matches('.')
                 ));
+            } else if item.code != first.code && item.severity == Severity::Unsafe {
+                // The headline has its message, but only this line gives its code and its effect.
+                let effect = item.facts.last().unwrap_or(&item.why).trim_end_matches('.');
+                first.facts.push(format!("also {}: {effect}", item.code.as_str()));
             }
-
             continue;
         }
         if item.location.is_none() && items.iter().any(|other| other.why == item.why) {

@@ -181,7 +181,7 @@ fn downtime_text(row: &RolloutRow) -> String {
         _ if row.lowest > 0 || row.before == 0 || row.replicas == 0 => String::new(),
         _ if row.after.least == 0 => "until you act".to_owned(),
         Some(seconds) => seconds.format_short(),
-        None => "one start".to_owned(),
+        None => "a pod's start".to_owned(),
     }
 }
 
