@@ -89,7 +89,7 @@ impl GapGroup {
         for gap in gaps {
             match groups
                 .iter_mut()
-                .find(|group| group.first().is_some_and(|one| have_same_cause(one, gap)))
+                .find(|group| group.first().is_some_and(|one| gaps_have_same_cause(one, gap)))
             {
                 Some(group) => group.push(gap),
                 None => groups.push(vec![gap]),
@@ -148,7 +148,7 @@ impl GapGroup {
 }
 
 /// Returns whether two gaps have the same cause: the same unread list, or the same reason.
-fn have_same_cause(one: &Gap, other: &Gap) -> bool {
+fn gaps_have_same_cause(one: &Gap, other: &Gap) -> bool {
     let namespace = |missing: &NotRead| match &missing.scope {
         Scope::Namespace(namespace) => Some(namespace.clone()),
         Scope::Cluster | Scope::Node(_) => None,

@@ -146,11 +146,11 @@ impl Downtime {
 
     /// Builds the outage of a workload that kubectl leaves without a Ready pod.
     pub(crate) fn from_loss(loss: &WorkloadLoss) -> Self {
-        Self::from_drainer_loss(DrainedBy::KUBECTL, loss)
+        Self::from_loss_during_drainer_run(DrainedBy::KUBECTL, loss)
     }
 
     /// Builds the outage of a workload that a drainer leaves without a Ready pod.
-    pub(crate) fn from_drainer_loss(by: DrainedBy, loss: &WorkloadLoss) -> Self {
+    pub(crate) fn from_loss_during_drainer_run(by: DrainedBy, loss: &WorkloadLoss) -> Self {
         let until_back = by.describe_wait_for_nodes(NODE_PLACEHOLDER);
         let (length, until) = match loss.after {
             CountRange { most: 0, .. } if loss.after_uncordon.most == 0 => {

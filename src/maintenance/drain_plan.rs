@@ -46,7 +46,7 @@ use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{DrainRequest, EvaluationOptions};
 use crate::checks::drain::sequence::{DrainSequence, FindingCollector, Successors};
 
-/// Maximum number of nodes for which `minimize_moves` refines the order.
+/// Maximum number of nodes that `reorder_nodes_to_minimize_moves` reorders.
 const MAX_NODES_TO_OPTIMIZE: usize = 50;
 
 /// Plans the drains, taking at most `max_nodes` nodes out of service at a time. `step_planner`
@@ -71,7 +71,7 @@ pub(crate) fn assess(
         sequence: DrainSequence::new(baseline, &clusters),
         conflicts: BTreeSet::new(),
     };
-    let mut remaining = planning_order(snapshot, request);
+    let mut remaining = node_planning_order(snapshot, request);
     let control_plane_nodes: Vec<String> = remaining
         .iter()
         .filter(|node| control_plane::looks_like_control_plane(snapshot, node))
@@ -93,13 +93,13 @@ pub(crate) fn assess(
         while !remaining.is_empty() {
             let node = remaining.remove(0);
             let (single, successors) =
-                planner.evaluate_with_successors(std::slice::from_ref(&node));
-            if !can_drain(&single) {
+                planner.preflight_with_cluster_changes(std::slice::from_ref(&node));
+            if !drain_can_finish_with_quorum(&single) {
                 deferred.push((node, single));
                 continue;
             }
             let (nodes, combined, successors) =
-                planner.grow_batch(node, single, successors, &mut remaining, max_nodes);
+                planner.grow_node_batch(node, single, successors, &mut remaining, max_nodes);
             record_findings(&mut collector, &combined);
             let plan = step_planner.find_plan(
                 &combined,
@@ -117,7 +117,7 @@ pub(crate) fn assess(
         remaining = deferred.into_iter().map(|(node, _)| node).collect();
     }
     planner.sequence = DrainSequence::new(Baseline::new(snapshot), &clusters);
-    planner.record_conflicts(&steps);
+    planner.record_conflicting_node_pairs(&steps);
     blocked.iter().for_each(|(_, document)| record_findings(&mut collector, document));
     let step_nodes: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();
     let verdicts = steps
@@ -176,16 +176,20 @@ struct Planner<'a> {
 impl Planner<'_> {
     /// Evaluates draining `nodes` in one command. Also returns the changes that produce the cluster
     /// after the uncordon, if the drain gets that far.
-    fn evaluate_with_successors(&self, nodes: &[String]) -> (DrainPreflight, Successors) {
-        self.evaluate(nodes, 1)
+    fn preflight_with_cluster_changes(&self, nodes: &[String]) -> (DrainPreflight, Successors) {
+        self.evaluate_drain_of_nodes(nodes, 1)
     }
 
     /// Evaluates draining `nodes` in one command, without computing the resulting cluster.
     fn preflight(&self, nodes: &[String]) -> DrainPreflight {
-        self.evaluate(nodes, 0).0
+        self.evaluate_drain_of_nodes(nodes, 0).0
     }
 
-    fn evaluate(&self, nodes: &[String], max_successors: usize) -> (DrainPreflight, Successors) {
+    fn evaluate_drain_of_nodes(
+        &self,
+        nodes: &[String],
+        max_successors: usize,
+    ) -> (DrainPreflight, Successors) {
         let request = DrainRequest { nodes: nodes.to_vec(), ..self.request.clone() };
         let options = EvaluationOptions { max_successors, brief: true, quick: false };
         let (mut document, _, successors) =
@@ -254,7 +258,7 @@ impl Planner<'_> {
             model_loads: document.models.iter().map(|row| row.loads).sum(),
             api_away: reboot.any(|finding| api_outage_codes.contains(&finding.code)),
             checks_etcd_members: self.etcd_tolerates_loss
-                && nodes.iter().any(|node| self.is_control_plane(node)),
+                && nodes.iter().any(|node| self.is_control_plane_node(node)),
             commands: vec![document.drain_command.clone(), uncordon],
             expected_findings: plan.as_ref().map_or_else(
                 || Finding::codes_and_objects_affecting_verdict(&document.findings),
@@ -273,7 +277,7 @@ impl Planner<'_> {
     }
 
     /// Records the pairs of nodes that must not be drained together in the current cluster.
-    fn record_conflicts(&mut self, steps: &[PlanStep]) {
+    fn record_conflicting_node_pairs(&mut self, steps: &[PlanStep]) {
         let nodes: Vec<&String> = steps.iter().flat_map(|step| &step.nodes).collect();
         if nodes.len() > MAX_NODES_FOR_ALL_PAIRS {
             return;
@@ -289,7 +293,10 @@ impl Planner<'_> {
                     .any(|conflict| pair.iter().all(|node| conflict.nodes.contains(node)));
                 let same_step =
                     steps.iter().any(|step| pair.iter().all(|node| step.nodes.contains(node)));
-                if known || same_step || !can_drain(&singles[first]) || !can_drain(&singles[second])
+                if known
+                    || same_step
+                    || !drain_can_finish_with_quorum(&singles[first])
+                    || !drain_can_finish_with_quorum(&singles[second])
                 {
                     continue;
                 }
@@ -305,7 +312,7 @@ impl Planner<'_> {
 
     /// Builds a step that starts with `first`. Moves nodes from `remaining` into the step if
     /// draining them together is no worse than draining them separately.
-    fn grow_batch(
+    fn grow_node_batch(
         &mut self,
         first: String,
         mut document: DrainPreflight,
@@ -318,15 +325,17 @@ impl Planner<'_> {
         while step.len() < max_nodes && index < remaining.len() {
             let node = remaining[index].clone();
             index += 1;
-            if self.is_control_plane(&node) && step.iter().any(|it| self.is_control_plane(it)) {
+            if self.is_control_plane_node(&node)
+                && step.iter().any(|it| self.is_control_plane_node(it))
+            {
                 continue;
             }
             let single = self.preflight(std::slice::from_ref(&node));
-            if !can_drain(&single) {
+            if !drain_can_finish_with_quorum(&single) {
                 continue;
             }
             let nodes = [step.as_slice(), std::slice::from_ref(&node)].concat();
-            let (combined, next) = self.evaluate_with_successors(&nodes);
+            let (combined, next) = self.preflight_with_cluster_changes(&nodes);
             if let Some(why) = describe_combined_drain_problem(&combined, &[&document, &single]) {
                 self.conflicts.insert(NodeConflict { nodes, why });
                 continue;
@@ -338,7 +347,7 @@ impl Planner<'_> {
         (step, document, successors)
     }
 
-    fn is_control_plane(&self, node: &str) -> bool {
+    fn is_control_plane_node(&self, node: &str) -> bool {
         control_plane::looks_like_control_plane(self.sequence.current_state().snapshot(), node)
     }
 }
@@ -349,7 +358,7 @@ fn find_installations<'a>(snapshot: &'a Snapshot, request: &DrainRequest) -> Ins
 
 /// Returns whether the drain can finish in at least one outcome, and etcd keeps its quorum during
 /// the maintenance.
-fn can_drain(document: &DrainPreflight) -> bool {
+fn drain_can_finish_with_quorum(document: &DrainPreflight) -> bool {
     if document.findings.iter().any(|finding| finding.code == Code::EtcdQuorumLost) {
         return false;
     }
@@ -373,7 +382,8 @@ fn describe_combined_drain_problem(
     }
     // This outage may last only seconds, or as long as a model takes to load.
     let emptied = |loss: &&WorkloadLoss| {
-        loss.lowest == 0 && !separate.iter().any(|document| leaves_no_ready_pod(document, loss))
+        loss.lowest == 0
+            && !separate.iter().any(|document| drain_leaves_no_ready_pod(document, loss))
     };
     let loss = combined.losses.iter().find(emptied)?;
     Some(format!("{} may have no Ready pod until a replacement is Ready", loss.name))
@@ -388,7 +398,7 @@ fn has_finding_as_severe(document: &DrainPreflight, finding: &Finding) -> bool {
 }
 
 /// Returns whether the drain temporarily leaves the workload of `loss` with no Ready pod.
-fn leaves_no_ready_pod(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
+fn drain_leaves_no_ready_pod(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
     document.losses.iter().any(|other| {
         (&other.kind, &other.namespace, &other.name) == (&loss.kind, &loss.namespace, &loss.name)
             && other.lowest == 0
@@ -396,26 +406,26 @@ fn leaves_no_ready_pod(document: &DrainPreflight, loss: &WorkloadLoss) -> bool {
 }
 
 /// Returns the nodes in the order in which the planner tries them.
-fn planning_order(snapshot: &Snapshot, request: &DrainRequest) -> Vec<String> {
+fn node_planning_order(snapshot: &Snapshot, request: &DrainRequest) -> Vec<String> {
     let mut leaders_per_node: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, holder) in lease_holders(snapshot) {
         *leaders_per_node.entry(holder.node().unwrap_or_default()).or_default() += 1;
     }
     let mut nodes = request.nodes.clone();
     nodes.sort_by_cached_key(|name| {
-        let pods = count_removed_pods(snapshot, request, name);
+        let pods = count_pods_removed_from_node(snapshot, request, name);
         let leaders = leaders_per_node.get(name.as_str()).copied().unwrap_or(0);
         (node_sort_key(snapshot, name), leaders, pods, name.clone())
     });
     match nodes.len() <= MAX_NODES_TO_OPTIMIZE {
-        true => minimize_moves(snapshot, request, nodes),
+        true => reorder_nodes_to_minimize_moves(snapshot, request, nodes),
         false => nodes,
     }
 }
 
 /// Improves `order` by local search: repositions one node at a time within its rank, until that no
 /// longer reduces leader moves or, on a tie, pod moves.
-fn minimize_moves(
+fn reorder_nodes_to_minimize_moves(
     snapshot: &Snapshot,
     request: &DrainRequest,
     mut order: Vec<String>,
@@ -423,7 +433,7 @@ fn minimize_moves(
     let elections = all_election_nodes(snapshot);
     let pods: HashMap<String, usize> = order
         .iter()
-        .map(|node| (node.clone(), count_removed_pods(snapshot, request, node)))
+        .map(|node| (node.clone(), count_pods_removed_from_node(snapshot, request, node)))
         .collect();
     let ranks: HashMap<String, (bool, bool)> =
         order.iter().map(|node| (node.clone(), node_sort_key(snapshot, node))).collect();
@@ -467,7 +477,7 @@ fn node_sort_key(snapshot: &Snapshot, node: &str) -> (bool, bool) {
 }
 
 /// Counts the unfinished pods that a drain of the node removes.
-fn count_removed_pods(snapshot: &Snapshot, request: &DrainRequest, node: &str) -> usize {
+fn count_pods_removed_from_node(snapshot: &Snapshot, request: &DrainRequest, node: &str) -> usize {
     let is_removed = |pod: &&Pod| {
         drain::filter_pod(snapshot, pod, &request.flags, snapshot.observed_at)
             == FilterResult::Remove
@@ -484,7 +494,7 @@ fn lease_holders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
         .filter(|lease| lease.metadata.namespace != "kube-node-lease");
     leases
         .filter_map(|lease| {
-            let may_hold = |pod: &Pod| may_hold_lease(lease, pod);
+            let may_hold = |pod: &Pod| pod_may_hold_lease(lease, pod);
             let holder = leases::resolve_holder(snapshot, lease, HolderFormat::Unknown, &may_hold);
             Some((lease.metadata.name.as_str(), holder.pod()?))
         })
@@ -492,7 +502,7 @@ fn lease_holders(snapshot: &Snapshot) -> Vec<(&str, &Pod)> {
 }
 
 /// Returns whether the pod could hold the Lease. Excludes static pods, which a drain never moves.
-fn may_hold_lease(lease: &Lease, pod: &Pod) -> bool {
+fn pod_may_hold_lease(lease: &Lease, pod: &Pod) -> bool {
     pod.metadata.namespace == lease.metadata.namespace
         && pod.metadata.controller().is_some_and(|owner| owner.kind != WorkloadKind::Node)
 }
@@ -540,7 +550,8 @@ fn max_moves_of_leader(
 fn pod_move_bounds(snapshot: &Snapshot, request: &DrainRequest, steps: &[&[String]]) -> MoveBounds {
     let mut moves = MoveBounds::default();
     for (index, step) in steps.iter().enumerate() {
-        let pods: usize = step.iter().map(|node| count_removed_pods(snapshot, request, node)).sum();
+        let pods: usize =
+            step.iter().map(|node| count_pods_removed_from_node(snapshot, request, node)).sum();
         moves.at_least += pods;
         moves.at_most += pods * (steps.len() - index);
     }
@@ -567,7 +578,10 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapsh
         let (namespace, remedy) = (finding.object.namespace.as_deref(), &mut finding.remedy);
         let actions = remedy.command.iter().flat_map(Script::actions);
         let arguments = Vec::from_iter(actions.filter_map(|action| action.argv()).flatten());
-        if arguments.iter().any(|argument| is_replacement(snapshot, namespace, argument)) {
+        if arguments
+            .iter()
+            .any(|argument| argument_names_replacement_pod(snapshot, namespace, argument))
+        {
             remedy.command = None;
             remedy.text = remedy.text_without_final_punctuation().to_owned();
         }
@@ -575,7 +589,11 @@ fn drop_commands_for_moved_pods(document: &mut DrainPreflight, snapshot: &Snapsh
 }
 
 /// Returns whether a command's argument, `NAME` or `pod/NAME`, is a simulated replacement pod.
-fn is_replacement(snapshot: &Snapshot, namespace: Option<&str>, argument: &str) -> bool {
+fn argument_names_replacement_pod(
+    snapshot: &Snapshot,
+    namespace: Option<&str>,
+    argument: &str,
+) -> bool {
     let name = argument.strip_prefix("pod/").unwrap_or(argument);
     let pod = match namespace {
         Some(namespace) => snapshot.pods.find(namespace, name),

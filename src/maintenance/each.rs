@@ -29,7 +29,9 @@ pub fn assess(
         let workers: Vec<_> = request
             .nodes
             .chunks(chunk_size)
-            .map(|names| scope.spawn(|| evaluate_nodes(snapshot, installations, request, names)))
+            .map(|names| {
+                scope.spawn(|| preflight_each_node(snapshot, installations, request, names))
+            })
             .collect();
         let parts = workers
             .into_iter()
@@ -74,7 +76,7 @@ pub fn assess(
 }
 
 /// Returns each node's summary row, its findings and the checks that were not assessed.
-fn evaluate_nodes(
+fn preflight_each_node(
     snapshot: &Snapshot,
     installations: &Installations<'_>,
     request: &DrainRequest,

@@ -56,7 +56,7 @@ pub(crate) fn assess(
     let documents: Vec<NodeFailure> = thread::scope(|scope| {
         let chunks = domains.chunks(domains.len().div_ceil(processors).max(1));
         let workers = Vec::from_iter(
-            chunks.map(|chunk| scope.spawn(|| assess_chunk(snapshot, chunk, request))),
+            chunks.map(|chunk| scope.spawn(|| assess_failure_domains(snapshot, chunk, request))),
         );
         let results = workers.into_iter().map(|worker| worker.join());
         results.flat_map(|result| result.unwrap_or_else(|panic| resume_unwind(panic))).collect()
@@ -105,7 +105,7 @@ pub(crate) fn assess(
 }
 
 /// Evaluates some domains with shared caches, and keeps only the workloads that a summary lists.
-fn assess_chunk(
+fn assess_failure_domains(
     snapshot: &Snapshot,
     domains: &[FailureDomain],
     request: &FailureOptions<'_>,

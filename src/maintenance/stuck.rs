@@ -66,9 +66,9 @@ pub(crate) fn assess(
     let mut provided: Vec<ConditionalResult> = Vec::new();
     for node in snapshot.nodes.loaded() {
         let Some(hold) = drainers::current_hold(snapshot, node) else { continue };
-        let request = drain_request(snapshot, node, &hold, options);
+        let request = request_for_node_drainer(snapshot, node, &hold, options);
         let mut drain = preflight::assess(snapshot, installations, &request);
-        let state = held_state(snapshot, node, &hold, &drain);
+        let state = classify_held_node(snapshot, node, &hold, &drain);
         let stuck_count =
             nodes.iter().filter(|node: &&HeldNode| node.state == HeldState::Stuck).count();
         let drainer = hold.drainer_name.and_then(drainers::find_by_name);
@@ -87,7 +87,7 @@ pub(crate) fn assess(
                 &request,
                 &drain,
             ));
-            strip_cordons(&mut drain, &hold, options);
+            strip_cordons_from_plans(&mut drain, &hold, options);
         }
         if drain.drain.outcome == DrainOutcome::Unknown {
             not_assessed.extend(drain.not_assessed.iter().cloned());
@@ -96,13 +96,13 @@ pub(crate) fn assess(
                 drain.findings.iter().filter(|finding| finding.code == Code::NotAssessed).cloned(),
             );
         }
-        findings.extend(blocking_findings(&drain).cloned());
+        findings.extend(findings_blocking_drain(&drain).cloned());
         findings.extend(
             (state == HeldState::Forgotten).then(|| forgotten_node_finding(node, &hold, options)),
         );
         nodes.push(held_node_row(snapshot, node, hold, state, drain));
     }
-    let failed_nodes = failed_nodes(snapshot, &nodes, options);
+    let failed_nodes = unreachable_nodes_with_pods(snapshot, &nodes, options);
     findings.extend(
         failed_nodes.iter().filter_map(|it| current::blocked_pods_finding(&it.node, &it.waiting)),
     );
@@ -131,7 +131,11 @@ pub(crate) fn assess(
 
 /// Returns the unreachable nodes that still have pods to replace. For a node that is being drained,
 /// the plans for that drain apply instead.
-fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], options: &ViewOptions) -> Vec<FailedNode> {
+fn unreachable_nodes_with_pods(
+    snapshot: &Snapshot,
+    held: &[HeldNode],
+    options: &ViewOptions,
+) -> Vec<FailedNode> {
     let baseline = LazyCell::new(|| Baseline::new(snapshot));
     let failed = snapshot.nodes.loaded().iter().filter(|node| current::has_failed(node));
     let names = failed.map(|node| &node.metadata.name);
@@ -141,7 +145,7 @@ fn failed_nodes(snapshot: &Snapshot, held: &[HeldNode], options: &ViewOptions) -
 }
 
 /// Builds the drain request of the controller that is draining this node, or of kubectl by default.
-fn drain_request(
+fn request_for_node_drainer(
     snapshot: &Snapshot,
     node: &Node,
     hold: &NodeHold,
@@ -178,7 +182,8 @@ pub(crate) fn plan_deleting_awaited_pods(
     request: &DrainRequest,
     drain: &DrainPreflight,
 ) -> Option<Plan> {
-    let awaited = || blocking_findings(drain).filter(|finding| finding.code == Code::PodAwaited);
+    let awaited =
+        || findings_blocking_drain(drain).filter(|finding| finding.code == Code::PodAwaited);
     awaited().next()?;
     let flags = DrainFlags { drainer_rule: None, ..request.flags.clone() };
     let evicted =
@@ -190,7 +195,9 @@ pub(crate) fn plan_deleting_awaited_pods(
     (outcome == DrainOutcome::Finishes).then(|| Plan {
         downtime: awaited()
             .map(|finding| Downtime::interrupted_pod(finding.object.name.clone()))
-            .chain(down.map(|loss| Downtime::from_drainer_loss(request.drained_by, loss)))
+            .chain(
+                down.map(|loss| Downtime::from_loss_during_drainer_run(request.drained_by, loss)),
+            )
             .collect(),
         // Cordon first, or the replacement of a deleted pod may be scheduled on the same node.
         before: PlanCommand::from_actions(
@@ -215,7 +222,7 @@ fn belongs_to_workload(snapshot: &Snapshot, pod: &ObjectRef, loss: &WorkloadLoss
 
 /// Removes the cordon from each plan, because the node is already closed to new pods. Also removes
 /// the uncordon if a controller is draining the node, because that is the controller's job.
-fn strip_cordons(drain: &mut DrainPreflight, hold: &NodeHold, options: &ViewOptions) {
+fn strip_cordons_from_plans(drain: &mut DrainPreflight, hold: &NodeHold, options: &ViewOptions) {
     let cordon = action::PlanAction::Cordon(drain.nodes.clone());
     let uncordon =
         PlanCommand::new(&options.kubectl, action::PlanAction::Uncordon(drain.nodes.clone()))
@@ -227,7 +234,7 @@ fn strip_cordons(drain: &mut DrainPreflight, hold: &NodeHold, options: &ViewOpti
     }
 }
 
-fn held_state(
+fn classify_held_node(
     snapshot: &Snapshot,
     node: &Node,
     hold: &NodeHold,
@@ -259,7 +266,7 @@ fn held_state(
 }
 
 /// Returns the findings that explain why the drain does not finish.
-fn blocking_findings(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
+fn findings_blocking_drain(drain: &DrainPreflight) -> impl Iterator<Item = &Finding> {
     let causes = drain.findings.iter().filter(|finding| BLOCKING_CODES.contains(&finding.code));
     causes.filter(|finding| finding.severity > Severity::Info)
 }
@@ -311,7 +318,7 @@ fn held_node_row(
         by: hold.drainer_name,
         who: hold.holder,
         since: hold.since.map(|time| time.to_string()),
-        seconds: age_seconds(hold.since, snapshot.observed_at),
+        seconds: seconds_since_timestamp(hold.since, snapshot.observed_at),
         left,
         ways: drain.ways,
         no_way_out,
@@ -342,14 +349,15 @@ fn drainer_timeout(snapshot: &Snapshot, node: &Node, hold: &NodeHold) -> Option<
     })
 }
 
-fn age_seconds(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
+fn seconds_since_timestamp(since: Option<Timestamp>, now: Option<Timestamp>) -> Option<i64> {
     Some((now?.as_second() - since?.as_second()).max(0))
 }
 
 /// Explains why a pod cannot be evicted, preferring a finding about the pod or one of its PDBs.
 fn why_not_evicted(row: &EvictionRow, drain: &DrainPreflight) -> String {
-    let own = blocking_findings(drain).find(|finding| is_pod_or_its_budget(&finding.object, row));
-    let cause = own.or_else(|| blocking_findings(drain).next());
+    let own =
+        findings_blocking_drain(drain).find(|finding| is_pod_or_its_budget(&finding.object, row));
+    let cause = own.or_else(|| findings_blocking_drain(drain).next());
     cause.map_or_else(|| drain.drain.why.clone(), |finding| finding.message.clone())
 }
 

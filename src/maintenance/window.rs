@@ -30,7 +30,7 @@ pub(super) fn estimate_step_duration(
     for row in document.possibly_removed_pods() {
         let Some(pod) = row.find_pod(snapshot).filter(|pod| !pod.is_finished()) else { continue };
         let is_replaced = row.replacement.outcome != ReplacementOutcome::None;
-        let start = if is_replaced { starts.estimate(pod) } else { None };
+        let start = if is_replaced { starts.estimate_pod_start_time(pod) } else { None };
         unknown_pods += usize::from(is_replaced && start.is_none());
         last_start =
             start.map(|start| start.later_of(last_start.unwrap_or_default())).or(last_start);
@@ -55,7 +55,7 @@ struct StartTimes<'a, 'c> {
 }
 
 impl<'a> StartTimes<'a, '_> {
-    fn estimate(&mut self, pod: &'a Pod) -> Option<DurationRange> {
+    fn estimate_pod_start_time(&mut self, pod: &'a Pod) -> Option<DurationRange> {
         if let Some(own) = startup::estimate([pod]) {
             return Some(own.into());
         }

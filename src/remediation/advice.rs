@@ -38,7 +38,7 @@ pub(crate) fn verify_remedies(
         remedy.command.clone().filter(|command| what_if::is_simulatable_change(snapshot, command))
     };
     let pods = snapshot.pods.loaded().len();
-    let mut current_keys = finding_keys(findings);
+    let mut current_keys = verdict_finding_keys(findings);
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
     let open = findings.iter().filter(|finding| finding.affects_verdict());
     let fixes = open
@@ -49,9 +49,11 @@ pub(crate) fn verify_remedies(
     // over the pods, so this also has to fit the budget.
     if advised.is_empty()
         || advised.len() * pods <= MAX_SIMULATED_PODS
-            && simulate_scripts(snapshot, &advised, install, &assess).is_some_and(|(_, left)| {
-                left.is_disjoint(&changeable) && adds_no_problem(&left, &current_keys)
-            })
+            && simulate_remedy_scripts(snapshot, &advised, install, &assess).is_some_and(
+                |(_, left)| {
+                    left.is_disjoint(&changeable) && remedy_adds_no_problem(&left, &current_keys)
+                },
+            )
     {
         return;
     }
@@ -78,11 +80,11 @@ pub(crate) fn verify_remedies(
             }
             left -= 1;
             let Some((changed, problems)) =
-                simulate_scripts(&cluster, &[command], install, &assess)
+                simulate_remedy_scripts(&cluster, &[command], install, &assess)
             else {
                 continue;
             };
-            if !problems.contains(&problem) && adds_no_problem(&problems, &current_keys) {
+            if !problems.contains(&problem) && remedy_adds_no_problem(&problems, &current_keys) {
                 let solved = current_keys.difference(&problems).cloned();
                 solved_by.extend(solved.map(|solved| (solved, option.clone())));
                 (cluster, current_keys) = (changed, problems);
@@ -95,7 +97,7 @@ pub(crate) fn verify_remedies(
 
 /// Returns the cluster after the scripts, and its findings. Returns `None` if a command fails or
 /// leaves more pods Pending.
-fn simulate_scripts(
+fn simulate_remedy_scripts(
     cluster: &Snapshot,
     scripts: &[Script],
     install: Option<&Install<'_>>,
@@ -104,25 +106,27 @@ fn simulate_scripts(
     let commands = scripts.iter().flat_map(Script::commands);
     let changed = what_if::apply_actions(cluster.clone(), commands, 0).ok()?;
     // Not every report has a finding for an unschedulable replica, so count Pending pods too.
-    if count_pending(&changed) > count_pending(cluster) {
+    if count_pending_pods(&changed) > count_pending_pods(cluster) {
         return None;
     }
     let installations = install
         .map(|install| install::find(&changed, Some(install.release), Some(install.namespace)));
-    let problems =
-        finding_keys(&assess(&changed, installations.as_ref().and_then(Installations::single)));
+    let problems = verdict_finding_keys(&assess(
+        &changed,
+        installations.as_ref().and_then(Installations::single),
+    ));
     Some((changed, problems))
 }
 
-fn count_pending(cluster: &Snapshot) -> usize {
+fn count_pending_pods(cluster: &Snapshot) -> usize {
     cluster.pods.loaded().filter(|pod| pod.node().is_none() && !pod.is_finished()).count()
 }
 
-fn adds_no_problem(after: &FindingKeys, before: &FindingKeys) -> bool {
+fn remedy_adds_no_problem(after: &FindingKeys, before: &FindingKeys) -> bool {
     after.difference(before).all(|(code, _)| TOLERATED_CODES.contains(code))
 }
 
-fn finding_keys(findings: &[Finding]) -> FindingKeys {
+fn verdict_finding_keys(findings: &[Finding]) -> FindingKeys {
     let open = findings.iter().filter(|finding| finding.affects_verdict());
     open.map(finding_key).collect()
 }

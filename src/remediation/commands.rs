@@ -105,7 +105,7 @@ pub(super) fn build_actions(
 }
 
 /// Groups workloads that share a namespace and a value, so that one command covers each group.
-pub(super) fn group_by_namespace<'k, T: Ord>(
+pub(super) fn group_workloads_by_namespace<'k, T: Ord>(
     workloads: impl Iterator<Item = (&'k WorkloadKey, T)>,
 ) -> Vec<(WorkloadTargets, T)> {
     let mut groups: BTreeMap<(String, T), Vec<String>> = BTreeMap::new();
@@ -127,7 +127,7 @@ fn patch_action(resource: &'static str, name: &NamespacedName, patch: Value) -> 
 }
 
 /// Sets the resync annotation of a PDB, or removes it if `value` is `None`.
-fn resync_action(budget: &NamespacedName, value: Option<&'static str>) -> PlanAction {
+fn budget_resync_action(budget: &NamespacedName, value: Option<&'static str>) -> PlanAction {
     PlanAction::Annotate { object: action_object("pdb", budget), key: RESYNC_ANNOTATION, value }
 }
 
@@ -206,18 +206,22 @@ impl ActionBuilder<'_> {
             }
         }
         let scale = |(targets, replicas)| PlanAction::Scale { targets, replicas };
-        let raised = group_by_namespace(scaled.iter().map(|(key, _, to)| (key, *to)));
+        let raised = group_workloads_by_namespace(scaled.iter().map(|(key, _, to)| (key, *to)));
         actions.before.extend(raised.into_iter().map(scale));
-        let restored = group_by_namespace(scaled.iter().map(|(key, from, _)| (key, *from)));
+        let restored =
+            group_workloads_by_namespace(scaled.iter().map(|(key, from, _)| (key, *from)));
         actions.after.extend(restored.into_iter().map(scale));
 
         // `kubectl scale` returns before the new pods are Ready.
         let ready = self.evaluation.ready.iter().map(|(key, ready)| (key, *ready));
         let ready =
             ready.filter(|(key, _)| workloads::desired_replicas(self.snapshot, key).is_some());
-        actions.before.extend(group_by_namespace(ready).into_iter().map(|(targets, ready)| {
-            PlanAction::Wait { targets, condition: WaitCondition::ReadyReplicas(ready) }
-        }));
+        actions.before.extend(group_workloads_by_namespace(ready).into_iter().map(
+            |(targets, ready)| PlanAction::Wait {
+                targets,
+                condition: WaitCondition::ReadyReplicas(ready),
+            },
+        ));
     }
 
     fn budget_actions(&self, changes: &[Change]) -> Actions {
@@ -225,23 +229,24 @@ impl ActionBuilder<'_> {
         for change in changes {
             if let Change::CreatePacingBudget(workload) = change
                 && let Some((create, delete)) =
-                    super::quorum::pacing_actions(self.snapshot, workload)
+                    super::quorum::pacing_budget_actions(self.snapshot, workload)
             {
                 actions.push(create, delete);
             }
             let Some(budget) = change.budget() else { continue };
             let Some(old) = self.snapshot.budgets.find(&budget.0, &budget.1) else { continue };
-            let (new, undo) = self.budget_patches(change, budget, old);
+            let (new, undo) = self.budget_patch_and_undo(change, budget, old);
             actions.push(patch_action("pdb", budget, new), patch_action("pdb", budget, undo));
         }
         for budget in self.budgets_needing_resync(changes) {
-            actions.push(resync_action(&budget, Some("")), resync_action(&budget, None));
+            actions
+                .push(budget_resync_action(&budget, Some("")), budget_resync_action(&budget, None));
         }
         actions
     }
 
     /// Returns the merge patch that changes a PDB, and the patch that reverts it.
-    fn budget_patches(
+    fn budget_patch_and_undo(
         &self,
         change: &Change,
         (namespace, name): &NamespacedName,

@@ -77,7 +77,7 @@ pub(crate) fn attach_plans(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<DrainRequest> {
-    add_plans(document, snapshot, installations, request, true)
+    search_and_attach_plans(document, snapshot, installations, request, true)
 }
 
 /// Like [`attach_plans`], for one node of a run that goes on to drain other nodes.
@@ -87,10 +87,10 @@ pub(crate) fn attach_plans_for_run(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) {
-    add_plans(document, snapshot, installations, request, false);
+    search_and_attach_plans(document, snapshot, installations, request, false);
 }
 
-fn add_plans(
+fn search_and_attach_plans(
     document: &mut DrainPreflight,
     snapshot: &Snapshot,
     installations: &Installations<'_>,
@@ -103,7 +103,7 @@ fn add_plans(
     }
     let problems = problem::collect_problems(document, snapshot, request);
     if problems.is_solved() {
-        document.ways.extend(unchanged_plan(document, request, problems));
+        document.ways.extend(plan_for_unchanged_drain(document, request, problems));
         if document.ways.is_empty() {
             // None of the supported changes addresses the remaining findings.
             let worst = Finding::most_severe(&document.findings);
@@ -114,9 +114,9 @@ fn add_plans(
     }
     let mut search = Search::new(snapshot, installations, request);
     search.may_restart = may_restart;
-    search.seed_cache(document);
+    search.cache_unchanged_drain_result(document);
     let mut plans = search_plans(document, search, installations, &problems);
-    if plans.is_empty() && problems.unfinished > 0 && webhooks_may_refuse(document) {
+    if plans.is_empty() && problems.unfinished > 0 && webhooks_may_refuse_eviction(document) {
         let permissive = assume_webhooks_allow(snapshot, request);
         let mut search = Search::new(&permissive, installations, request);
         search.may_restart = may_restart;
@@ -146,7 +146,8 @@ fn add_plans(
     if plans.is_empty() && document.drain.outcome == DrainOutcome::Finishes {
         retract_extra_pod_advice(&mut document.findings);
         plans.extend(
-            unchanged_plan(document, request, problems).map(|plan| (plan, request.clone())),
+            plan_for_unchanged_drain(document, request, problems)
+                .map(|plan| (plan, request.clone())),
         );
     }
     let drain = plans.first().map(|(_, request)| request.clone());
@@ -202,12 +203,12 @@ fn search_plans(
 }
 
 /// Returns a plan that runs the drain unchanged, if it finishes and no preparation would help.
-fn unchanged_plan(
+fn plan_for_unchanged_drain(
     document: &DrainPreflight,
     request: &DrainRequest,
     problems: Problems,
 ) -> Option<Plan> {
-    if problems.unfinished > 0 || document.findings.iter().any(recommends_preparation) {
+    if problems.unfinished > 0 || document.findings.iter().any(finding_recommends_preparation) {
         return None;
     }
     let plain = plan::unchanged_drain_plan(document);
@@ -240,7 +241,7 @@ fn unchanged_plan(
 }
 
 /// Returns whether a finding affects the verdict and has a remedy to apply before the drain.
-fn recommends_preparation(finding: &Finding) -> bool {
+fn finding_recommends_preparation(finding: &Finding) -> bool {
     let remedy = &finding.remedy;
     finding.affects_verdict()
         // The search has already tried a rollout that keeps these pods off the node.
@@ -266,7 +267,7 @@ fn leaves_other_workloads_pending(
 
 /// Returns whether the drain's outcome depends on a webhook's response. Operators' webhooks are
 /// excluded: they deny the eviction and then move the pod, so a dry run proves nothing.
-fn webhooks_may_refuse(document: &DrainPreflight) -> bool {
+fn webhooks_may_refuse_eviction(document: &DrainPreflight) -> bool {
     document.findings.iter().any(|finding| {
         finding.code == Code::WebhookBlocksEviction
             && finding.certainty == Certainty::Possible
@@ -283,7 +284,7 @@ fn unchanged_plan_after_search(
     let mut document = preflight::assess(snapshot, installations, request);
     retract_extra_pod_advice(&mut document.findings);
     let problems = problem::collect_problems(&document, snapshot, request);
-    unchanged_plan(&document, request, problems).map(|plan| (plan, request.clone()))
+    plan_for_unchanged_drain(&document, request, problems).map(|plan| (plan, request.clone()))
 }
 
 /// Adds a server-side dry run before the drain. It calls the webhooks but evicts nothing.
@@ -383,7 +384,7 @@ fn build_plan(
         let only_replicas = document.models.iter().filter(|model| model.is_only_replica());
         downtime.extend(only_replicas.map(|model| {
             let until = "from the reboot until it is loaded again".to_owned();
-            problem::model_downtime(&model.model, until)
+            problem::gpustack_model_downtime(&model.model, until)
         }));
     }
     downtime.extend(changes.iter().filter_map(|change| match change {
@@ -436,7 +437,9 @@ fn retract_impossible_advice(
     fallback: &str,
 ) {
     for finding in findings {
-        let Some(advised) = advised_change(&finding.remedy, search.clusters.base) else { continue };
+        let Some(advised) = change_advised_by_finding(&finding.remedy, search.clusters.base) else {
+            continue;
+        };
         let same_workload =
             |change: &&Change| change.workload_gaining_pod() == advised.workload_gaining_pod();
         match chosen.iter().find(same_workload) {
@@ -452,7 +455,7 @@ fn retract_impossible_advice(
     }
 }
 
-fn advised_change(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
+fn change_advised_by_finding(remedy: &Remedy, snapshot: &Snapshot) -> Option<Change> {
     Some(match remedy.extra_pod.clone()? {
         ExtraPod::Restart(workload) => Change::Restart(workload),
         ExtraPod::Scale(workload, replicas) => {

@@ -66,10 +66,10 @@ impl ClusterBuilder<'_> {
             nodes::set_cordoned(&mut snapshot, cordoned, true);
         }
         for change in changes {
-            snapshot = apply_preparation(snapshot, change, seed, arena)
+            snapshot = apply_change_before_adding_pods(snapshot, change, seed, arena)
                 .map_err(|why| vec![(change.clone(), why)])?;
         }
-        snapshot = replace_pods(snapshot, &pod_changes, cordoned, seed, arena)?;
+        snapshot = apply_and_schedule_pod_changes(snapshot, &pod_changes, cordoned, seed, arena)?;
         restart_workloads(&mut snapshot, changes, cordoned, seed)?;
         let snapshot = apply_budget_changes(&snapshot, changes)?.unwrap_or(snapshot);
         Ok(Baseline::new(arena.alloc(snapshot)))
@@ -85,14 +85,14 @@ impl ClusterBuilder<'_> {
         for change in changes {
             let result = match change {
                 Change::Scale(workload, more) => {
-                    replicas::added_pods(&self.baseline, workload, *more)
+                    replicas::pods_added_by_scale_up(&self.baseline, workload, *more)
                         .map(|added| pods.added.extend(added.into_iter().map(|pod| (change, pod))))
                 }
                 Change::Restart(workload) => {
                     restart::check_restart_moves_pod(&self.baseline, workload, cordoned)
                 }
                 Change::Suspend(job) => {
-                    suspended_pods(self.base, job).map(|it| pods.deleted.extend(it))
+                    pods_deleted_by_job_suspension(self.base, job).map(|it| pods.deleted.extend(it))
                 }
                 _ => Ok(()),
             };
@@ -103,7 +103,7 @@ impl ClusterBuilder<'_> {
 }
 
 /// Returns the pods that the suspension of a Job deletes.
-fn suspended_pods(
+fn pods_deleted_by_job_suspension(
     snapshot: &Snapshot,
     (namespace, name): &NamespacedName,
 ) -> Result<Vec<Pod>, String> {
@@ -118,7 +118,7 @@ fn suspended_pods(
 }
 
 /// Applies the part of a change that comes before any extra pod is created.
-fn apply_preparation(
+fn apply_change_before_adding_pods(
     mut snapshot: Snapshot,
     change: &Change,
     seed: usize,
@@ -151,7 +151,7 @@ fn apply_preparation(
 }
 
 /// Deletes and creates the pods, and schedules the new ones. Fails unless these become Ready.
-fn replace_pods(
+fn apply_and_schedule_pod_changes(
     mut snapshot: Snapshot,
     PodChanges { added, deleted }: &PodChanges<'_>,
     cordoned: &[String],
@@ -171,7 +171,7 @@ fn replace_pods(
     let snapshot = scheduled.baseline.snapshot();
     let rejected = added.iter().filter_map(|(change, pod)| {
         let pod = snapshot.pods.find(&pod.metadata.namespace, &pod.metadata.name)?;
-        Some((Change::clone(change), why_not_ready(&scheduled.baseline, pod, cordoned)?))
+        Some((Change::clone(change), why_new_pod_not_ready(&scheduled.baseline, pod, cordoned)?))
     });
     let rejected = Vec::from_iter(rejected);
     if rejected.is_empty() { Ok(snapshot.clone()) } else { Err(rejected) }
@@ -219,7 +219,7 @@ fn why_restart_fails(
     let sets = baseline.workload_pods(&failed.workload);
     let mut pods = sets.iter().flat_map(|set| &set.pods).map(|member| baseline.pod(member.index));
     // Without a stuck pod, the API server has rejected it, or the outcome is unknown.
-    pods.find_map(|pod| why_not_ready(baseline, pod, cordoned))
+    pods.find_map(|pod| why_new_pod_not_ready(baseline, pod, cordoned))
         .unwrap_or_else(|| failed.to_string())
 }
 
@@ -236,7 +236,7 @@ pub(super) fn nodes_cordoned_together<'r>(
 }
 
 /// Explains why a new pod does not become Ready while the `drained` nodes are cordoned.
-fn why_not_ready(baseline: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
+fn why_new_pod_not_ready(baseline: &Baseline<'_>, pod: &Pod, drained: &[String]) -> Option<String> {
     if pod.is_ready() {
         return None;
     }

@@ -24,7 +24,7 @@ pub(super) fn operator_plan(
     installations: &Installations<'_>,
     request: &DrainRequest,
 ) -> Option<Plan> {
-    let steps = operator_steps(document, snapshot)?;
+    let steps = operator_steps_by_budget(document, snapshot)?;
     let mut moved = snapshot.clone();
     for (namespace, name) in steps.keys() {
         moved.objects.budgets.remove(namespace, name);
@@ -37,9 +37,9 @@ pub(super) fn operator_plan(
     let kubectl = &request.kubectl;
     let mut undo =
         vec![PlanCommand::new(kubectl, action::PlanAction::Uncordon(request.nodes.clone()))];
-    undo.extend(plan_commands(
+    undo.extend(plan_commands_from_args(
         kubectl,
-        steps.values().filter_map(|step| undo_command(&step.command)),
+        steps.values().filter_map(|step| scale_up_undo_command(&step.command)),
     ));
     let (command, outcome) = (after.drain_command.clone(), after.drain.outcome);
     Some(Plan {
@@ -47,14 +47,14 @@ pub(super) fn operator_plan(
         fewer_replicas: summary::degraded_workloads(&after, &[]),
         steps: steps.values().map(|step| step.text.clone()).chain(["drain".to_owned()]).collect(),
         side_effects: plan::describe_non_outage_costs(&after),
-        before: plan_commands(kubectl, steps.into_values().map(|step| step.command)),
+        before: plan_commands_from_args(kubectl, steps.into_values().map(|step| step.command)),
         after: undo,
         ..Plan::unchanged(command, outcome, Certainty::Possible, after.verdict)
     })
 }
 
 /// Converts argument lists into plan commands, dropping consecutive duplicates.
-fn plan_commands(
+fn plan_commands_from_args(
     kubectl: &CommandBuilder,
     argvs: impl Iterator<Item = Vec<String>>,
 ) -> Vec<PlanCommand> {
@@ -67,7 +67,7 @@ type BudgetKey = (String, String);
 
 /// Returns the operator's step for each PDB that blocks a pod. Returns `None` unless every blocked
 /// pod has a step that a command can perform.
-fn operator_steps(
+fn operator_steps_by_budget(
     document: &DrainPreflight,
     snapshot: &Snapshot,
 ) -> Option<BTreeMap<BudgetKey, operators::RemedyStep>> {
@@ -80,7 +80,10 @@ fn operator_steps(
         let pod = snapshot.pods.find(&row.namespace, &row.pod)?;
         let manager = operators::identify_manager(snapshot, budget)
             .filter(operators::ManagedBudget::reverts_manual_changes)?;
-        let step = manager.remedy_steps(pod).into_iter().find(|step| is_mutating(&step.command))?;
+        let step = manager
+            .remedy_steps(pod)
+            .into_iter()
+            .find(|step| is_mutating_command(&step.command))?;
         steps.insert((row.namespace.clone(), name.clone()), step);
     }
     (!steps.is_empty()).then_some(steps)
@@ -88,7 +91,7 @@ fn operator_steps(
 
 /// Returns whether a command modifies the cluster, as opposed to showing an object or opening an
 /// editor.
-fn is_mutating(command: &[String]) -> bool {
+fn is_mutating_command(command: &[String]) -> bool {
     match command {
         [program, verb, ..] if program == "kubectl" => {
             matches!(verb.as_str(), "scale" | "patch" | "annotate" | "label")
@@ -99,7 +102,7 @@ fn is_mutating(command: &[String]) -> bool {
 }
 
 /// Returns the command that reverts a scale-up by one replica.
-fn undo_command(command: &[String]) -> Option<Vec<String>> {
+fn scale_up_undo_command(command: &[String]) -> Option<Vec<String>> {
     const REPLICAS_FLAG: &str = "--replicas=";
     let replicas = command.iter().find_map(|word| word.strip_prefix(REPLICAS_FLAG))?;
     let before = format!("{REPLICAS_FLAG}{}", replicas.parse::<i64>().ok()? - 1);

@@ -132,17 +132,18 @@ pub(super) fn collect_problems(
         if model.is_only_replica() {
             problems
                 .downtime
-                .push(model_downtime(&model.model, "until it is loaded again".to_owned()));
+                .push(gpustack_model_downtime(&model.model, "until it is loaded again".to_owned()));
         }
     }
     for loss in &document.losses {
         if loss.lowest == 0 || loss.after.least == 0 {
-            let mut down = Downtime::from_drainer_loss(request.drained_by, loss);
-            if let Some(row) =
-                terminating.iter().find(|row| blocks_replacement_name(row, snapshot, loss))
+            let mut down = Downtime::from_loss_during_drainer_run(request.drained_by, loss);
+            if let Some(row) = terminating
+                .iter()
+                .find(|row| terminating_pod_blocks_replacement(row, snapshot, loss))
             {
                 down.until = format!("while {} stays Terminating", row.pod);
-                terminating.retain(|row| !blocks_replacement_name(row, snapshot, loss));
+                terminating.retain(|row| !terminating_pod_blocks_replacement(row, snapshot, loss));
             }
             let (kind, namespace, name) =
                 (loss.kind.clone(), loss.namespace.clone(), loss.name.clone());
@@ -154,7 +155,7 @@ pub(super) fn collect_problems(
             problems.downtime.push(down);
         }
     }
-    problems.downtime.extend(terminating_downtime(&terminating));
+    problems.downtime.extend(terminating_pod_downtime(&terminating));
     let quorums = document
         .losses
         .iter()
@@ -201,11 +202,11 @@ pub(super) fn workloads_returning_to_node(
     document
         .findings
         .iter()
-        .filter(|finding| reports_returning_workload(finding))
+        .filter(|finding| finding_reports_returning_workload(finding))
         .map(|finding| &finding.object)
 }
 
-fn reports_returning_workload(finding: &Finding) -> bool {
+fn finding_reports_returning_workload(finding: &Finding) -> bool {
     finding.code == Code::ReplacementReturns
         && finding.affects_verdict()
         && finding.object.kind != "Node"
@@ -232,7 +233,11 @@ fn pod_problem(row: &EvictionRow, snapshot: &Snapshot, request: &DrainRequest) -
 
 /// Returns whether a pod stuck in Terminating blocks its replacement by holding its name. This does
 /// not apply to ReplicaSets, whose pods get unique names.
-fn blocks_replacement_name(row: &EvictionRow, snapshot: &Snapshot, loss: &WorkloadLoss) -> bool {
+fn terminating_pod_blocks_replacement(
+    row: &EvictionRow,
+    snapshot: &Snapshot,
+    loss: &WorkloadLoss,
+) -> bool {
     let pod = snapshot.pods.find(&row.namespace, row.original_name());
     let workload = pod.and_then(|pod| workloads::workload_key(snapshot, pod));
     loss.kind != WorkloadKind::Deployment
@@ -240,7 +245,7 @@ fn blocks_replacement_name(row: &EvictionRow, snapshot: &Snapshot, loss: &Worklo
         && workload.is_some_and(|workload| loss.matches_workload(&workload))
 }
 
-fn terminating_downtime(rows: &[&EvictionRow]) -> Option<Downtime> {
+fn terminating_pod_downtime(rows: &[&EvictionRow]) -> Option<Downtime> {
     match rows {
         [] => None,
         [row] => Some(Downtime::left_terminating(row.pod.clone(), 1)),
@@ -265,7 +270,7 @@ fn lost_pod_downtime(row: &EvictionRow, snapshot: &Snapshot) -> Option<Downtime>
 }
 
 /// Builds the downtime entry for a model that GPUStack serves only from the drained node.
-pub(super) fn model_downtime(model: &str, until: String) -> Downtime {
+pub(super) fn gpustack_model_downtime(model: &str, until: String) -> Downtime {
     let name = format!("model {model}");
     Downtime::new(
         name.clone(),
@@ -310,14 +315,14 @@ pub(super) fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadK
     let counting =
         Vec::from_iter(document.findings.iter().filter(|finding| finding.affects_verdict()));
     let explained = |finding: &&Finding| {
-        document.losses.iter().any(|loss| extra_pod_may_resolve(loss, finding))
+        document.losses.iter().any(|loss| extra_pod_may_resolve_finding(loss, finding))
     };
     let all_explained = counting.iter().all(explained)
         && counting.iter().all(|finding| finding.code != Code::ReplacementNotCreated);
     // A webhook or an API that is down can block evictions and replacements, under findings that
     // do not name its workload.
     let harmless = |loss: &&WorkloadLoss| {
-        !counting.iter().any(|finding| extra_pod_may_resolve(loss, finding))
+        !counting.iter().any(|finding| extra_pod_may_resolve_finding(loss, finding))
             && (all_explained || loss.is_down() && !loss.impact.is_dependency)
     };
     let losses = document.losses.iter().filter(harmless);
@@ -331,7 +336,7 @@ pub(super) fn tolerated_outages(document: &DrainPreflight) -> BTreeSet<WorkloadK
 }
 
 /// Returns whether another pod of the workload could resolve the finding.
-fn extra_pod_may_resolve(loss: &WorkloadLoss, finding: &Finding) -> bool {
+fn extra_pod_may_resolve_finding(loss: &WorkloadLoss, finding: &Finding) -> bool {
     loss.matches_finding(finding) && finding.code != Code::LocalData
         || loss.impact.services.contains(&finding.object)
 }

@@ -62,7 +62,7 @@ pub(super) fn pacing_budget(
 
 /// Returns the actions that create and delete that PDB. No wait is needed in between: the API
 /// server rejects evictions until the PDB has a status, and kubectl retries them.
-pub(super) fn pacing_actions(
+pub(super) fn pacing_budget_actions(
     snapshot: &Snapshot,
     workload: &WorkloadKey,
 ) -> Option<(PlanAction, PlanAction)> {

@@ -18,7 +18,7 @@ use crate::simulation::extra_pod::{self, ExtraPodMethod};
 /// # Errors
 /// Fails if there is no evidence that the workload tolerates more pods, or if the change would not
 /// take effect.
-pub(super) fn added_pods(
+pub(super) fn pods_added_by_scale_up(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
     more: i64,
@@ -27,7 +27,7 @@ pub(super) fn added_pods(
     check_spec_not_owned(snapshot, key)?;
     scale_target(snapshot, key)?;
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Scale)?;
-    check_manages_no_pods(baseline, key)?;
+    check_deployment_owns_no_pods(baseline, key)?;
     if let Some(owner) = find_autoscaler(snapshot, key).and_then(|it| it.metadata.controller()) {
         return Err(format!("{} {} sets the limits of its autoscaler", owner.kind, owner.name));
     }
@@ -142,7 +142,7 @@ pub(super) fn scale_target(snapshot: &Snapshot, key: &WorkloadKey) -> Result<Wor
 ///
 /// # Errors
 /// Fails if it owns a pod directly.
-pub(super) fn check_manages_no_pods(
+pub(super) fn check_deployment_owns_no_pods(
     baseline: &Baseline<'_>,
     key: &WorkloadKey,
 ) -> Result<(), String> {

@@ -20,7 +20,7 @@ use crate::simulation::apply::admission;
 use super::replicas;
 
 /// Returns whether a restart is worth simulating: the workload has one replica and surges.
-pub(super) fn is_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+pub(super) fn is_restart_worth_simulating(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     workloads::desired_replicas(snapshot, key) == Some(1)
         && extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout).is_ok()
 }
@@ -36,7 +36,7 @@ pub(super) fn check_restart_moves_pod(
 ) -> Result<(), String> {
     let snapshot = baseline.snapshot();
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Rollout)?;
-    replicas::check_manages_no_pods(baseline, key)?;
+    replicas::check_deployment_owns_no_pods(baseline, key)?;
     let sets = baseline.workload_pods(key);
     let members = Vec::from_iter(sets.iter().flat_map(|set| &set.pods));
     let [member] = members.as_slice() else {
@@ -66,7 +66,7 @@ pub(super) fn restart_actions<'k>(
     workloads: impl Iterator<Item = &'k WorkloadKey>,
 ) -> Vec<PlanAction> {
     let keyed = workloads.map(|key| (key, operators::override_field_manager(snapshot, key)));
-    let groups = super::commands::group_by_namespace(keyed);
+    let groups = super::commands::group_workloads_by_namespace(keyed);
     let restarts = groups.iter().map(|(targets, field_manager)| PlanAction::Restart {
         targets: targets.clone(),
         field_manager: *field_manager,

@@ -49,7 +49,7 @@ pub(super) fn workloads_needed_for_termination(
 ///
 /// # Errors
 /// Fails if the drain already has a pod selector, or if no label distinguishes these pods.
-pub(super) fn request_excluding(
+pub(super) fn drain_request_excluding_workload(
     snapshot: &Snapshot,
     request: &DrainRequest,
     workload: &WorkloadKey,
@@ -62,7 +62,7 @@ pub(super) fn request_excluding(
         here.partition(|pod| workloads::workload_key(snapshot, pod).as_ref() == Some(workload));
     let key = DISTINGUISHING_LABELS
         .iter()
-        .find(|key| label_distinguishes(key, &own, &others))
+        .find(|key| label_distinguishes_pods(key, &own, &others))
         .ok_or("no label tells its pods from others")?;
     let value = own.first().and_then(|pod| pod.metadata.labels.get_str(key)).unwrap_or_default();
     let selector = format!("{key}!={value}");
@@ -73,7 +73,7 @@ pub(super) fn request_excluding(
 }
 
 /// Returns whether all pods in `own` share a value for the label that no pod in `others` has.
-fn label_distinguishes(key: &str, own: &[&Pod], others: &[&Pod]) -> bool {
+fn label_distinguishes_pods(key: &str, own: &[&Pod], others: &[&Pod]) -> bool {
     let value = own.first().and_then(|pod| pod.metadata.labels.get_str(key));
     let same = |pod: &&Pod| pod.metadata.labels.get_str(key) == value;
     value.is_some() && own.iter().all(same) && !others.iter().any(same)

@@ -47,7 +47,7 @@ impl StepPlanner {
         let request =
             DrainRequest { nodes: document.nodes.clone(), one_by_one: false, ..request.clone() };
         let mut search = Search::new(snapshot, installations, &request);
-        search.seed_cache(document);
+        search.cache_unchanged_drain_result(document);
         let changes = search.extra_pod_changes();
         let charge = (search.simulation_count() + super::VERIFICATION_SEEDS)
             * snapshot.pods.loaded().len().max(MIN_CHARGE);

@@ -40,8 +40,9 @@ pub(super) fn describe_steps(
     let relaxed_count =
         changes.iter().filter(|change| matches!(change, Change::RelaxBudget(..))).count();
     let disabled: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
-    let others =
-        changes.iter().filter(|change| !shares_a_step(change, relaxed_count, disabled.len()));
+    let others = changes
+        .iter()
+        .filter(|change| !budget_change_shares_step(change, relaxed_count, disabled.len()));
     steps.extend(others.filter_map(|change| describe_preparation(change, nodes)));
     if relaxed_count > 1 {
         steps.push(format!("let {relaxed_count} PDBs allow more evictions"));
@@ -68,7 +69,7 @@ pub(super) fn describe_steps(
 }
 
 /// Returns whether a PDB change is described in one step together with others of its kind.
-fn shares_a_step(change: &Change, relaxed_count: usize, disabled_count: usize) -> bool {
+fn budget_change_shares_step(change: &Change, relaxed_count: usize, disabled_count: usize) -> bool {
     match change {
         Change::RelaxBudget(..) => relaxed_count > 1,
         Change::DisableBudget(_) => disabled_count > 1,
@@ -143,7 +144,7 @@ pub(super) fn degraded_workloads(
 ) -> Vec<FewerReplicas> {
     let degraded = document.losses.iter().filter_map(|loss| {
         let (name, least, before) =
-            (&loss.name, loss.after.least, loss.before - added_replicas(changes, loss));
+            (&loss.name, loss.after.least, loss.before - replicas_added_to_workload(changes, loss));
         let is_permanent = loss.after_uncordon.most < before;
         if least == 0 || least >= before || 2 * least > before && !is_permanent {
             return None;
@@ -178,7 +179,7 @@ pub(super) fn degraded_workloads(
 }
 
 /// Returns the number of replicas that the changes add to the workload of `loss`.
-fn added_replicas(changes: &[Change], loss: &WorkloadLoss) -> i64 {
+fn replicas_added_to_workload(changes: &[Change], loss: &WorkloadLoss) -> i64 {
     let more = changes.iter().find_map(|change| match change {
         Change::Scale(workload, more) if loss.matches_workload(workload) => Some(*more),
         _ => None,

@@ -60,7 +60,7 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     let (severity, certainty) = grade_by_frequency(*outcomes, Severity::AtRisk, Severity::AtRisk)?;
     let victims =
         Vec::from_iter(victims.iter().map(|(namespace, name)| format!("{namespace}/{name}")));
-    let (key, verb) = (rollout.key(), verb(certainty, "preempts", "may preempt"));
+    let (key, verb) = (rollout.key(), verb_for_certainty(certainty, "preempts", "may preempt"));
     let message = format!("a new pod of {} {verb} pods of a lower priority", key.name);
     Some(
         new_finding(Code::ReplacementPreempts, severity, certainty, workload_ref(&key), message)
@@ -72,7 +72,11 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
     )
 }
 
-fn verb(certainty: Certainty, certain: &'static str, possible: &'static str) -> &'static str {
+fn verb_for_certainty(
+    certainty: Certainty,
+    certain: &'static str,
+    possible: &'static str,
+) -> &'static str {
     match certainty {
         Certainty::Certain => certain,
         Certainty::Possible => possible,
@@ -91,7 +95,10 @@ pub(crate) fn describe_spread_violation(
         values::HOSTNAME_LABEL => "on one node".to_owned(),
         key => format!("in one {}", key.rsplit('/').next().unwrap_or(key)),
     };
-    format!("{most} of the {replicas} pods of {name} {} {place}", verb(certainty, "end", "may end"))
+    format!(
+        "{most} of the {replicas} pods of {name} {} {place}",
+        verb_for_certainty(certainty, "end", "may end")
+    )
 }
 
 fn describe_duration(downtime: Option<DurationRange>, lasts: bool) -> String {
@@ -153,7 +160,7 @@ impl Assessment<'_> {
         let message = format!(
             "the {operation} of {} {}: {stall}",
             key.name,
-            verb(certainty, "stalls", "may stall")
+            verb_for_certainty(certainty, "stalls", "may stall")
         );
         let object = workload_ref(&key);
         let mut finding = new_finding(Code::RolloutStalls, severity, certainty, object, message)
@@ -224,7 +231,7 @@ impl Assessment<'_> {
         if lasting.is_none() && downtime.is_some_and(|it| it.is_within(self.options.max_downtime)) {
             severity = Severity::Info;
         }
-        let verb = verb(certainty, "has", "may have");
+        let verb = verb_for_certainty(certainty, "has", "may have");
         let message = format!(
             "{} {verb} no Ready pod {}",
             key.name,
@@ -371,7 +378,7 @@ impl Assessment<'_> {
             let message = format!(
                 "the {noun} of {} {} down {when}",
                 key.name,
-                verb(certainty, "are", "may be")
+                verb_for_certainty(certainty, "are", "may be")
             );
             let names = Vec::from_iter(callers.iter().map(|it| it.name.to_owned()));
             let mut finding = new_finding(code, severity, certainty, object_ref(object_kind, "", name), message)

@@ -52,7 +52,7 @@ fn random_cluster(rng: &mut Rng) -> (Snapshot, Vec<String>) {
     (snapshot(&objects.join("\n---\n")), nodes)
 }
 
-fn request(nodes: &[String]) -> DrainRequest {
+fn drain_request_for_nodes(nodes: &[String]) -> DrainRequest {
     DrainRequest {
         nodes: nodes.to_vec(),
         flags: DrainFlags::default(),
@@ -85,7 +85,7 @@ fn permutations(nodes: &[String]) -> Vec<Vec<String>> {
 }
 
 /// Returns upper bounds on leader moves and pod moves for `order`, given the pods on each node.
-fn count_moves(
+fn count_leader_and_pod_moves(
     order: &[String],
     elections: &[ElectionNodes],
     pods: &BTreeMap<&String, usize>,
@@ -103,15 +103,17 @@ fn planned_order_is_nearly_optimal() {
     let mut optimal = 0;
     for _ in 0..clusters {
         let (cluster, nodes) = random_cluster(&mut rng);
-        let request = request(&nodes);
+        let request = drain_request_for_nodes(&nodes);
         let elections = all_election_nodes(&cluster);
-        let pods: BTreeMap<&String, usize> =
-            nodes.iter().map(|node| (node, count_removed_pods(&cluster, &request, node))).collect();
-        let moves = |order: &[String]| count_moves(order, &elections, &pods);
+        let pods: BTreeMap<&String, usize> = nodes
+            .iter()
+            .map(|node| (node, count_pods_removed_from_node(&cluster, &request, node)))
+            .collect();
+        let moves = |order: &[String]| count_leader_and_pod_moves(order, &elections, &pods);
         let rank = |node: &String| node_sort_key(&cluster, node);
         let allowed = |order: &&Vec<String>| order.is_sorted_by_key(rank);
         let least = permutations(&nodes).iter().filter(allowed).map(|order| moves(order)).min();
-        optimal += usize::from(Some(moves(&planning_order(&cluster, &request))) == least);
+        optimal += usize::from(Some(moves(&node_planning_order(&cluster, &request))) == least);
     }
     assert!(optimal * 100 >= clusters * 95, "{optimal} of {clusters}");
 }
@@ -189,7 +191,7 @@ fn random_crowded_cluster(rng: &mut Rng) -> (Snapshot, Vec<String>) {
     (snapshot(&objects.join("\n---\n")), nodes)
 }
 
-fn evaluate_with_successor(
+fn preflight_with_snapshot_changes(
     baseline: &Baseline<'_>,
     request: &DrainRequest,
 ) -> (DrainPreflight, Vec<SnapshotChanges>) {
@@ -206,9 +208,10 @@ fn incremental_baseline_matches_a_fresh_one() {
         let clusters = Arena::new();
         let mut baseline = Baseline::new(&cluster);
         for node in &nodes {
-            let request = request(std::slice::from_ref(node));
-            let (document, successors) = evaluate_with_successor(&baseline, &request);
-            let (fresh, _) = evaluate_with_successor(&Baseline::new(baseline.snapshot()), &request);
+            let request = drain_request_for_nodes(std::slice::from_ref(node));
+            let (document, successors) = preflight_with_snapshot_changes(&baseline, &request);
+            let (fresh, _) =
+                preflight_with_snapshot_changes(&Baseline::new(baseline.snapshot()), &request);
             assert_eq!(
                 serde_json::to_value(document).unwrap(),
                 serde_json::to_value(fresh).unwrap()

@@ -88,21 +88,21 @@ pub(super) fn reboot_outage_findings(
     let flags = &options.request.flags;
     let pods = batch.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     let mut seen = BTreeSet::new();
-    pods.filter(|pod| pod.is_ready() && is_skipped(snapshot, pod, flags))
-        .filter(|pod| !serves_only_its_node(snapshot, pod))
+    pods.filter(|pod| pod.is_ready() && is_pod_skipped(snapshot, pod, flags))
+        .filter(|pod| !pod_serves_only_its_node(snapshot, pod))
         .filter(|pod| workloads::workload_key(snapshot, pod).is_none_or(|key| seen.insert(key)))
-        .filter(|pod| !has_ready_replica_outside(snapshot, pod, &batch.nodes))
+        .filter(|pod| !has_ready_replica_outside_nodes(snapshot, pod, &batch.nodes))
         .map(|pod| reboot_finding(options.drainer, snapshot, pod))
         .collect()
 }
 
-fn is_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
+fn is_pod_skipped(snapshot: &Snapshot, pod: &Pod, flags: &DrainFlags) -> bool {
     drain::filter_pod(snapshot, pod, flags, snapshot.observed_at)
         == FilterResult::Keep(KeepReason::NotSelected)
 }
 
 /// Returns whether the pod serves only its own node, so that stopping with it is no outage.
-fn serves_only_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
+fn pod_serves_only_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
     pod.is_mirror()
         || pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::DaemonSet)
         || operators::identify_operator(snapshot, pod).is_some_and(|info| {
@@ -110,7 +110,7 @@ fn serves_only_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
         })
 }
 
-fn has_ready_replica_outside(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -> bool {
+fn has_ready_replica_outside_nodes(snapshot: &Snapshot, pod: &Pod, nodes: &[String]) -> bool {
     let Some(key) = workloads::workload_key(snapshot, pod) else { return false };
     snapshot.pods.loaded_in_namespace(&pod.metadata.namespace).any(|other| {
         other.is_ready()

@@ -100,7 +100,7 @@ pub(crate) fn assess(
         blocks_initially,
         extra_nodes,
     };
-    let mut document = summary::build_document(options, batches, refusing, &end);
+    let mut document = summary::build_run_document(options, batches, refusing, &end);
     if !options.skip_plan_search {
         preparation::search_and_attach_plan(&mut document, snapshot, installations, options);
     }
@@ -135,7 +135,7 @@ pub(crate) fn assess_each_node(
     let configured =
         drainers::with_configured_timeout(options.drainer, snapshot, &options.request.nodes);
     PerNodePreflights {
-        header: summary::with_assumptions(
+        header: summary::header_with_drainer_assumptions(
             &configured,
             build_header("DrainPreflights", snapshot, installations.single()),
         ),
@@ -249,7 +249,7 @@ impl<'a> DrainerSimulation<'a> {
         let baseline = self.baseline_with_pending_scheduled();
         let snapshot = baseline.snapshot();
         let sequence = DrainSequence::new(baseline, self.arena);
-        let (mut document, successors) = self.evaluate(&sequence, nodes, false);
+        let (mut document, successors) = self.preflight_batch(&sequence, nodes, false);
         let mut blocked =
             (document.drain.outcome != DrainOutcome::Finishes).then_some(document.drain.certainty);
         if drainer.pod_selection == PodSelection::Movable && document.after.pending_pods.least > 0 {
@@ -272,21 +272,21 @@ impl<'a> DrainerSimulation<'a> {
                     |row: &&EvictionRow| matches!(row.action, PodAction::Stuck | PodAction::Fail);
                 batch.forced =
                     batch.document.evictions.iter().filter(is_blocked).cloned().collect();
-                let (document, successors) = self.evaluate(&sequence, nodes, true);
+                let (document, successors) = self.preflight_batch(&sequence, nodes, true);
                 batch.downtime = remediation::drain_downtime(&document, snapshot, &self.request);
                 batch.document = document;
                 batch.blocked = None;
-                self.advance(&sequence.advance(successors), nodes);
+                self.advance_cluster_past_batch(&sequence.advance(successors), nodes);
             }
             (None | Some(Certainty::Possible), _) => {
-                self.advance(&sequence.advance(successors), nodes)
+                self.advance_cluster_past_batch(&sequence.advance(successors), nodes)
             }
             (Some(Certainty::Certain), _) => self.current = untouched,
         }
         batch
     }
 
-    fn evaluate(
+    fn preflight_batch(
         &self,
         sequence: &DrainSequence<'a>,
         nodes: &[String],
@@ -309,7 +309,7 @@ impl<'a> DrainerSimulation<'a> {
     }
 
     /// Advances the simulated cluster to its state after the batch of `nodes`.
-    fn advance(&mut self, next: &DrainSequence<'a>, nodes: &[String]) {
+    fn advance_cluster_past_batch(&mut self, next: &DrainSequence<'a>, nodes: &[String]) {
         self.current = next.current_state().snapshot().clone();
         if self.options.drainer.old_node == OldNodeFate::Gone {
             apply::nodes::delete(&mut self.current, nodes);

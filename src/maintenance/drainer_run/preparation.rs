@@ -45,7 +45,7 @@ pub(super) fn search_and_attach_plan(
         cluster: snapshot.clone(),
         run: run.clone(),
     };
-    let finishing = match start.extend_until_finished(installations, options) {
+    let finishing = match start.extend_until_run_finishes(installations, options) {
         Ok(finishing) => finishing,
         Err(reasons) => {
             run.no_way_out = reasons;
@@ -57,7 +57,7 @@ pub(super) fn search_and_attach_plan(
     if !downtime.is_empty() {
         run.no_way_out = reasons;
     }
-    append_missing(&mut downtime, best.costs);
+    append_missing_items(&mut downtime, best.costs);
     if best.before.is_empty() {
         remediation::retract_extra_pod_advice(&mut run.findings);
         return;
@@ -92,13 +92,13 @@ impl CandidatePlan {
     /// # Errors
     ///
     /// Returns the obstacles if no such plan is found.
-    fn extend_until_finished(
+    fn extend_until_run_finishes(
         mut self,
         installations: &Installations<'_>,
         options: &RunOptions<'_>,
     ) -> Result<Self, Vec<NoFixReason>> {
         for _ in 0..MAX_SEARCH_ROUNDS {
-            let blocked = blocked_nodes(&self.run, &self.cluster);
+            let blocked = nodes_with_blocked_evictions(&self.run, &self.cluster);
             if blocked.is_empty() {
                 return Ok(self);
             }
@@ -111,7 +111,7 @@ impl CandidatePlan {
             for node in blocked {
                 match find_node_fix(&node, &self.cluster, installations, options) {
                     NodeFix::NotNeeded => {}
-                    NodeFix::Plan(plan) => self.apply_plan(*plan)?,
+                    NodeFix::Plan(plan) => self.append_and_simulate_plan(*plan)?,
                     NodeFix::Interrupt(plan, workloads) => {
                         self.add_workload_interruptions(*plan, workloads)?
                     }
@@ -129,7 +129,11 @@ impl CandidatePlan {
                 &RunOptions { skip_plan_search: true, ..*options },
             );
         }
-        if blocked_nodes(&self.run, &self.cluster).is_empty() { Ok(self) } else { Err(Vec::new()) }
+        if nodes_with_blocked_evictions(&self.run, &self.cluster).is_empty() {
+            Ok(self)
+        } else {
+            Err(Vec::new())
+        }
     }
 
     /// Extends the plan with changes that reduce downtime, if there are any. Also returns the
@@ -148,10 +152,10 @@ impl CandidatePlan {
             request.flags.disable_eviction = options.drainer.pod_selection == PodSelection::Killed;
             let mut drain = preflight::assess(&better.cluster, installations, &request);
             remediation::attach_plans_for_run(&mut drain, &better.cluster, installations, &request);
-            append_missing(&mut reasons, drain.no_way_out);
+            append_missing_items(&mut reasons, drain.no_way_out);
             let plan =
                 drain.ways.into_iter().next().map(|plan| strip_drain_commands(plan, &request));
-            if plan.is_some_and(|plan| better.apply_plan(plan).is_err()) {
+            if plan.is_some_and(|plan| better.append_and_simulate_plan(plan).is_err()) {
                 break;
             }
         }
@@ -161,7 +165,7 @@ impl CandidatePlan {
                 installations,
                 &RunOptions { skip_plan_search: true, ..*options },
             );
-            let finishes = blocked_nodes(&better.run, &better.cluster).is_empty();
+            let finishes = nodes_with_blocked_evictions(&better.run, &better.cluster).is_empty();
             if finishes && better.run.downtime().len() < self.run.downtime().len() {
                 return (better, reasons);
             }
@@ -188,21 +192,21 @@ impl CandidatePlan {
             }]);
         }
         self.interrupted.extend(workloads);
-        append_missing(&mut self.costs, plan.downtime.clone());
-        self.apply_plan(plan)
+        append_missing_items(&mut self.costs, plan.downtime.clone());
+        self.append_and_simulate_plan(plan)
     }
 
     /// Appends the commands of `plan` and applies them to the simulated cluster.
-    fn apply_plan(&mut self, plan: Plan) -> Result<(), Vec<NoFixReason>> {
-        append_missing(&mut self.steps, plan.steps);
+    fn append_and_simulate_plan(&mut self, plan: Plan) -> Result<(), Vec<NoFixReason>> {
+        append_missing_items(&mut self.steps, plan.steps);
         let quorums =
             plan.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);
-        append_missing(&mut self.costs, quorums.collect());
-        let before = append_missing(&mut self.before, plan.before);
+        append_missing_items(&mut self.costs, quorums.collect());
+        let before = append_missing_items(&mut self.before, plan.before);
 
         // Undo the changes in reverse order.
         let mut after = plan.after;
-        append_missing(&mut after, std::mem::take(&mut self.after));
+        append_missing_items(&mut after, std::mem::take(&mut self.after));
         self.after = after;
         self.cluster = what_if::apply_actions(self.cluster.clone(), &before, 0)
             .map_err(|why| vec![why.into()])?;
@@ -211,14 +215,14 @@ impl CandidatePlan {
 }
 
 /// Appends the items of `more` that are not in `items` yet, and returns them.
-fn append_missing<T: Clone + PartialEq>(items: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
+fn append_missing_items<T: Clone + PartialEq>(items: &mut Vec<T>, more: Vec<T>) -> Vec<T> {
     let new: Vec<T> = more.into_iter().filter(|item| !items.contains(item)).collect();
     items.extend(new.iter().cloned());
     new
 }
 
 /// Returns the nodes on which an eviction is blocked.
-fn blocked_nodes(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
+fn nodes_with_blocked_evictions(run: &DrainerRun, snapshot: &Snapshot) -> Vec<String> {
     if run.drain.outcome == DrainOutcome::Refused {
         let budgets = run.findings.iter().filter_map(|finding| {
             snapshot.budgets.find(finding.object.namespace.as_deref()?, &finding.object.name)

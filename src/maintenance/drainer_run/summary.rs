@@ -53,11 +53,11 @@ pub(super) fn budgets_preventing_start<'a>(
         .budgets
         .loaded()
         .iter()
-        .filter(|budget| prevents_start(options.drainer, budget))
+        .filter(|budget| budget_prevents_start(options.drainer, budget))
         .collect()
 }
 
-fn prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
+fn budget_prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
     let status = &budget.status;
     status.expected_pods > 0
         && match drainer.pdb_precondition {
@@ -68,7 +68,7 @@ fn prevents_start(drainer: &Drainer, budget: &PodDisruptionBudget) -> bool {
 }
 
 /// Merges the batches of a run into one document.
-pub(super) fn build_document(
+pub(super) fn build_run_document(
     options: &RunOptions<'_>,
     batches: Vec<BatchDrain>,
     refusing: Vec<&PodDisruptionBudget>,
@@ -77,7 +77,7 @@ pub(super) fn build_document(
     let (drainer, request) = (options.drainer, options.request);
     let mut findings: Vec<Finding> = Vec::new();
     let mut collector = FindingCollector::default();
-    findings.extend(refusing.iter().map(|budget| refusal_finding(drainer, budget)));
+    findings.extend(refusing.iter().map(|budget| drainer_refusal_finding(drainer, budget)));
     let excluded = exclusions::excluded_nodes(options, end.snapshot);
     findings.extend(excluded.iter().map(|node| node.finding(options)));
     for batch in &batches {
@@ -135,7 +135,7 @@ pub(super) fn build_document(
     DrainerRun {
         header: Header {
             provided: collector.conditional_result(verdict),
-            ..with_assumptions(
+            ..header_with_drainer_assumptions(
                 drainer,
                 build_header("DrainerRun", end.snapshot, end.installations.single()),
             )
@@ -183,7 +183,7 @@ pub(super) fn build_document(
 }
 
 /// Adds the assumptions of the drainer's catalog entry to the header.
-pub(super) fn with_assumptions(drainer: &Drainer, mut header: Header) -> Header {
+pub(super) fn header_with_drainer_assumptions(drainer: &Drainer, mut header: Header) -> Header {
     header.assumed.extend(drainer.assumed());
     header
 }
@@ -253,9 +253,11 @@ fn overall_drain_result(
     let first_blocked = |certainty| batches.iter().find(|batch| batch.blocked == Some(certainty));
     let stop = first_blocked(Certainty::Certain).or_else(|| first_blocked(Certainty::Possible));
     let (outcome, certainty, why) = match (refusing.first(), stop) {
-        (Some(budget), _) => {
-            (DrainOutcome::Refused, Certainty::Certain, refusal_finding(drainer, budget).message)
-        }
+        (Some(budget), _) => (
+            DrainOutcome::Refused,
+            Certainty::Certain,
+            drainer_refusal_finding(drainer, budget).message,
+        ),
         (None, Some(batch)) => (
             blocked_outcome,
             batch.blocked.unwrap_or(Certainty::Certain),
@@ -335,7 +337,7 @@ fn evicted_daemon_sets(options: &RunOptions<'_>, snapshot: &Snapshot) -> Vec<Str
     sets.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
-fn refusal_finding(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
+fn drainer_refusal_finding(drainer: &Drainer, budget: &PodDisruptionBudget) -> Finding {
     let (namespace, name) = (&budget.metadata.namespace, &budget.metadata.name);
     let condition = match drainer.pdb_precondition {
         PdbPrecondition::AllowsNow => "allows no eviction now",
@@ -394,7 +396,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         None => (
             Code::PodAwaited,
             object_ref("Pod", &pod.namespace, &pod.pod),
-            format!("{} is deleted{after}{}", pod.pod, describe_protection(drainer)),
+            format!("{} is deleted{after}{}", pod.pod, describe_pod_protection(drainer)),
         ),
     };
     new_finding(code, Severity::Unsafe, Certainty::Certain, object, message)
@@ -403,7 +405,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
 }
 
 /// Returns a clause with the mark for which the drainer waits for a pod that has no PDB.
-fn describe_protection(drainer: &Drainer) -> String {
+fn describe_pod_protection(drainer: &Drainer) -> String {
     match drainer.pod_selection {
         PodSelection::Karpenter => format!(" despite {}", WaitReason::DoNotDisrupt),
         PodSelection::ClusterApi => ", before it has finished".to_owned(),
@@ -454,12 +456,12 @@ fn pending_pods_and_extra_nodes(
 /// already unscheduled in `start`.
 fn newly_pending_pods(start: &Snapshot, current: &Snapshot) -> Vec<String> {
     let pods = current.pods.loaded().filter(|pod| pod.node().is_none() && !pod.is_finished());
-    let pods = pods.filter(|pod| !was_unscheduled(start, pod));
+    let pods = pods.filter(|pod| !pod_was_initially_unscheduled(start, pod));
     pods.map(|pod| format!("{}/{}", pod.metadata.namespace, original_name(pod))).collect()
 }
 
 /// Returns whether the pod already had no node in `start`, the cluster before the run.
-fn was_unscheduled(start: &Snapshot, pod: &Pod) -> bool {
+fn pod_was_initially_unscheduled(start: &Snapshot, pod: &Pod) -> bool {
     let old = start.pods.find(&pod.metadata.namespace, &pod.metadata.name);
     old.is_some_and(|old| old.node().is_none())
 }
@@ -476,7 +478,7 @@ fn describe_setting(
     let node = end.snapshot.nodes.find("", name);
     let mut words = Vec::new();
     for word in setting.command.split_whitespace() {
-        words.push(fill_placeholders(word, options.drainer, name, node));
+        words.push(fill_command_placeholders(word, options.drainer, name, node));
         // kubectl accepts several nodes in one command.
         if word == "{node}" && words[0] == "kubectl" {
             words.extend(stopped.iter().flat_map(|batch| &batch.nodes).skip(1).cloned());
@@ -495,7 +497,12 @@ fn describe_setting(
 }
 
 /// Replaces the placeholders in one word of a setting's command with the values for node `name`.
-fn fill_placeholders(word: &str, drainer: &Drainer, name: &str, node: Option<&Node>) -> String {
+fn fill_command_placeholders(
+    word: &str,
+    drainer: &Drainer,
+    name: &str,
+    node: Option<&Node>,
+) -> String {
     let annotation = |key: &str| node.and_then(|node| node.metadata.annotations.get_str(key));
     let pool = node.and_then(|node| node.metadata.labels.get_str(drainer.pool_label?));
     word.replace("{node}", name)

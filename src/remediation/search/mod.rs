@@ -127,7 +127,7 @@ impl<'a> Search<'a> {
     }
 
     /// Seeds the cache with the existing result of the unchanged drain.
-    pub(super) fn seed_cache(&mut self, document: &DrainPreflight) {
+    pub(super) fn cache_unchanged_drain_result(&mut self, document: &DrainPreflight) {
         let evaluation = Evaluation {
             problems: problem::collect_problems(document, self.clusters.base, self.request),
             document: document.clone(),
@@ -148,7 +148,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether the search budget is used up.
-    fn is_exhausted(&self) -> bool {
+    fn is_budget_exhausted(&self) -> bool {
         self.simulated_pods > MAX_SIMULATED_PODS
     }
 
@@ -159,7 +159,7 @@ impl<'a> Search<'a> {
         let full = self.evaluate(&changes);
         match (quick, full) {
             // Only the full simulation finds rare outcomes.
-            (Some(quick), Some(full)) if is_worse(&full.problems, &quick.problems) => {
+            (Some(quick), Some(full)) if problems_are_worse(&full.problems, &quick.problems) => {
                 self.solve_quickly(changes, goal)
             }
             _ => changes,
@@ -169,7 +169,7 @@ impl<'a> Search<'a> {
     fn solve_quickly(&mut self, changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         self.quick = true;
         let changes = self.solve_greedily(changes, goal);
-        let mut changes = self.drop_redundant(changes, goal);
+        let mut changes = self.drop_redundant_changes(changes, goal);
         if self.large && goal == Goal::LeastDowntime {
             changes = self.solve_outages_together(changes);
         }
@@ -200,7 +200,7 @@ impl<'a> Search<'a> {
                 }
                 None => drop(unsolved.insert(problem)),
             }
-            if self.is_exhausted() {
+            if self.is_budget_exhausted() {
                 break;
             }
         }
@@ -228,7 +228,7 @@ impl<'a> Search<'a> {
         let mut options = self.candidate_changes(problem, current);
         options.retain(|change| !self.only_extra_pods || change.workload_gaining_pod().is_some());
         for option in options {
-            if self.is_exhausted() {
+            if self.is_budget_exhausted() {
                 break;
             }
             let next = with_change(changes, option);
@@ -248,9 +248,9 @@ impl<'a> Search<'a> {
     }
 
     /// Drops redundant changes.
-    fn drop_redundant(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
+    fn drop_redundant_changes(&mut self, mut changes: Vec<Change>, goal: Goal) -> Vec<Change> {
         for change in changes.clone().iter().rev() {
-            if self.is_exhausted() {
+            if self.is_budget_exhausted() {
                 break;
             }
             let less = without_change(&changes, change);
@@ -318,7 +318,7 @@ impl<'a> Search<'a> {
     fn restart_change(&self, workload: &WorkloadKey) -> Option<Change> {
         // Unless all nodes are cordoned first, the new pod may start on one that is drained next.
         let possible = self.may_restart && !self.request.drains_nodes_one_by_one();
-        (possible && restart::is_worth_simulating(self.clusters.base, workload))
+        (possible && restart::is_restart_worth_simulating(self.clusters.base, workload))
             .then(|| Change::Restart(workload.clone()))
     }
 
@@ -363,7 +363,7 @@ impl<'a> Search<'a> {
         }
         let name = |budget: &String| -> NamespacedName { (namespace.to_owned(), budget.clone()) };
         if let [budget] = budgets {
-            if similar_rows().all(|row| self.is_stuck_unready(row)) {
+            if similar_rows().all(|row| self.is_pod_stuck_unready(row)) {
                 options.push(Change::EvictUnready(name(budget)));
             }
             options.push(Change::RelaxBudget(name(budget), 1));
@@ -386,7 +386,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether a pod is not Ready and did not start within the last ten minutes.
-    fn is_stuck_unready(&self, row: &EvictionRow) -> bool {
+    fn is_pod_stuck_unready(&self, row: &EvictionRow) -> bool {
         const STARTUP_SECONDS: i64 = 600;
         let snapshot = self.clusters.base;
         let Some(pod) = snapshot.pods.find(&row.namespace, &row.pod) else { return false };
@@ -436,7 +436,7 @@ impl<'a> Search<'a> {
         let baseline = &self.clusters.baseline;
         match change {
             Change::Scale(workload, more) => {
-                replicas::added_pods(baseline, workload, *more).is_ok()
+                replicas::pods_added_by_scale_up(baseline, workload, *more).is_ok()
             }
             Change::Restart(workload) => {
                 restart::check_restart_moves_pod(baseline, workload, &self.request.nodes).is_ok()
@@ -453,7 +453,7 @@ impl<'a> Search<'a> {
         seed: usize,
     ) -> bool {
         self.evaluate_uncached(changes, seed, true)
-            .is_ok_and(|other| !is_worse(&other.problems, &evaluation.problems))
+            .is_ok_and(|other| !problems_are_worse(&other.problems, &evaluation.problems))
     }
 
     fn evaluate_uncached(
@@ -473,8 +473,12 @@ impl<'a> Search<'a> {
             changes.iter().find(|change| matches!(change, Change::EvictLast(_)))
         {
             let reject = |why| vec![(change.clone(), why)];
-            let others = split_drain::request_excluding(baseline.snapshot(), &request, workload)
-                .map_err(reject)?;
+            let others = split_drain::drain_request_excluding_workload(
+                baseline.snapshot(),
+                &request,
+                workload,
+            )
+            .map_err(reject)?;
 
             let document =
                 preflight::evaluate_drain(&baseline, self.installations, &others, options).0;
@@ -551,7 +555,7 @@ impl<'a> Search<'a> {
                     request.flags.timeout = None;
                     request.flag_args.retain(|word| !word.starts_with("--timeout"));
                 }
-                Change::SkipModels => exclude_model_pods(&mut request),
+                Change::SkipModels => exclude_gpustack_pods_from_drain(&mut request),
                 Change::SkipTerminating => {
                     request.flags.skip_wait_for_delete_timeout = OVERDUE_SECONDS;
                     let flag = format!("--skip-wait-for-delete-timeout={OVERDUE_SECONDS}");
@@ -568,7 +572,7 @@ impl<'a> Search<'a> {
 const OVERDUE_SECONDS: i64 = 60;
 
 /// Excludes the pods that GPUStack creates from the drain, so that they do not require `--force`.
-fn exclude_model_pods(request: &mut DrainRequest) {
+fn exclude_gpustack_pods_from_drain(request: &mut DrainRequest) {
     const POD_SELECTOR_FLAG: &str = "--pod-selector=";
     let words = &mut request.flag_args;
     let own = words.iter().find_map(|word| word.strip_prefix(POD_SELECTOR_FLAG)).map(str::to_owned);
@@ -597,6 +601,6 @@ fn score(changes: &[Change], problems: &Problems, goal: Goal) -> Score {
     }
 }
 
-fn is_worse(one: &Problems, other: &Problems) -> bool {
+fn problems_are_worse(one: &Problems, other: &Problems) -> bool {
     (one.unfinished, one.downtime_score()) > (other.unfinished, other.downtime_score())
 }

@@ -17,12 +17,16 @@ impl Search<'_> {
     pub(super) fn solve_outages_together(&mut self, changes: Vec<Change>) -> Vec<Change> {
         let mut best = self.with_extra_pods(changes.clone());
         for option in self.capacity_changes().into_iter().take(MAX_RETRIES) {
-            if !self.remaining_outages(&best).iter().any(|outage| self.capacity_may_help(outage)) {
+            if !self
+                .remaining_outages(&best)
+                .iter()
+                .any(|outage| self.capacity_may_reduce_outage(outage))
+            {
                 break;
             }
             let next = self.with_extra_pods(with_change(&changes, option));
-            best = self.pick_better(best, next);
-            if self.is_exhausted() {
+            best = self.pick_better_changes(best, next);
+            if self.is_budget_exhausted() {
                 break;
             }
         }
@@ -43,7 +47,7 @@ impl Search<'_> {
 
     /// Returns whether more capacity could shorten or prevent the outage. A workload that cannot
     /// run an extra pod is down until its replacement is Ready, regardless of capacity.
-    fn capacity_may_help(&self, (workload, length): &Outage) -> bool {
+    fn capacity_may_reduce_outage(&self, (workload, length): &Outage) -> bool {
         *length > OutageLength::UntilReplaced
             || self.is_possible_ignoring_capacity(&self.extra_pod_change(workload, &[]))
     }
@@ -71,19 +75,20 @@ impl Search<'_> {
             self.impossible.extend(refused);
         }
         // The evicted pods need capacity too. If the whole batch does not fit, try a third of it.
-        let harmless =
-            |count: &usize| *count == 0 || !self.is_regression(&changes, &all(&more[..*count]));
+        let harmless = |count: &usize| {
+            *count == 0 || !self.changes_worsen_drain(&changes, &all(&more[..*count]))
+        };
         let count = [more.len(), more.len() / 3].into_iter().find(harmless);
         more.truncate(count.unwrap_or(0));
         for (workload, _) in self.remaining_outages(&all(&more)).intersection(&before) {
             more.retain(|change| change.workload_gaining_pod() != Some(workload));
         }
-        self.pick_better(changes.clone(), all(&more))
+        self.pick_better_changes(changes.clone(), all(&more))
     }
 
     /// Returns whether `further` leaves more pods stuck or Pending than `known`, or lengthens an
     /// outage. Uses the full simulation, because the quick one rarely detects this.
-    fn is_regression(&mut self, known: &[Change], further: &[Change]) -> bool {
+    fn changes_worsen_drain(&mut self, known: &[Change], further: &[Change]) -> bool {
         let Some(after) = self.evaluate(further) else { return true };
         if after.problems.is_solved() && after.problems.pending == 0 {
             return false;
@@ -103,7 +108,7 @@ impl Search<'_> {
     }
 
     /// Returns the set of changes with the better score, preferring `known` on a tie.
-    fn pick_better(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
+    fn pick_better_changes(&mut self, known: Vec<Change>, new: Vec<Change>) -> Vec<Change> {
         match (self.score_for_downtime(&known), self.score_for_downtime(&new)) {
             (Some(old), Some(score)) if score < old => new,
             _ => known,

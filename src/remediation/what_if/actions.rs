@@ -35,11 +35,11 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
     script.actions().all(|action| {
         !action.is_read_only()
             && !matches!(action, PlanAction::Uncordon(_))
-            && has_edits(snapshot, action) == Ok(true)
+            && action_has_edits(snapshot, action) == Ok(true)
     })
 }
 
-fn has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
+fn action_has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
     let edits = match kubectl::evaluate(
         snapshot,
         parse_kubectl_command(action)?,
@@ -65,7 +65,7 @@ mod tests {
     use crate::document::kubectl::CommandBuilder;
 
     /// Returns a name with characters that a shell would interpret.
-    fn random_name(rng: &mut Rng) -> String {
+    fn random_shell_unsafe_name(rng: &mut Rng) -> String {
         const CHARACTERS: [char; 14] =
             ['a', '-', '.', ' ', '\'', '"', '$', '`', '\\', '&', ';', '*', '#', 'é'];
         let rest = (0..rng.usize(..8)).map(|_| CHARACTERS[rng.usize(..CHARACTERS.len())]);
@@ -74,10 +74,10 @@ mod tests {
 
     /// Returns one action of each variant that changes a cluster or waits for it.
     fn random_actions(rng: &mut Rng) -> Vec<PlanAction> {
-        let names = Vec::from_iter((0..rng.usize(1..4)).map(|_| random_name(rng)));
+        let names = Vec::from_iter((0..rng.usize(1..4)).map(|_| random_shell_unsafe_name(rng)));
         let references = names.iter().map(|name| format!("deployment/{name}")).collect();
-        let targets = WorkloadTargets { namespace: random_name(rng), references };
-        let (namespace, name) = (random_name(rng), random_name(rng));
+        let targets = WorkloadTargets { namespace: random_shell_unsafe_name(rng), references };
+        let (namespace, name) = (random_shell_unsafe_name(rng), random_shell_unsafe_name(rng));
         let object = ActionObject { resource: "pdb", namespace, name };
         let wait = |condition| PlanAction::Wait { targets: targets.clone(), condition };
         vec![
@@ -89,7 +89,10 @@ mod tests {
             },
             PlanAction::UndoRollout(targets.clone()),
             PlanAction::Scale { targets: targets.clone(), replicas: rng.i64(0..100) },
-            PlanAction::Patch { object: object.clone(), patch: json!({"spec": random_name(rng)}) },
+            PlanAction::Patch {
+                object: object.clone(),
+                patch: json!({"spec": random_shell_unsafe_name(rng)}),
+            },
             PlanAction::MarkOutOfService(names.clone()),
             PlanAction::ReturnToService(names.clone()),
             PlanAction::StartDeletion(object.clone()),
@@ -100,7 +103,10 @@ mod tests {
                 key: "a/b",
                 value: rng.bool().then_some(""),
             },
-            PlanAction::CreateBudget { object: object.clone(), selector: random_name(rng) },
+            PlanAction::CreateBudget {
+                object: object.clone(),
+                selector: random_shell_unsafe_name(rng),
+            },
             PlanAction::Delete(object),
             wait(WaitCondition::ReadyReplicas(rng.i64(0..100))),
             wait(WaitCondition::AnyReady),

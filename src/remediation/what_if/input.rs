@@ -51,12 +51,12 @@ impl ManifestCache {
         let objects: Rc<[Value]> = if path == STDIN && !self.may_read_stdin {
             return Err("standard input is not available".to_owned());
         } else if path != STDIN && Path::new(path).is_dir() {
-            read_directory(Path::new(path), recursive)?.into()
+            read_manifest_directory(Path::new(path), recursive)?.into()
         } else {
-            read_file(path)?.into()
+            read_manifest_file(path)?.into()
         };
         if objects.is_empty() {
-            return Err(format!("{} holds no object", display_name(path)));
+            return Err(format!("{} holds no object", path_display_name(path)));
         }
         self.parsed.borrow_mut().insert(key, objects.clone());
         Ok(objects)
@@ -64,17 +64,17 @@ impl ManifestCache {
 }
 
 /// Returns whether a change is a path, rather than a command.
-pub(super) fn is_path(change: &str) -> bool {
+pub(super) fn is_path_argument(change: &str) -> bool {
     change == STDIN || Path::new(change).exists()
 }
 
 /// Returns the name of a path for use in messages.
-pub(super) fn display_name(path: &str) -> &str {
+pub(super) fn path_display_name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
 }
 
 /// Reads the files that `kubectl apply -f DIRECTORY` reads, in the same order.
-fn read_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, String> {
+fn read_manifest_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, String> {
     let shown = directory.display();
     for (file, command) in
         [("Chart.yaml", "helm template"), ("kustomization.yaml", "kubectl kustomize")]
@@ -94,17 +94,17 @@ fn read_directory(directory: &Path, recursive: bool) -> Result<Vec<Value>, Strin
         // `file_type` does not follow symbolic links, so a link cannot cause a loop.
         if entry.file_type().is_ok_and(|it| it.is_dir()) {
             if recursive {
-                objects.extend(read_directory(&path, true)?);
+                objects.extend(read_manifest_directory(&path, true)?);
             }
         } else if path.extension().is_some_and(|it| it == "yaml" || it == "yml" || it == "json") {
-            objects.extend(read_file(&path.to_string_lossy())?);
+            objects.extend(read_manifest_file(&path.to_string_lossy())?);
         }
     }
     Ok(objects)
 }
 
-fn read_file(path: &str) -> Result<Vec<Value>, String> {
-    let name = display_name(path);
+fn read_manifest_file(path: &str) -> Result<Vec<Value>, String> {
+    let name = path_display_name(path);
     let bytes = read_bytes(path).map_err(|error| format!("cannot read {name}: {error}"))?;
     let source =
         SourceFile::decode(name, &bytes).map_err(|error| format!("{name}: {}", error.message))?;
@@ -152,21 +152,21 @@ fn set_default_namespace(objects: &mut [Value], namespace: &str) {
 
 fn read_bytes(path: &str) -> io::Result<Vec<u8>> {
     if path != STDIN && Path::new(path).is_file() {
-        return read_limited(File::open(path)?);
+        return read_with_size_limit(File::open(path)?);
     }
     let mut pipes = PIPE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(bytes) = pipes.get(path) {
         return Ok(bytes.clone());
     }
     let bytes = match path {
-        STDIN => read_limited(io::stdin().lock())?,
-        _ => read_limited(File::open(path)?)?,
+        STDIN => read_with_size_limit(io::stdin().lock())?,
+        _ => read_with_size_limit(File::open(path)?)?,
     };
     pipes.insert(path.to_owned(), bytes.clone());
     Ok(bytes)
 }
 
-fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
+fn read_with_size_limit(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     reader.take(MAX_BYTES + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > MAX_BYTES {

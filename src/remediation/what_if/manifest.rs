@@ -85,12 +85,12 @@ impl Manifests {
         for document in documents {
             let (version, kind_name) =
                 (str_or_empty(&document["apiVersion"]), str_or_empty(&document["kind"]));
-            if is_temporary_hook(document) {
+            if is_temporary_helm_hook(document) {
                 skipped.hooks += 1;
             } else if version.is_empty() {
                 return Err(format!("a {kind_name} has no apiVersion"));
             } else if let Some(kind) = Kind::from_type_meta(version, kind_name) {
-                objects.push(resolve_identity(kind, document, namespace)?);
+                objects.push(resolve_name_and_namespace(kind, document, namespace)?);
             } else {
                 *skipped.by_kind.entry(kind_name.to_owned()).or_default() += 1;
             }
@@ -132,7 +132,7 @@ impl Manifests {
 }
 
 /// Returns whether objects of a kind make the API server call a Service.
-pub(super) fn intercepts_requests(kind: Kind) -> bool {
+pub(super) fn kind_intercepts_api_requests(kind: Kind) -> bool {
     matches!(
         kind,
         Kind::MutatingWebhookConfiguration
@@ -143,7 +143,7 @@ pub(super) fn intercepts_requests(kind: Kind) -> bool {
 
 /// Returns whether an object is a Helm hook that does not run after an upgrade: Helm waits for Pods
 /// and Jobs to finish, and does not create the hooks of tests, deletions and rollbacks.
-fn is_temporary_hook(document: &Value) -> bool {
+fn is_temporary_helm_hook(document: &Value) -> bool {
     document["metadata"]["annotations"]["helm.sh/hook"].as_str().is_some_and(|events| {
         matches!(str_or_empty(&document["kind"]), "Pod" | "Job")
             || !(events.contains("install") || events.contains("upgrade"))
@@ -151,7 +151,7 @@ fn is_temporary_hook(document: &Value) -> bool {
 }
 
 /// Resolves the name and namespace of a manifest.
-fn resolve_identity(
+fn resolve_name_and_namespace(
     kind: Kind,
     document: &Value,
     default_namespace: &str,
@@ -189,7 +189,7 @@ fn merge_with_current(
     let manifest = edit.object.as_ref().unwrap_or(&Value::Null);
     let Some(mut object) = current else { return Ok(manifest.clone()) };
     let replicas = object["spec"]["replicas"].clone();
-    remove_omitted(edit, &mut object, omitted);
+    remove_omitted_fields(edit, &mut object, omitted);
     patch::merge_manifest(edit.kind, &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     // The autoscaler restores the replicas that the manifest overwrites.
@@ -200,7 +200,7 @@ fn merge_with_current(
     if let Some(template) = object.pointer_mut("/spec/template") {
         let read = match omitted {
             OmittedFields::Kept => read_template_fields(template),
-            OmittedFields::Removed if has_whole_template(edit) => {
+            OmittedFields::Removed if describes_whole_workload(edit) => {
                 template_with_manifest_digest(template, &manifest["spec"]["template"])
             }
             OmittedFields::Removed => None,
@@ -221,7 +221,7 @@ fn template_with_manifest_digest(template: &Value, manifest: &Value) -> Option<V
 }
 
 /// Returns whether a manifest describes a whole workload, rather than a patch of one.
-pub(super) fn has_whole_template(manifest: &ObjectEdit) -> bool {
+pub(super) fn describes_whole_workload(manifest: &ObjectEdit) -> bool {
     let spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
     matches!(manifest.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet)
         && !spec["selector"].is_null()
@@ -229,14 +229,14 @@ pub(super) fn has_whole_template(manifest: &ObjectEdit) -> bool {
 }
 
 /// Returns whether the new template lacks a field that the old one has.
-pub(super) fn omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
+pub(super) fn new_template_omits_fields(old: &PodTemplate, new: &PodTemplate) -> bool {
     let json =
         |template: &PodTemplate| normalize_spec(&from_json(&template.spec).unwrap_or_default());
     !has_fields_of(&json(new), &json(old))
 }
 
 /// Removes the fields that the previous manifest must have set, or may have set.
-fn remove_omitted(manifest: &ObjectEdit, object: &mut Value, omitted: OmittedFields) {
+fn remove_omitted_fields(manifest: &ObjectEdit, object: &mut Value, omitted: OmittedFields) {
     let kind = manifest.kind;
     let manifest_spec = manifest.object.as_ref().map_or(&Value::Null, |object| &object["spec"]);
     let managers: ManagedFields =
@@ -257,7 +257,7 @@ fn remove_omitted(manifest: &ObjectEdit, object: &mut Value, omitted: OmittedFie
             if set_replicas && kind != Kind::DaemonSet {
                 spec.insert("replicas".to_owned(), 1.into());
             }
-            if omitted == OmittedFields::Removed && has_whole_template(manifest) {
+            if omitted == OmittedFields::Removed && describes_whole_workload(manifest) {
                 let template = spec.remove("template").unwrap_or_default();
                 let fields = template["spec"].as_object().into_iter().flatten();
                 let edited: Value = fields

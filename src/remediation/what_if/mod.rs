@@ -55,20 +55,21 @@ impl Invocation {
     ) -> Result<Snapshot, String> {
         for given in changes {
             let mut skipped = SkippedObjects::default();
-            if input::is_path(given) {
+            if input::is_path_argument(given) {
                 snapshot = self.apply_path(snapshot, given, seed, &mut skipped).map_err(|why| {
-                    format!("cannot assume {}: {why}", input::display_name(given))
+                    format!("cannot assume {}: {why}", input::path_display_name(given))
                 })?;
             } else {
                 for line in kubectl::split_commands(given) {
                     snapshot = KubectlCommand::from_line(&line)
                         .and_then(|it| self.run_command(snapshot, it, seed, &mut skipped))
                         .map_err(|why| {
-                            format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
+                            format!("cannot assume `{}`: {why}", kubectl::redact_command(&line))
                         })?;
                 }
             }
-            let notes = [(input::display_name(given).to_owned(), "given by --with")].into_iter();
+            let notes =
+                [(input::path_display_name(given).to_owned(), "given by --with")].into_iter();
             let notes = notes.chain(skipped.summary().map(|what| (what, "follows from --with")));
             let notes = notes.map(|(what, why)| Assumption {
                 what,
@@ -152,7 +153,7 @@ fn apply_with_webhooks_last(
 ) -> Result<Snapshot, String> {
     let edits = manifests.to_edits(&snapshot, omitted)?;
     let (last, first) =
-        edits.into_iter().partition(|edit| manifest::intercepts_requests(edit.kind));
+        edits.into_iter().partition(|edit| manifest::kind_intercepts_api_requests(edit.kind));
     apply(apply(snapshot, first, seed)?, last, seed)
 }
 

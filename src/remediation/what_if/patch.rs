@@ -93,7 +93,9 @@ impl StrategicMerger {
     /// Merges `patch` into `target`, which is the value of `field`.
     fn merge(&self, field: &str, target: &mut Value, patch: &Value) -> Result<(), String> {
         *target = match (patch, target.take()) {
-            (Value::Object(patch), Value::Object(old)) if !self.replaces_map(field, patch) => {
+            (Value::Object(patch), Value::Object(old))
+                if !self.patch_replaces_map(field, patch) =>
+            {
                 self.merge_map(old, patch)?
             }
             (Value::Object(patch), _) => self.merge_map(Map::new(), patch)?,
@@ -104,7 +106,7 @@ impl StrategicMerger {
     }
 
     /// Returns whether a map in the patch replaces the old map instead of being merged into it.
-    fn replaces_map(&self, field: &str, patch: &Map<String, Value>) -> bool {
+    fn patch_replaces_map(&self, field: &str, patch: &Map<String, Value>) -> bool {
         match field {
             "selector" => self.kind == Kind::PodDisruptionBudget,
             "strategy" => self.is_manifest && patch.get("type").is_some_and(|it| it == "Recreate"),
@@ -199,14 +201,19 @@ impl StrategicMerger {
             merged.resize(merged.len().max(index + 1), Value::Null);
             self.merge(field, &mut merged[index], element)?;
         }
-        Ok(in_server_order(merged, old, &elements, key))
+        Ok(order_list_like_api_server(merged, old, &elements, key))
     }
 }
 
 /// Orders a merged list as the API server does (`normalizeElementOrder`): patched elements keep the
 /// order of the patch, and new ones come before the untouched ones. A later JSON patch depends on
 /// this order.
-fn in_server_order(merged: Vec<Value>, old: &[Value], patch: &[&Value], key: &str) -> Vec<Value> {
+fn order_list_like_api_server(
+    merged: Vec<Value>,
+    old: &[Value],
+    patch: &[&Value],
+    key: &str,
+) -> Vec<Value> {
     let in_patch = |item: &Value| patch.iter().position(|other| other[key] == item[key]);
     let in_old = |item: &Value| old.iter().position(|other| other[key] == item[key]);
     let (mut patched, untouched): (Vec<Value>, Vec<Value>) =

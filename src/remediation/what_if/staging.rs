@@ -26,10 +26,10 @@ impl Invocation {
     pub fn stage(&self, snapshot: &Snapshot, changes: &[String]) -> Result<Change, String> {
         let mut staging = Staging::new(snapshot);
         for given in changes {
-            if input::is_path(given) {
+            if input::is_path_argument(given) {
                 let staged = self.manifests(given).and_then(|it| staging.apply(&it));
                 staged.map_err(|why| {
-                    format!("cannot assume {}: {why}", input::display_name(given))
+                    format!("cannot assume {}: {why}", input::path_display_name(given))
                 })?;
                 continue;
             }
@@ -43,7 +43,7 @@ impl Invocation {
                         Effect::Apply(manifests) => staging.apply(&manifests),
                     });
                 staged.map_err(|why| {
-                    format!("cannot assume `{}`: {why}", kubectl::redacted(&line))
+                    format!("cannot assume `{}`: {why}", kubectl::redact_command(&line))
                 })?;
             }
         }
@@ -70,12 +70,13 @@ impl<'a> Staging<'a> {
 
     fn apply(&mut self, manifests: &Manifests) -> Result<(), String> {
         self.skipped.add(&manifests.skipped);
-        let whole = manifests.objects.iter().filter(|it| manifest::has_whole_template(it));
+        let whole = manifests.objects.iter().filter(|it| manifest::describes_whole_workload(it));
         self.replaced.extend(whole.map(ObjectEdit::workload_key));
         let mut edits = manifests.to_unvalidated_edits(&self.snapshot, OmittedFields::Removed)?;
         // Helm creates new webhooks last, when the pods that serve them exist.
         edits.retain(|it| {
-            !manifest::intercepts_requests(it.kind) || it.current_object(&self.snapshot).is_some()
+            !manifest::kind_intercepts_api_requests(it.kind)
+                || it.current_object(&self.snapshot).is_some()
         });
         self.store(edits)
     }
@@ -144,7 +145,7 @@ impl<'a> Staging<'a> {
                 may_not_restart.push(rollout.key().name);
             }
             if previous.metadata().managed_fields.edited_fields().is_none()
-                && manifest::omits_fields(before, after)
+                && manifest::new_template_omits_fields(before, after)
             {
                 may_keep_fields.push(rollout.key().name);
             }

@@ -39,7 +39,7 @@ fn apply_changes(changes: &[&str]) -> Result<Snapshot, String> {
 }
 
 /// Returns the Ready pods on each node, and the evictions that the PDB of web allows.
-fn web_state(changes: &[&str]) -> (usize, usize, i64) {
+fn web_pods_and_allowed_disruptions(changes: &[&str]) -> (usize, usize, i64) {
     let snapshot = apply_changes(changes).unwrap();
     let on = |node: &str| snapshot.pods.loaded_on_node(node).filter(|pod| pod.is_ready()).count();
     let budget = snapshot.budgets.find("app", "web");
@@ -95,7 +95,7 @@ fn controllers_and_the_scheduler_react_to_commands() {
         // A changed template replaces all pods.
         (vec![cordon, RELABEL], (0, 2, 0)),
     ] {
-        assert_eq!(web_state(&changes), result, "{changes:?}");
+        assert_eq!(web_pods_and_allowed_disruptions(&changes), result, "{changes:?}");
     }
 }
 
@@ -105,7 +105,7 @@ const RELABEL: &str = "kubectl patch deploy web -n app -p \
 #[test]
 fn a_paused_rollout_moves_no_pod() {
     let pause = "kubectl patch deploy web -n app -p '{\"spec\":{\"paused\":true}}'";
-    assert_eq!(web_state(&["kubectl cordon n1", pause, RELABEL]), (2, 0, 0));
+    assert_eq!(web_pods_and_allowed_disruptions(&["kubectl cordon n1", pause, RELABEL]), (2, 0, 0));
 }
 
 #[test]
@@ -165,13 +165,19 @@ spec: {replicas: 2, selector: {matchLabels: {app: web}}, template: {metadata: {l
 ";
     std::fs::write(&file, text).unwrap();
     let file = file.to_str().unwrap().to_owned();
-    let (n1, n2, allowed) = web_state(&["kubectl cordon n1", &file]);
+    let (n1, n2, allowed) = web_pods_and_allowed_disruptions(&["kubectl cordon n1", &file]);
     assert_eq!((n1, n2, allowed), (2, 2, 1));
-    assert_eq!(web_state(&["kubectl cordon n1", &format!("kubectl apply -f '{file}'")]), (2, 2, 1));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&[
+            "kubectl cordon n1",
+            &format!("kubectl apply -f '{file}'")
+        ]),
+        (2, 2, 1)
+    );
 }
 
 /// Returns a command that records `spec` as the last applied configuration of web.
-fn annotate_last_applied(spec: &str) -> String {
+fn last_applied_annotation_command(spec: &str) -> String {
     format!(
         "kubectl annotate deploy web -n app {}='{{\"spec\":{{{spec}}}}}'",
         crate::cluster::objects::LAST_APPLIED_ANNOTATION
@@ -184,8 +190,20 @@ fn replicas_that_a_manifest_no_longer_sets_become_one() {
     let manifest = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: app}}";
     std::fs::write(&file, manifest).unwrap();
     let file = file.path().to_str().unwrap();
-    assert_eq!(web_state(&[&annotate_last_applied("\"replicas\":2"), file]), (1, 0, 0));
-    assert_eq!(web_state(&[&annotate_last_applied("\"paused\":false"), file]), (2, 0, 0));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&[
+            &last_applied_annotation_command("\"replicas\":2"),
+            file
+        ]),
+        (1, 0, 0)
+    );
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&[
+            &last_applied_annotation_command("\"paused\":false"),
+            file
+        ]),
+        (2, 0, 0)
+    );
 }
 
 #[test]
@@ -217,19 +235,19 @@ fn rejects_what_cannot_be_simulated() {
 }
 
 /// Returns a command that patches the pod spec in the template of web.
-fn patch_pod_spec(spec: &str) -> String {
+fn pod_spec_patch_command(spec: &str) -> String {
     format!("kubectl patch deploy web -n app -p '{{spec: {{template: {{spec: {spec}}}}}}}'")
 }
 
 /// Writes a file into a directory, and returns its path.
-fn write(directory: &tempfile::TempDir, name: &str, text: &str) -> String {
+fn write_file(directory: &tempfile::TempDir, name: &str, text: &str) -> String {
     let path = directory.path().join(name);
     std::fs::create_dir_all(path.parent().unwrap()).unwrap();
     std::fs::write(&path, text).unwrap();
     path.to_str().unwrap().to_owned()
 }
 
-fn deployment(name: &str, replicas: usize, pod_fields: &str) -> String {
+fn deployment_manifest(name: &str, replicas: usize, pod_fields: &str) -> String {
     format!(
         "---\n{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: app}}, \
         spec: {{replicas: {replicas}, selector: {{matchLabels: {{app: {name}}}}}, template: \
@@ -247,7 +265,7 @@ const SECRET: &str =
 #[test]
 fn a_manifest_gets_the_namespace_of_the_flag_or_the_context() {
     let directory = tempfile::tempdir().unwrap();
-    let file = write(&directory, "pdb.yaml", STRICT_BUDGET);
+    let file = write_file(&directory, "pdb.yaml", STRICT_BUDGET);
     for (change, context, plugin_flag, expected) in [
         (format!("kubectl apply -n app -f {file}"), Some("other"), None, "app"),
         (format!("kubectl apply -f {file}"), Some("app"), Some("other"), "app"),
@@ -262,14 +280,14 @@ fn a_manifest_gets_the_namespace_of_the_flag_or_the_context() {
     }
 }
 
-fn patch_budget_selector(labels: &str) -> String {
+fn budget_selector_patch_command(labels: &str) -> String {
     format!(
         "kubectl patch pdb web -n app -p '{{spec: {{minAvailable: 1, selector: {{matchLabels: {labels}}}}}}}'"
     )
 }
 
-fn patch_spread_constraint(key: &str) -> String {
-    patch_pod_spec(&format!(
+fn spread_constraint_patch_command(key: &str) -> String {
+    pod_spec_patch_command(&format!(
         "{{topologySpreadConstraints: [{{topologyKey: {key}, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}}]}}"
     ))
 }
@@ -277,13 +295,18 @@ fn patch_spread_constraint(key: &str) -> String {
 #[test]
 fn a_strategic_patch_replaces_a_pdb_selector_and_merges_spread_constraints() {
     assert_eq!(
-        web_state(&[&patch_budget_selector("{tier: x}"), &patch_budget_selector("{app: web}")]),
+        web_pods_and_allowed_disruptions(&[
+            &budget_selector_patch_command("{tier: x}"),
+            &budget_selector_patch_command("{app: web}")
+        ]),
         (2, 0, 1)
     );
 
-    let after =
-        apply_changes(&[&patch_spread_constraint("zone"), &patch_spread_constraint("host")])
-            .unwrap();
+    let after = apply_changes(&[
+        &spread_constraint_patch_command("zone"),
+        &spread_constraint_patch_command("host"),
+    ])
+    .unwrap();
     let spec = &after.deployments.find("app", "web").unwrap().spec.template.spec;
     let keys = spec.topology_spread_constraints.iter().map(|it| it.topology_key.as_str());
     assert_eq!(Vec::from_iter(keys), ["host", "zone"]);
@@ -304,20 +327,32 @@ fn a_replica_set_releases_only_a_pod_that_it_no_longer_selects() {
 
 #[test]
 fn a_restart_or_a_new_environment_variable_rolls_out() {
-    let env = patch_pod_spec("{containers: [{name: web, env: [{name: A, value: b}]}]}");
+    let env = pod_spec_patch_command("{containers: [{name: web, env: [{name: A, value: b}]}]}");
     let status = "kubectl rollout status deployment/web -n app --timeout=10m";
-    assert_eq!(web_state(&["kubectl cordon n1", RESTART, status]), (0, 2, 0));
-    assert_eq!(web_state(&["kubectl cordon n1", &env]), (0, 2, 0));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&["kubectl cordon n1", RESTART, status]),
+        (0, 2, 0)
+    );
+    assert_eq!(web_pods_and_allowed_disruptions(&["kubectl cordon n1", &env]), (0, 2, 0));
     let back = "kubectl uncordon n1 && kubectl cordon n2";
-    assert_eq!(web_state(&["kubectl cordon n1", RESTART, back, RESTART]), (2, 0, 0));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&["kubectl cordon n1", RESTART, back, RESTART]),
+        (2, 0, 0)
+    );
 }
 
 #[test]
 fn a_resumed_deployment_rolls_out_its_changed_template() {
     let [pause, resume] =
         ["pause", "resume"].map(|it| format!("kubectl rollout {it} deploy/web -n app"));
-    assert_eq!(web_state(&["kubectl cordon n1", &pause, &resume]), (2, 0, 0));
-    assert_eq!(web_state(&["kubectl cordon n1", &pause, RELABEL, &resume]), (0, 2, 0));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&["kubectl cordon n1", &pause, &resume]),
+        (2, 0, 0)
+    );
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&["kubectl cordon n1", &pause, RELABEL, &resume]),
+        (0, 2, 0)
+    );
 }
 
 #[test]
@@ -361,7 +396,7 @@ fn a_restart_stalls_if_the_old_pod_holds_the_volume_on_another_node() {
 fn pods_of_earlier_changes_count_against_a_quota() {
     let directory = tempfile::tempdir().unwrap();
     let quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: app}, spec: {hard: {pods: '3'}}}";
-    let quota = write(&directory, "quota.yaml", quota);
+    let quota = write_file(&directory, "quota.yaml", quota);
     let [three, four] = [3, 4].map(|it| format!("kubectl scale deploy/web -n app --replicas={it}"));
     assert!(apply_changes(&[&quota, &three]).is_ok());
     assert!(apply_changes(&[&quota, &three, &four]).unwrap_err().contains("exceeded quota"));
@@ -370,14 +405,21 @@ fn pods_of_earlier_changes_count_against_a_quota() {
 #[test]
 fn a_daemon_set_runs_on_the_nodes_that_it_selects() {
     let directory = tempfile::tempdir().unwrap();
-    let set = deployment("agent", 1, "nodeSelector: {pool: a},").replace("Deployment", "DaemonSet");
-    let set = write(&directory, "agent.yaml", &set);
+    let set = deployment_manifest("agent", 1, "nodeSelector: {pool: a},")
+        .replace("Deployment", "DaemonSet");
+    let set = write_file(&directory, "agent.yaml", &set);
     let label = "kubectl label node n2 pool=a";
-    assert_eq!(web_state(&[&set]), (2, 0, 0));
-    assert_eq!(web_state(&[label, &set]), (2, 1, 0));
-    assert_eq!(web_state(&[&set, label]), (2, 1, 0));
-    assert_eq!(web_state(&[&set, label, "kubectl label node n2 pool-"]), (2, 0, 0));
-    assert_eq!(web_state(&[label, &set, "kubectl delete ds agent -n app"]), (2, 0, 0));
+    assert_eq!(web_pods_and_allowed_disruptions(&[&set]), (2, 0, 0));
+    assert_eq!(web_pods_and_allowed_disruptions(&[label, &set]), (2, 1, 0));
+    assert_eq!(web_pods_and_allowed_disruptions(&[&set, label]), (2, 1, 0));
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&[&set, label, "kubectl label node n2 pool-"]),
+        (2, 0, 0)
+    );
+    assert_eq!(
+        web_pods_and_allowed_disruptions(&[label, &set, "kubectl delete ds agent -n app"]),
+        (2, 0, 0)
+    );
 }
 
 /// Applies the changes. Returns the number of tolerations of web, and the number of pods on n2.
@@ -394,8 +436,10 @@ fn tolerations_and_moved_pods(
 #[test]
 fn odd_seeds_remove_what_a_manifest_omits_and_roll_it_out() {
     let directory = tempfile::tempdir().unwrap();
-    let changes =
-        ["kubectl cordon n1".to_owned(), write(&directory, "web.yaml", &deployment("web", 2, ""))];
+    let changes = [
+        "kubectl cordon n1".to_owned(),
+        write_file(&directory, "web.yaml", &deployment_manifest("web", 2, "")),
+    ];
     let cluster = snapshot(
         &CLUSTER.replace("containers:", "tolerations: [{key: a, operator: Exists}], containers:"),
     );
@@ -408,13 +452,13 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
     let directory = tempfile::tempdir().unwrap();
     let hook =
         "{apiVersion: v1, kind: Pod, metadata: {name: test, annotations: {helm.sh/hook: test}}}";
-    write(&directory, "templates/tests/test.yaml", hook);
-    write(&directory, "templates/secret.yaml", &SECRET.repeat(2));
-    write(&directory, "templates/NOTES.txt", "not: [yaml");
-    write(
+    write_file(&directory, "templates/tests/test.yaml", hook);
+    write_file(&directory, "templates/secret.yaml", &SECRET.repeat(2));
+    write_file(&directory, "templates/NOTES.txt", "not: [yaml");
+    write_file(
         &directory,
         "templates/apps.yaml",
-        &String::from_iter((0..25).map(|it| deployment(&format!("app{it}"), 1, ""))),
+        &String::from_iter((0..25).map(|it| deployment_manifest(&format!("app{it}"), 1, ""))),
     );
     let path = directory.path().to_str().unwrap();
     let after = Invocation::default()
@@ -431,7 +475,7 @@ fn a_chart_directory_is_applied_without_its_secrets_and_hooks() {
             .unwrap_err()
             .contains("holds no object")
     );
-    write(&directory, "Chart.yaml", "name: web");
+    write_file(&directory, "Chart.yaml", "name: web");
     assert!(apply_changes(&[path]).unwrap_err().contains("helm template"));
 }
 
@@ -440,10 +484,13 @@ fn reads_the_output_of_a_helm_dry_run() {
     let directory = tempfile::tempdir().unwrap();
     let output = format!(
         "NAME: api\nREVISION: 2\nHOOKS:\nMANIFEST:\n{}\nNOTES:\n1. [Open",
-        deployment("api", 1, "")
+        deployment_manifest("api", 1, "")
     );
     assert_eq!(
-        web_state(&["kubectl cordon n1", &write(&directory, "out.txt", &output)]),
+        web_pods_and_allowed_disruptions(&[
+            "kubectl cordon n1",
+            &write_file(&directory, "out.txt", &output)
+        ]),
         (2, 1, 0)
     );
 }
@@ -452,9 +499,9 @@ fn reads_the_output_of_a_helm_dry_run() {
 fn errors_never_quote_a_secret() {
     let directory = tempfile::tempdir().unwrap();
     for change in [
-        write(&directory, "alone.yaml", SECRET),
-        write(&directory, "alias.yaml", &SECRET.replace("hunter2", "*hunter2")),
-        write(&directory, "broken.yaml", &SECRET.replace("hunter2", "[hunter2")),
+        write_file(&directory, "alone.yaml", SECRET),
+        write_file(&directory, "alias.yaml", &SECRET.replace("hunter2", "*hunter2")),
+        write_file(&directory, "broken.yaml", &SECRET.replace("hunter2", "[hunter2")),
         "kubectl create secret generic db --from-literal=password=hunter2".to_owned(),
         SECRET.replace("---\n", ""),
     ] {
@@ -469,7 +516,7 @@ fn one_replica_limit_applies_to_every_kind_of_change() {
     for change in [
         "kubectl scale deploy/web -n app --replicas=100000",
         "kubectl patch deploy/web -n app -p '{spec: {replicas: 100000}}'",
-        &write(&directory, "new.yaml", &deployment("api", 100_000, "")),
+        &write_file(&directory, "new.yaml", &deployment_manifest("api", 100_000, "")),
     ] {
         assert!(
             apply_changes(&[change]).unwrap_err().contains("more than 2000 replicas"),

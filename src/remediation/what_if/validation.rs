@@ -28,7 +28,7 @@ pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectE
     {
         return Err(invalid("its name and namespace cannot change"));
     }
-    keep_server_fields(edit.kind, &mut object, current.as_ref());
+    keep_server_owned_fields(edit.kind, &mut object, current.as_ref());
     let mut scratch = Snapshot::default();
     scratch.objects.upsert(edit.kind, object.clone()).map_err(|error| {
         // The position refers to an internal serialization.
@@ -52,7 +52,7 @@ pub(super) fn admit(snapshot: &Snapshot, mut edit: ObjectEdit) -> Result<ObjectE
 }
 
 /// Discards writes to `status` and to the metadata that the server owns.
-fn keep_server_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
+fn keep_server_owned_fields(kind: Kind, object: &mut Value, current: Option<&Value>) {
     let Some(current) = current else {
         // Other new objects keep a status, since no kubelet or provisioner is there to write one.
         if kind == Kind::Pod {
@@ -98,7 +98,7 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
         Kind::StatefulSet if old["podManagementPolicy"] != new["podManagementPolicy"] => {
             return Some("podManagementPolicy".to_owned());
         }
-        Kind::StatefulSet if claims_differ(old, new) => {
+        Kind::StatefulSet if claim_templates_differ(old, new) => {
             return Some("volumeClaimTemplates".to_owned());
         }
         Kind::StatefulSet => &["selector", "serviceName"],
@@ -111,13 +111,13 @@ fn changed_immutable_field(kind: Kind, old: &Value, new: &Value) -> Option<Strin
     immutable.iter().find(changed).map(|field| (*field).to_owned())
 }
 
-fn claims_differ(old: &Value, new: &Value) -> bool {
+fn claim_templates_differ(old: &Value, new: &Value) -> bool {
     let (old, new) =
         (array_items(&old["volumeClaimTemplates"]), array_items(&new["volumeClaimTemplates"]));
-    old.len() != new.len() || old.iter().zip(new).any(|(old, new)| claim_differs(old, new))
+    old.len() != new.len() || old.iter().zip(new).any(|(old, new)| claim_template_differs(old, new))
 }
 
-fn claim_differs(old: &Value, new: &Value) -> bool {
+fn claim_template_differs(old: &Value, new: &Value) -> bool {
     let fields =
         ["/metadata/name", "/spec/accessModes", "/spec/resources", "/spec/storageClassName"];
     // Files may hold abridged objects, so only the fields that the old claim has are compared.
@@ -311,16 +311,18 @@ impl Validator {
             "its selector does not match the labels of its template",
         );
         match kind {
-            Kind::Deployment => self.check_strategy(&spec["strategy"], "Recreate", true),
-            _ => {
-                self.check_strategy(&spec["updateStrategy"], "OnDelete", kind == Kind::StatefulSet)
-            }
+            Kind::Deployment => self.check_update_strategy(&spec["strategy"], "Recreate", true),
+            _ => self.check_update_strategy(
+                &spec["updateStrategy"],
+                "OnDelete",
+                kind == Kind::StatefulSet,
+            ),
         }
     }
 
     /// Checks an update strategy whose type is `RollingUpdate` or `other`. With `exclusive`, only
     /// the former may have a `rollingUpdate` block.
-    fn check_strategy(&mut self, strategy: &Value, other: &str, exclusive: bool) {
+    fn check_update_strategy(&mut self, strategy: &Value, other: &str, exclusive: bool) {
         let rolling = &strategy["rollingUpdate"];
         // Newer servers have `Recreate` for StatefulSets, too.
         if strategy["type"] != "Recreate" {

@@ -40,13 +40,13 @@ pub(super) fn split_commands(script: &str) -> Vec<String> {
     let lines = joined.lines().map(|line| line.trim().trim_start_matches("$ "));
     let mut lines =
         Vec::from_iter(lines.filter(|line| !line.starts_with('#')).flat_map(split_at_and_operator));
-    if let Some(drain) = lines.iter().position(|line| is_drain(line)).filter(|at| *at > 0) {
+    if let Some(drain) = lines.iter().position(|line| is_drain_command(line)).filter(|at| *at > 0) {
         lines.truncate(drain);
     }
     lines
 }
 
-fn is_drain(line: &str) -> bool {
+fn is_drain_command(line: &str) -> bool {
     // The plugin's own `drain` does not parse as a kubectl command, and neither does a shell loop.
     line.contains(" drain ")
         && KubectlCommand::from_line(line).ok().is_none_or(|it| matches!(it.verb, Verb::Drain(_)))
@@ -60,7 +60,7 @@ fn split_at_and_operator(line: &str) -> Vec<String> {
 }
 
 /// Shortens a rejected command that may hold a Secret's data, for use in an error message.
-pub(super) fn redacted(line: &str) -> String {
+pub(super) fn redact_command(line: &str) -> String {
     let is_secret = |word: &str| {
         word == "env" || word.split(['/', '.']).any(|it| matches!(it, "secret" | "secrets"))
     };
@@ -112,14 +112,16 @@ pub(super) fn unvalidated_effect(
     let read = |files: &FileArgs| read_manifests(files, flag, invocation);
     let edits = match command.verb {
         Verb::Scale { objects, replicas, current_replicas, .. } => {
-            scale(&targets, &objects, replicas, current_replicas)?
+            edits_for_scale(&targets, &objects, replicas, current_replicas)?
         }
-        Verb::Cordon(nodes) => set_cordoned(&targets, &nodes, true)?,
-        Verb::Uncordon(nodes) => set_cordoned(&targets, &nodes, false)?,
+        Verb::Cordon(nodes) => edits_for_cordon_or_uncordon(&targets, &nodes, true)?,
+        Verb::Uncordon(nodes) => edits_for_cordon_or_uncordon(&targets, &nodes, false)?,
         Verb::Delete(flags) if flags.files.paths.is_empty() => {
-            return delete(snapshot, targets.resolve(&flags.objects, None)?, &flags);
+            return effect_of_delete(snapshot, targets.resolve(&flags.objects, None)?, &flags);
         }
-        Verb::Delete(flags) => return delete(snapshot, read(&flags.files)?.objects, &flags),
+        Verb::Delete(flags) => {
+            return effect_of_delete(snapshot, read(&flags.files)?.objects, &flags);
+        }
         Verb::Patch { words, patch, patch_type } => {
             let patch: Value = serde_saphyr::from_str(&patch)
                 .map_err(|error| format!("the patch: {}", error.without_snippet()))?;
@@ -128,12 +130,14 @@ pub(super) fn unvalidated_effect(
                 .edit_each(&objects, None, |kind, it| patch::apply(kind, it, &patch, patch_type))?
         }
         Verb::Set(set) => set::edits_for_set_command(&targets, &set)?,
-        Verb::Label(pairs) => pairs::set_metadata(&targets, &pairs, "labels")?,
-        Verb::Annotate(pairs) => pairs::set_metadata(&targets, &pairs, "annotations")?,
+        Verb::Label(pairs) => pairs::edit_labels_or_annotations(&targets, &pairs, "labels")?,
+        Verb::Annotate(pairs) => {
+            pairs::edit_labels_or_annotations(&targets, &pairs, "annotations")?
+        }
         Verb::Taint(pairs) => pairs::taint(&targets, &pairs)?,
         Verb::Apply { files, .. } => {
             let manifests = read(&files)?;
-            require_namespaces(snapshot, &manifests.objects)?;
+            check_namespaces_exist(snapshot, &manifests.objects)?;
             return Ok(Effect::Apply(manifests));
         }
         Verb::Create { object, files } => {
@@ -143,7 +147,7 @@ pub(super) fn unvalidated_effect(
                 }
                 None => read(&files)?,
             };
-            require_namespaces(snapshot, &manifests.objects)?;
+            check_namespaces_exist(snapshot, &manifests.objects)?;
             return match manifests.objects.iter().find(|it| it.current_object(snapshot).is_some()) {
                 Some(it) => {
                     Err(format!("{} \"{}\" already exists", it.kind.info().plural, it.name))
@@ -151,9 +155,15 @@ pub(super) fn unvalidated_effect(
                 None => Ok(Effect::Apply(manifests)),
             };
         }
-        Verb::Rollout(RolloutCommand::Restart(objects)) => restart(&targets, objects)?,
-        Verb::Rollout(RolloutCommand::Pause(objects)) => set_paused(&targets, &objects, true)?,
-        Verb::Rollout(RolloutCommand::Resume(objects)) => set_paused(&targets, &objects, false)?,
+        Verb::Rollout(RolloutCommand::Restart(objects)) => {
+            edits_for_rollout_restart(&targets, objects)?
+        }
+        Verb::Rollout(RolloutCommand::Pause(objects)) => {
+            edits_for_pause_or_resume(&targets, &objects, true)?
+        }
+        Verb::Rollout(RolloutCommand::Resume(objects)) => {
+            edits_for_pause_or_resume(&targets, &objects, false)?
+        }
         Verb::Rollout(RolloutCommand::Undo(_)) => {
             return Err("a rollback is not simulated".to_owned());
         }
@@ -193,7 +203,7 @@ fn read_manifests(
 }
 
 /// Fails if an object would be created in a namespace that does not exist.
-fn require_namespaces(snapshot: &Snapshot, objects: &[ObjectEdit]) -> Result<(), String> {
+fn check_namespaces_exist(snapshot: &Snapshot, objects: &[ObjectEdit]) -> Result<(), String> {
     // Every cluster has `default`. Files without it list only some namespaces.
     if snapshot.namespaces.find("", "default").is_none() || !was_read(snapshot, Kind::Namespace, "")
     {
@@ -208,7 +218,7 @@ fn require_namespaces(snapshot: &Snapshot, objects: &[ObjectEdit]) -> Result<(),
     }
 }
 
-fn scale(
+fn edits_for_scale(
     targets: &TargetResolver<'_>,
     objects: &ObjectArgs,
     replicas: u32,
@@ -230,7 +240,7 @@ fn scale(
     })
 }
 
-fn set_cordoned(
+fn edits_for_cordon_or_uncordon(
     targets: &TargetResolver<'_>,
     nodes: &ObjectArgs,
     cordoned: bool,
@@ -244,7 +254,7 @@ fn set_cordoned(
     })
 }
 
-fn restart(
+fn edits_for_rollout_restart(
     targets: &TargetResolver<'_>,
     mut objects: ObjectArgs,
 ) -> Result<Vec<ObjectEdit>, String> {
@@ -262,7 +272,7 @@ fn restart(
     })
 }
 
-fn set_paused(
+fn edits_for_pause_or_resume(
     targets: &TargetResolver<'_>,
     objects: &ObjectArgs,
     paused: bool,
@@ -279,7 +289,7 @@ fn set_paused(
     })
 }
 
-fn delete(
+fn effect_of_delete(
     snapshot: &Snapshot,
     targets: Vec<ObjectEdit>,
     flags: &DeleteArgs,
@@ -303,20 +313,21 @@ fn delete(
         if edit.kind == Kind::Namespace {
             return Err("what a namespace takes along is not simulated".to_owned());
         }
-        edit.object = stays_terminating(snapshot, &edit, &object, immediate).then(|| {
-            let now = snapshot.observed_at.unwrap_or_else(Timestamp::now);
-            if object["metadata"]["deletionTimestamp"].is_null() {
-                object["metadata"]["deletionTimestamp"] = now.to_string().into();
-            }
-            object
-        });
+        edit.object =
+            deleted_object_stays_terminating(snapshot, &edit, &object, immediate).then(|| {
+                let now = snapshot.observed_at.unwrap_or_else(Timestamp::now);
+                if object["metadata"]["deletionTimestamp"].is_null() {
+                    object["metadata"]["deletionTimestamp"] = now.to_string().into();
+                }
+                object
+            });
         edits.push(edit);
     }
     Ok(Effect::Edits(edits))
 }
 
 /// Returns whether a deleted object stays, because a finalizer or a dead kubelet holds it.
-fn stays_terminating(
+fn deleted_object_stays_terminating(
     snapshot: &Snapshot,
     edit: &ObjectEdit,
     object: &Value,

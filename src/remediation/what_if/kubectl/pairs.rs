@@ -10,7 +10,7 @@ use super::args::{ObjectArgs, PairArgs};
 use super::targets::TargetResolver;
 
 /// Sets (`KEY=VALUE`) and removes (`KEY-`) entries of `metadata.labels` or `metadata.annotations`.
-pub(super) fn set_metadata(
+pub(super) fn edit_labels_or_annotations(
     targets: &TargetResolver<'_>,
     pairs: &PairArgs,
     field: &str,
@@ -55,7 +55,10 @@ pub(super) fn taint(
             None => added.push(parse_taint(change, true)?),
         }
     }
-    if removed.iter().any(|pattern| added.iter().any(|taint| same_key_and_effect(pattern, taint))) {
+    if removed
+        .iter()
+        .any(|pattern| added.iter().any(|taint| taints_match_key_and_effect(pattern, taint)))
+    {
         return Err("a taint cannot be both added and removed".to_owned());
     }
     targets.edit_each(&objects, None, |kind, node| {
@@ -63,7 +66,8 @@ pub(super) fn taint(
             return Err("only nodes have taints".to_owned());
         }
         let old = array_items(&node["spec"]["taints"]);
-        let exists = |pattern: &&Value| old.iter().any(|taint| same_key_and_effect(pattern, taint));
+        let exists =
+            |pattern: &&Value| old.iter().any(|taint| taints_match_key_and_effect(pattern, taint));
         if let Some(taint) = added.iter().find(exists).filter(|_| !pairs.overwrite) {
             return Err(format!(
                 "the node already has the taint {}; add --overwrite",
@@ -73,9 +77,9 @@ pub(super) fn taint(
         if let Some(taint) = removed.iter().find(|pattern| !exists(pattern)) {
             return Err(format!("taint {} not found", taint["key"]));
         }
-        let kept = old
-            .iter()
-            .filter(|it| !added.iter().chain(&removed).any(|new| same_key_and_effect(new, it)));
+        let kept = old.iter().filter(|it| {
+            !added.iter().chain(&removed).any(|new| taints_match_key_and_effect(new, it))
+        });
         node["spec"]["taints"] = added.iter().chain(kept).cloned().collect();
         Ok(())
     })
@@ -94,7 +98,7 @@ fn parse_taint(text: &str, needs_effect: bool) -> Result<Value, String> {
 }
 
 /// Compares taints by key and effect. A pattern without an effect matches every effect.
-fn same_key_and_effect(pattern: &Value, taint: &Value) -> bool {
+fn taints_match_key_and_effect(pattern: &Value, taint: &Value) -> bool {
     pattern["key"] == taint["key"]
         && (pattern["effect"] == "" || pattern["effect"] == taint["effect"])
 }
