@@ -513,11 +513,11 @@ type ElectionNodes = (String, BTreeSet<String>);
 fn all_election_nodes(snapshot: &Snapshot) -> Vec<ElectionNodes> {
     lease_holders(snapshot)
         .into_iter()
-        .filter_map(|(_, holder)| election_nodes(snapshot, holder))
+        .filter_map(|(_, holder)| leader_and_candidate_nodes(snapshot, holder))
         .collect()
 }
 
-fn election_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
+fn leader_and_candidate_nodes(snapshot: &Snapshot, holder: &Pod) -> Option<ElectionNodes> {
     let key = workloads::workload_key(snapshot, holder);
     let namespace = snapshot.pods.loaded_in_namespace(&holder.metadata.namespace).iter();
     let candidates =

@@ -77,7 +77,7 @@ fn budget_change_shares_step(change: &Change, relaxed_count: usize, disabled_cou
     }
 }
 
-fn describe_disabled_budget(change: &Change) -> Option<String> {
+fn disabled_budget_name(change: &Change) -> Option<String> {
     match change {
         Change::DisableBudget((_, budget)) => Some(budget.clone()),
         _ => None,

@@ -191,7 +191,7 @@ fn random_crowded_cluster(rng: &mut Rng) -> (Snapshot, Vec<String>) {
     (snapshot(&objects.join("\n---\n")), nodes)
 }
 
-fn preflight_with_snapshot_changes(
+fn preflight_and_resulting_changes(
     baseline: &Baseline<'_>,
     request: &DrainRequest,
 ) -> (DrainPreflight, Vec<SnapshotChanges>) {
@@ -209,9 +209,9 @@ fn incremental_baseline_matches_a_fresh_one() {
         let mut baseline = Baseline::new(&cluster);
         for node in &nodes {
             let request = drain_request_for_nodes(std::slice::from_ref(node));
-            let (document, successors) = preflight_with_snapshot_changes(&baseline, &request);
+            let (document, successors) = preflight_and_resulting_changes(&baseline, &request);
             let (fresh, _) =
-                preflight_with_snapshot_changes(&Baseline::new(baseline.snapshot()), &request);
+                preflight_and_resulting_changes(&Baseline::new(baseline.snapshot()), &request);
             assert_eq!(
                 serde_json::to_value(document).unwrap(),
                 serde_json::to_value(fresh).unwrap()

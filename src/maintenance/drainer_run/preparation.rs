@@ -111,7 +111,7 @@ impl CandidatePlan {
             for node in blocked {
                 match find_node_fix(&node, &self.cluster, installations, options) {
                     NodeFix::NotNeeded => {}
-                    NodeFix::Plan(plan) => self.append_and_simulate_plan(*plan)?,
+                    NodeFix::Plan(plan) => self.append_plan_and_apply_commands(*plan)?,
                     NodeFix::Interrupt(plan, workloads) => {
                         self.add_workload_interruptions(*plan, workloads)?
                     }
@@ -155,7 +155,7 @@ impl CandidatePlan {
             append_missing_items(&mut reasons, drain.no_way_out);
             let plan =
                 drain.ways.into_iter().next().map(|plan| strip_drain_commands(plan, &request));
-            if plan.is_some_and(|plan| better.append_and_simulate_plan(plan).is_err()) {
+            if plan.is_some_and(|plan| better.append_plan_and_apply_commands(plan).is_err()) {
                 break;
             }
         }
@@ -193,11 +193,11 @@ impl CandidatePlan {
         }
         self.interrupted.extend(workloads);
         append_missing_items(&mut self.costs, plan.downtime.clone());
-        self.append_and_simulate_plan(plan)
+        self.append_plan_and_apply_commands(plan)
     }
 
     /// Appends the commands of `plan` and applies them to the simulated cluster.
-    fn append_and_simulate_plan(&mut self, plan: Plan) -> Result<(), Vec<NoFixReason>> {
+    fn append_plan_and_apply_commands(&mut self, plan: Plan) -> Result<(), Vec<NoFixReason>> {
         append_missing_items(&mut self.steps, plan.steps);
         let quorums =
             plan.downtime.into_iter().filter(|down| down.kind == OutageKind::MayLoseQuorum);

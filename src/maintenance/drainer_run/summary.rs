@@ -396,7 +396,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
         None => (
             Code::PodAwaited,
             object_ref("Pod", &pod.namespace, &pod.pod),
-            format!("{} is deleted{after}{}", pod.pod, describe_pod_protection(drainer)),
+            format!("{} is deleted{after}{}", pod.pod, awaited_pod_deletion_suffix(drainer)),
         ),
     };
     new_finding(code, Severity::Unsafe, Certainty::Certain, object, message)
@@ -405,7 +405,7 @@ fn forced_deletion_finding(drainer: &Drainer, pod: &ForcedPod) -> Finding {
 }
 
 /// Returns a clause with the mark for which the drainer waits for a pod that has no PDB.
-fn describe_pod_protection(drainer: &Drainer) -> String {
+fn awaited_pod_deletion_suffix(drainer: &Drainer) -> String {
     match drainer.pod_selection {
         PodSelection::Karpenter => format!(" despite {}", WaitReason::DoNotDisrupt),
         PodSelection::ClusterApi => ", before it has finished".to_owned(),

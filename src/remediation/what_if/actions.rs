@@ -22,7 +22,7 @@ pub fn apply_actions<'c>(
 ) -> Result<Snapshot, String> {
     let (invocation, mut skipped) = (Invocation::default(), SkippedObjects::default());
     for command in commands.into_iter().filter(|command| !command.is_manual()) {
-        snapshot = parse_kubectl_command(&command.action)
+        snapshot = action_to_kubectl_command(&command.action)
             .and_then(|parsed| invocation.run_command(snapshot, parsed, seed, &mut skipped))
             .map_err(|why| format!("cannot assume `{command}`: {why}"))?;
     }
@@ -42,7 +42,7 @@ pub fn is_simulatable_change(snapshot: &Snapshot, script: &Script) -> bool {
 fn action_has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, String> {
     let edits = match kubectl::evaluate(
         snapshot,
-        parse_kubectl_command(action)?,
+        action_to_kubectl_command(action)?,
         &Invocation::default(),
     )? {
         Effect::Edits(edits) => edits,
@@ -51,7 +51,7 @@ fn action_has_edits(snapshot: &Snapshot, action: &PlanAction) -> Result<bool, St
     Ok(!edits.is_empty())
 }
 
-fn parse_kubectl_command(action: &PlanAction) -> Result<KubectlCommand, String> {
+fn action_to_kubectl_command(action: &PlanAction) -> Result<KubectlCommand, String> {
     KubectlCommand::from_args(action.argv().ok_or("it is not a kubectl command")?)
 }
 

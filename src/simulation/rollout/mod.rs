@@ -25,7 +25,7 @@ use std::ops::RangeInclusive;
 use crate::cluster::objects::Pod;
 use crate::document::gap::Gap;
 use crate::kubernetes::api_extensions::Extension;
-use crate::kubernetes::scheduling::SpreadCounts;
+use crate::kubernetes::scheduling::{SpreadCounts, depends_on_other_pods};
 
 use super::trace::Frequency;
 
@@ -115,17 +115,20 @@ impl<'a> Simulator<'a> {
     pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
         let plans = self.plans(rollouts);
         let model = Model::new(self, &plans);
-        let (min_runs, max_runs) =
-            match (self.placement.node_count() <= SMALL_CLUSTER, model.is_roomy()) {
-                (true, true) => (6, 6),
-                (true, false) => (16, 96),
-                (false, true) => (1, 1),
-                (false, false) => (4, 12),
-            };
+        let is_small = self.placement.node_count() <= SMALL_CLUSTER;
+        let (min_runs, max_runs) = match (is_small, model.is_roomy()) {
+            (true, true) => (6, 6),
+            (true, false) => (16, 96),
+            (false, true) => (1, 1),
+            (false, false) => (4, 12),
+        };
         let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
         let mut results = vec![Vec::new(); plans.len()];
         let mut endpoints = Vec::new();
-        let mut contended = false;
+        // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
+        let mut templates = plans.iter().map(|plan| &plan.template.spec);
+        let mut contended =
+            plans.len() > 1 || is_small && templates.any(|it| depends_on_other_pods(it));
         for seed in 0..max_runs {
             if seed >= min_runs && !contended {
                 break;

@@ -106,7 +106,7 @@ pub(super) struct Run<'a> {
     timelines: Vec<Vec<Step>>,
     /// Counts the changes that can help a refused pod.
     pub generation: usize,
-    /// Whether a pod had to wait, or had constraints on its neighbors. Other runs may then differ.
+    /// Whether a pod had to wait or to preempt. Other runs may then end differently.
     pub contended: bool,
     clock: u64,
 }
@@ -134,7 +134,7 @@ impl<'a> Run<'a> {
         };
         let mut rng = Rng::with_seed(seed as u64);
         let endpoints = simulator.backends.iter().map(|it| it.endpoints);
-        let mut templates = model.rollouts.iter().map(|it| &it.plan.template.spec);
+
         Self {
             model,
             luck: match seed % SEEDS_PER_CYCLE {
@@ -159,8 +159,7 @@ impl<'a> Run<'a> {
             vacated: vec![Vec::new(); model.rollouts.len()],
             timelines: model.rollouts.iter().map(|it| first_step(&pods[it.old.clone()])).collect(),
             generation: 0,
-            contended: model.rollouts.len() > 1
-                || templates.any(|it| scheduling::depends_on_other_pods(it)),
+            contended: false,
             clock: 0,
             rng,
             pods,

@@ -102,7 +102,9 @@ impl<'a> Run<'a> {
 
     fn pick_node(&mut self, index: usize, nodes: &NodeSet) -> Option<NodeId> {
         let mut nodes = Vec::from_iter(nodes.iter());
-        let starts = |node: &NodeId| self.start_blocker(index, Some(*node)).is_none();
+        let depends_on_node = self.start_depends_on_node(index);
+        let starts =
+            |node: &NodeId| !depends_on_node || self.start_blocker(index, Some(*node)).is_none();
         let leeway = match self.luck {
             Luck::Scored(leeway) => leeway,
             Luck::Best => {

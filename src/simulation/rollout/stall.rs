@@ -224,6 +224,15 @@ impl Run<'_> {
         Stall::NoNode { refusals, old_pods_block }
     }
 
+    /// Returns whether [`Self::start_blocker`] can differ between nodes.
+    pub(super) fn start_depends_on_node(&self, index: usize) -> bool {
+        let pod = &self.model.pods[index];
+        let rollout = pod.rollout.map(|it| &self.model.rollouts[it]);
+        !self.placement.all_reachable()
+            || !pod.disks.is_empty()
+            || rollout.is_some_and(|it| !it.obstacles.is_empty() || !it.ports.is_empty())
+    }
+
     /// Returns why a pod cannot become Ready on a node now. The scheduler checks none of this.
     pub(super) fn start_blocker(&self, index: usize, node: Option<NodeId>) -> Option<Stall> {
         let pod = &self.model.pods[index];
