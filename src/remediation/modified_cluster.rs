@@ -133,7 +133,7 @@ fn apply_change_before_adding_pods(
             return Ok(scheduled.baseline.snapshot().clone());
         }
         Change::DropCordonToleration(workload) => {
-            return tolerations::cluster_after_rollout(snapshot, workload);
+            return tolerations::cluster_after_rollout(snapshot, workload, seed);
         }
         Change::Scale(workload, more) => {
             let desired = workloads::desired_replicas(&snapshot, workload).unwrap_or(1);

@@ -39,7 +39,7 @@ pub(super) fn describe_steps(
     steps.extend(describe_scale_ups(changes, snapshot));
     let relaxed_count =
         changes.iter().filter(|change| matches!(change, Change::RelaxBudget(..))).count();
-    let disabled: Vec<String> = changes.iter().filter_map(describe_disabled_budget).collect();
+    let disabled: Vec<String> = changes.iter().filter_map(disabled_budget_name).collect();
     let others = changes
         .iter()
         .filter(|change| !budget_change_shares_step(change, relaxed_count, disabled.len()));

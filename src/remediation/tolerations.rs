@@ -76,6 +76,7 @@ pub(super) fn tolerations_patch(tolerations: &[Toleration]) -> Value {
 pub(super) fn cluster_after_rollout(
     snapshot: Snapshot,
     workload: &WorkloadKey,
+    seed: usize,
 ) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
     replicas::check_spec_not_owned(&snapshot, workload)?;
@@ -91,7 +92,7 @@ pub(super) fn cluster_after_rollout(
             &tolerations_patch(&kept),
         )?
     };
-    apply(snapshot, vec![edit], 0)
+    apply(snapshot, vec![edit], seed)
 }
 
 fn find_deployment<'a>(snapshot: &'a Snapshot, workload: &WorkloadKey) -> Option<&'a Deployment> {
