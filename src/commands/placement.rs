@@ -54,7 +54,7 @@ impl PlacementArgs {
                 Kind::Service,
             ],
             ports: true,
-            failures: true,
+            failures: self.view.simulates_failures(),
             all_namespaces: self.all,
             include_control_plane: false,
         }
@@ -101,12 +101,14 @@ impl ReadOnlyCommand for PlacementArgs {
             installations.single(),
             |changed, install| placement::assess(changed, install, request).findings,
         );
-        outlook::add_outlooks(
-            &mut document.rows.components,
-            snapshot,
-            installations.single(),
-            request,
-        );
+        if self.view.simulates_failures() {
+            outlook::add_outlooks(
+                &mut document.rows.components,
+                snapshot,
+                installations.single(),
+                request,
+            );
+        }
         let verdict = document.verdict;
         Ok((document, verdict))
     }

@@ -61,7 +61,7 @@ impl VerifyArgs {
                 Kind::Service,
             ],
             ports: true,
-            failures: true,
+            failures: self.view.simulates_failures(),
             all_namespaces: false,
             include_control_plane: true,
         }
@@ -114,7 +114,12 @@ impl ReadOnlyCommand for VerifyArgs {
         {
             return Err(no_install_error(None, namespace));
         }
-        let mut document = verify::assess(snapshot, installations.single(), request);
+        let mut document = verify::assess(
+            snapshot,
+            installations.single(),
+            request,
+            self.view.simulates_failures(),
+        );
         advice::verify_remedies(
             &mut document.findings,
             snapshot,

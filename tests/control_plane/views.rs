@@ -275,8 +275,8 @@ impl Watch {
         // The watch polls, and on a busy machine one poll can take many seconds.
         let mut now = document(&mut command(cluster, "placement"));
         for _ in 0..15 {
-            let last = self.documents()?.last().map(without_volatile_fields);
-            if now.as_ref().ok().map(without_volatile_fields) == last {
+            let last = self.documents()?.last().map(watched_fields);
+            if now.as_ref().ok().map(watched_fields) == last {
                 break;
             }
             sleep(Duration::from_secs(2));
@@ -291,16 +291,16 @@ impl Watch {
             return Err("the watch goes on after an interrupt".to_owned());
         };
         let shown = self.documents()?;
-        let last = shown.last().map(without_volatile_fields).unwrap_or_default();
+        let last = shown.last().map(watched_fields).unwrap_or_default();
         if status.code() != Some(0) {
             return Err(format!("the watch ended with {status}"));
         }
         match now {
-            Ok(now) if without_volatile_fields(&now) == last => Ok(()),
+            Ok(now) if watched_fields(&now) == last => Ok(()),
             Ok(now) => Err(format!(
                 "the last of {} watched documents is not how it is:\n  now:  {}\n  last: {last}",
                 shown.len(),
-                without_volatile_fields(&now)
+                watched_fields(&now)
             )),
             Err(problem) => Err(problem),
         }
@@ -318,4 +318,14 @@ fn wait_for_exit(child: &mut Child) -> Option<std::process::ExitStatus> {
     let _ = child.kill();
     let _ = child.wait();
     None
+}
+
+/// Returns the stable fields of `placement` that a watch prints. It simulates no node failures.
+fn watched_fields(document: &Value) -> Value {
+    let mut document = without_volatile_fields(document);
+    for component in document["components"].as_array_mut().into_iter().flatten() {
+        let losses = component["lossOfNode"].as_array_mut().into_iter().flatten();
+        losses.filter_map(Value::as_object_mut).for_each(|loss| _ = loss.remove("outage"));
+    }
+    document
 }

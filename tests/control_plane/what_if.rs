@@ -169,7 +169,8 @@ fn without_defaults(value: &Value) -> Value {
 fn is_set(key: &str, value: &Value, defaults: &Value) -> bool {
     defaults[key] != *value
         && !["timeAdded", "digest"].contains(&key)
-        && !(value == &json!({}) && ["strategy", "updateStrategy", "rollingUpdate"].contains(&key))
+        && !(value == &json!({})
+            && ["spec", "strategy", "updateStrategy", "rollingUpdate"].contains(&key))
 }
 
 /// Waits until the controllers have caught up, and returns the cluster.

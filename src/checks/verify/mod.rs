@@ -130,11 +130,14 @@ pub(crate) fn assess(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
     request: &ViewOptions,
+    simulates_failures: bool,
 ) -> Verification {
     let request = &scoped_request(install, request);
     let facts = ClusterFacts::new(snapshot, install, &request.kubectl, request.whole_cluster);
     let Views { mut placement, budgets, leases, findings } = Views::assess(&facts, request);
-    outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
+    if simulates_failures {
+        outlook::add_outlooks(&mut placement.rows.components, snapshot, install, request);
+    }
     let gaps = [&placement.not_assessed, &budgets.not_assessed, &leases.not_assessed];
     let not_assessed: BTreeSet<_> = gaps.into_iter().flatten().cloned().collect();
     let is_fully_read = !not_assessed.iter().any(|gap| gap.affects_verdict);

@@ -218,6 +218,11 @@ pub struct ViewFlags {
 }
 
 impl ViewFlags {
+    /// Returns whether node failures are simulated. A watch polls every second, which is too often to
+    /// read and simulate the whole cluster.
+    pub(crate) fn simulates_failures(&self) -> bool {
+        !self.watch
+    }
     /// Returns the flags that the read-only pipeline needs.
     pub fn common_flags(&self) -> CommonFlags<'_> {
         CommonFlags {
