@@ -17,7 +17,7 @@ use crate::support::schema;
 /// A cluster in which every node can be drained.
 const HA_EXAMPLE: &str = "examples/high-availability.yaml";
 
-/// The same installation with a PDB that never allows an eviction, so drains of cp-1 and cp-2 hang.
+/// An example cluster whose PDB never allows an eviction, so drains of cp-1 and cp-2 hang.
 const BLOCKING_PDB_EXAMPLE: &str = "examples/two-kueue-replicas.yaml";
 
 const EACH_ARGS: [&str; 2] = ["drain-preflight", "--each"];
