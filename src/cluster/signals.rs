@@ -77,6 +77,18 @@ pub(crate) fn set_handler(handler: impl Fn(Signal) + Send + Sync + 'static) {
     }
 }
 
+/// Makes Ctrl-C the normal end of the process, even during a long computation. Output that is
+/// being written is completed first.
+pub(crate) fn exit_successfully_on_interrupt() {
+    let handler = |signal: Signal| {
+        let _stdout = io::stdout().lock();
+        progress::clear_and_exit(if signal == Signal::Interrupt { 0 } else { signal.exit_code() })
+    };
+    *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(handler));
+    // A script's background job inherits an ignored SIGINT, and must be stoppable all the same.
+    start_listener(Signal::Interrupt);
+}
+
 /// Removes the handler, so that signals exit the process again.
 pub(crate) fn clear_handler() {
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = None;
@@ -91,9 +103,12 @@ pub(crate) fn listen(signal: Signal) {
         return;
     }
     listening.push(signal);
-    if signal.is_ignored() {
-        return;
+    if !signal.is_ignored() {
+        start_listener(signal);
     }
+}
+
+fn start_listener(signal: Signal) {
     let (ready, registered) = mpsc::channel();
     // Use a dedicated thread, because the main thread may be in a long computation.
     let run_listener = move || -> io::Result<()> {

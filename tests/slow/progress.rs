@@ -1,8 +1,11 @@
-//! Tests the progress line on a pseudo-terminal that `script` provides.
+//! Tests the progress line on a pseudo-terminal that `script` provides, and Ctrl-C.
 
 use std::io::{Read, Write};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
+use std::time::Duration;
+
+use rustix::process::{Pid, Signal, kill_process};
 
 /// The escape sequence that erases the progress line.
 const CLEAR_LINE: &str = "\r\u{1b}[K";
@@ -93,4 +96,24 @@ fn there_is_no_progress_line_without_a_terminal() {
     let errors = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(3), "{errors}");
     assert!(!errors.contains(&server.progress_line()), "{errors}");
+}
+
+#[test]
+fn ctrl_c_ends_a_watch_that_is_busy() {
+    let folder = tempfile::TempDir::new().unwrap();
+    let pipe = folder.path().join("cluster.yaml");
+    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    let mut watch = isolated_command(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let mut watch = watch.args(["pdb", "-A", "--watch", "-f"]).arg(&pipe).spawn().unwrap();
+    // This returns once the watch has opened the pipe. Reading then blocks its main thread.
+    let writer = std::fs::File::options().write(true).open(&pipe).unwrap();
+    kill_process(Pid::from_child(&watch), Signal::INT).unwrap();
+    let status = (0..600).find_map(|_| {
+        std::thread::sleep(Duration::from_millis(100));
+        watch.try_wait().unwrap()
+    });
+    drop(writer);
+    let _ = watch.kill();
+    watch.wait().unwrap();
+    assert_eq!(status.and_then(|status| status.code()), Some(0));
 }

@@ -1,14 +1,14 @@
 //! `-w`: polls the cluster and prints the result whenever it changes.
 
 use std::io::{self, IsTerminal, Write};
-use std::pin::pin;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::progress::ProgressLine;
+use crate::cluster::signals;
 use crate::render::page::Report;
 
 use crate::commands::common::failure::Failure;
@@ -40,9 +40,9 @@ pub(crate) async fn run(
         io::stdout().is_terminal() && matches!(flags.output.output, Format::Table | Format::Wide);
     let (mut shown, mut chosen, mut last_error): (Option<Vec<u8>>, _, _) =
         (None, None, String::new());
-    // Reuse one listener: a new one per iteration would miss signals that arrive in between.
-    let mut interrupt = pin!(tokio::signal::ctrl_c());
+    signals::exit_successfully_on_interrupt();
     loop {
+        let started = Instant::now();
         let poll = async {
             let (document, _) = read_and_assess(command, connection, request, &mut chosen).await?;
             let mut text = Vec::new();
@@ -52,11 +52,7 @@ pub(crate) async fn run(
             let change_key = if redraws { text.clone() } else { fingerprint(&document)? };
             Ok::<_, Failure>((text, change_key))
         };
-        let text = tokio::select! {
-            text = poll => text,
-            _ = &mut interrupt => return Ok(0),
-        };
-        let (text, change_key) = match (text, &shown) {
+        let (text, change_key) = match (poll.await, &shown) {
             (Ok(rendered), _) => rendered,
             // After the first success, errors are not fatal: the API server may just be restarting.
             (Err(failure), Some(_)) => {
@@ -84,10 +80,8 @@ pub(crate) async fn run(
                 Ok(()) => shown = Some(change_key),
             }
         }
-        tokio::select! {
-            () = tokio::time::sleep(POLL_INTERVAL) => {}
-            _ = &mut interrupt => return Ok(0),
-        }
+        // A slow poll gets an equally long pause, so that a watch never saturates a core.
+        tokio::time::sleep(POLL_INTERVAL.max(started.elapsed())).await;
     }
 }
 
