@@ -14,6 +14,7 @@ use serde_json::Value;
 use crate::api::{Api, has_condition, namespace, str_at};
 use crate::cluster::Cluster;
 use crate::harness::Harness;
+use crate::harness::plugin_binary;
 use crate::state::Drain;
 use crate::{COMPONENTS_ENV_VAR, components, observed, random, settling};
 
@@ -221,8 +222,7 @@ impl AdviceTrial<'_> {
 
     fn run_plugin(&self, command: &str, more: &[&str]) -> std::process::Output {
         let path = std::env::var("PATH").unwrap_or_default();
-        let built = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
-        Command::new(std::env::var_os("PREFLIGHT").unwrap_or(built.into()))
+        Command::new(plugin_binary())
             .arg(command)
             .args(self.drain.nodes.iter().chain(&self.drain.flags))
             .args(more)

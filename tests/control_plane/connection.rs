@@ -16,6 +16,7 @@ use rustls::pki_types::PrivateKeyDer;
 use serde_json::{Value, json};
 
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::{components, harness};
 
 /// The environment variable that selects this trial in the namespaced child process.
@@ -119,7 +120,7 @@ impl Home {
     }
 
     fn run_plugin(&self, args: &[&str]) -> Output {
-        self.run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), args)
+        self.run(Path::new(plugin_binary()), args)
     }
 
     /// Runs kubectl and the plugin with requests that require authorization.
@@ -264,7 +265,7 @@ impl Home {
         let _ = fs::remove_file(self.file("runs"));
         let exec = json!({"apiVersion": "client.authentication.k8s.io/v1", "command": script, "interactiveMode": "Never"});
         self.write_kubeconfig(&self.cluster(), &json!({"exec": exec}));
-        let args = ["4", env!("CARGO_BIN_EXE_kubectl-gpustack_ha"), "leases", "-A", "-w"];
+        let args = ["4", plugin_binary(), "leases", "-A", "-w"];
         let watched = self.run(Path::new("timeout"), &args);
         let runs = fs::read_to_string(self.file("runs")).unwrap_or_default();
         if runs.lines().filter(|line| !line.is_empty()).count() != 1 {
@@ -282,10 +283,7 @@ impl Home {
             self.run(Path::new("env"), &[&["KUBECTL_KUBERC=false", &program], args].concat())
         };
         let outputs = Outputs {
-            plugin: without_kuberc(
-                Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")),
-                &["pdb", "-A"],
-            ),
+            plugin: without_kuberc(Path::new(plugin_binary()), &["pdb", "-A"]),
             kubectl: without_kuberc(&self.components.join("kubectl"), &["get", "nodes"]),
         };
         // kubectl 1.38 no longer has the KUBECTL_KUBERC switch.

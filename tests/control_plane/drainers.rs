@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::settling;
 
@@ -103,7 +104,7 @@ fn compare_with_drainer(Harness { cluster, api, .. }: &Harness, name: &str) -> V
 }
 
 pub fn run_plugin(cluster: &Cluster, args: &[&str]) -> Value {
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+    let output = Command::new(plugin_binary())
         .args(args)
         .args(["-o", "json"])
         .env("KUBECONFIG", &cluster.kubeconfig)
@@ -119,7 +120,7 @@ pub fn run_plugin(cluster: &Cluster, args: &[&str]) -> Value {
 
 /// Returns the Prometheus metrics of `drain-preflight --each`.
 pub fn check_metrics(kubeconfig: &Path) -> String {
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+    let output = Command::new(plugin_binary())
         .args(["drain-preflight", "--each", "-o", "prometheus"])
         .env("KUBECONFIG", kubeconfig)
         .output()

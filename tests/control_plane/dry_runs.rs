@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 
 /// The environment variable that passes the state file to the namespaced child process.
@@ -73,7 +74,7 @@ struct DryRunTrial<'a> {
 
 impl DryRunTrial<'_> {
     fn run_plugin(&self, args: &[&str]) -> Output {
-        Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+        Command::new(plugin_binary())
             .args(args)
             .arg("--kubeconfig")
             .arg(&self.cluster.kubeconfig)

@@ -15,6 +15,7 @@ use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::{Api, has_condition, str_at};
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::settling;
 
@@ -142,7 +143,7 @@ struct Run<'a> {
 impl Run<'_> {
     fn plugin(&self, args: &[&str]) -> Command {
         let path = std::env::var("PATH").unwrap_or_default();
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let mut command = Command::new(plugin_binary());
         command
             .args(args)
             .arg("--kubeconfig")

@@ -1,6 +1,7 @@
 //! Common setup for trials: each runs in its own process, with a control plane and a loaded state.
 
 use std::path::Path;
+use std::sync::LazyLock;
 
 use libtest_mimic::{Failed, Trial};
 
@@ -9,6 +10,12 @@ use crate::cluster::Cluster;
 use crate::kubelet::Kubelets;
 use crate::state::{Drain, State};
 use crate::{COMPONENTS_ENV_VAR, components, load, run_state_isolated};
+
+/// Returns the binary under test. `PREFLIGHT` names another build, such as an optimized one.
+pub fn plugin_binary() -> &'static str {
+    static OTHER: LazyLock<Option<String>> = LazyLock::new(|| std::env::var("PREFLIGHT").ok());
+    OTHER.as_deref().unwrap_or(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+}
 
 /// A control plane with a loaded state and simulated kubelets.
 pub struct Harness {

@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 
 /// The environment variable that passes the state file to the namespaced child process.
@@ -28,8 +29,6 @@ const STATE: &str = "tests/control_plane/in-cluster/ledger.yaml";
 const POD_SETUP_SCRIPT: &str = "mount -t tmpfs none /run && mkdir -p /var/run/secrets/kubernetes.io && \
     ln -s \"$0\" /var/run/secrets/kubernetes.io/serviceaccount && mount --bind \"$0/hosts\" /etc/hosts && \
     exec env -i KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=6443 \"$@\"";
-
-const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 
 pub fn trial() -> Trial {
     harness::trial("in_cluster", IN_CLUSTER_ENV_VAR, STATE)
@@ -163,7 +162,8 @@ impl Examples<'_> {
 
     /// Runs the binary with these arguments as a pod with the account would.
     fn run(&self, namespace: &str, account: &str, args: &[&str]) -> Output {
-        let mut command = command_as_pod(self.cluster, namespace, account, Path::new(BINARY));
+        let mut command =
+            command_as_pod(self.cluster, namespace, account, Path::new(plugin_binary()));
         command.args(args).output().expect("unshare")
     }
 
@@ -193,7 +193,7 @@ impl Examples<'_> {
             "params": {"name": "drain_preflight", "arguments": {"nodes": ["n1"]}}});
         let calls = self.cluster.file_path("calls");
         fs::write(&calls, format!("{call}\n{call}\n")).expect("a written file");
-        let output = Command::new(BINARY)
+        let output = Command::new(plugin_binary())
             .args(["mcp", "--as", "system:serviceaccount:gpustack-ha:gpustack-ha", "--kubeconfig"])
             .arg(&self.cluster.kubeconfig)
             .stdin(fs::File::open(&calls).expect("the calls"))
@@ -255,7 +255,7 @@ impl Examples<'_> {
         }
         let programs = self.cluster.kubectl(&[]);
         let programs = Path::new(programs.get_program()).parent().expect("a folder").to_owned();
-        let ours = Path::new(BINARY).parent().expect("a folder").to_owned();
+        let ours = Path::new(plugin_binary()).parent().expect("a folder").to_owned();
         let others = std::env::var_os("PATH").unwrap_or_default();
         let path = [programs, ours].into_iter().chain(std::env::split_paths(&others));
         let output = Command::new("sh")

@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::maintenance::simulate_election;
 use crate::terminal::{ExitResult, Interruption, RunningCommand};
@@ -119,7 +120,7 @@ impl<'a> InterruptTrial<'a> {
             fs::write(&file, text).expect("a program");
             fs::set_permissions(&file, fs::Permissions::from_mode(0o755)).expect("a program");
         }
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let binary = Path::new(plugin_binary());
         let path = [
             self.folder.join("bin").display().to_string(),
             binary.parent().expect("a folder").display().to_string(),
@@ -257,7 +258,7 @@ impl<'a> InterruptTrial<'a> {
     }
 
     fn test_drain(&self) -> Vec<String> {
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let binary = Path::new(plugin_binary());
         let mut problems = Vec::new();
         for interruption in Interruption::ALL {
             for phase in [Phase::Reading, Phase::Prompting, Phase::Draining] {
@@ -285,7 +286,7 @@ impl<'a> InterruptTrial<'a> {
     }
 
     fn test_drill(&self) -> Vec<String> {
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let binary = Path::new(plugin_binary());
         let mut problems = Vec::new();
         for interruption in Interruption::ALL {
             for phase in [
@@ -342,7 +343,7 @@ impl<'a> InterruptTrial<'a> {
     }
 
     fn test_plan_script(&self) -> Vec<String> {
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let binary = Path::new(plugin_binary());
         let planned = self.command(binary, &["drain-plan", self.node, "-o", "sh"]).output();
         let script = planned.expect("the binary").stdout;
         let mut problems = Vec::new();
@@ -379,7 +380,7 @@ impl<'a> InterruptTrial<'a> {
     /// kubectl exits with 0 even if a cordon or an uncordon is rejected. Checks that the commands
     /// report the real state of the nodes, with the API server's message.
     fn test_rejected_cordons(&self) -> Vec<String> {
-        let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let binary = Path::new(plugin_binary());
         let mut problems = Vec::new();
         self.create_objects(&[
             json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "reads"}, "rules": [

@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use crate::api::{Api, has_condition, str_at};
 use crate::cluster::Cluster;
 use crate::connection::{listen, relay};
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::{load, settling};
 
@@ -82,7 +83,7 @@ impl MaintenanceTrial<'_> {
         // children.
         let mut command = Command::new("env");
         command
-            .args(["--default-signal=INT,HUP,TERM", env!("CARGO_BIN_EXE_kubectl-gpustack_ha")])
+            .args(["--default-signal=INT,HUP,TERM", plugin_binary()])
             .args(args)
             .args(["-o", "json", "--kubeconfig"])
             .arg(&self.cluster.kubeconfig)

@@ -19,6 +19,7 @@ use serde_json::Value;
 
 use crate::api::{Api, has_condition, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::kubelet::Kubelets;
 use crate::state::State;
 use crate::{COMPONENTS_ENV_VAR, components, load, preflight, run_state_isolated, settling};
@@ -180,7 +181,7 @@ pub fn run_trial(seed: &Path, components: &Path) -> Vec<String> {
     assert!(all_ready(), "not all pods became Ready");
 
     let failed = generate::failed_nodes(seed);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let mut command = Command::new(plugin_binary());
     command.arg("node-failure").args(failed).args(["-o", "json", "--kubeconfig"]);
     let document = match preflight::run_to_document(command.arg(&cluster.kubeconfig)) {
         Ok(document) => document,

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::maintenance::simulate_election;
 use crate::settling;
@@ -65,8 +66,7 @@ fn run_plan_script(cluster: &Cluster, components: &Path, api: &Api, problems: &m
     settling::settle(api, Duration::from_secs(8), Duration::from_secs(60), || {
         settling::missing_pods(api).is_empty()
     });
-    let planned =
-        run(Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha")), &["drain-plan", "-o", "sh"]);
+    let planned = run(Path::new(plugin_binary()), &["drain-plan", "-o", "sh"]);
     fs::write(folder.join("plan.sh"), &planned.stdout).expect("a script");
 
     let stopped = run(Path::new("sh"), &["plan.sh"]);
@@ -122,7 +122,7 @@ fn run_in_folder(
     program: &Path,
     args: &[&str],
 ) -> Output {
-    let binary = Path::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let binary = Path::new(plugin_binary());
     let own = binary.parent().expect("a folder").display();
     let path =
         format!("{own}:{}:{}", components.display(), std::env::var("PATH").unwrap_or_default());

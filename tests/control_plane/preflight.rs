@@ -6,6 +6,7 @@ use std::process::{Command, Output, Stdio};
 use serde_json::Value;
 
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::observed::Reality;
 use crate::record;
 use crate::state::Drain;
@@ -64,7 +65,7 @@ fn compare_with_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, Stri
     let mut tries = 0;
     loop {
         let mut live = run_to_document(&mut preflight_command(cluster, drain))?;
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+        let mut command = Command::new(plugin_binary());
         command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig).arg("-O").arg(&file);
         let output = command.stdin(Stdio::null()).output().map_err(|error| error.to_string())?;
         if !output.status.success() || !output.stderr.is_empty() {
@@ -105,8 +106,7 @@ pub fn run_with_server_dry_run(cluster: &Cluster, drain: &Drain) -> Result<Value
 /// Builds a preflight of the same drain as kubectl's. The preflight turns on two flags by default
 /// that kubectl does not, so these are set to false unless the drain uses them.
 fn command_for_drain(nodes: &[String], flags: &[String]) -> Command {
-    let built = || env!("CARGO_BIN_EXE_kubectl-gpustack_ha").into();
-    let mut command = Command::new(std::env::var_os("PREFLIGHT").unwrap_or_else(built));
+    let mut command = Command::new(plugin_binary());
     command.arg("drain-preflight").args(nodes).args(flags).args(["-o", "json"]);
     for assumed in ["--ignore-daemonsets", "--delete-emptydir-data"] {
         if !flags.iter().any(|flag| flag.starts_with(assumed)) {

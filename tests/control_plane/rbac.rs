@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use crate::api::{namespace, str_at};
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::state::Drain;
 use crate::views;
@@ -88,7 +89,7 @@ fn user_without(kind: Kind) -> String {
 
 impl RbacTrial<'_> {
     fn run_plugin(&self, args: &[String]) -> Output {
-        Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+        Command::new(plugin_binary())
             .args(args)
             .arg("--kubeconfig")
             .arg(&self.cluster.kubeconfig)

@@ -16,6 +16,7 @@ use libtest_mimic::{Failed, Trial};
 use serde_json::{Value, json};
 
 use crate::api::{Api, has_condition, namespace, str_at};
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 use crate::state::State;
 use crate::{load, settling};
@@ -155,7 +156,7 @@ fn write_list<'a>(scene: &Harness, name: &str, objects: impl Iterator<Item = &'a
 
 /// Predicts the change of each namespace: the first one live, and the others from a snapshot.
 fn predict<'a>(scene: &Harness, manifests: &'a [Value]) -> BTreeMap<&'a str, Value> {
-    let plugin = || Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let plugin = || Command::new(plugin_binary());
     let (kubeconfig, snapshot) =
         (&scene.cluster.kubeconfig, scene.cluster.file_path("snapshot.json"));
     let output =

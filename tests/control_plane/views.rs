@@ -10,6 +10,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::cluster::Cluster;
+use crate::harness::plugin_binary;
 use crate::state::Expect;
 use crate::{compare, record};
 
@@ -151,7 +152,7 @@ fn check_replica_counts(placement: &Value, captured: &Path) -> Vec<String> {
 
 /// Takes a snapshot of the cluster or of `files`, and returns each pod as one line of JSON.
 fn snapshot_pods(cluster: &Cluster, files: Option<&Path>) -> Result<Vec<String>, String> {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let mut command = Command::new(plugin_binary());
     command.args(["snapshot", "--kubeconfig"]).arg(&cluster.kubeconfig);
     if let Some(files) = files {
         command.arg("--complete").arg("-f").arg(files);
@@ -184,7 +185,7 @@ fn diff_pods(live: &[String], files: &[String]) -> Vec<String> {
 }
 
 fn command(cluster: &Cluster, view: &str) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
+    let mut command = Command::new(plugin_binary());
     command.args([view, "-o", "json", "--kubeconfig"]).arg(&cluster.kubeconfig);
     if VIEWS.contains(&view) {
         command.arg("-A");

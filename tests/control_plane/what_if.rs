@@ -17,6 +17,7 @@ use libtest_mimic::Trial;
 use serde_json::{Value, json};
 
 use crate::api::str_at;
+use crate::harness::plugin_binary;
 use crate::harness::{self, Harness};
 
 /// The variable that names the state file in the trial's own process.
@@ -81,7 +82,7 @@ fn check_piped_manifest(harness: &Harness) -> Result<(), String> {
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "web"}, "spec": {"minAvailable": 2}});
     fs::write(&manifest, budget.to_string()).expect("a manifest");
-    let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
+    let output = Command::new(plugin_binary())
         .args(["drain-preflight", "n1", "--with", "-", "-o", "json", "--kubeconfig"])
         .arg(&harness.cluster.kubeconfig)
         .stdin(fs::File::open(manifest).expect("a manifest"))
