@@ -289,6 +289,11 @@ impl<'a> Placement<'a> {
         self.initial.unreachable.is_empty()
     }
 
+    /// Returns the nodes whose kubelet is unreachable.
+    pub(crate) fn unreachable_nodes(&self) -> NodeSet {
+        self.initial.unreachable.iter().filter_map(|name| self.node_id(name)).collect()
+    }
+
     /// Returns whether the named node exists and its kubelet is unreachable.
     pub(crate) fn is_unreachable(&self, node: &str) -> bool {
         self.initial.unreachable.contains(node)

@@ -100,20 +100,19 @@ impl<'a> Run<'a> {
         nodes
     }
 
-    fn pick_node(&mut self, index: usize, nodes: &NodeSet) -> Option<NodeId> {
-        let mut nodes = Vec::from_iter(nodes.iter());
-        let depends_on_node = self.start_depends_on_node(index);
-        let starts =
-            |node: &NodeId| !depends_on_node || self.start_blocker(index, Some(*node)).is_none();
+    fn pick_node(&mut self, index: usize, feasible: &NodeSet) -> Option<NodeId> {
+        let mut nodes = Vec::from_iter(feasible.iter());
         let leeway = match self.luck {
             Luck::Scored(leeway) => leeway,
             Luck::Best => {
-                prefer(&mut nodes, starts);
+                let blocked = self.nodes_blocking_start(index, feasible);
+                prefer(&mut nodes, |node| !blocked.contains(*node));
                 0
             }
             Luck::Worst => {
                 let siblings = self.nodes_of_new_siblings(index);
-                prefer(&mut nodes, |node| !starts(node));
+                let blocked = self.nodes_blocking_start(index, feasible);
+                prefer(&mut nodes, |node| blocked.contains(*node));
                 prefer(&mut nodes, |node| siblings.contains(*node));
                 return self.rng.choice(nodes);
             }

@@ -224,13 +224,20 @@ impl Run<'_> {
         Stall::NoNode { refusals, old_pods_block }
     }
 
-    /// Returns whether [`Self::start_blocker`] can differ between nodes.
-    pub(super) fn start_depends_on_node(&self, index: usize) -> bool {
+    /// Returns those of `nodes` on which [`Self::start_blocker`] finds a cause that is specific to
+    /// the node.
+    pub(super) fn nodes_blocking_start(&self, index: usize, nodes: &NodeSet) -> NodeSet {
         let pod = &self.model.pods[index];
-        let rollout = pod.rollout.map(|it| &self.model.rollouts[it]);
-        !self.placement.all_reachable()
-            || !pod.disks.is_empty()
-            || rollout.is_some_and(|it| !it.obstacles.is_empty() || !it.ports.is_empty())
+        let Some(rollout) = pod.rollout.map(|it| &self.model.rollouts[it]) else {
+            return NodeSet::default();
+        };
+        let mut suspects = self.placement.unreachable_nodes();
+        rollout.obstacles.iter().for_each(|it| suspects.union_with(&it.nodes));
+        if !pod.disks.is_empty() || !rollout.ports.is_empty() {
+            suspects.union_with(nodes);
+        }
+        let suspects = suspects.iter().filter(|node| nodes.contains(*node));
+        suspects.filter(|node| self.start_blocker(index, Some(*node)).is_some()).collect()
     }
 
     /// Returns why a pod cannot become Ready on a node now. The scheduler checks none of this.
