@@ -14,7 +14,7 @@ use crate::cluster::objects::{
 use crate::kubernetes::selectors::{is_empty, matches};
 
 use super::label_keys::merge_label_keys;
-use super::rejection::EXISTING_ANTI_AFFINITY;
+
 use super::{
     Decision, Filter, FilterPlugin, IncomingPod, NodeSet, NodeState, Occupant, Placement,
     Undecided, combine_decisions,
@@ -206,13 +206,18 @@ impl<'a> MatchedDomains<'a> {
     }
 
     /// Rejects a node that is in one of the domains.
-    fn reject_if_inside(&self, node: &NodeState<'_>, message: &str) -> Decision {
+    fn reject_if_inside(
+        &self,
+        node: &NodeState<'_>,
+        plugin: FilterPlugin,
+        message: &str,
+    ) -> Decision {
         if self.0.is_empty() {
             return Decision::Fits;
         }
         combine_decisions(node.node.metadata.labels.iter().map(|(key, value)| {
             match self.lookup(key, value) {
-                TermMatch::Yes => PLUGIN.reject_resolvable(message),
+                TermMatch::Yes => plugin.reject_resolvable(message),
                 TermMatch::No => Decision::Fits,
                 TermMatch::Unknown(reason) => Decision::Unknown(reason),
             }
@@ -461,9 +466,16 @@ impl<'a> Filter<'a> for InterPodAffinity<'a> {
         combine_decisions(
             [
                 self.check_affinity(node),
-                self.anti_affinity
-                    .reject_if_inside(node, "node(s) didn't match pod anti-affinity rules"),
-                self.existing_anti_affinity.reject_if_inside(node, EXISTING_ANTI_AFFINITY),
+                self.anti_affinity.reject_if_inside(
+                    node,
+                    PLUGIN,
+                    "node(s) didn't match pod anti-affinity rules",
+                ),
+                self.existing_anti_affinity.reject_if_inside(
+                    node,
+                    PLUGIN.for_rules_of_existing_pods(),
+                    "node(s) didn't satisfy existing pods anti-affinity rules",
+                ),
                 self.unread.clone().map_or(Decision::Fits, Decision::Unknown),
             ]
             .into_iter(),

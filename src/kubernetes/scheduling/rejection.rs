@@ -16,6 +16,8 @@ pub struct FilterPlugin {
     /// Whether deleting a pod triggers a retry after any rejection by this plugin
     /// (`EventsToRegister`).
     retries_on_pod_deletion: bool,
+    /// Whether the check applies the rules of pods on the node, rather than those of the new pod.
+    checks_rules_of_existing_pods: bool,
 }
 
 /// The reason why a filter cannot decide whether a pod fits.
@@ -51,10 +53,6 @@ impl Display for Undecided {
     }
 }
 
-/// The scheduler's message when an existing pod's anti-affinity rejects the node.
-pub(super) const EXISTING_ANTI_AFFINITY: &str =
-    "node(s) didn't satisfy existing pods anti-affinity rules";
-
 /// A filter's rejection of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rejection {
@@ -71,11 +69,20 @@ pub struct Rejection {
 
 impl FilterPlugin {
     pub(super) const fn new(name: &'static str) -> Self {
-        Self { name, checks_volumes: false, retries_on_pod_deletion: false }
+        Self {
+            name,
+            checks_volumes: false,
+            retries_on_pod_deletion: false,
+            checks_rules_of_existing_pods: false,
+        }
     }
 
     pub(super) const fn for_volumes(self) -> Self {
         Self { checks_volumes: true, ..self }
+    }
+
+    pub(super) const fn for_rules_of_existing_pods(self) -> Self {
+        Self { checks_rules_of_existing_pods: true, ..self }
     }
 
     pub(super) const fn with_retry_on_pod_deletion(self) -> Self {
@@ -116,7 +123,7 @@ impl Rejection {
 
     /// Returns whether the anti-affinity of existing pods caused the rejection.
     pub(crate) fn is_existing_anti_affinity(&self) -> bool {
-        self.message == EXISTING_ANTI_AFFINITY
+        self.plugin.checks_rules_of_existing_pods
     }
 
     /// Returns whether the scheduler retries the pod when another pod is deleted.
