@@ -5,6 +5,8 @@ use std::slice;
 
 use crate::cluster::listing::Listing;
 use crate::cluster::objects::WorkloadKind;
+use crate::gpustack::tenants::KUEUE_FINALIZER;
+use crate::kubernetes::workloads::job::TRACKING_FINALIZER;
 
 use crate::cluster::objects::{OwnerReference, Pod, PodStatus, PodTemplate, ReplicaSet};
 use crate::cluster::shared::Shared;
@@ -95,8 +97,17 @@ pub(super) fn delete(snapshot: &mut Snapshot, pods: &[Pod]) {
 }
 
 /// Deletes pods and adds others, and updates the usage of quotas. This copies the list of all pods,
-/// so callers batch their changes.
-pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>) {
+/// so callers batch their changes. A deleted pod that may not terminate stays, as Terminating.
+pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], mut added: Vec<Pod>) {
+    for pod in deleted.iter().filter(|pod| may_stay_terminating(snapshot, pod)) {
+        if added.iter().all(|new| new.key() != pod.key()) {
+            let mut pod = pod.clone();
+            if !pod.metadata.is_terminating() {
+                pod.metadata.deletion_timestamp = snapshot.observed_at.unwrap_or_default().into();
+            }
+            added.push(pod);
+        }
+    }
     let namespaces = deleted.iter().chain(&added).map(|pod| pod.metadata.namespace.to_string());
     let namespaces = BTreeSet::from_iter(namespaces);
     let has_quota = |namespace: &String| !snapshot.quotas.loaded_in_namespace(namespace).is_empty();
@@ -110,6 +121,14 @@ pub(crate) fn replace(snapshot: &mut Snapshot, deleted: &[Pod], added: Vec<Pod>)
     if let Some(before) = before {
         namespaces.iter().for_each(|it| quotas::update_namespace(&before, snapshot, it));
     }
+}
+
+/// Returns whether a deleted pod waits for an unresponsive kubelet, or for a finalizer whose
+/// controller is unknown.
+fn may_stay_terminating(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let mut finalizers = pod.metadata.finalizers.iter();
+    pod.node().is_some() && !snapshot.is_kubelet_responsive(pod)
+        || finalizers.any(|name| name != TRACKING_FINALIZER && name != KUEUE_FINALIZER)
 }
 
 /// Sets `spec.replicas` of a workload, without creating or deleting pods.
