@@ -41,6 +41,9 @@ pub struct DrainerRun {
     pub daemon_sets: Vec<String>,
     /// PersistentVolumeClaims whose data is lost with the old nodes, as `namespace/name`.
     pub lost_data: Vec<String>,
+    /// The costs apart from downtime, such as interrupted Jobs and deleted data, one clause each.
+    #[serde(skip)]
+    pub side_effects: Vec<String>,
     /// Number of temporary extra nodes.
     pub extra_nodes: usize,
     /// Instance type of the nodes; `null` if no label gives it.

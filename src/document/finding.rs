@@ -274,7 +274,14 @@ pub struct Finding {
     pub values_key: Option<String>,
 }
 
+/// The code and the object, which identify a finding within a document.
+pub type FindingKey = (Code, ObjectRef);
+
 impl Finding {
+    pub(crate) fn key(&self) -> FindingKey {
+        (self.code, self.object.clone())
+    }
+
     /// Sets the affected node.
     pub(crate) fn on_node(self, node: impl Into<String>) -> Self {
         Self { node: Some(node.into()), ..self }

@@ -6,7 +6,7 @@ use serde::{Serialize, Serializer};
 use crate::document::action::PlanCommand;
 use crate::document::codes::Code;
 use crate::document::downtime::Downtime;
-use crate::document::finding::{Certainty, Finding, ObjectRef, Severity, Verdict};
+use crate::document::finding::{Certainty, Finding, FindingKey, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing;
 use crate::document::preflight::DrainPreflight;
@@ -73,10 +73,16 @@ pub(crate) fn describe_steps(plan: &Plan) -> String {
     }
 }
 
+/// Returns the number of consecutive drains in the document's drain command.
+pub(crate) fn count_drains(doc: &DrainPreflight) -> usize {
+    if doc.drain_with_pauses.is_some() { doc.nodes.len() } else { 1 }
+}
+
 /// Builds the plan that runs the requested drain without changes.
 pub(crate) fn unchanged_drain_plan(doc: &DrainPreflight) -> Plan {
     Plan {
         drain_with_pauses: doc.drain_with_pauses.clone(),
+        drain_count: count_drains(doc),
         after: Vec::from_iter(doc.uncordon.clone()),
         ..Plan::unchanged(
             doc.drain_command.clone(),
@@ -105,7 +111,9 @@ impl Serialize for FewerReplicas {
 impl Plan {
     /// Returns the number of commands up to and including the drain.
     pub(crate) fn command_count_through_drain(&self) -> usize {
-        self.before.iter().filter(|command| !command.is_manual()).count() + 1
+        // A short chain of drains is printed as one command.
+        let drains = if self.drain_count > MAX_LISTED_COMMANDS { self.drain_count } else { 1 };
+        self.before.iter().filter(|command| !command.is_manual()).count() + drains
     }
 
     /// Returns the drain command for a person to run.
@@ -129,6 +137,7 @@ impl Plan {
             restarted: Vec::new(),
             is_split_drain: false,
             drain_with_pauses: None,
+            drain_count: 1,
             remaining_findings: Vec::new(),
             dry_run: false,
             delete_node: None,
@@ -171,9 +180,12 @@ pub struct Plan {
     /// The drain command with a pause for the work on each node, if it uncordons them itself.
     #[serde(skip)]
     pub drain_with_pauses: Option<String>,
+    /// The number of consecutive drains in the drain command.
+    #[serde(skip)]
+    pub drain_count: usize,
     /// The findings above `info` that remain with this plan.
     #[serde(skip)]
-    pub remaining_findings: Vec<(Code, ObjectRef)>,
+    pub remaining_findings: Vec<FindingKey>,
     /// Whether the last command before the drain is a dry run of it, which may fail.
     #[serde(skip)]
     pub dry_run: bool,

@@ -12,6 +12,7 @@ use crate::document::action::PlanCommand;
 use crate::document::control_plane::Reboot;
 use crate::document::downtime::Downtime;
 use crate::document::drainer_run::OtherDrainer;
+use crate::document::finding::FindingKey;
 use crate::document::finding::{Certainty, Finding, NotAssessed, ObjectRef, Verdict};
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::header::Header;
@@ -34,8 +35,19 @@ pub struct DrainResult {
     pub certainty: Certainty,
     /// The reason for the outcome, in one sentence.
     pub why: String,
+    /// The finding that `why` describes, if any.
+    #[serde(skip)]
+    pub cause: Option<FindingKey>,
     /// The outcome for each node, in drain order.
     pub per_node: Vec<NodeResult>,
+}
+
+impl DrainResult {
+    /// Returns whether the finding is the reason for the outcome.
+    pub(crate) fn is_caused_by(&self, finding: &Finding) -> bool {
+        let cause = self.cause.as_ref();
+        cause.is_some_and(|(code, object)| *code == finding.code && *object == finding.object)
+    }
 }
 
 /// The outcome of draining one node.

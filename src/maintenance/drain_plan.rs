@@ -609,7 +609,7 @@ fn blocked_node_row(node: String, document: &DrainPreflight) -> BlockedNode {
         finding.severity == Severity::Unsafe && finding.code != Code::NotAssessed
     };
     let mut findings = document.findings.iter();
-    let reported = findings.clone().find(|finding| finding.message == document.drain.why);
+    let reported = findings.clone().find(|finding| document.drain.is_caused_by(finding));
     let cause = reported.or_else(|| findings.find(is_unsafe)).or(document.deciding_finding());
     // If the drain itself finishes, the node is blocked by the state it leaves the cluster in.
     let why = match (document.drain.outcome, cause) {

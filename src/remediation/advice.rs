@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Remedy};
+use crate::document::finding::{Finding, FindingKey, Remedy};
 use crate::document::script::Script;
 use crate::gpustack::install::{self, Install, Installations};
 
@@ -23,7 +23,7 @@ const TOLERATED_CODES: [Code; 4] =
     [Code::PdbMissing, Code::StrategyRecreate, Code::LeaderElectionDisabled, Code::LeaseHolderGone];
 
 /// A cluster's findings, identified by code and object.
-type FindingKeys = BTreeSet<(Code, ObjectRef)>;
+type FindingKeys = BTreeSet<FindingKey>;
 
 /// Gives each finding that affects the verdict a remedy that works in simulation, if one is found
 /// within the budget. `assess` computes the findings of a modified cluster.
@@ -41,8 +41,8 @@ pub(crate) fn verify_remedies(
     let mut current_keys = verdict_finding_keys(findings);
     // Taking one command more than the budget allows is enough to detect that it is exceeded.
     let open = findings.iter().filter(|finding| finding.affects_verdict());
-    let fixes = open
-        .filter_map(|finding| Some((simulatable_command(&finding.remedy)?, finding_key(finding))));
+    let fixes =
+        open.filter_map(|finding| Some((simulatable_command(&finding.remedy)?, finding.key())));
     let (advised, changeable): (Vec<Script>, FindingKeys) =
         fixes.take(MAX_SIMULATED_PODS / pods.max(1) + 1).unzip();
     // Usually one simulation of all commands shows that they work. Each command still costs a pass
@@ -58,11 +58,11 @@ pub(crate) fn verify_remedies(
         return;
     }
     let mut cluster = snapshot.clone();
-    let mut solved_by: BTreeMap<(Code, ObjectRef), Remedy> = BTreeMap::new();
+    let mut solved_by: BTreeMap<FindingKey, Remedy> = BTreeMap::new();
     let mut left = MAX_SIMULATED_PODS / pods.max(MIN_CHARGE);
     let open = findings.iter_mut().filter(|finding| finding.affects_verdict());
     for finding in open.filter(|finding| simulatable_command(&finding.remedy).is_some()) {
-        let problem = finding_key(finding);
+        let problem = finding.key();
         if let Some(remedy) = solved_by.get(&problem) {
             // The remedy for an earlier finding fixes this one too.
             finding.remedy = remedy.clone();
@@ -128,9 +128,5 @@ fn remedy_adds_no_problem(after: &FindingKeys, before: &FindingKeys) -> bool {
 
 fn verdict_finding_keys(findings: &[Finding]) -> FindingKeys {
     let open = findings.iter().filter(|finding| finding.affects_verdict());
-    open.map(finding_key).collect()
-}
-
-fn finding_key(finding: &Finding) -> (Code, ObjectRef) {
-    (finding.code, finding.object.clone())
+    open.map(Finding::key).collect()
 }

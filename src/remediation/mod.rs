@@ -171,9 +171,7 @@ fn search_plans(
         let changes = search.solve(goal);
         let Some(evaluation) = search.evaluate(&changes) else { continue };
         // Report the reasons for the best plan, which is the first.
-        if plans.is_empty()
-            && (evaluation.problems.unfinished > 0 || !evaluation.problems.downtime.is_empty())
-        {
+        if plans.is_empty() && !evaluation.problems.is_solved() {
             document.no_way_out = reasons::no_fix_reasons(&search, &evaluation);
         }
         // Reject a scale-up that leaves pods of other workloads without a node.
@@ -405,7 +403,11 @@ fn build_plan(
     }
     downtime.dedup();
     downtime.sort_by_key(|down| Reverse(down.length));
-    let certainty = if holds { document.drain.certainty } else { Certainty::Possible };
+    let certainty = if holds && !search.is_long_sequence(changes) {
+        document.drain.certainty
+    } else {
+        Certainty::Possible
+    };
     let drain_command = document.drain_command.clone();
     Plan {
         downtime,
@@ -415,6 +417,7 @@ fn build_plan(
 
         is_split_drain: evaluation.first_drain.is_some(),
         drain_with_pauses: document.drain_with_pauses.clone(),
+        drain_count: plan::count_drains(document),
         remaining_findings: Finding::codes_and_objects_affecting_verdict(&document.findings),
         delete_node: advised_node_deletion_command(document, nodes),
         before: PlanCommand::from_actions(kubectl, actions.before),

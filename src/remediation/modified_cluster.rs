@@ -111,7 +111,9 @@ fn pods_deleted_by_job_suspension(
     admission::check_update(snapshot, ("batch", "jobs"), &job.metadata)?;
     let running = snapshot.pods.loaded_in_namespace(namespace).filter(|pod| {
         let owner = pod.metadata.controller();
+        // Deleting a Terminating pod again does not make it stop.
         !pod.is_finished()
+            && !pod.metadata.is_terminating()
             && owner.is_some_and(|owner| owner.kind == WorkloadKind::Job && owner.name == *name)
     });
     running.map(|pod| admission::check_termination(snapshot, pod).map(|()| pod.clone())).collect()

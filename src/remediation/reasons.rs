@@ -1,6 +1,7 @@
 //! Explains why no plan fixes a drain.
 
 use super::WorkloadKey;
+use super::change::Change;
 use super::problem::Problem;
 use super::search::{Evaluation, Search};
 use crate::catalog::operators;
@@ -19,7 +20,8 @@ pub(super) fn no_fix_reasons(search: &Search<'_>, evaluation: &Evaluation) -> Ve
             no_fix_reason(search, evaluation, problem).filter(|new| !reasons.contains(new)),
         );
     }
-    if reasons.is_empty() {
+    let problems = &evaluation.problems;
+    if reasons.is_empty() && (problems.unfinished > 0 || !problems.downtime.is_empty()) {
         let worst = Finding::most_severe(&evaluation.document.findings);
         reasons.extend(worst.map(|finding| finding.message.clone().into()));
     }
@@ -50,9 +52,15 @@ fn no_fix_reason(
             budgets.iter().find_map(|budget| finding_about(evaluation, budget))?.message.clone()
         }
         Problem::Quorum(workload) => finding_about(evaluation, &workload.name)?.message.clone(),
-        Problem::ReturnsToNode(_) => return None,
+        Problem::ReturnsToNode(workload) => return why_tolerations_stay(search, workload),
     };
     Some(why.into())
+}
+
+/// Returns why a workload's toleration of the cordon cannot be removed, if the search tried that.
+fn why_tolerations_stay(search: &Search<'_>, workload: &WorkloadKey) -> Option<NoFixReason> {
+    let why = search.impossible.get(&Change::DropCordonToleration(workload.clone()))?;
+    Some(NoFixReason { workloads: vec![workload.name.clone()], why: why.clone() })
 }
 
 /// Returns why one of the PDBs must not be loosened, if it protects work in progress.

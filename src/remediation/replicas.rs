@@ -24,7 +24,7 @@ pub(super) fn pods_added_by_scale_up(
     more: i64,
 ) -> Result<Vec<Pod>, String> {
     let snapshot = baseline.snapshot();
-    check_spec_not_owned(snapshot, key)?;
+    check_spec_not_owned(snapshot, key, "replicas")?;
     scale_target(snapshot, key)?;
     extra_pod::can_add_pod(snapshot, key, ExtraPodMethod::Scale)?;
     check_deployment_owns_no_pods(baseline, key)?;
@@ -92,8 +92,12 @@ pub(super) fn check_pods_admitted(
 /// Checks that no other controller owns the spec of a workload, because it would revert a change.
 ///
 /// # Errors
-/// Fails with the owner's name if there is one.
-pub(super) fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Result<(), String> {
+/// Fails with the owner's name if there is one. `fields` names what was to be changed.
+pub(super) fn check_spec_not_owned(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    fields: &str,
+) -> Result<(), String> {
     let stateful_set = snapshot
         .stateful_sets
         .find(&key.namespace, &key.name)
@@ -103,13 +107,13 @@ pub(super) fn check_spec_not_owned(snapshot: &Snapshot, key: &WorkloadKey) -> Re
         deployment.filter(|_| key.kind == WorkloadKind::Deployment).map(|it| &it.metadata);
     let Some(meta) = deployment.or(stateful_set.map(|it| &it.metadata)) else { return Ok(()) };
     if let Some(resource) = operators::owning_resource_of(snapshot, meta) {
-        return Err(format!("{resource} sets its replicas"));
+        return Err(format!("{resource} sets its {fields}"));
     }
     if let Some(program) = operators::replicas_reverted_by(snapshot, key) {
-        return Err(format!("{program} sets its replicas: change them in git"));
+        return Err(format!("{program} sets its {fields}: change them in git"));
     }
     if meta.annotations.contains_key(OPENSHIFT_RELEASE_ANNOTATION) {
-        return Err("OpenShift's cluster version operator sets its replicas".to_owned());
+        return Err(format!("OpenShift's cluster version operator sets its {fields}"));
     }
     Ok(())
 }

@@ -79,7 +79,7 @@ pub(super) fn cluster_after_rollout(
     seed: usize,
 ) -> Result<Snapshot, String> {
     let (namespace, name) = (&workload.namespace, &workload.name);
-    replicas::check_spec_not_owned(&snapshot, workload)?;
+    replicas::check_spec_not_owned(&snapshot, workload, "tolerations")?;
     extra_pod::can_add_pod(&snapshot, workload, ExtraPodMethod::Rollout)?;
     let edit = {
         let baseline = Baseline::new(&snapshot);

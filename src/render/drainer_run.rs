@@ -73,7 +73,7 @@ fn headline(doc: &DrainerRun, wide: bool) -> Headline {
         text.push_str(&format!(" {done} of the {all} {old} {is} {done_with} by then."));
     }
     if data_loss_finding(doc)
-        .is_some_and(|lost| doc.lost_data.len() > 1 || lost.message != doc.drain.why)
+        .is_some_and(|lost| doc.lost_data.len() > 1 || !doc.drain.is_caused_by(lost))
     {
         let claims = pluralize(doc.lost_data.len(), "claim");
         text.push_str(&format!(" In all, the old disks hold the data of {claims}, which is lost."));
@@ -127,7 +127,7 @@ fn finding_to_fix(doc: &DrainerRun) -> Option<&Finding> {
     let named = doc
         .findings
         .iter()
-        .find(|finding| finding.affects_verdict() && finding.message == doc.drain.why);
+        .find(|finding| finding.affects_verdict() && doc.drain.is_caused_by(finding));
     let worst = Finding::most_severe(&doc.findings)?;
     data_loss_finding(doc)
         .or(named.filter(|named| named.severity == worst.severity))

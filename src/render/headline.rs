@@ -61,7 +61,7 @@ pub(super) fn headline(doc: &DrainPreflight, wide: bool) -> Headline {
 
 /// Returns the finding that the first line describes.
 pub(super) fn lead_finding(doc: &DrainPreflight) -> Option<&Finding> {
-    let stops = |finding: &&Finding| finding.affects_verdict() && finding.message == doc.drain.why;
+    let stops = |finding: &&Finding| finding.affects_verdict() && doc.drain.is_caused_by(finding);
     doc.findings
         .iter()
         .find(stops)

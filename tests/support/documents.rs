@@ -168,6 +168,7 @@ fn document(verdict: Verdict, outcome: DrainOutcome, why: &str) -> DrainPrefligh
             outcome,
             certainty: Certainty::Certain,
             why: why.into(),
+            cause: None,
             per_node: vec![NodeResult {
                 node: "cp-1".into(),
                 outcome,

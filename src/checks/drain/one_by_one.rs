@@ -20,13 +20,14 @@ use super::sequence::{DrainSequence, FindingCollector};
 const MAX_SUCCESSOR_STATES: usize = 4;
 
 /// Assesses the drains in order, and stops after one that is certain not to finish. With `quick`,
-/// only one cluster state is carried over between drains.
+/// or if `max_successors` is 1, only the most likely cluster state is carried over between drains.
 pub(crate) fn assess(
     snapshot: &Snapshot,
     request: &DrainRequest,
     options: EvaluationOptions,
 ) -> DrainPreflight {
-    let max_states = if options.quick { 1 } else { MAX_SUCCESSOR_STATES };
+    let max_states =
+        if options.quick || options.max_successors == 1 { 1 } else { MAX_SUCCESSOR_STATES };
     let arena = Arena::new();
     let installations =
         install::find(snapshot, request.release.as_deref(), request.namespace.as_deref());
@@ -196,8 +197,10 @@ fn append_drain(mut combined: DrainPreflight, next: DrainPreflight) -> DrainPref
         combined.drain.outcome = next.drain.outcome;
         combined.drain.certainty = next.drain.certainty;
         combined.drain.why = next.drain.why;
+        combined.drain.cause = next.drain.cause;
     } else if combined.drain.outcome == DrainOutcome::Finishes {
         combined.drain.why = format!("{}, then {}", combined.drain.why, next.drain.why);
+        combined.drain.cause = None;
     }
     combined.drain.per_node.extend(next.drain.per_node);
     combined.evictions.extend(next.evictions);

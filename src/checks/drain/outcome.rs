@@ -62,7 +62,7 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
                     Some("the drain of an earlier node does not end".to_owned())
                 }
                 DrainOutcome::Unknown => Some("it depends on what was not read".to_owned()),
-                _ => blocking_message(findings, Some(node)),
+                _ => blocking_finding(findings, Some(node)).map(|it| it.message.clone()),
             };
             NodeResult { node: node.to_owned(), outcome, certainty, why }
         })
@@ -71,18 +71,20 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
     let (outcome, certainty) = common_outcome(&all);
     let waits = outcome == DrainOutcome::Finishes && waits_for_operators(traces, None);
     let certainty = if waits { Certainty::Possible } else { certainty };
-    let why = match outcome {
-        DrainOutcome::Finishes if waits => blocking_message(findings, None)
-            .unwrap_or_else(|| "an eviction waits until an operator allows it".to_owned()),
-        DrainOutcome::Finishes => describe_finished_drain(&traces[0]),
-        DrainOutcome::Unknown => "it depends on what was not read".to_owned(),
-        _ => blocking_message(findings, None).unwrap_or_else(|| format!("it {}", outcome.as_str())),
+    let is_held = waits || !matches!(outcome, DrainOutcome::Finishes | DrainOutcome::Unknown);
+    let cause = blocking_finding(findings, None).filter(|_| is_held);
+    let why = match (cause, outcome) {
+        (Some(cause), _) => cause.message.clone(),
+        (None, _) if waits => "an eviction waits until an operator allows it".to_owned(),
+        (None, DrainOutcome::Finishes) => describe_finished_drain(&traces[0]),
+        (None, DrainOutcome::Unknown) => "it depends on what was not read".to_owned(),
+        (None, _) => format!("it {}", outcome.as_str()),
     };
-    DrainResult { outcome, certainty, why, per_node }
+    DrainResult { outcome, certainty, why, cause: cause.map(Finding::key), per_node }
 }
 
-/// Returns the message of the first finding that blocks the drain of `node`, or of any node.
-fn blocking_message(findings: &[Finding], node: Option<&str>) -> Option<String> {
+/// Returns the first finding that blocks the drain of `node`, or of any node.
+fn blocking_finding<'a>(findings: &'a [Finding], node: Option<&str>) -> Option<&'a Finding> {
     findings
         .iter()
         .filter(|finding| {
@@ -91,7 +93,6 @@ fn blocking_message(findings: &[Finding], node: Option<&str>) -> Option<String> 
                 && finding.severity != Severity::Unknown
         })
         .find(|finding| node.is_none_or(|node| finding.node.as_deref() == Some(node)))
-        .map(|finding| finding.message.clone())
 }
 
 /// Returns the worst outcome across all nodes, and how often it occurs.

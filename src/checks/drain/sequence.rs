@@ -9,9 +9,9 @@ use typed_arena::Arena;
 
 use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::codes::Code;
+
 use crate::document::conditional::ConditionalResult;
-use crate::document::finding::{Finding, NotAssessed, ObjectRef, Verdict};
+use crate::document::finding::{Finding, FindingKey, NotAssessed, Verdict};
 use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install::Installations;
 use crate::simulation::baseline::Baseline;
@@ -95,7 +95,7 @@ impl<'a> DrainSequence<'a> {
 pub(crate) struct FindingCollector {
     findings: Vec<Finding>,
     /// Position of each finding in `findings`.
-    positions: BTreeMap<(Code, ObjectRef), usize>,
+    positions: BTreeMap<FindingKey, usize>,
     not_assessed: BTreeSet<NotAssessed>,
     conditional_results: Vec<ConditionalResult>,
 }
@@ -105,8 +105,8 @@ impl FindingCollector {
     pub(crate) fn add_findings(&mut self, findings: impl IntoIterator<Item = Finding>) {
         for finding in findings {
             let next = self.findings.len();
-            let key = (finding.code, finding.object.clone());
-            match self.findings.get_mut(*self.positions.entry(key).or_insert(next)) {
+
+            match self.findings.get_mut(*self.positions.entry(finding.key()).or_insert(next)) {
                 Some(known) if finding.severity > known.severity => *known = finding,
                 Some(_) => {}
                 None => self.findings.push(finding),

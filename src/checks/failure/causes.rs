@@ -203,9 +203,12 @@ fn explain_deadlock<'a>(
                 }
                 [name] => format!("it waits for webhook {name}, which rejects its own pods"),
                 cycle => {
+                    // The order would otherwise depend on the workload at which the search started.
+                    let mut cycle = cycle.to_vec();
+                    cycle.sort();
                     format!(
                         "webhooks {} reject each other's pods",
-                        abbreviated_sentence_list(cycle, MAX_LISTED_NAMES)
+                        abbreviated_sentence_list(&cycle, MAX_LISTED_NAMES)
                     )
                 }
             };

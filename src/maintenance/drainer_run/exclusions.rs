@@ -9,7 +9,7 @@ use crate::cluster::objects::Pod;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, FindingKey, Remedy, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::NodeResult;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult, KeepReason};
@@ -57,12 +57,16 @@ impl ExcludedNode<'_> {
         }
     }
 
+    pub(super) fn finding_key(&self) -> FindingKey {
+        (Code::DrainRefused, object_ref("Node", "", self.name))
+    }
+
     pub(super) fn finding(&self, options: &RunOptions<'_>) -> Finding {
         let severity = if self.leaves_work_undone() { Severity::AtRisk } else { Severity::Info };
         let verb = if self.exclusion.is_label { "label" } else { "annotate" };
         let removal = format!("{}-", self.exclusion.key);
-        let object = object_ref("Node", "", self.name);
-        new_finding(Code::DrainRefused, severity, Certainty::Certain, object, self.reason())
+        let (code, object) = self.finding_key();
+        new_finding(code, severity, Certainty::Certain, object, self.reason())
             .on_node(self.name)
             .with_fact(format!("{} evicts nothing from such a node", options.drainer.title))
             .with_consequence(self.exclusion.misses.unwrap_or("the node and its pods keep running"))

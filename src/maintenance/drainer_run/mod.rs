@@ -255,6 +255,7 @@ impl<'a> DrainerSimulation<'a> {
         if drainer.pod_selection == PodSelection::Movable && document.after.pending_pods.least > 0 {
             blocked = Some(Certainty::Certain);
             document.drain.why = "its pods fit on no other node".to_owned();
+            document.drain.cause = None;
         }
         let mut batch = BatchDrain {
             nodes: nodes.to_vec(),

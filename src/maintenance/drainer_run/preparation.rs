@@ -66,6 +66,7 @@ pub(super) fn search_and_attach_plan(
     run.ways.push(Plan {
         downtime,
         steps: best.steps,
+        side_effects: best.run.side_effects.clone(),
         before: best.before,
         after: best.after,
         ..Plan::unchanged(command, drain.outcome, drain.certainty, best.run.verdict)

@@ -20,6 +20,7 @@ use crate::document::finding::{Certainty, Finding, Remedy, RemedyTiming, Severit
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{CountRange, DrainResult, EvictionRow, NodeResult, PodAction};
+use crate::document::{phrasing, plan};
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{self, FilterResult, KeepReason, WaitReason};
 use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
@@ -153,6 +154,7 @@ pub(super) fn build_run_document(
         moved_again: count_repeated_evictions(&batches),
         daemon_sets: evicted_daemon_sets(options, end.snapshot),
         lost_data: lost.iter().map(|claim| format!("{}/{}", claim.namespace, claim.name)).collect(),
+        side_effects: side_effects(&batches, lost.len()),
         extra_nodes: end.extra_nodes,
         node_type: first
             .and_then(|node| node.metadata.labels.get_str("node.kubernetes.io/instance-type"))
@@ -180,6 +182,23 @@ pub(super) fn build_run_document(
         findings,
         not_assessed: collector.not_assessed(),
     }
+}
+
+/// Describes what the run costs apart from downtime, one clause each.
+fn side_effects(batches: &[BatchDrain], lost_claims: usize) -> Vec<String> {
+    let claims = phrasing::pluralize(lost_claims, "claim");
+    let mut clauses =
+        Vec::from_iter((lost_claims > 0).then(|| format!("the data of {claims} is lost")));
+    for clause in batches.iter().flat_map(|it| plan::describe_non_outage_costs(&it.document)) {
+        if !clauses.contains(&clause) {
+            clauses.push(clause);
+        }
+    }
+    if clauses.len() > phrasing::MAX_LISTED_NAMES + 1 {
+        let rest = clauses.split_off(phrasing::MAX_LISTED_NAMES).len();
+        clauses.push(format!("the findings name {rest} more costs"));
+    }
+    clauses
 }
 
 /// Adds the assumptions of the drainer's catalog entry to the header.
@@ -252,32 +271,35 @@ fn overall_drain_result(
     per_node.extend(excluded.iter().map(ExcludedNode::result));
     let first_blocked = |certainty| batches.iter().find(|batch| batch.blocked == Some(certainty));
     let stop = first_blocked(Certainty::Certain).or_else(|| first_blocked(Certainty::Possible));
-    let (outcome, certainty, why) = match (refusing.first(), stop) {
-        (Some(budget), _) => (
-            DrainOutcome::Refused,
-            Certainty::Certain,
-            drainer_refusal_finding(drainer, budget).message,
-        ),
+    let (outcome, certainty, why, cause) = match (refusing.first(), stop) {
+        (Some(budget), _) => {
+            let refusal = drainer_refusal_finding(drainer, budget);
+            let cause = Some(refusal.key());
+            (DrainOutcome::Refused, Certainty::Certain, refusal.message, cause)
+        }
         (None, Some(batch)) => (
             blocked_outcome,
             batch.blocked.unwrap_or(Certainty::Certain),
             batch.document.drain.why.clone(),
+            batch.document.drain.cause.clone(),
         ),
         (None, None)
             if batches.is_empty() || excluded.iter().any(ExcludedNode::leaves_work_undone) =>
         {
             let first = excluded.first();
             let outcome = first.map_or(DrainOutcome::Finishes, |node| node.result().outcome);
-            (outcome, Certainty::Certain, first.map(ExcludedNode::reason).unwrap_or_default())
+            let why = first.map(ExcludedNode::reason).unwrap_or_default();
+            (outcome, Certainty::Certain, why, first.map(ExcludedNode::finding_key))
         }
         (None, None) => {
-            let why = Finding::most_severe(findings).map(|finding| finding.message.clone());
+            let worst = Finding::most_severe(findings);
             let pods = batches.iter().map(|batch| batch.document.removed_pods().count()).sum();
-            let evictions = crate::document::phrasing::pluralize(pods, "eviction");
-            (DrainOutcome::Finishes, Certainty::Certain, why.unwrap_or(evictions))
+            let evictions = phrasing::pluralize(pods, "eviction");
+            let why = worst.map_or(evictions, |finding| finding.message.clone());
+            (DrainOutcome::Finishes, Certainty::Certain, why, worst.map(Finding::key))
         }
     };
-    DrainResult { outcome, certainty, why, per_node }
+    DrainResult { outcome, certainty, why, cause, per_node }
 }
 
 /// Returns the total number of minutes that the drainer waits for blocked pods.

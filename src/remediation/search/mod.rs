@@ -21,6 +21,7 @@ use typed_arena::Arena;
 
 use crate::catalog::operators;
 use crate::checks::drain::one_by_one;
+use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{self, DrainRequest, EvaluationOptions};
 use crate::cluster::objects::PodDisruptionBudget;
 use crate::cluster::objects::WorkloadKind;
@@ -48,6 +49,10 @@ const MIN_CHARGE: usize = 3_000;
 
 /// Number of pods on the drained nodes above which one simulation per workload is too slow.
 const LARGE_DRAIN_PODS: usize = 60;
+
+/// Number of consecutive drains above which only the most likely cluster state is followed, as in
+/// `drain-plan`.
+const LONG_SEQUENCE_NODES: usize = 32;
 
 /// Maximum number of retries, such as of unsolved problems after another change succeeds.
 const MAX_RETRIES: usize = 12;
@@ -227,10 +232,17 @@ impl<'a> Search<'a> {
         let mut best: Option<(Score, Vec<Change>)> = None;
         let mut options = self.candidate_changes(problem, current);
         options.retain(|change| !self.only_extra_pods || change.workload_gaining_pod().is_some());
+        let mut is_budget_relaxed = false;
         for option in options {
             if self.is_budget_exhausted() {
                 break;
             }
+            // Each candidate is expensive in a large drain, and a harsher change of a PDB adds nothing.
+            let edits_budget = matches!(option, Change::RelaxBudget(..) | Change::DisableBudget(_));
+            if self.large && edits_budget && is_budget_relaxed {
+                continue;
+            }
+            let relaxes_budget = matches!(option, Change::RelaxBudget(..));
             let next = with_change(changes, option);
             let Some(evaluation) = self.evaluate_in_current_mode(&next) else { continue };
             // A drain that hangs keeps every quorum, but is no solution.
@@ -239,6 +251,7 @@ impl<'a> Search<'a> {
             if hangs || evaluation.problems.list.contains(problem) {
                 continue;
             }
+            is_budget_relaxed |= relaxes_budget;
             let score = score(&next, &evaluation.problems, goal);
             if best.as_ref().is_none_or(|(least, _)| score < *least) {
                 best = Some((score, next));
@@ -302,7 +315,10 @@ impl<'a> Search<'a> {
         };
         options.extend(self.capacity_changes());
         if matches!(problem, Problem::NotRemoved { .. }) {
-            options.push(Change::SkipTerminating);
+            options.extend(
+                (!self.large || !only_budgets_block(&current.document))
+                    .then_some(Change::SkipTerminating),
+            );
             options.extend(
                 split_drain::workloads_needed_for_termination(
                     self.clusters.base,
@@ -411,7 +427,9 @@ impl<'a> Search<'a> {
     }
 
     fn evaluate_in_current_mode(&mut self, changes: &[Change]) -> Option<Rc<Evaluation>> {
-        let key = (self.quick, changes.to_vec());
+        // A quick simulation of a long sequence would save little, so one result serves both modes.
+        let quick = self.quick && !self.is_long_sequence(changes);
+        let key = (quick, changes.to_vec());
         if let Some(known) = self.evaluations.get(&key) {
             return known.clone();
         }
@@ -420,7 +438,7 @@ impl<'a> Search<'a> {
             true => MAX_SIMULATED_PODS / 4,
             false => self.clusters.base.pods.loaded().len().max(MIN_CHARGE),
         };
-        let evaluation = match self.evaluate_uncached(changes, 0, self.quick) {
+        let evaluation = match self.evaluate_uncached(changes, 0, quick) {
             Ok(evaluation) => Some(Rc::new(evaluation)),
             Err(rejected) => {
                 self.impossible.extend(rejected.into_iter().take(1));
@@ -429,6 +447,11 @@ impl<'a> Search<'a> {
         };
         self.evaluations.insert(key, evaluation.clone());
         evaluation
+    }
+
+    /// Returns whether the changes split the drain into so many that its result is only a sample.
+    pub(super) fn is_long_sequence(&self, changes: &[Change]) -> bool {
+        changes.contains(&Change::OneByOne) && self.request.nodes.len() > LONG_SEQUENCE_NODES
     }
 
     /// Returns whether the change could add its pods, assuming that a node has room for them.
@@ -492,7 +515,11 @@ impl<'a> Search<'a> {
             true => one_by_one::assess(
                 baseline.snapshot(),
                 &request,
-                EvaluationOptions { quick: quick && self.large, ..options },
+                EvaluationOptions {
+                    quick: quick && self.large,
+                    max_successors: usize::from(self.is_long_sequence(changes)),
+                    ..options
+                },
             ),
             false => preflight::evaluate_drain(&baseline, self.installations, &request, options).0,
         };
@@ -566,6 +593,12 @@ impl<'a> Search<'a> {
         }
         request
     }
+}
+
+/// Returns whether PDBs are the only reason why the drain does not finish.
+fn only_budgets_block(document: &DrainPreflight) -> bool {
+    let mut codes = document.findings.iter().map(|finding| finding.code);
+    codes.all(|code| code == Code::PdbBlocksDrain || !BLOCKING_CODES.contains(&code))
 }
 
 /// Seconds past the grace period after which a Terminating pod has either stopped or never will.
