@@ -159,12 +159,15 @@ fn describe_effects(doc: &NodeFailure) -> Vec<String> {
     clauses
 }
 
-/// Names one workload, and counts several.
+/// Names the worst workload of the first clause, and counts the others.
 fn name_or_count(rows: &[&WorkloadRecovery], is_first: bool) -> Option<String> {
     match rows {
         [] => None,
         [one] => Some(one.title()),
-        several if is_first => Some(pluralize(several.len(), "workload")),
+        [one, other] if is_first => Some(format!("{} and {}", one.title(), other.title())),
+        [worst, rest @ ..] if is_first => {
+            Some(format!("{} and {} more workloads", worst.title(), rest.len()))
+        }
         several => Some(format!("{} more workloads", several.len())),
     }
 }

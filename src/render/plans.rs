@@ -216,7 +216,7 @@ pub(crate) fn explain_no_plan<'a>(
 pub(crate) fn permanent_values_note(plan: &Plan) -> Option<Block> {
     let settings = phrasing::abbreviated_list(&plan.lasting, phrasing::MAX_LISTED_NAMES);
     (!settings.is_empty()).then(|| {
-        Prose::text(format!("To make it permanent, set {settings} in your Helm values.")).into()
+        Prose::text(format!("To be prepared next time, set {settings} in your Helm values.")).into()
     })
 }
 

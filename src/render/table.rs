@@ -147,31 +147,24 @@ impl Table {
             let headers: Vec<Cell> = self.headers.iter().map(|header| Cell::new(*header)).collect();
             layout.write_row(&headers.iter().collect::<Vec<_>>(), style, out)?;
         }
-        for row in &self.rows {
-            let mut in_row = Vec::new();
-            let mut moved = Vec::new();
-            for (index, cell) in row.cells.iter().enumerate() {
-                // Only the last column moves an overlong cell below the row instead of truncating
-                // it.
-                let fits = layout.widths.get(index).is_some_and(|columns| {
-                    index < self.fixed_columns
-                        || index + 1 < layout.widths.len()
-                        || width(&cell.text) <= *columns
-                });
-                if fits {
-                    in_row.push(cell);
-                } else if cell.text != EMPTY_CELL && cell.text != "-" {
-                    moved.push(format!(
-                        "{}: {}",
-                        self.headers
-                            .get(index)
-                            .map_or_else(String::new, |header| header.to_lowercase()),
-                        cell.text
-                    ));
-                }
+        let rows = Vec::from_iter(self.rows.iter().map(|row| (row, self.split_row(row, &layout))));
+        // Consecutive rows with the same moved cell print it once.
+        let groups = rows.chunk_by(|(one, (_, moved)), (next, (_, next_moved))| {
+            moved.len() == 1 && moved == next_moved && one.notes.is_empty() && next.notes.is_empty()
+        });
+        for group in groups {
+            for (_, (cells, _)) in group {
+                layout.write_row(cells, style, out)?;
             }
-            layout.write_row(&in_row, style, out)?;
-            let moved = (!moved.is_empty()).then(|| moved.join("; "));
+            let Some((row, (_, moved))) = group.last() else { continue };
+            let scope = match group.len() {
+                1 => String::new(),
+                count => format!(" (these {count})"),
+            };
+            let moved = moved
+                .iter()
+                .map(|(header, text)| format!("{}{scope}: {text}", header.to_lowercase()));
+            let moved = moved.reduce(|all, next| format!("{all}; {next}"));
             let below = row.notes.iter().filter(|_| !row.shares_notes_with_next);
             for text in moved.iter().chain(below) {
                 for line in
@@ -182,6 +175,32 @@ impl Table {
             }
         }
         Ok(())
+    }
+
+    /// Returns the cells that fit on a row's line, and the header and text of those that move below.
+    fn split_row<'r>(
+        &self,
+        row: &'r Row,
+        layout: &Layout,
+    ) -> (Vec<&'r Cell>, Vec<(&'static str, &'r str)>) {
+        let (mut in_row, mut moved) = (Vec::new(), Vec::new());
+        for (index, cell) in row.cells.iter().enumerate() {
+            // Only the last column moves an overlong cell below the row instead of truncating it.
+            let fits = layout.widths.get(index).is_some_and(|columns| {
+                index < self.fixed_columns
+                    || index + 1 < layout.widths.len()
+                    || width(&cell.text) <= *columns
+            });
+            if fits {
+                in_row.push(cell);
+            } else if cell.text != EMPTY_CELL && cell.text != "-" {
+                moved.push((
+                    self.headers.get(index).copied().unwrap_or_default(),
+                    cell.text.as_str(),
+                ));
+            }
+        }
+        (in_row, moved)
     }
 
     fn cell_widths(&self, column: usize) -> impl Iterator<Item = usize> {
@@ -296,6 +315,18 @@ mod tests {
     #[test]
     fn columns_go_below_from_the_right() {
         insta::assert_snapshot!(render(&table(), 60, true));
+    }
+
+    #[test]
+    fn consecutive_rows_share_a_moved_cell() {
+        let mut table = Table::new(&["POD", "WHY"], 1);
+        let (common, other) =
+            ("its volume is attached to a failed node", "no other node has a free GPU for it");
+        for (pod, why) in [("a", common), ("b", common), ("c", other)] {
+            table.push(vec![Cell::new(pod), Cell::new(why)], Vec::new());
+        }
+        let text = render(&table, 30, false).split_whitespace().collect::<Vec<_>>().join(" ");
+        assert_eq!(text, format!("a b why (these 2): {common} c why: {other}"));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::phrasing::{capitalize_clause, pluralize, with_period};
-use crate::document::verify::Verification;
+use crate::document::verify::{Verification, VerifyCheck};
 use crate::render::page::{Page, Prose, Report};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::style::Tint;
@@ -22,6 +22,35 @@ impl Verification {
         }
         passed
     }
+}
+
+/// Says what is wrong, because the name of a check reads as if it had passed.
+fn describe_unmet(check: &VerifyCheck) -> String {
+    let Some(code) = check.code else { return format!("unknown: {}", check.what) };
+    let problem = match code {
+        Code::ReplicasNotReady => "not all replicas are Ready",
+        Code::BelowHaReplicas => "has too few replicas",
+        Code::ReplicasShareNode => "replicas share a node",
+        Code::TooFewNodes => "has too few nodes",
+        Code::SpreadWithoutSelector | Code::SpreadNotEnforced => "replicas may share a node",
+        Code::SpreadSkewed => "replicas are spread unevenly",
+        Code::PdbMissing => "has no PDB",
+        Code::PdbNeverAllows => "its PDB never allows an eviction",
+        Code::PdbSelectsNothing | Code::PdbSelectsOthers => "its PDB selects the wrong pods",
+        Code::PdbOverlap => "several PDBs select its pods",
+        Code::PdbStatusUncomputable | Code::PdbStale | Code::HpaBudget => {
+            "its PDB can block a drain"
+        }
+        Code::LeaderElectionDisabled => "elects no leader",
+        Code::LeaseMissing | Code::LeaseStale | Code::LeaseHolderGone => "has no working leader",
+        Code::WebhookSingleEndpoint => "one pod serves its webhooks",
+        Code::StrategyRecreate => "is down during a rollout",
+        Code::SurgePortCollision | Code::RolloutStalls => "a rollout can stall",
+        Code::ToleratesEverything => "tolerates every taint",
+        Code::TaintNotTolerated => "does not tolerate a taint",
+        _ => return format!("not met: {}", check.what),
+    };
+    problem.to_owned()
 }
 
 impl Report for Verification {
@@ -59,9 +88,15 @@ impl Report for Verification {
         let mut page = Page::new("Verification");
         page.picture = wide.then(|| placement::picture(&self.components)).flatten();
         page.add_section("", [headline.into()]);
-        let mut table = Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3);
         // Without a GPUStack installation, each row already summarizes all workloads.
         let show_all = wide || self.header.install.is_none();
+        let mut table = match show_all {
+            true => Table::new(&["STATE", "COMPONENT", "CHECK", "EVIDENCE"], 3),
+            false => Table::new(&["STATE", "COMPONENT", "RESULT", "EVIDENCE"], 3),
+        };
+        if !wide && self.checks.iter().all(|check| check.state != "unknown") {
+            table = table.optional(&["EVIDENCE"]);
+        }
         let mut checks = Vec::from_iter(self.checks.iter().filter(|it| show_all || !it.passed()));
         checks.sort_by_key(|check| (check.state != "fail", check.state == "ok", check.passed()));
         for check in checks {
@@ -75,7 +110,7 @@ impl Report for Verification {
                 vec![
                     Cell::new(mark).tinted(Some(tint)),
                     Cell::new(&check.component),
-                    Cell::new(check.what),
+                    Cell::new(if show_all { check.what.to_owned() } else { describe_unmet(check) }),
                     // The findings below the table have the details.
                     Cell::new(match check.code {
                         Some(code) if !wide => code.as_str(),

@@ -133,13 +133,14 @@ fn failure_track(row: &WorkloadRecovery, nodes: &[String]) -> Track {
         (false, true) => Tint::Risk,
         (false, false) => Tint::Good,
     };
+    let when = describe_recovery(row, nodes);
     let result = match row.cause {
-        _ if row.recovery_seconds.is_some() => {
-            format!("back after {}", describe_recovery(row, nodes))
-        }
+        _ if row.recovery_seconds.is_some() && row.goes_down() => format!("back after {when}"),
+        _ if row.recovery_seconds.is_some() => format!("stays up, replaced after {when}"),
         RecoveryCause::Operator => "recovery is unknown".to_owned(),
         cause if cause.is_permanent() => "does not recover".to_owned(),
-        _ => format!("until {}", describe_recovery(row, nodes)),
+        _ if row.stays_down() => format!("down until {when}"),
+        _ => format!("fewer pods until {when}"),
     };
     Track {
         namespace: row.namespace.clone(),
