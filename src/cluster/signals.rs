@@ -85,7 +85,7 @@ pub(crate) fn exit_successfully_on_interrupt() {
         progress::clear_and_exit(if signal == Signal::Interrupt { 0 } else { signal.exit_code() })
     };
     *HANDLER.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(handler));
-    // A script's background job inherits an ignored SIGINT, and must be stoppable all the same.
+    // A script's background job inherits an ignored SIGINT, but SIGINT must still stop a watch.
     start_listener(Signal::Interrupt);
 }
 

@@ -237,7 +237,7 @@ impl<'a> Search<'a> {
             if self.is_budget_exhausted() {
                 break;
             }
-            // Each candidate is expensive in a large drain, and a harsher change of a PDB adds nothing.
+            // Candidates are expensive in a large drain, so skip further PDB edits once one works.
             let edits_budget = matches!(option, Change::RelaxBudget(..) | Change::DisableBudget(_));
             if self.large && edits_budget && is_budget_relaxed {
                 continue;
@@ -449,7 +449,7 @@ impl<'a> Search<'a> {
         evaluation
     }
 
-    /// Returns whether the changes split the drain into so many that its result is only a sample.
+    /// Returns whether the changes drain more than `LONG_SEQUENCE_NODES` nodes one at a time.
     pub(super) fn is_long_sequence(&self, changes: &[Change]) -> bool {
         changes.contains(&Change::OneByOne) && self.request.nodes.len() > LONG_SEQUENCE_NODES
     }

@@ -224,8 +224,8 @@ impl Run<'_> {
         Stall::NoNode { refusals, old_pods_block }
     }
 
-    /// Returns those of `nodes` on which [`Self::start_blocker`] finds a cause that is specific to
-    /// the node.
+    /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may
+    /// have a node-specific blocker.
     pub(super) fn nodes_blocking_start(&self, index: usize, nodes: &NodeSet) -> NodeSet {
         let pod = &self.model.pods[index];
         let Some(rollout) = pod.rollout.map(|it| &self.model.rollouts[it]) else {
