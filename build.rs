@@ -1,4 +1,4 @@
-//! Tells the binary what it is built from.
+//! Passes the target, the commit and its date to the binary.
 
 use std::process::Command;
 
@@ -6,7 +6,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     println!("cargo::rerun-if-env-changed=SOURCE_DATE_EPOCH");
     set("TARGET", variable("TARGET"));
-    // A development build is of no commit, and is not built anew by each one.
+    // A development build records no commit, so that a commit does not trigger a rebuild.
     let release = variable("PROFILE").is_some_and(|profile| profile == "release");
     if release && let Some(log) = git(&["rev-parse", "--git-path", "logs/HEAD"]) {
         println!("cargo::rerun-if-changed={log}");
@@ -19,7 +19,7 @@ fn main() {
     );
 }
 
-/// Passes a value on, for `option_env!`.
+/// Sets a variable for `option_env!`.
 fn set(name: &str, value: Option<String>) {
     if let Some(value) = value {
         println!("cargo::rustc-env=GPUSTACK_HA_{name}={value}");
@@ -30,7 +30,7 @@ fn variable(name: &str) -> Option<String> {
     std::env::var(name).ok().filter(|value| !value.is_empty())
 }
 
-/// What git prints; `None` outside of a clone.
+/// Returns the output of git, or `None` outside a clone.
 fn git(words: &[&str]) -> Option<String> {
     let output =
         Command::new("git").args(words).output().ok().filter(|output| output.status.success())?;

@@ -2,7 +2,7 @@
 # that holds `cluster.json`, as `kubectl gpustack-ha snapshot -O cluster.json` writes it. Copy to .github/workflows/. It
 # needs no access to the cluster and no secret.
 #
-# No release is published yet: docs/install.md says how to build the archive that the install step downloads.
+# The address in the install step is a placeholder. docs/install.md says how to build and publish the archive.
 name: drain preflight
 on: pull_request
 permissions:
@@ -19,7 +19,7 @@ jobs:
       - name: Install
         run: |
           archive=kubectl-gpustack_ha-$VERSION-linux-amd64.tar.gz
-          page=https://github.com/gpustack/kubectl-gpustack-ha/releases/download/$VERSION
+          page=https://example.invalid/OWNER/REPOSITORY/releases/download/$VERSION
           curl --fail --location --remote-name-all "$page/$archive" "$page/checksums.txt"
           sha256sum --check --ignore-missing checksums.txt
           sudo tar --extract --gzip --file "$archive" --directory /usr/local/bin kubectl-gpustack_ha

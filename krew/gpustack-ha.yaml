@@ -1,11 +1,11 @@
-# What krew installs from: `krew/package.sh` fills in the version, and one entry of `platforms` for each archive.
+# Template of the krew manifest. `krew/package.sh` fills in the version, the addresses, and one platform for each archive.
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
 kind: Plugin
 metadata:
   name: gpustack-ha
 spec:
   version: "@VERSION@"
-  homepage: https://github.com/gpustack/kubectl-gpustack-ha
+  homepage: "@HOMEPAGE@"
   shortDescription: Predict drains, rollouts and node failures
   description: |
     Predicts what happens if you drain a node, roll out a workload or lose a

@@ -1,23 +1,23 @@
 #!/usr/bin/env bash
-# Packs the plugin as krew expects it, and writes the manifest for what is packed.
+# Builds the release archives, and writes the krew manifest for them.
 #
-#   krew/package.sh                       every target that this machine can build
-#   krew/package.sh TARGET...             these, by Rust's names
-#   krew/package.sh --pack TARGET BINARY  a binary that is built already
-#   krew/package.sh --manifest            only the manifest, for the archives that lie in OUT
-#   krew/package.sh --reproduce TARGET... the last commit, built from clones in two folders: are the bytes equal?
+#   krew/package.sh                       all targets that this machine can build
+#   krew/package.sh TARGET...             these Rust targets
+#   krew/package.sh --pack TARGET BINARY  an existing binary
+#   krew/package.sh --manifest            only the manifest, for the archives in OUT
+#   krew/package.sh --reproduce TARGET... builds the last commit in two folders, and compares the archives
 #
-# What is built is unpacked again and, where it can be, run. Leaves OUT/kubectl-gpustack_ha-VERSION-OS-ARCH.tar.gz,
+# Each archive is unpacked again and, if possible, run. The results are OUT/kubectl-gpustack_ha-VERSION-OS-ARCH.tar.gz,
 # OUT/checksums.txt and OUT/gpustack-ha.yaml. Try them with
 #
 #   kubectl krew install --manifest=OUT/gpustack-ha.yaml --archive=OUT/ARCHIVE
 #
-# Variables: OUT (target/krew), PROFILE of cargo (dist), URI where the archives will be published (the release's page),
-# VERSION (that of Cargo.toml). Equal sources and tools give equal bytes, wherever the clone lies.
+# Variables: OUT (target/krew), PROFILE of cargo (dist), VERSION (from Cargo.toml), and URI, where the archives will be
+# published (the release page of GITHUB_REPOSITORY). The same sources and tools give the same bytes in any folder.
 #
-# Linux and Windows are built on Linux with rustup's targets and Debian's musl-tools, gcc-aarch64-linux-gnu with
-# libc6-dev-arm64-cross, and gcc-mingw-w64-x86-64 (ring holds C); macOS on macOS. What is missing is said and left out.
-# With qemu-user-static the other architecture's binary is run, too.
+# Linux and Windows are built on Linux, with rustup's targets and Debian's musl-tools, gcc-aarch64-linux-gnu,
+# libc6-dev-arm64-cross and gcc-mingw-w64-x86-64, because ring contains C. macOS is built on macOS. A target whose tools are
+# missing is reported and skipped. With qemu-user-static, the binary for the other architecture is run too.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -25,16 +25,19 @@ binary=kubectl-gpustack_ha
 version=${VERSION:-v$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml | head -n 1)}
 out=${OUT:-target/krew}
 profile=${PROFILE:-dist}
-uri=${URI:-https://github.com/gpustack/kubectl-gpustack-ha/releases/download/$version}
+# GitHub Actions sets both variables. Elsewhere the address is a placeholder.
+homepage=https://example.invalid/OWNER/REPOSITORY
+[ -z "${GITHUB_REPOSITORY:-}" ] || homepage=${GITHUB_SERVER_URL:-https://github.com}/$GITHUB_REPOSITORY
+uri=${URI:-$homepage/releases/download/$version}
 
 die() { echo "error: $*" >&2; exit 1; }
 have() { command -v "$1" > /dev/null 2>&1; }
 
-# Of everything that carries a time: the commit's.
+# All timestamps are that of the commit.
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2> /dev/null || echo 0)}
 export SOURCE_DATE_EPOCH
 
-# OS and architecture by Go's names, which are krew's.
+# Prints a target's OS and architecture in Go's terms, which krew uses.
 platform() {
   case $1 in
     x86_64-*-linux-*) echo linux amd64 ;;
@@ -46,7 +49,7 @@ platform() {
   esac
 }
 
-# The C compiler that a target needs, which also links.
+# Prints the C compiler and linker for a target.
 compiler() {
   case $1 in
     x86_64-unknown-linux-musl) echo musl-gcc ;;
@@ -56,10 +59,10 @@ compiler() {
   esac
 }
 
-# Why a target cannot be built here; nothing if it can.
+# Prints why a target cannot be built here, or nothing if it can.
 missing() {
   have "$(compiler "$1")" || { echo "$(compiler "$1") is missing"; return; }
-  echo '#include <stdint.h>' | "$(compiler "$1")" -E -x c - > /dev/null 2>&1 || { echo "$(compiler "$1") lacks the headers of C"; return; }
+  echo '#include <stdint.h>' | "$(compiler "$1")" -E -x c - > /dev/null 2>&1 || { echo "$(compiler "$1") lacks the C headers"; return; }
   [ -d "$(rustc --print sysroot)/lib/rustlib/$1" ] || echo "rustup target add $1"
 }
 
@@ -68,17 +71,17 @@ build() {
   upper=$(echo "$target" | tr 'a-z-' 'A-Z_')
   cc=$(compiler "$target")
   home=${CARGO_HOME:-$HOME/.cargo}
-  # Paths of this machine would be in panics and in the code of C.
+  # Keep local paths out of panic messages and C objects.
   cflags="-ffile-prefix-map=$PWD=. -ffile-prefix-map=$home=cargo"
   flags="--remap-path-prefix=$PWD=. --remap-path-prefix=$(rustc --print sysroot)=rust"
   cargo fetch --locked
   for crates in "$home"/registry/src/*/; do flags+=" --remap-path-prefix=${crates%/}=crates"; done
   case $target in
-    # musl-gcc cannot link a static executable that is position independent: what it makes asks for a loader.
+    # musl-gcc cannot link a static PIE: the result needs a dynamic loader.
     x86_64-unknown-linux-musl) flags+=" -C relocation-model=static" ;;
-    # The compiler makes binaries for glibc; Rust brings musl and its start files. musl lacks what some distributions check by default.
+    # This compiler targets glibc, so use Rust's own musl. musl lacks the fortified functions that some distributions enable.
     aarch64-unknown-linux-musl) flags+=" -C link-self-contained=yes" cflags+=" -U_FORTIFY_SOURCE" ;;
-    # Else the linker writes the time of the build.
+    # Otherwise the linker embeds the build time.
     *-windows-gnu) flags+=" -C link-arg=-Wl,--no-insert-timestamp" ;;
   esac
   env "CC_${target//-/_}=$cc" "CFLAGS_${target//-/_}=$cflags" \
@@ -98,13 +101,13 @@ pack() {
     || TZ=UTC touch -t "$(date -u -r "$SOURCE_DATE_EPOCH" +%Y%m%d%H%M.%S)" "$root/$name" "$root/LICENSE"
   if tar --version | grep -q GNU; then owner=(--owner=0 --group=0); else owner=(--uid 0 --gid 0 --uname '' --gname ''); fi
   mkdir -p "$out"
-  # macOS would add files with its own attributes.
+  # Keep macOS from adding files for extended attributes.
   COPYFILE_DISABLE=1 tar -C "$root" --format=ustar --numeric-owner "${owner[@]}" -cf - "$name" LICENSE | gzip -n > "$out/$binary-$version-$os-$arch.tar.gz"
   rm -r "$root"
   echo "$out/$binary-$version-$os-$arch.tar.gz"
 }
 
-# Whether an archive is what its users expect: small, with the license, and a program that starts by itself and answers.
+# Checks that an archive is small, has the license, and holds a self-contained binary that runs.
 check() {
   local target=$1 archive=$2 root said name=$binary run=()
   root=$(mktemp -d)
@@ -113,11 +116,11 @@ check() {
   cmp LICENSE "$root/LICENSE"
   case $target in
     *-musl)
-      if readelf --program-headers --wide "$root/$name" | grep INTERP; then die "$archive: asks for a loader"; fi
+      if readelf --program-headers --wide "$root/$name" | grep INTERP; then die "$archive: needs a dynamic loader"; fi
       ;;
     *-windows-gnu)
       name=$binary.exe
-      if x86_64-w64-mingw32-objdump -p "$root/$name" | grep 'DLL Name: lib'; then die "$archive: asks for a library of MinGW"; fi
+      if x86_64-w64-mingw32-objdump -p "$root/$name" | grep 'DLL Name: lib'; then die "$archive: needs a MinGW library"; fi
       ;;
   esac
   case $(uname -s)-$(uname -m)/$target in
@@ -135,7 +138,7 @@ check() {
   rm -r "$root"
 }
 
-# Whether two clones of the last commit, in folders of other names, give equal archives.
+# Checks that two clones of the last commit in different folders give identical archives.
 reproduce() {
   local root clone
   root=$(mktemp -d)
@@ -169,7 +172,7 @@ manifest() {
     sed -n '/^    - selector:/,$p' krew/gpustack-ha.yaml \
       | sed "s|@OS@|$os|; s|@ARCH@|$arch|; s|@URI@|$uri/$archive|; s|@SHA256@|$sum|; s|@BIN@|$binary$suffix|" >> "$entries"
   done
-  sed -e '/^#/d' -e "s|@VERSION@|$version|" -e '/^    - selector:/,$d' krew/gpustack-ha.yaml | cat - "$entries" > "$out/gpustack-ha.yaml"
+  sed -e '/^#/d' -e "s|@VERSION@|$version|" -e "s|@HOMEPAGE@|$homepage|" -e '/^    - selector:/,$d' krew/gpustack-ha.yaml | cat - "$entries" > "$out/gpustack-ha.yaml"
   rm "$entries"
   echo "$out/gpustack-ha.yaml"
 }
@@ -195,7 +198,7 @@ case ${1:-} in
       esac
       for target in "${known[@]}"; do
         why=$(missing "$target")
-        if [ -z "$why" ]; then targets+=("$target"); else echo "left out: $target: $why" >&2; fi
+        if [ -z "$why" ]; then targets+=("$target"); else echo "skipped: $target: $why" >&2; fi
       done
       [ ${#targets[@]} -gt 0 ] || die "nothing can be built here"
     fi

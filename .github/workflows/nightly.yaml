@@ -6,12 +6,21 @@ on:
 permissions:
   contents: read
 jobs:
-  # Every state on the oldest and the newest control plane that is supported, and every question about the recordings.
-  everything:
+  # The tests that need no cluster, on every recording instead of a sample.
+  offline:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - run: ALL=1 cargo test
+  # Every control-plane trial, on the oldest, the default and the newest version of Kubernetes.
+  control-plane:
     strategy:
       fail-fast: false
       matrix:
-        kubernetes: ["1.34", "1.38"]
+        kubernetes: ["1.34", "", "1.38"]
     env:
       KUBERNETES: ${{ matrix.kubernetes }}
     runs-on: ubuntu-24.04
@@ -25,8 +34,8 @@ jobs:
           go-version: "1.26"
           cache: false
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: ALL=1 cargo test --test offline --test control_plane
-  # The example alerts in a real Prometheus, asked as kured asks it.
+      - run: ALL=1 cargo test --test control_plane
+  # The example alerts in a real Prometheus, with kured's query.
   alerts:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -35,4 +44,4 @@ jobs:
         with:
           persist-credentials: false
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
-      - run: cargo test --test integration -- --ignored monitoring::
+      - run: "cargo test --test integration -- --ignored monitoring::"

@@ -189,7 +189,7 @@ spec:
               type: RuntimeDefault
           containers:
           - name: preflight
-            image: ghcr.io/gpustack/kubectl-gpustack-ha:v0.1.0
+            image: registry.example.invalid/kubectl-gpustack-ha:v0.1.0
             args:
             - drain-preflight
             - --each

@@ -14,7 +14,7 @@ spec:
       operator: DoesNotExist
   serviceAccountName: system-upgrade
   prepare:
-    image: ghcr.io/gpustack/kubectl-gpustack-ha:v0.1.0
+    image: registry.example.invalid/kubectl-gpustack-ha:v0.1.0
     args:
     - drain-preflight
     - $(SYSTEM_UPGRADE_NODE_NAME)

@@ -416,7 +416,8 @@ fn the_manifest_grants_what_its_command_needs() {
     }
     let subject = &find_by_kind(&manifest, "ClusterRoleBinding")["subjects"][0];
     assert_eq!(subject["name"], job["serviceAccountName"]);
-    let image = concat!("ghcr.io/gpustack/kubectl-gpustack-ha:v", env!("CARGO_PKG_VERSION"));
+    let image =
+        concat!("registry.example.invalid/kubectl-gpustack-ha:v", env!("CARGO_PKG_VERSION"));
     assert_eq!(container["image"], image);
     assert_eq!(find_by_kind(&plan, "Plan")["spec"]["prepare"]["image"], image);
 }

@@ -18,7 +18,6 @@ fn read_yaml(path: &str) -> Value {
 fn krew_manifest_matches_the_package() {
     let manifest = read_yaml("krew/gpustack-ha.yaml");
     assert_eq!(manifest["metadata"]["name"], "gpustack-ha");
-    assert_eq!(manifest["spec"]["homepage"], env!("CARGO_PKG_REPOSITORY"));
     assert!(env!("CARGO_BIN_EXE_kubectl-gpustack_ha").ends_with(BINARY));
     for field in ["shortDescription", "description"] {
         assert!(manifest["spec"][field].as_str().is_some_and(|text| !text.is_empty()), "{field}");
@@ -33,6 +32,8 @@ fn run_package_script(out: &std::path::Path, umask: &str, words: &[&str]) {
         .args(words)
         .env("OUT", out)
         .env("SOURCE_DATE_EPOCH", "1700000000")
+        .env("GITHUB_SERVER_URL", "https://git.example.com")
+        .env("GITHUB_REPOSITORY", "team/fork")
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .unwrap();
@@ -86,8 +87,10 @@ fn release_archives_are_reproducible() {
     for (platform, line) in platforms.iter().zip(checksums.lines()) {
         let (sum, archive) = line.split_once("  ").unwrap();
         assert_eq!(platform["sha256"], sum);
-        assert!(platform["uri"].as_str().unwrap().ends_with(archive));
+        let release = format!("https://git.example.com/team/fork/releases/download/v{version}");
+        assert_eq!(platform["uri"], format!("{release}/{archive}"));
     }
+    assert_eq!(manifest["spec"]["homepage"], "https://git.example.com/team/fork");
 }
 
 #[test]
@@ -160,24 +163,52 @@ fn example_workflow_installs_the_current_version() {
     assert_eq!(version, concat!("v", env!("CARGO_PKG_VERSION")));
 }
 
+fn workflow_paths() -> Vec<String> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/.github/workflows");
+    let names = std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().file_name());
+    let own = names.map(|name| format!(".github/workflows/{}", name.to_str().unwrap()));
+    own.chain(["examples/preflight.github.yaml".to_owned()]).collect()
+}
+
 #[test]
-fn actions_are_pinned() {
-    for path in [
-        ".github/workflows/test.yaml",
-        ".github/workflows/release.yaml",
-        "examples/preflight.github.yaml",
-    ] {
-        for line in read_text(path)
-            .lines()
-            .filter_map(|line| line.trim().trim_start_matches("- ").strip_prefix("uses: "))
-        {
-            let (_, version) = line.split_once('@').unwrap();
-            let commit = version.split(' ').next().unwrap();
-            assert!(
-                commit.len() == 40 && commit.chars().all(|digit| digit.is_ascii_hexdigit()),
-                "{path}: {line}"
-            );
+fn workflows_are_valid_and_pin_their_actions() {
+    for path in workflow_paths() {
+        let text = read_text(&path);
+        let workflow: Value =
+            serde_yaml::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
+        assert!(!workflow["on"].is_null() && !text.contains("secrets."), "{path}");
+        for (name, job) in workflow["jobs"].as_mapping().unwrap() {
+            assert!(job["runs-on"].is_string(), "{path}: {name:?}");
+            for step in job["steps"].as_sequence().unwrap() {
+                assert!(step["run"].is_string() != step["uses"].is_string(), "{path}: {step:?}");
+                let Some(action) = step["uses"].as_str() else { continue };
+                let (_, commit) = action.split_once('@').unwrap();
+                let is_commit =
+                    commit.len() == 40 && commit.chars().all(|it| it.is_ascii_hexdigit());
+                assert!(is_commit, "{path}: {action}");
+            }
         }
-        assert!(!read_text(path).contains("secrets."), "{path}");
     }
+}
+
+/// Returns each package with its features, for these kinds of dependencies.
+fn resolved_features(edges: &str) -> BTreeSet<String> {
+    let output = std::process::Command::new(env!("CARGO"))
+        .args(["tree", "--frozen", "--prefix=none", "--format={p} {f}", "--edges", edges])
+        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let text = String::from_utf8(output.stdout).unwrap();
+    text.lines().map(|line| line.trim_end_matches("(*)").trim().to_owned()).collect()
+}
+
+/// If a dev-dependency turns on a feature, `cargo test` compiles that package again, and
+/// everything that depends on it, including this library.
+#[cfg(target_os = "linux")]
+#[test]
+fn tests_reuse_the_normal_build() {
+    let (normal, tests) = (resolved_features("no-dev"), resolved_features("normal,build,dev"));
+    let rebuilt = Vec::from_iter(normal.difference(&tests));
+    assert!(rebuilt.is_empty(), "add the features of the tests to [dependencies]: {rebuilt:#?}");
 }
