@@ -39,7 +39,7 @@ const COMMAND_EXAMPLES: [(&str, [&str; 2]); 21] = [
     ("drain-plan", ["-l pool=gpu", "-l pool=gpu -o sh > drain.sh"]),
     ("rollout-preflight", ["deployment/llm -n ai", "-n ai --with new.yaml"]),
     ("node-failure", ["gpu-1", "--each --max-downtime 10m"]),
-    ("verify", ["", "-A"]),
+    ("verify", ["", "-o wide"]),
     ("placement", ["", "-A -o wide"]),
     ("stuck", ["", "-o json"]),
     ("pdb", ["-A", "web -n shop"]),

@@ -112,7 +112,7 @@ impl ReadOnlyCommand for VerifyArgs {
         if absent_from_namespace
             && !matches!(install::find(snapshot, None, None), Installations::None)
         {
-            return Err(no_install_error(None, namespace));
+            return Err(no_install_error::<Self>(None, namespace));
         }
         let mut document = verify::assess(
             snapshot,

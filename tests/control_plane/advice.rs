@@ -48,9 +48,9 @@ pub fn trials() -> Vec<Trial> {
         Err(_) => {
             let states =
                 STATES.map(|name| trial_for_file(here.join(format!("states/{name}.yaml"))));
-            trials_for_seeds(SEEDS)
+            crate::sample::first(trials_for_seeds(SEEDS), 2)
                 .chain(trials_for_folder(&here.join("advice")))
-                .chain(states)
+                .chain(crate::sample::first(states, 2))
                 .collect()
         }
     }

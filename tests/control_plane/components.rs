@@ -19,8 +19,8 @@ pub fn ensure_built() -> Result<PathBuf, String> {
 /// `KUBERNETES` is set.
 fn go_module() -> PathBuf {
     let folder = match std::env::var("KUBERNETES") {
-        Ok(version) => format!("components-{version}"),
-        Err(_) => "components".to_owned(),
+        Ok(version) if !version.is_empty() => format!("components-{version}"),
+        _ => "components".to_owned(),
     };
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/control_plane").join(folder)
 }
@@ -75,7 +75,10 @@ fn build() -> Result<PathBuf, String> {
     let partial = tempfile::tempdir_in(&cache)
         .map_err(|error| format!("cannot build in {}: {error}", cache.display()))?;
     let output = Command::new("go")
-        .args(["install", "-trimpath", "-ldflags", &version_ldflags()?, "tool"])
+        // `.ci/run` fills Go's build cache with the same settings.
+        .args(["install", "-trimpath", "-gcflags=all=-dwarf=false"])
+        .args(["-ldflags", &version_ldflags()?, "tool"])
+        .envs([("CGO_ENABLED", "0"), ("GOGC", "400")])
         .current_dir(&module)
         .env("GOBIN", partial.path())
         .env("GOFLAGS", "-mod=readonly")

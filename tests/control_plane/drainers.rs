@@ -45,7 +45,7 @@ const EXTRA_DRAINERS: [&str; 8] = [
 ];
 
 pub fn trials() -> Vec<Trial> {
-    let all = std::env::var_os("ALL").is_some_and(|value| value == "1");
+    let all = crate::sample::is_exhaustive();
     let more = EXTRA_DRAINERS.into_iter().filter(|_| all);
     let trial = |name: &'static str| {
         Trial::test(format!("drainer-{name}"), move || run_isolated_trial(name))

@@ -33,6 +33,8 @@ mod real_drainers;
 mod reality;
 mod record;
 mod rollouts;
+#[path = "../support/sample.rs"]
+mod sample;
 mod selftest;
 mod settling;
 mod sockets;
@@ -100,7 +102,7 @@ fn main() {
     // A trial mostly waits, so three fit on one core. Each needs about 800 MB.
     let cores = std::thread::available_parallelism().map_or(2, usize::from);
     arguments.test_threads.get_or_insert((3 * cores).min(8));
-    let states = state_files().into_iter().map(|file| {
+    let states = state_files(arguments.filter.is_some()).into_iter().map(|file| {
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
         Trial::test(name, move || state_trial(&file))
     });
@@ -133,12 +135,15 @@ fn main() {
     conclusion.exit();
 }
 
-/// Returns the states to run: the core set and those without a recording, unless `ALL=1` or
-/// `STATES` is set. The offline tests check the others against their recordings.
-fn state_files() -> Vec<PathBuf> {
+/// By default, one in this many of the core states and the states without a recording is run.
+const SAMPLE_RATIO: u32 = 3;
+
+/// Returns the states to run: all with `ALL=1`, `STATES` or a name filter, and otherwise a sample.
+/// The offline tests check every state that has a recording.
+fn state_files(is_filtered: bool) -> Vec<PathBuf> {
     let given = std::env::var_os("STATES").map(PathBuf::from);
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let everything = given.is_some() || std::env::var_os("ALL").is_some_and(|value| value == "1");
+    let everything = given.is_some() || is_filtered || sample::is_exhaustive();
     let folder = given.unwrap_or_else(|| root.join("tests/control_plane/states"));
     let core = core_states(root);
     let recorded = |path: &Path| {
@@ -147,7 +152,8 @@ fn state_files() -> Vec<PathBuf> {
     };
     let is_selected = |path: &PathBuf| {
         let name = path.file_stem().unwrap_or_default().to_string_lossy();
-        everything || core.contains(name.as_ref()) || !recorded(path)
+        let is_core = core.contains(name.as_ref()) || !recorded(path);
+        everything || is_core && sample::contains(&name, SAMPLE_RATIO)
     };
     let mut files: Vec<PathBuf> = fs::read_dir(&folder)
         .expect("the folder of states")

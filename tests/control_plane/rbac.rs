@@ -27,7 +27,7 @@ const STATES: [&str; 4] =
     ["webhook-not-placeable", "volume-one-pod-held", "finalizers-two-replicas", "creation-allowed"];
 
 pub fn trials() -> Vec<Trial> {
-    STATES.into_iter().map(state_trial).collect()
+    crate::sample::first(STATES, 2).map(state_trial).collect()
 }
 
 fn state_trial(name: &'static str) -> Trial {

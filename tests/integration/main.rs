@@ -5,12 +5,17 @@
 #[path = "../support"]
 mod support {
     pub mod api_server;
+    pub mod documents;
     pub mod sample;
     pub mod schema;
     pub mod style;
 }
 
+// `support::documents` imports this from the crate root.
+use gpustack_ha::document;
+
 mod cli;
+mod command_lines;
 mod examples;
 mod files;
 mod mcp;
@@ -19,6 +24,7 @@ mod packaging;
 mod properties;
 mod readme;
 mod reference;
+mod schema;
 mod snapshot;
 mod tables;
 mod values;

@@ -303,7 +303,7 @@ fn with_standby(objects: &[Value], set: usize) -> Vec<Value> {
 
 /// The number of cases for each property. CI sets `ALL=1`.
 fn case_count() -> u32 {
-    if crate::support::sample::is_exhaustive() { 96 } else { 24 }
+    if crate::support::sample::is_exhaustive() { 96 } else { 12 }
 }
 
 proptest! {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::process::Command;
 
-use crate::support::style;
+use crate::support::{sample, style};
 
 fn help_text(words: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"));
@@ -58,6 +58,9 @@ fn recording_paths() -> impl Iterator<Item = String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/clusters/recorded");
     let files = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let mut files: Vec<_> = files.filter(|file| file.extension().unwrap() == "yaml").collect();
+    files.retain(|file| {
+        sample::is_exhaustive() || sample::contains(file.file_stem().unwrap().to_str().unwrap(), 4)
+    });
     files.sort();
     files.into_iter().map(|file| file.to_str().unwrap().to_owned())
 }

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::runner::{Formats, Input};
-use crate::{each, fail_on_problems, name_of, withheld, wording};
+use crate::{each, fail_on_problems, name_of, recordings, sample, withheld, wording};
 
 /// The first YAML document of a file, which describes the cluster and its cases.
 #[derive(Deserialize)]
@@ -107,7 +107,8 @@ pub fn trials(file: &Path) -> Vec<Trial> {
     let shared = Arc::clone(&input);
     let flags = [vec!["--force".to_owned()], cluster.each_flags].concat();
     let each = move || each::compare_with_single_preflights(&flags, &shared);
-    let mut trials = vec![Trial::test(format!("each/{name}"), each)];
+    let in_sample = sample::is_exhaustive() || sample::contains(&name, recordings::SAMPLE_RATIO);
+    let mut trials = Vec::from_iter(in_sample.then(|| Trial::test(format!("each/{name}"), each)));
     for (title, case) in cluster.cases {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("{name}: {title}"), move || case.check(&input)));

@@ -16,15 +16,15 @@ use crate::{
     yaml_files,
 };
 
-/// One in this many recordings is compared with `--each` and with the in-process answer.
-const SAMPLE_RATIO: u32 = 4;
+/// One in this many recordings and states gets the slower checks.
+pub const SAMPLE_RATIO: u32 = 4;
 
 pub fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();
     for file in all() {
         let name = &file.name;
         trials.push(Trial::test(format!("recorded/{name}"), || check_against_reality(file)));
-        trials.push(Trial::test(format!("wording/{name}"), || check_wording(file.load())));
+        trials.push(Trial::test(format!("wording/{name}"), || check_wording(file)));
         if file.in_sample(SAMPLE_RATIO) {
             trials.push(Trial::test(format!("each/{name}"), || {
                 let recording = file.load();
@@ -137,9 +137,12 @@ fn check_against_reality(file: &RecordingFile) -> Result<(), Failed> {
     fail_on_problems(problems)
 }
 
-/// The text of each command must agree with its document.
-fn check_wording(recording: &Recording) -> Result<(), Failed> {
+/// The text of each command must agree with its document. Outside the sample, only the drain's is
+/// checked.
+fn check_wording(file: &RecordingFile) -> Result<(), Failed> {
+    let recording = file.load();
     let others = ["--each", "drain-plan", "verify", "placement -A", "pdb -A", "leases -A"];
+    let others = others.iter().filter(|_| file.in_sample(SAMPLE_RATIO));
     let others = others.map(|words| words.split(' ').map(str::to_owned).collect());
     let mut problems = Vec::new();
     for mut arguments in std::iter::once(recording.arguments()).chain(others) {

@@ -1,6 +1,6 @@
 //! Selects a stable sample of recordings or kinds, so that plain `cargo test` stays quick.
 
-/// Returns whether `ALL=1` asks for the long run, as CI does.
+/// Returns whether `ALL=1` asks for the long run, as the nightly workflow does.
 pub fn is_exhaustive() -> bool {
     std::env::var_os("ALL").is_some_and(|value| value == "1")
 }
@@ -11,4 +11,10 @@ pub fn contains(name: &str, ratio: u32) -> bool {
     let mut checksum = flate2::Crc::new();
     checksum.update(name.as_bytes());
     checksum.sum().is_multiple_of(ratio)
+}
+
+/// Returns the first `count` items, or all of them with `ALL=1`.
+#[allow(dead_code, reason = "only the control-plane tests use it")]
+pub fn first<I: IntoIterator>(items: I, count: usize) -> impl Iterator<Item = I::Item> {
+    items.into_iter().take(if is_exhaustive() { usize::MAX } else { count })
 }

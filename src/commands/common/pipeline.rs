@@ -66,7 +66,7 @@ pub trait ReadOnlyCommand {
     /// several.
     const USES_INSTALL: bool = true;
 
-    /// Whether the command shows the cluster's other workloads if it finds no installation.
+    /// Whether the command has `-A`, and shows the other workloads if it finds no installation.
     const FALLS_BACK: bool = false;
 
     /// Whether the command applies `--with` itself, because the changes are what it assesses.
@@ -333,7 +333,9 @@ fn assess_install<C: ReadOnlyCommand>(
             {
                 (request.whole_cluster, request.only) = (true, namespace);
             }
-            Installations::None => return Err(no_install_error(release, namespace.as_deref())),
+            Installations::None => {
+                return Err(no_install_error::<C>(release, namespace.as_deref()));
+            }
             Installations::Unknown(missing) => return Err(install_lookup_error(missing)),
             Installations::One(_) | Installations::Several(_) => {}
         }
@@ -365,19 +367,22 @@ fn check_completeness(contradiction: Option<InputError>, verdict: Verdict) -> Re
 }
 
 /// Builds the error for a missing GPUStack installation.
-pub(crate) fn no_install_error(release: Option<&str>, namespace: Option<&str>) -> Failure {
+pub(crate) fn no_install_error<C: ReadOnlyCommand>(
+    release: Option<&str>,
+    namespace: Option<&str>,
+) -> Failure {
     let release = release.map(|release| format!(" of release {release}")).unwrap_or_default();
     let place = namespace.map_or_else(
         || "in the cluster".to_owned(),
         |namespace| format!("in namespace {namespace}"),
     );
+    let hint = match C::FALLS_BACK {
+        true => "add -A to check every workload, or select GPUStack with -n and --release",
+        false => "omit -n and --release to search the whole cluster for it",
+    };
     Failure::unreadable(
         format!("there is no GPUStack installation{release} {place}"),
-        Some(
-            "add -A to look at every workload; or say where GPUStack is, with -n NAMESPACE and \
-            --release NAME"
-                .to_owned(),
-        ),
+        Some(hint.to_owned()),
     )
 }
 

@@ -1,22 +1,16 @@
 //! Validates documents against the schemas in `docs/schema`, which `src/render/schema.rs`
 //! generates.
 
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-#[path = "support/documents.rs"]
-mod documents;
-#[path = "support/schema.rs"]
-mod schema;
-
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot};
 use gpustack_ha::document::codes::Code;
 use gpustack_ha::document::drained_by::DrainedBy;
 use gpustack_ha::gpustack::install::{self, Installations};
-// The sample documents name these from the crate's root.
-use gpustack_ha::{checks, document, render, text};
+use gpustack_ha::{checks, render, text};
 use serde_json::{Value, json};
+
+use crate::support::{documents, schema};
 
 const PREFLIGHT: &str = "drain-preflight";
 
@@ -157,7 +151,8 @@ fn snapshots_are_valid() {
 #[test]
 fn explanations_are_valid() {
     let explanation =
-        serde_json::to_value(document::explanation::Explanation::for_codes(Code::ALL)).unwrap();
+        serde_json::to_value(crate::document::explanation::Explanation::for_codes(Code::ALL))
+            .unwrap();
     schema::assert_valid("explanation", &explanation);
     let mut wrong = explanation;
     wrong["codes"][0]["severities"] = json!(["fatal"]);
