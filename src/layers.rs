@@ -14,6 +14,7 @@ const LAYERS: &[&[&str]] = &[
     &["render"],
     &["maintenance"],
     &["remediation"],
+    &["what_if"],
     &["checks"],
     &["values"],
     &["simulation"],

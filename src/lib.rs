@@ -5,6 +5,7 @@
 //! the upstream rules in [`kubernetes`]. [`checks`] turns the result into the findings of a
 //! [`document`], using what [`gpustack`] and [`catalog`] know about other software. [`remediation`]
 //! searches for changes that fix a drain, and [`maintenance`] steps through several nodes.
+//! [`what_if`] turns the commands and manifests of `--with` into edits.
 //! [`commands`] ties these together for [`cli`], and [`render`] prints the document.
 //!
 //! `docs/architecture.md` follows a drain through all of it.
@@ -33,3 +34,4 @@ pub mod render;
 pub mod simulation;
 pub mod text;
 pub mod values;
+pub mod what_if;

@@ -27,7 +27,7 @@ use crate::kubernetes::scheduling::{
     Decision, IncomingPod, NodeState, Placement, decide_on_node, requests,
 };
 use crate::kubernetes::workloads;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use super::drain::preflight;
 use super::results::{ViewOptions, build_header, build_view};

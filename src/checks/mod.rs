@@ -29,7 +29,7 @@ use crate::document::harm::Harm;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_list;
 
-use crate::simulation::trace::Frequency;
+use crate::simulation::frequency::Frequency;
 
 /// Creates a finding with no evidence, consequence or remedy yet.
 pub(crate) fn new_finding(

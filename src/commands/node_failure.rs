@@ -18,8 +18,8 @@ use crate::maintenance::each_failure;
 use crate::remediation::advice;
 use crate::render::page::{Page, Report};
 use crate::render::prometheus::Gauge;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::model::Effort;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::model::Effort;
 
 use crate::commands::common::drain_flags::parse_selector;
 use crate::commands::common::failure::Failure;

@@ -15,7 +15,7 @@ use crate::document::finding::Verdict;
 use crate::document::rollout::RolloutPreflight;
 use crate::gpustack::install::Installations;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::remediation::what_if::Invocation;
+use crate::what_if::Invocation;
 
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{

@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::cluster::connect::closest_name;
+use crate::text::suggest::closest_name;
 
 macro_rules! codes {
     ($($variant:ident $name:literal: $meaning:literal;)*) => {

@@ -37,8 +37,8 @@ use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::{control_plane, workloads};
 use crate::remediation::step::StepPlanner;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::successor;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::successor;
 
 use super::window;
 use crate::checks::drain::one_by_one_command;

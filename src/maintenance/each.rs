@@ -11,7 +11,7 @@ use crate::document::each::{NodePreflight, PerNodePreflights, findings_for_summa
 use crate::document::finding::{Finding, NotAssessed, Verdict};
 use crate::document::header::Header;
 use crate::gpustack::install::Installations;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
 

@@ -16,7 +16,7 @@ use crate::document::node_failure::{
     FailureSummary, NodeFailure, NodeFailures, Recovery, RecoveryCause,
 };
 use crate::kubernetes::node_lifecycle::zone_key;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 /// Nodes that fail together.
 #[derive(Clone, Debug)]

@@ -30,7 +30,7 @@ use crate::document::stuck::{
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::workloads;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use crate::checks::drain::outcome::BLOCKING_CODES;
 use crate::checks::drain::preflight::{self, DrainRequest};

@@ -12,7 +12,7 @@ use crate::document::drain_plan::TimeEstimate;
 use crate::document::preflight::{DrainPreflight, ReplacementOutcome};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::{startup, workloads};
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 /// The wait until kubectl retries an eviction that a PDB rejected
 /// (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods).

@@ -9,7 +9,7 @@ use crate::document::finding::{Finding, FindingKey, Remedy};
 use crate::document::script::Script;
 use crate::gpustack::install::{self, Install, Installations};
 
-use super::what_if;
+use crate::what_if;
 
 /// Verification budget, counted in simulated pods.
 const MAX_SIMULATED_PODS: usize = 60_000;

@@ -14,7 +14,7 @@ use crate::kubernetes::eviction;
 use crate::kubernetes::workloads;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::find_autoscaler;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use super::change::{Change, NamespacedName};
 use super::modified_cluster::nodes_cordoned_together;

@@ -11,8 +11,7 @@
 //! - `step` searches for the restarts and extra replicas of one step of `drain-plan`.
 //! - `operator` builds a fallback plan for PDBs that an operator owns, and `reasons` explains why
 //!   no plan exists.
-//! - `what_if` applies kubectl commands to a snapshot. `advice` uses it to verify the commands that
-//!   findings recommend.
+//! - `advice` simulates the commands that findings recommend.
 
 pub(crate) mod advice;
 mod change;
@@ -30,7 +29,6 @@ mod split_drain;
 pub(crate) mod step;
 mod summary;
 mod tolerations;
-pub mod what_if;
 
 use std::cmp::Reverse;
 use std::sync::Arc;

@@ -19,7 +19,7 @@ use crate::kubernetes::workloads;
 use crate::simulation::apply::budgets::with_recomputed_status;
 use crate::simulation::apply::rollout::{self, FailedRollout, FailureCause};
 use crate::simulation::apply::{admission, nodes, pods, scheduler};
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::rollout::{Rollout, likely_seed};
 
 use super::change::{Change, NamespacedName};

@@ -10,7 +10,7 @@ use crate::kubernetes::workloads::find_autoscaler;
 use crate::simulation::apply::{admission, pods, quotas};
 
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey};
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
 /// Checks that a workload may get `more` replicas, and returns its new, unscheduled pods.

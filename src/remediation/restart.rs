@@ -12,7 +12,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::action::{PlanAction, WaitCondition, WorkloadTargets};
 use crate::kubernetes::scheduling::CORDON_TAINT;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::extra_pod::{self, ExtraPodMethod};
 
 use crate::simulation::apply::admission;

@@ -5,15 +5,17 @@
 //! the same characters in a way that preserves a JSON value or a shell word.
 //!
 //! The other modules are small helpers: [`stderr`] writes to standard error, [`excerpt`] underlines
-//! part of a source line, [`markdown`] parses the built-in Markdown, and [`scalar`] resolves YAML
-//! 1.1 scalars.
+//! part of a source line, [`markdown`] parses the built-in Markdown, [`scalar`] resolves YAML 1.1
+//! scalars, [`duration`] parses durations, and [`suggest`] corrects misspelled names.
 
+pub(crate) mod duration;
 pub(crate) mod excerpt;
 pub mod json;
 pub(crate) mod markdown;
 pub(crate) mod scalar;
 pub(crate) mod shell;
 pub(crate) mod stderr;
+pub(crate) mod suggest;
 
 use std::borrow::Cow;
 

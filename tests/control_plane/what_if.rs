@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use gpustack_ha::cluster::files;
 use gpustack_ha::cluster::kinds::Kind;
 use gpustack_ha::cluster::snapshot::Snapshot;
-use gpustack_ha::remediation::what_if::Invocation;
+use gpustack_ha::what_if::Invocation;
 use libtest_mimic::Trial;
 use serde_json::{Value, json};
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::cluster::connect::flags::parse_go_duration;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::Node;
 use crate::cluster::snapshot::{Scope, Snapshot};
+use crate::text::duration::parse_go_duration;
 
 use super::entry::{Drainer, TimeoutAction, TimeoutSource};
 use super::flags::{find_drainer_daemon_set, flag_values, is_enabled};

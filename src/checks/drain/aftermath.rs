@@ -6,9 +6,10 @@ use crate::checks::join_names;
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{Aftermath, OutageEnd, UnservedRow};
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::BackendId;
-use crate::simulation::state::{RunState, SimulatedPod};
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::eviction::state::{RunState, SimulatedPod};
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 use super::{CheckContext, losses, operators};
 

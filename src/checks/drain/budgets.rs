@@ -15,11 +15,11 @@ use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction::{self, EvictionResponse};
 use crate::kubernetes::scheduling;
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
+use crate::simulation::eviction::ids::{BudgetId, CandidateId};
+use crate::simulation::eviction::model::{Budget, Workload};
+use crate::simulation::eviction::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
+use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
-use crate::simulation::ids::{BudgetId, CandidateId};
-use crate::simulation::model::{Budget, Workload};
-use crate::simulation::state::{PodFate, ReplacementStage, RunState, TerminationGrace};
-use crate::simulation::trace::{FinalState, Trace};
 use serde_json::json;
 
 pub(super) const CHECKS: &[DrainCheck] = &[

@@ -8,10 +8,11 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Remedy, Severity};
 use crate::document::script::Script;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::ids::WorkloadId;
-use crate::simulation::model::{Controller, Workload};
-use crate::simulation::state::{ReplacementStage, RunState, SimulatedPod};
-use crate::simulation::trace::{Frequency, Trace};
+use crate::simulation::eviction::ids::WorkloadId;
+use crate::simulation::eviction::model::{Controller, Workload};
+use crate::simulation::eviction::state::{ReplacementStage, RunState, SimulatedPod};
+use crate::simulation::eviction::trace::Trace;
+use crate::simulation::frequency::Frequency;
 
 use super::issue::WorkloadIssue;
 use super::leaders::DrainedLeader;

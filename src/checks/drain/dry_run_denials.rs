@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::simulation::ids::CandidateId;
-use crate::simulation::state::PodFate;
-use crate::simulation::trace::Frequency;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::state::PodFate;
+use crate::simulation::frequency::Frequency;
 
 use super::{CheckContext, DrainCheck};
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::simulation::ids::{CandidateId, WebhookId};
+use crate::simulation::eviction::ids::{CandidateId, WebhookId};
 
 use super::{CheckContext, DrainCheck};
 

@@ -2,7 +2,7 @@
 
 use crate::document::codes::Code;
 use crate::document::finding::{Remedy, Severity};
-use crate::simulation::trace::Frequency;
+use crate::simulation::frequency::Frequency;
 
 /// An issue found in a workload, before it is decided which issue carries the loss's severity.
 pub(super) struct WorkloadIssue {

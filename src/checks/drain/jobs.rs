@@ -9,9 +9,10 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::job::{self, FailureEffect};
-use crate::simulation::ids::{CandidateId, ControllerId};
-use crate::simulation::model::Controller;
-use crate::simulation::trace::{Frequency, Trace};
+use crate::simulation::eviction::ids::{CandidateId, ControllerId};
+use crate::simulation::eviction::model::Controller;
+use crate::simulation::eviction::trace::Trace;
+use crate::simulation::frequency::Frequency;
 
 use super::{CheckContext, DrainCheck};
 

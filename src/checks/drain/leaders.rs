@@ -14,7 +14,7 @@ use crate::kubernetes::leases::{self, Holder, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 
 use super::{CheckContext, DrainCheck, is_terminating_or_gone};
-use crate::simulation::ids::{CandidateId, WorkloadId};
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 
 pub(super) const CHECKS: &[DrainCheck] = &[check_leader_moves];
 

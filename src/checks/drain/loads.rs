@@ -8,8 +8,8 @@
 use crate::document::preflight::{CountRange, NodeLoad};
 use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::scheduling::{IncomingPod, Placement};
-use crate::simulation::state::{ReplacementStage, SimulatedPod};
-use crate::simulation::trace::{FinalState, Trace};
+use crate::simulation::eviction::state::{ReplacementStage, SimulatedPod};
+use crate::simulation::eviction::trace::{FinalState, Trace};
 
 /// Maximum number of nodes for which loads are reported.
 const MAX_NODES: usize = 100;

@@ -7,7 +7,7 @@ use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::gpustack::models;
-use crate::simulation::model::Candidate;
+use crate::simulation::eviction::model::Candidate;
 
 use super::pods::pod_ref;
 use super::{CheckContext, DrainCheck};

@@ -7,7 +7,7 @@
 use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::simulation::model::Backend;
+use crate::simulation::eviction::model::Backend;
 
 use super::{CheckContext, DrainCheck};
 

@@ -4,9 +4,9 @@ use crate::checks::saturating_i64;
 use crate::document::preflight::{CountRange, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::{CandidateId, WorkloadId};
-use crate::simulation::state::ReplacementStage;
-use crate::simulation::trace::{FinalState, Trace};
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
+use crate::simulation::eviction::state::ReplacementStage;
+use crate::simulation::eviction::trace::{FinalState, Trace};
 
 use super::remaining::{count_not_evicted, count_running, ready_after_drain};
 use super::{CheckContext, leaders, outages};

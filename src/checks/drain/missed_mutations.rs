@@ -3,8 +3,8 @@
 
 use crate::cluster::objects::{Container, PodSpec, Webhook};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
-use crate::simulation::ids::{BackendId, CandidateId, WebhookId};
-use crate::simulation::model::Candidate;
+use crate::simulation::eviction::ids::{BackendId, CandidateId, WebhookId};
+use crate::simulation::eviction::model::Candidate;
 
 use super::CheckContext;
 

@@ -63,9 +63,9 @@ use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::Install;
 use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::ids::CandidateId;
-use crate::simulation::state::RunState;
-use crate::simulation::trace::Trace;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::state::RunState;
+use crate::simulation::eviction::trace::Trace;
 
 /// The input of every check.
 #[derive(Debug)]

@@ -12,8 +12,8 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity, Verdict};
 use crate::document::models::{MigrationStep, ModelFate, ServedModel};
 use crate::gpustack::{migration, models};
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
-use crate::simulation::ids::CandidateId;
-use crate::simulation::model::Candidate;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::model::Candidate;
 
 use super::{CheckContext, DrainCheck};
 

@@ -12,8 +12,8 @@ use crate::gpustack::serving::{self, ServingComponent};
 use crate::gpustack::values;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::workloads::find_autoscaler;
+use crate::simulation::eviction::model::{Controller, Workload};
 use crate::simulation::extra_pod::{ExtraPodMethod, can_add_pod};
-use crate::simulation::model::{Controller, Workload};
 
 /// Returns a PVC that all replicas share and that only one node can use at a time.
 fn shared_single_node_claim<'a>(

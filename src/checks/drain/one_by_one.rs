@@ -10,7 +10,7 @@ use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::outcome::DrainOutcome;
 use crate::document::preflight::{DrainPreflight, NodeResult, WorkloadLoss};
 use crate::gpustack::install;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use super::one_by_one_command;
 use super::preflight::{self, DrainRequest, EvaluationOptions};

@@ -11,7 +11,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::preflight::{EvictionRow, PodAction, WorkloadLoss};
 use crate::gpustack::models;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 use crate::text::shell::shell_quote;
 
 /// Timeout of the wait commands. It is generous because loading a model can take a long time.

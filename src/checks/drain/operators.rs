@@ -14,10 +14,10 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
-use crate::simulation::ids::{CandidateId, WorkloadId};
-use crate::simulation::model::Budget;
-use crate::simulation::state::PodFate;
-use crate::simulation::trace::Trace;
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
+use crate::simulation::eviction::model::Budget;
+use crate::simulation::eviction::state::PodFate;
+use crate::simulation::eviction::trace::Trace;
 
 use super::{CheckContext, DrainCheck};
 

@@ -12,8 +12,8 @@ use crate::document::harm::{Harm, HarmClass};
 use crate::document::preflight::{OutageImpact, WorkloadLoss};
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::{scheduling, startup};
-use crate::simulation::ids::{BackendId, WorkloadId};
-use crate::simulation::model::Model;
+use crate::simulation::eviction::ids::{BackendId, WorkloadId};
+use crate::simulation::eviction::model::Model;
 
 use super::leaders::DrainedLeader;
 use super::outcome::BLOCKING_CODES;

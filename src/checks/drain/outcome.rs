@@ -7,8 +7,9 @@ use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::outcome::DrainOutcome;
 use crate::document::phrasing::format_duration;
 use crate::document::preflight::{DrainResult, NodeResult};
-use crate::simulation::model::Candidate;
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::model::Candidate;
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 use super::pods::pod_name;
 

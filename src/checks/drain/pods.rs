@@ -10,9 +10,9 @@ use crate::document::script::Script;
 use crate::gpustack::models;
 use crate::kubernetes::drain::{FilterResult, KeepReason};
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::CandidateId;
-use crate::simulation::model::Candidate;
-use crate::simulation::state::PodFate;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::model::Candidate;
+use crate::simulation::eviction::state::PodFate;
 
 use super::{CheckContext, DrainCheck};
 

@@ -8,10 +8,11 @@ use crate::document::downtime::{Downtime, OutageKind};
 use crate::document::finding::{Remedy, Severity};
 use crate::kubernetes::preemption::pod_priority;
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::{ControllerId, WorkloadId};
-use crate::simulation::model::Workload;
-use crate::simulation::state::{Preempted, ReplacementStage, RunState};
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
+use crate::simulation::eviction::model::Workload;
+use crate::simulation::eviction::state::{Preempted, ReplacementStage, RunState};
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 use super::CheckContext;
 use super::issue::WorkloadIssue;

@@ -22,12 +22,12 @@ use crate::document::preflight::{
 };
 use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::DrainFlags;
-use crate::simulation::assumptions::Assumptions;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::ids::CandidateId;
-use crate::simulation::model::{Effort, PodTemplates};
-use crate::simulation::successor::{SnapshotChanges, successors};
-use crate::simulation::trace::{self, Trace};
+use crate::simulation::eviction::assumptions::Assumptions;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::model::{Effort, PodTemplates};
+use crate::simulation::eviction::successor::{SnapshotChanges, successors};
+use crate::simulation::eviction::trace::{self, Trace};
 
 use super::outcome::{drain_result, escalate_joint_causes};
 use super::rows::{merge_rows, rows, worst_action};

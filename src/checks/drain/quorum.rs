@@ -13,9 +13,10 @@ use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::{Harm, HarmClass};
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::ids::WorkloadId;
-use crate::simulation::model::Workload;
-use crate::simulation::trace::{Frequency, Trace};
+use crate::simulation::eviction::ids::WorkloadId;
+use crate::simulation::eviction::model::Workload;
+use crate::simulation::eviction::trace::Trace;
+use crate::simulation::frequency::Frequency;
 
 use super::remaining::ready_after_drain;
 use super::{CheckContext, DrainCheck};

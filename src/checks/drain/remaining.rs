@@ -3,9 +3,10 @@
 use crate::checks::saturating_i64;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::preflight::CountRange;
-use crate::simulation::ids::WorkloadId;
-use crate::simulation::model::Workload;
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::ids::WorkloadId;
+use crate::simulation::eviction::model::Workload;
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 /// Counts the workload's pods that are still or again running in this final state.
 pub(super) fn count_running<'a>(

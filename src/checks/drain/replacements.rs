@@ -14,13 +14,14 @@ use crate::document::script::Script;
 use crate::gpustack::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{NodeSet, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
-use crate::simulation::ids::{ControllerId, WorkloadId};
-use crate::simulation::model::{Controller, Workload};
-use crate::simulation::state::{
+use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
+use crate::simulation::eviction::model::{Controller, Workload};
+use crate::simulation::eviction::state::{
     ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
 };
-use crate::simulation::trace::{FinalState, Frequency, Trace};
-use crate::simulation::uncordoned::PodAfterUncordon;
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::eviction::uncordoned::PodAfterUncordon;
+use crate::simulation::frequency::Frequency;
 
 use super::issue::WorkloadIssue;
 use super::unavailable_webhooks::UnavailableWebhooks;

@@ -11,11 +11,11 @@ use crate::document::preflight::{
 use crate::kubernetes::drain::{FilterResult, KeepReason};
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::{CandidateId, ReplacementId};
-use crate::simulation::model::Candidate;
-use crate::simulation::state::{PodFate, ReplacementStage, RunState, SimulatedPod};
-use crate::simulation::successor::replaced_pod_name;
-use crate::simulation::trace::{FinalState, Trace};
+use crate::simulation::eviction::ids::{CandidateId, ReplacementId};
+use crate::simulation::eviction::model::Candidate;
+use crate::simulation::eviction::state::{PodFate, ReplacementStage, RunState, SimulatedPod};
+use crate::simulation::eviction::successor::replaced_pod_name;
+use crate::simulation::eviction::trace::{FinalState, Trace};
 
 use super::replacements;
 use super::unschedulable;

@@ -14,8 +14,8 @@ use crate::document::conditional::ConditionalResult;
 use crate::document::finding::{Finding, FindingKey, NotAssessed, Verdict};
 use crate::document::preflight::DrainPreflight;
 use crate::gpustack::install::Installations;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::successor::SnapshotChanges;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::successor::SnapshotChanges;
 
 use super::preflight::{self, DrainRequest, EvaluationOptions};
 

@@ -7,10 +7,10 @@ use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::capitalize_clause;
-use crate::simulation::ids::CandidateId;
-use crate::simulation::model::{Candidate, DeletionBlocker};
-use crate::simulation::state::PodFate;
-use crate::simulation::trace::{FinalState, Trace};
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::model::{Candidate, DeletionBlocker};
+use crate::simulation::eviction::state::PodFate;
+use crate::simulation::eviction::trace::{FinalState, Trace};
 
 use super::pods::{get_pod_command, pod_name, pod_ref};
 use super::unavailable_webhooks::UnavailableWebhooks;

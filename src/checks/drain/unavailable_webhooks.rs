@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::checks::join_names;
 use crate::document::finding::Remedy;
-use crate::simulation::api_call::ApiCall;
-use crate::simulation::model::{Backend, Model, ModelWebhook};
-use crate::simulation::state::RunState;
-use crate::simulation::trace::Trace;
+use crate::simulation::eviction::api_call::ApiCall;
+use crate::simulation::eviction::model::{Backend, Model, ModelWebhook};
+use crate::simulation::eviction::state::RunState;
+use crate::simulation::eviction::trace::Trace;
 
 use super::CheckContext;
 

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use crate::checks::join_names;
 use crate::document::preflight::NodeReason;
 use crate::kubernetes::scheduling::{self, Decision, Rejection};
-use crate::simulation::ids::ReplacementId;
-use crate::simulation::state::{ReplacementStage, RetryState, RunState};
-use crate::simulation::trace::{FinalState, Trace};
+use crate::simulation::eviction::ids::ReplacementId;
+use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState};
+use crate::simulation::eviction::trace::{FinalState, Trace};
 
 /// Returns the scheduler filters' rejections of a Pending replacement. The list is empty if
 /// something other than the filters keeps it Pending.

@@ -11,10 +11,10 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::kubernetes::host_paths;
 use crate::kubernetes::scheduling::{self, Occupant};
-use crate::simulation::ids::{CandidateId, WorkloadId};
-use crate::simulation::model::{Candidate, Workload};
-use crate::simulation::state::ReplacementStage;
-use crate::simulation::trace::Frequency;
+use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
+use crate::simulation::eviction::model::{Candidate, Workload};
+use crate::simulation::eviction::state::ReplacementStage;
+use crate::simulation::frequency::Frequency;
 
 use super::{CheckContext, DrainCheck};
 

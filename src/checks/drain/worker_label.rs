@@ -10,8 +10,8 @@ use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Remedy;
 use crate::gpustack::components::COMPONENT_LABEL;
 use crate::gpustack::models;
-use crate::simulation::ids::WorkloadId;
-use crate::simulation::model::Workload;
+use crate::simulation::eviction::ids::WorkloadId;
+use crate::simulation::eviction::model::Workload;
 
 use super::CheckContext;
 use super::issue::WorkloadIssue;

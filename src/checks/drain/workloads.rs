@@ -13,10 +13,11 @@ use crate::document::preflight::name_with_role;
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::ids::{BackendId, CandidateId, WorkloadId};
-use crate::simulation::model::{Controller, Workload};
-use crate::simulation::state::{PodFate, ReplacementStage};
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::ids::{BackendId, CandidateId, WorkloadId};
+use crate::simulation::eviction::model::{Controller, Workload};
+use crate::simulation::eviction::state::{PodFate, ReplacementStage};
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 use super::causes::workload_issues;
 use super::issue::WorkloadIssue;

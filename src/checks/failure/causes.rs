@@ -8,11 +8,11 @@ use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::kubernetes::node_lifecycle::TaintTiming;
 use crate::kubernetes::scheduling::{self, Decision, Rejection};
 use crate::kubernetes::workloads::{Owner, job, replica_set};
-use crate::simulation::api_call::ApiCall;
-use crate::simulation::failure::{Arrival, Delay};
-use crate::simulation::ids::{CandidateId, ControllerId, ReplacementId, WorkloadId};
-use crate::simulation::model::Controller;
-use crate::simulation::state::{ReplacementStage, RunState};
+use crate::simulation::eviction::api_call::ApiCall;
+use crate::simulation::eviction::failure::{Arrival, Delay};
+use crate::simulation::eviction::ids::{CandidateId, ControllerId, ReplacementId, WorkloadId};
+use crate::simulation::eviction::model::Controller;
+use crate::simulation::eviction::state::{ReplacementStage, RunState};
 
 use super::FailureContext;
 

@@ -11,10 +11,10 @@ use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::stuck::{FailedNode, WaitingPod};
 use crate::kubernetes::node_lifecycle::{TaintTiming, UNREACHABLE_TAINTS};
 use crate::kubernetes::workloads::ReplacementTiming;
-use crate::simulation::assumptions::Assumptions;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::ids::CandidateId;
-use crate::simulation::model::{DeletionBlocker, FailureModel, Model, PodTemplates};
+use crate::simulation::eviction::assumptions::Assumptions;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::ids::CandidateId;
+use crate::simulation::eviction::model::{DeletionBlocker, FailureModel, Model, PodTemplates};
 
 use super::emergency;
 

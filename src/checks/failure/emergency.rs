@@ -5,9 +5,9 @@ use crate::document::node_failure::{Recovery, RecoveryCause, WorkloadRecovery};
 use crate::document::phrasing::{self, singular_or_plural};
 use crate::kubernetes::node_lifecycle::OUT_OF_SERVICE;
 use crate::kubernetes::workloads::replica_set;
-use crate::simulation::model::{Candidate, Model};
-use crate::simulation::state::RunState;
-use crate::simulation::trace::Trace;
+use crate::simulation::eviction::model::{Candidate, Model};
+use crate::simulation::eviction::state::RunState;
+use crate::simulation::eviction::trace::Trace;
 
 use super::FailureContext;
 use super::workloads::count_ready;

@@ -29,10 +29,10 @@ use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::node_failure::{FailureTimers, NodeFailure, RecoveryCause, WorkloadRecovery};
 use crate::gpustack::install::Install;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::failure::{FailureTrace, simulate};
-use crate::simulation::model::{Effort, FailureModel, Model};
-use crate::simulation::trace::Trace;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::failure::{FailureTrace, simulate};
+use crate::simulation::eviction::model::{Effort, FailureModel, Model};
+use crate::simulation::eviction::trace::Trace;
 
 use self::emergency::EmergencyStage;
 use super::drain::preflight::common_findings;

@@ -8,8 +8,8 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::node_failure::{NodeFailure, Recovery, WorkloadRecovery};
 use crate::document::placement::{ComponentPlacement, OutageOutlook};
 use crate::gpustack::install::Install;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::model::Effort;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::model::Effort;
 
 use super::FailureOptions;
 

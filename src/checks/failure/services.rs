@@ -11,9 +11,9 @@ use crate::gpustack::install;
 use crate::kubernetes::admission;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::failure::replacement_key;
-use crate::simulation::ids::BackendId;
-use crate::simulation::trace::Frequency;
+use crate::simulation::eviction::failure::replacement_key;
+use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::frequency::Frequency;
 
 use super::FailureContext;
 

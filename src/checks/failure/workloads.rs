@@ -9,10 +9,10 @@ use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
 use crate::gpustack::tenants;
 use crate::kubernetes::workloads::{Owner, replica_set};
-use crate::simulation::failure::{Arrival, replacement_key};
-use crate::simulation::ids::{BackendId, WorkloadId};
-use crate::simulation::model::{Model, Workload};
-use crate::simulation::state::RunState;
+use crate::simulation::eviction::failure::{Arrival, replacement_key};
+use crate::simulation::eviction::ids::{BackendId, WorkloadId};
+use crate::simulation::eviction::model::{Model, Workload};
+use crate::simulation::eviction::state::RunState;
 
 use super::{FailureContext, causes};
 

@@ -17,8 +17,8 @@ use crate::kubernetes::admission;
 use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::kubernetes::scheduling::SpreadCounts;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{Predicted, Rollout, ServiceOutage, Stall, Strategy};
-use crate::simulation::trace::Frequency;
 
 use super::fixes::{self, Fix, Patch};
 use super::{Assessment, workload_ref};

@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 
 use crate::cluster::objects::{TopologySpreadConstraint, from_json};
 use crate::document::action::{ActionObject, PlanAction};
+use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{
     Predicted, Rollout, Simulator, Stall, Strategy, TEMPLATE_HASH, Workload,
 };
-use crate::simulation::trace::Frequency;
 
 /// A kind of patch, from mild to harsh.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

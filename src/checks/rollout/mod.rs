@@ -32,8 +32,8 @@ use crate::kubernetes::api_extensions::{self, ExtensionBackends};
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{Predicted, Rollout, Simulator, Step, Strategy};
-use crate::simulation::trace::Frequency;
 
 use super::results::{self, ViewOptions};
 use super::{acceptance, object_ref};

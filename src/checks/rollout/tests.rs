@@ -6,7 +6,7 @@ use crate::document::codes::Code;
 use crate::document::finding::Severity;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::testing::{snapshot, snapshot_without};
-use crate::remediation::what_if::Invocation;
+use crate::what_if::Invocation;
 
 use super::*;
 

@@ -34,7 +34,7 @@ use tokio::sync::Mutex;
 use self::credential::CredentialSource;
 pub(crate) use self::error::sanitize;
 use self::error::without_password;
-pub use self::error::{ConnectError, KubeconfigEntry, TlsFailure, Unreachable, closest_name};
+pub use self::error::{ConnectError, KubeconfigEntry, TlsFailure, Unreachable};
 use self::exec::ExecPlugin;
 pub use self::kubeconfig::KubeconfigNames;
 use self::kubeconfig::{ResolvedConfig, resolve};

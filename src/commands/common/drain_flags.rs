@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use clap::{ArgAction, Args};
 
-use crate::cluster::connect::flags::parse_go_duration;
 use crate::cluster::objects::LabelSelector;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::selectors;
+use crate::text::duration::parse_go_duration;
 
 use crate::commands::common::failure::Failure;
 

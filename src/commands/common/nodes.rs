@@ -1,10 +1,10 @@
 //! Resolves node names and selectors given on the command line.
 
-use crate::cluster::connect::closest_name;
 use crate::cluster::files;
 use crate::cluster::objects::LabelSelector;
 use crate::cluster::snapshot::{NotReadReason, Snapshot};
 use crate::kubernetes::selectors;
+use crate::text::suggest::closest_name;
 
 use crate::commands::common::failure::Failure;
 

@@ -12,7 +12,7 @@ use crate::cluster::snapshot::{Assumption, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::SourceFlags;
 use crate::document::finding::Verdict;
-use crate::remediation::what_if::Invocation;
+use crate::what_if::Invocation;
 
 /// Number of seeds for which a drain must be safe.
 const DRAIN_SEEDS: usize = 8;

@@ -14,11 +14,11 @@ use std::time::Duration;
 
 use jiff::Zoned;
 
-use crate::cluster::connect::flags::parse_go_duration;
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{Format, OutputFlags};
 use crate::commands::common::output::print;
 use crate::render::page::Report;
+use crate::text::duration::parse_go_duration;
 use crate::text::escape;
 
 /// Logs a timestamped progress message to stderr.

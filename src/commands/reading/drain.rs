@@ -16,7 +16,7 @@ use crate::gpustack::models;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
 use crate::kubernetes::workloads::{self, Owner};
 use crate::kubernetes::{control_plane, pod_admission, preemption, scheduling};
-use crate::simulation::trace;
+use crate::simulation::eviction::trace;
 
 use crate::commands::reading::{
     connect_and_read, extension_namespaces, fallback_namespace, print_request_stats, read_lists,

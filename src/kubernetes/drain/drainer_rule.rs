@@ -4,10 +4,10 @@ use std::fmt;
 
 use jiff::Timestamp;
 
-use crate::cluster::connect::flags::parse_go_duration;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Node, Pod, Volume};
 use crate::cluster::snapshot::Snapshot;
+use crate::text::duration::parse_go_duration;
 
 use super::KeepReason;
 

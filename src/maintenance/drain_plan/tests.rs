@@ -8,7 +8,7 @@ use crate::document::drained_by::DrainedBy;
 use crate::document::kubectl::CommandBuilder;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::testing::snapshot;
-use crate::simulation::successor::SnapshotChanges;
+use crate::simulation::eviction::successor::SnapshotChanges;
 
 use super::*;
 

@@ -38,7 +38,7 @@ use crate::document::preflight::{CountRange, DrainPreflight, EvictionRow, PodAct
 use crate::gpustack::install::Installations;
 use crate::remediation;
 use crate::simulation::apply::{self, node_pool, scheduler};
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 /// Parameters of the run to simulate.
 #[derive(Clone, Copy, Debug)]

@@ -18,7 +18,7 @@ use crate::gpustack::install::Installations;
 use crate::kubernetes::eviction;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::maintenance::stuck::plan_deleting_awaited_pods;
-use crate::remediation::{self, what_if};
+use crate::{remediation, what_if};
 
 use crate::maintenance::drainer_run::RunOptions;
 

@@ -27,8 +27,8 @@ use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
 use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
 use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured};
 use crate::simulation::apply::{node_pool, scheduler};
-use crate::simulation::baseline::Baseline;
-use crate::simulation::successor::original_name;
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::successor::original_name;
 use crate::text::shell::shell_quote;
 
 /// Maximum number of extra nodes to try when pods stay Pending.

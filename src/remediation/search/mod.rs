@@ -32,7 +32,7 @@ use crate::gpustack::models;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::remediation::Snapshot;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 
 use super::change::{Change, NamespacedName, with_change, without_change};
 use super::modified_cluster::ClusterBuilder;

@@ -6,7 +6,7 @@ use crate::cluster::objects::{DaemonSet, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::baseline::Baseline;
+use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::rollout::daemon_set::{is_eligible, pinned, selects};
 
 use super::{pods, rollout, scheduler};

@@ -13,7 +13,7 @@ use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::pod_admission;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set, stateful_set};
-use crate::simulation::model::next_spec;
+use crate::simulation::eviction::model::next_spec;
 use crate::simulation::rollout::{TEMPLATE_HASH, next_template_hash};
 
 use super::{admission, desired_replicas, quotas, scale_down};

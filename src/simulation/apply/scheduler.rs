@@ -12,9 +12,9 @@ use crate::cluster::objects::{Condition, Pod, PodStatus};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Occupant, Placement};
 use crate::kubernetes::workloads::replica_set;
-use crate::simulation::baseline::Baseline;
-use crate::simulation::model::{Effort, PodTemplates};
-use crate::simulation::{successor, trace};
+use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::eviction::model::{Effort, PodTemplates};
+use crate::simulation::eviction::{successor, trace};
 
 pub(super) const PREEMPTION_MESSAGE: &str = "new pods preempt others, which is not simulated";
 

@@ -10,9 +10,9 @@ use crate::cluster::objects::Pod;
 use crate::kubernetes::workloads::stateful_set;
 
 use super::daemon_set;
-use super::model::{Model, RolloutModel};
+use super::model::{GroupModel, RolloutModel};
 use super::plan::{Strategy, Workload};
-use super::run::{Phase, Run};
+use super::run::{GroupRun, Phase};
 
 /// The old and the new pod of a StatefulSet's ordinal, or of a DaemonSet's node.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,7 +33,7 @@ pub(super) struct Controller {
 }
 
 impl Controller {
-    pub(super) fn new(model: &Model<'_>, rollout: &RolloutModel<'_>, rng: &mut Rng) -> Self {
+    pub(super) fn new(model: &GroupModel<'_>, rollout: &RolloutModel<'_>, rng: &mut Rng) -> Self {
         let mut controller = Self::default();
         let name = |pod: usize| model.pods[pod].pod.metadata.name.as_str();
         match &rollout.plan.rollout.workload {
@@ -74,7 +74,7 @@ impl Controller {
     }
 }
 
-impl Run<'_> {
+impl GroupRun<'_> {
     /// Runs one sync of a rollout's controller. Returns whether it changed anything.
     pub(super) fn reconcile(&mut self, index: usize) -> bool {
         let rollout = &self.model.rollouts[index];

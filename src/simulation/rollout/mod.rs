@@ -1,7 +1,7 @@
 //! Simulates rollouts of Deployments, StatefulSets and DaemonSets.
 //!
 //! ```text
-//! Rollout ───► Plan ───────► Model ────────► Run ────────► Prediction
+//! Rollout ───► Plan ───────► GroupModel ───► GroupRun ───► Prediction
 //! a workload   its strategy  all pods, with  one order of  what holds in all
 //! to update    and new pods  quotas, hooks   events        runs, and in some
 //! ```
@@ -27,16 +27,16 @@ use crate::document::gap::Gap;
 use crate::kubernetes::api_extensions::Extension;
 use crate::kubernetes::scheduling::{SpreadCounts, depends_on_other_pods};
 
-use super::trace::Frequency;
+use super::frequency::Frequency;
 
 pub(crate) use model::Simulator;
 pub(crate) use plan::{Rollout, Strategy, TEMPLATE_HASH, Workload, next_template_hash};
 pub(crate) use run::likely_seed;
 pub(crate) use stall::Stall;
 
-use model::Model;
+use model::GroupModel;
 use plan::Plan;
-use run::Run;
+use run::GroupRun;
 
 /// Number of nodes above which a cluster gets fewer runs, because each takes longer.
 const SMALL_CLUSTER: usize = 120;
@@ -114,7 +114,7 @@ impl<'a> Simulator<'a> {
     /// Simulates rollouts that start together, often enough to tell certain from possible results.
     pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
         let plans = self.plans(rollouts);
-        let model = Model::new(self, &plans);
+        let model = GroupModel::new(self, &plans);
         let is_small = self.placement.node_count() <= SMALL_CLUSTER;
         let (min_runs, max_runs) = match (is_small, model.is_roomy()) {
             (true, true) => (6, 6),
@@ -133,7 +133,7 @@ impl<'a> Simulator<'a> {
             if seed >= min_runs && !contended {
                 break;
             }
-            let run = Run::simulate(&model, seed);
+            let run = GroupRun::simulate(&model, seed);
             contended |= run.contended;
             for (index, results) in results.iter_mut().enumerate() {
                 results.push(run.result(index));
@@ -160,7 +160,7 @@ impl<'a> Simulator<'a> {
     /// stall or break its spread. This is much cheaper than [`Self::predict`].
     pub(crate) fn is_roomy(&self, rollout: &Rollout) -> bool {
         let plans = self.plans(std::slice::from_ref(rollout));
-        Model::new(self, &plans).is_roomy()
+        GroupModel::new(self, &plans).is_roomy()
     }
 
     /// Simulates rollouts once, and returns the result of each with the pods that it ends with,
@@ -171,8 +171,8 @@ impl<'a> Simulator<'a> {
         seed: usize,
     ) -> (Vec<(RunResult, Vec<Pod>)>, BTreeSet<Gap>) {
         let plans = self.plans(rollouts);
-        let model = Model::new(self, &plans);
-        let run = Run::simulate(&model, seed);
+        let model = GroupModel::new(self, &plans);
+        let run = GroupRun::simulate(&model, seed);
         let results = (0..plans.len()).map(|index| (run.result(index), run.final_pods(index)));
         (results.collect(), model.gaps.take())
     }

@@ -175,7 +175,7 @@ pub(super) fn is_ready(snapshot: &Snapshot, pod: &Pod) -> bool {
 }
 
 /// Some rollouts and all pods that they affect.
-pub(super) struct Model<'a> {
+pub(super) struct GroupModel<'a> {
     pub simulator: &'a Simulator<'a>,
     pub rollouts: Vec<RolloutModel<'a>>,
     pub pods: Vec<PodModel<'a>>,
@@ -187,7 +187,7 @@ pub(super) struct Model<'a> {
 /// One rollout, with what can stop its new pods.
 pub(super) struct RolloutModel<'a> {
     pub plan: &'a Plan<'a>,
-    /// Indexes into [`Model::pods`].
+    /// Indexes into [`GroupModel::pods`].
     pub old: Range<usize>,
     pub new: Range<usize>,
     /// The API server's message if it rejects every new pod.
@@ -229,7 +229,7 @@ pub(super) struct PodModel<'a> {
     /// Filter caches, which the pods of a template share. `None` for a pod that has a node.
     pub prepared: Option<Rc<PreparedPod<'a>>>,
     pub backends: Vec<usize>,
-    /// Indexes into [`Model::quotas`] of the quotas that count it.
+    /// Indexes into [`GroupModel::quotas`] of the quotas that count it.
     pub quotas: Vec<usize>,
     pub charge: QuotaUsage,
     pub disks: Vec<Disk<'a>>,
@@ -244,7 +244,7 @@ pub(super) struct Disk<'a> {
     pub other_user: Option<&'a Pod>,
 }
 
-impl<'a> Model<'a> {
+impl<'a> GroupModel<'a> {
     pub(super) fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
         let (rollouts, pods, quotas, gaps) = Default::default();
         let mut model = Self { simulator, rollouts, pods, quotas, gaps };

@@ -10,7 +10,7 @@ use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 
 use super::controllers::Controller;
-use super::model::{self, Model, PodModel, PodRequest};
+use super::model::{self, GroupModel, PodModel, PodRequest};
 use super::plan::REVISION_HASH;
 use super::{RunResult, Step, daemon_set};
 
@@ -60,7 +60,7 @@ pub(super) struct PodState {
     pub node: Option<NodeId>,
     /// Whether its containers have started, so that it holds its volumes and ports.
     pub started: bool,
-    /// The value of [`Run::generation`] when it was last refused a node or admission.
+    /// The value of [`GroupRun::generation`] when it was last refused a node or admission.
     pub refused_at: Option<usize>,
     /// The time at which it entered its phase.
     since: u64,
@@ -87,12 +87,12 @@ pub(super) struct Endpoints {
     pub lost: bool,
 }
 
-pub(super) struct Run<'a> {
-    pub model: &'a Model<'a>,
+pub(super) struct GroupRun<'a> {
+    pub model: &'a GroupModel<'a>,
     pub rng: Rng,
     pub luck: Luck,
     pub placement: Placement<'a>,
-    /// One entry for each of [`Model::pods`].
+    /// One entry for each of [`GroupModel::pods`].
     pub pods: Vec<PodState>,
     /// The pods that wait for something.
     transient: BTreeSet<usize>,
@@ -111,9 +111,9 @@ pub(super) struct Run<'a> {
     clock: u64,
 }
 
-impl<'a> Run<'a> {
+impl<'a> GroupRun<'a> {
     /// Runs until nothing can happen any more.
-    pub(super) fn simulate(model: &'a Model<'a>, seed: usize) -> Self {
+    pub(super) fn simulate(model: &'a GroupModel<'a>, seed: usize) -> Self {
         let mut run = Self::new(model, seed);
         loop {
             // The scheduler and the controllers retry with a backoff, so others may get ahead.
@@ -125,7 +125,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    fn new(model: &'a Model<'a>, seed: usize) -> Self {
+    fn new(model: &'a GroupModel<'a>, seed: usize) -> Self {
         let simulator = model.simulator;
         let pods = Vec::from_iter(model.pods.iter().map(|pod| initial_state(model, pod)));
         let first_step = |old: &[PodState]| {
@@ -395,7 +395,7 @@ impl<'a> Run<'a> {
     }
 }
 
-fn initial_state(model: &Model<'_>, PodModel { pod, updated, .. }: &PodModel<'_>) -> PodState {
+fn initial_state(model: &GroupModel<'_>, PodModel { pod, updated, .. }: &PodModel<'_>) -> PodState {
     let phase = match pod.node() {
         _ if *updated => Phase::Planned,
         _ if pod.metadata.is_terminating() => Phase::Terminating,

@@ -11,7 +11,7 @@ use crate::kubernetes::scheduling::{
 };
 
 use super::model::PodRequest;
-use super::run::{Luck, Phase, Run};
+use super::run::{GroupRun, Luck, Phase};
 
 /// The number of feasible nodes above which the scheduler scores only a sample
 /// (`pkg/scheduler/schedule_one.go`, numFeasibleNodesToFind).
@@ -20,7 +20,7 @@ const MAX_SCORED_NODES: usize = 100;
 /// Largest number of nodes on which preemption is tried.
 const MAX_PREEMPTION_NODES: usize = 16;
 
-impl<'a> Run<'a> {
+impl<'a> GroupRun<'a> {
     /// Tries to schedule each Pending pod. Returns whether any got a node.
     pub(super) fn schedule(&mut self, backs_off: bool) -> bool {
         let mut pods = self.in_phase(Phase::Pending);

@@ -10,7 +10,7 @@ use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, node_p
 
 use super::model::PodRequest;
 use super::plan::Strategy;
-use super::run::{Luck, Phase, Run};
+use super::run::{GroupRun, Luck, Phase};
 
 /// The reason why a rollout does not finish.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,7 +117,7 @@ impl fmt::Display for PortHolder {
     }
 }
 
-impl Run<'_> {
+impl GroupRun<'_> {
     /// Returns why a rollout has not finished at the end of the run.
     pub(super) fn stall(&self, index: usize) -> Option<Stall> {
         let rollout = &self.model.rollouts[index];

@@ -9,8 +9,8 @@ use crate::gpustack::components::ComponentId;
 use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::simulation::frequency::Frequency;
 use crate::simulation::rollout::{Predicted, Rollout, Simulator, TEMPLATE_HASH};
-use crate::simulation::trace::Frequency;
 use crate::values::reader::YamlNode;
 
 use super::affinity::is_rendered;

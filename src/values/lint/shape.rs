@@ -1,9 +1,9 @@
 //! Lints unknown or ignored keys, and values of the wrong type.
 
-use crate::cluster::connect::closest_name;
 use crate::document::codes::Code;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::setting::quote_if_needed;
+use crate::text::suggest::closest_name;
 use crate::values::reader::{MapEntry, YamlData, YamlMap, YamlNode};
 use crate::values::schema::{self, KEYS, KeyType};
 use crate::values::source::Span;

@@ -7,9 +7,10 @@ use crate::checks::drain::CheckContext;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
-use crate::simulation::ids::{CandidateId, WebhookId};
-use crate::simulation::state::PodFate;
-use crate::simulation::trace::{Frequency, Trace};
+use crate::simulation::eviction::ids::{CandidateId, WebhookId};
+use crate::simulation::eviction::state::PodFate;
+use crate::simulation::eviction::trace::Trace;
+use crate::simulation::frequency::Frequency;
 
 use super::outage::backend_outage;
 use super::report::add_endpoint_remedy;

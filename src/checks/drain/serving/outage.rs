@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::checks::saturating_i64;
 use crate::document::preflight::OutageEnd;
-use crate::simulation::ids::BackendId;
-use crate::simulation::state::{ReplacementStage, RunState};
-use crate::simulation::trace::{FinalState, Frequency, Trace};
+use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::eviction::state::{ReplacementStage, RunState};
+use crate::simulation::eviction::trace::{FinalState, Trace};
+use crate::simulation::frequency::Frequency;
 
 /// An outage of a backend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

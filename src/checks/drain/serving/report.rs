@@ -6,8 +6,8 @@ use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Certainty, Remedy, Severity};
 use crate::document::preflight::OutageEnd;
 use crate::gpustack::install::is_kueue_or_worker_service;
-use crate::simulation::ids::BackendId;
-use crate::simulation::trace::Frequency;
+use crate::simulation::eviction::ids::BackendId;
+use crate::simulation::frequency::Frequency;
 
 use super::outage::BackendOutage;
 

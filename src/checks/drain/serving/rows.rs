@@ -7,7 +7,7 @@ use crate::cluster::objects::Webhook;
 use crate::document::finding::Certainty;
 use crate::document::preflight::{OutageEnd, ServedKind, UnservedRow};
 use crate::kubernetes::admission;
-use crate::simulation::ids::BackendId;
+use crate::simulation::eviction::ids::BackendId;
 
 use super::outage::backend_outage;
 use super::report::service_name;

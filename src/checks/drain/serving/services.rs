@@ -8,7 +8,7 @@ use crate::checks::{join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::preflight::OutageEnd;
-use crate::simulation::ids::BackendId;
+use crate::simulation::eviction::ids::BackendId;
 
 use super::outage::{BackendOutage, backend_outage};
 use super::report::{

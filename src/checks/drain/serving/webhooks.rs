@@ -12,8 +12,8 @@ use crate::document::phrasing::capitalize_clause;
 use crate::document::preflight::OutageEnd;
 use crate::gpustack::install::is_worker_configuration;
 use crate::kubernetes::admission;
-use crate::simulation::ids::{BackendId, WebhookId};
-use crate::simulation::trace::Frequency;
+use crate::simulation::eviction::ids::{BackendId, WebhookId};
+use crate::simulation::frequency::Frequency;
 
 use super::outage::{BackendOutage, backend_outage, is_deadlocked};
 use super::report::{

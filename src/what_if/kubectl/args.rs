@@ -4,14 +4,14 @@ use clap::error::ErrorKind;
 use clap::{Args, Parser, Subcommand};
 
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::remediation::what_if::patch::PatchType;
+use crate::what_if::patch::PatchType;
 
 const SUPPORTED_VERBS: &str = "scale, cordon, uncordon, delete, patch, label, annotate, taint, apply, \
     create, rollout, set";
 
 #[derive(Parser)]
 #[command(name = "kubectl", disable_help_flag = true, disable_help_subcommand = true)]
-pub(in crate::remediation::what_if) struct KubectlCommand {
+pub(in crate::what_if) struct KubectlCommand {
     #[command(flatten)]
     pub connection: ConnectionFlags,
     #[arg(long, global = true)]
@@ -21,7 +21,7 @@ pub(in crate::remediation::what_if) struct KubectlCommand {
 }
 
 impl KubectlCommand {
-    pub(in crate::remediation::what_if) fn from_line(line: &str) -> Result<Self, String> {
+    pub(in crate::what_if) fn from_line(line: &str) -> Result<Self, String> {
         let words = shlex::split(line).ok_or("a quote is not closed")?;
         if words.first().is_none_or(|word| word != "kubectl") {
             return Err("it is neither a file nor a kubectl command".to_owned());
@@ -30,7 +30,7 @@ impl KubectlCommand {
     }
 
     /// Parses the arguments that follow `kubectl`.
-    pub(in crate::remediation::what_if) fn from_args(
+    pub(in crate::what_if) fn from_args(
         args: impl IntoIterator<Item = String>,
     ) -> Result<Self, String> {
         Self::try_parse_from(std::iter::once("kubectl".to_owned()).chain(args)).map_err(|error| {

@@ -1,9 +1,9 @@
 //! Summarizes a run as a set of facts. Sampling stops when runs no longer add new ones.
 
 use crate::document::outcome::DrainOutcome;
-use crate::simulation::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
-use crate::simulation::model::Model;
-use crate::simulation::state::{MinCount, ReplacementStage, RunState};
+use crate::simulation::eviction::ids::{BackendId, CandidateId, ControllerId, WorkloadId};
+use crate::simulation::eviction::model::Model;
+use crate::simulation::eviction::state::{MinCount, ReplacementStage, RunState};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum RunFact {

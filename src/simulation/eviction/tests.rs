@@ -797,7 +797,7 @@ fn order_independent_drain_needs_one_run() {
         assert_eq!(trace.final_states.len(), 1, "{what}");
         assert_eq!(
             trace.node_outcome(0),
-            (DrainOutcome::Finishes, super::trace::Frequency::Always),
+            (DrainOutcome::Finishes, crate::simulation::frequency::Frequency::Always),
             "{what}"
         );
     }

@@ -3,11 +3,11 @@
 use crate::cluster::ids::NodeId;
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
-use crate::simulation::chooser::Chooser;
-use crate::simulation::ids::{ControllerId, ReplacementId};
-use crate::simulation::pending;
-use crate::simulation::sampling::{PlacementStrategy, Sampler, run_seed};
-use crate::simulation::state::{ReplacementStage, RetryState, RunState};
+use crate::simulation::eviction::chooser::Chooser;
+use crate::simulation::eviction::ids::{ControllerId, ReplacementId};
+use crate::simulation::eviction::pending;
+use crate::simulation::eviction::sampling::{PlacementStrategy, Sampler, run_seed};
+use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState};
 
 use super::Run;
 

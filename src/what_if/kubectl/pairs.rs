@@ -3,8 +3,8 @@
 use serde_json::{Map, Value, json};
 
 use crate::cluster::kinds::Kind;
-use crate::remediation::what_if::validation::{TAINT_EFFECTS, is_qualified_name};
 use crate::simulation::apply::edit::{ObjectEdit, array_items};
+use crate::what_if::validation::{TAINT_EFFECTS, is_qualified_name};
 
 use super::args::{ObjectArgs, PairArgs};
 use super::targets::TargetResolver;

@@ -6,12 +6,12 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::cluster::snapshot::Snapshot;
-use crate::document::finding::Certainty;
 use crate::document::gap::Gap;
 use crate::document::outcome::DrainOutcome;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, IncomingPod};
+use crate::simulation::frequency::Frequency;
 
 use super::assumptions::Assumptions;
 use super::baseline::Baseline;
@@ -73,28 +73,6 @@ pub struct Trace<'a> {
     pub gaps: BTreeSet<Gap>,
     /// The namespace and name of each pod that may be preempted but is not yet in the model.
     pub victims: BTreeSet<(String, String)>,
-}
-
-/// How often a condition holds across the runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Frequency {
-    /// In no run.
-    Never,
-    /// In some runs.
-    Sometimes,
-    /// In every run.
-    Always,
-}
-
-impl Frequency {
-    /// Converts to a certainty, or `None` if the condition never holds.
-    pub fn certainty(self) -> Option<Certainty> {
-        match self {
-            Self::Never => None,
-            Self::Sometimes => Some(Certainty::Possible),
-            Self::Always => Some(Certainty::Certain),
-        }
-    }
 }
 
 /// Simulates draining `nodes` in the given order.

@@ -15,10 +15,12 @@ use crate::kubernetes::node_lifecycle::{
 };
 use crate::kubernetes::scheduling::NodeSet;
 use crate::kubernetes::workloads::Owner;
-use crate::simulation::failure::{Arrival, Delay, ReplacementKey, replacement_key};
-use crate::simulation::ids::{CandidateId, ControllerId};
-use crate::simulation::model::{DeletionBlocker, FailureModel};
-use crate::simulation::state::{PodFate, ReplacementStage, RetryState, RunState, SimulatedPod};
+use crate::simulation::eviction::failure::{Arrival, Delay, ReplacementKey, replacement_key};
+use crate::simulation::eviction::ids::{CandidateId, ControllerId};
+use crate::simulation::eviction::model::{DeletionBlocker, FailureModel};
+use crate::simulation::eviction::state::{
+    PodFate, ReplacementStage, RetryState, RunState, SimulatedPod,
+};
 
 use super::Run;
 

@@ -5,9 +5,9 @@
 //! next node (`k8s.io/kubectl/pkg/drain/drain.go`, evictPods and deletePods).
 
 use crate::document::gap::GapClass;
-use crate::simulation::ids::{BackendId, CandidateId};
-use crate::simulation::model::saturating_i64;
-use crate::simulation::state::RunState;
+use crate::simulation::eviction::ids::{BackendId, CandidateId};
+use crate::simulation::eviction::model::saturating_i64;
+use crate::simulation::eviction::state::RunState;
 
 use super::{RoundRemovals, Run};
 
